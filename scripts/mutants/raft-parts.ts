@@ -109,7 +109,7 @@ export const RAFT_PARTS_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'raft: a lease lasts after another server was told to stand',
-    edits: [edit(READS, 'return !handsOver && ended', 'return ended')],
+    edits: [edit(READS, 'return !handsOver && ', 'return ')],
     tests: PARTS,
   },
   {

@@ -206,9 +206,12 @@ export function refuseReadIndex(_server: Server, { id }: ReadIndex) {
 
 // Leases.
 
+/** Rounds take turns with so many timers: a leader keeps no more, however long it leads. */
+const LEASE_TIMERS = 256;
+
 /** A timer for each round: the lease is over when that of the newest answered one is. */
 export function leaseOfRound({ reading = NO_READS }: Server): KeyedTimer {
-  return { name: 'lease', key: String(reading.round) };
+  return { name: 'lease', key: String(reading.round % LEASE_TIMERS) };
 }
 
 /** It matters no more if a majority has answered a later round, or if it is of an earlier term. */
@@ -217,9 +220,8 @@ export function endLease(
   { key }: { readonly type: string; readonly key: string },
 ): Partial<Server> {
   const { reading = NO_READS } = server;
-  const round = Number(key);
-  const isOver = round < quorumRound(server) || reading.round < round;
-  return isOver ? {} : { reading: { ...reading, ended: round } };
+  const round = reading.round - ((reading.round + LEASE_TIMERS - Number(key)) % LEASE_TIMERS);
+  return round < quorumRound(server) ? {} : { reading: { ...reading, ended: round } };
 }
 
 /** Before another server is told to stand: from now on a majority has to be asked. */
@@ -227,9 +229,10 @@ export function endAllLeases({ reading }: Server): Partial<Server> {
   return reading === undefined ? {} : { reading: { ...reading, isLeased: false, handsOver: true } };
 }
 
+/** A round whose timer a later one has taken gives none: its end would not be noticed. */
 function hasLease(server: Server): boolean {
-  const { ended, handsOver } = server.reading ?? NO_READS;
-  return !handsOver && ended < quorumRound(server);
+  const { round, ended, handsOver } = server.reading ?? NO_READS;
+  return !handsOver && Math.max(ended, round - LEASE_TIMERS) < quorumRound(server);
 }
 
 export function mayReadByLease(server: Server): boolean {
