@@ -53,7 +53,7 @@ export interface RaftOptions {
    * also whether the others hear a leader (`full`; thesis, 9.6). Usual: it does not ask.
    */
   readonly preVote?: 'logs' | 'full';
-  /** While a server hears a leader it votes for no other (thesis, 4.2.3). Usual: false. */
+  /** While a server hears a leader it votes for no other (thesis, 4.2.3). Usual: with leases. */
   readonly refusesVotesWhileLed?: boolean;
   /**
    * How a leader answers queries, which are not written into the log (thesis, 6.4): out of its
@@ -133,17 +133,26 @@ export function raftServer(name: NodeId, options: RaftOptions): NodeSpec {
   return defineNode(name, 'servers', [definePart(whole)]);
 }
 
-/** Options that would not do what they say. */
+/** Throws a sentence for options that would not do what they say. */
 function refuseSenseless(options: RaftOptions): void {
-  const { reads, followersRead, lease = 0, electionTimeout, snapshotAfter = 1 } = options;
-  const { members, servers, changes, sessions, sessionTimeout } = options;
+  const { reads, followersRead, lease, electionTimeout, snapshotAfter = 1 } = options;
+  const { members, servers, changes, sessions, sessionTimeout, refusesVotesWhileLed } = options;
   const asks = reads === 'readIndex' || reads === 'lease';
+  const isLeased = reads === 'lease';
   assert(!followersRead || asks, 'a follower reads only if its leader asks a majority');
-  assert(lease < electionTimeout.low, 'a lease is over before another server can be elected');
+  assert(
+    !isLeased || refusesVotesWhileLed !== false,
+    'a lease needs servers that refuse votes while they hear a leader',
+  );
+  assert(isLeased || lease === undefined, 'only reads by lease have a lease');
+  assert(
+    (lease ?? 0) < electionTimeout.low,
+    'a lease is over before another server can be elected',
+  );
   assert(snapshotAfter >= 1, 'a snapshot stands for one entry or more');
   assert(
     !members || changes !== undefined || members.length === servers.length,
-    'others can become members',
+    'a server that is no member at first needs changes of members to become one',
   );
   assert(sessions !== false || sessionTimeout === undefined, 'only sessions can expire');
 }
@@ -232,7 +241,7 @@ export function settingsOf(options: RaftOptions): Settings {
     stepsDownWithoutQuorum: options.stepsDownWithoutQuorum ?? false,
     appendsNoOp: options.appendsNoOp ?? true,
     preVote: options.preVote ?? null,
-    refusesVotesWhileLed: options.refusesVotesWhileLed ?? false,
+    refusesVotesWhileLed: options.refusesVotesWhileLed ?? options.reads === 'lease',
     reads: options.reads ?? null,
     followersRead: options.followersRead ?? false,
     snapshotAfter: snapshotAfter ?? null,

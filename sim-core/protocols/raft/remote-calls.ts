@@ -13,10 +13,9 @@ type Deposed = readonly (typeof awaitElection)[];
 
 /** @param deposed what a leader does besides: only leaders have no election timer running */
 export function requestVote(settings: Settings, deposed: Deposed = []) {
-  const refusesWhileLed = settings.refusesVotesWhileLed || settings.reads === 'lease';
   const ignored = { guard: when(elections.ignoresVote), actions: reply(elections.refuseVote) };
   return [
-    ...(refusesWhileLed ? [ignored] : []),
+    ...(settings.refusesVotesWhileLed ? [ignored] : []),
     {
       guard: when(elections.mayVoteFor),
       target: 'follower',

@@ -96,8 +96,8 @@ export const TRANSFER = { name: 'transferTimeout', key: '' } as const;
 export const awaitElection = setTimer(() => ELECTION);
 
 /** Whether it matters when a leader was last heard. */
-export function asksForLeader({ preVote, refusesVotesWhileLed, reads }: Settings): boolean {
-  return preVote === 'full' || refusesVotesWhileLed || reads === 'lease';
+export function asksForLeader({ preVote, refusesVotesWhileLed }: Settings): boolean {
+  return preVote === 'full' || refusesVotesWhileLed;
 }
 
 /** Inputs that may lead to an entry of the log, or to its being applied. */
