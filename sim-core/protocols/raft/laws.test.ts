@@ -55,7 +55,7 @@ describe('without a clock, and sooner or later', () => {
   // Figure 8 is too rare for luck alone: the scenario of that name is made for it.
   it.each<[string, string, Partial<RaftOptions>]>([
     ['Election Safety', 'votes are forgotten', { persistsVotes: false }],
-    ['Leader Completeness', 'one copy is enough', { acknowledgeAfter: 'one' }],
+    ['State Machine Safety', 'one copy is enough', { acknowledgeAfter: 'one' }],
     ['Leader Completeness', 'any entries cut off', { mistake: 'truncates without a conflict' }],
     ['Reads', 'a leader asks no other server', { reads: 'local' }],
   ])('%s is broken if %s', (property, _, options) => {

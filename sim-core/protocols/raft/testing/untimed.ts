@@ -4,17 +4,14 @@
  * any moment, a server may die anywhere within a step, between two of its effects. No schedule is
  * too unlikely here, so corners are met that timed runs hardly ever see.
  *
- * Watched are the five properties of Figure 3, and that no query is answered out of a state older
- * than what a client had been told before it asked; the first broken one ends a run, in a sentence.
+ * The first property that `observer.ts` finds broken ends a run, in a sentence.
  */
 import { assert } from '../../../base/assert.ts';
 import { below } from '../../../base/integers.ts';
-import { canonical, type Json } from '../../../base/json.ts';
 import { keyedLuck } from '../../../base/luck.ts';
-import { parseAddress, type NodeId } from '../../../base/names.ts';
+import type { NodeId } from '../../../base/names.ts';
 import { ms } from '../../../base/time.ts';
-import type { Effect, Outgoing, Payload } from '../../../kernel/effects.ts';
-import type { Fact } from '../../../kernel/facts.ts';
+import type { Effect, Payload } from '../../../kernel/effects.ts';
 import type { PartInput } from '../../../kernel/part.ts';
 import {
   standardStepper,
@@ -23,9 +20,9 @@ import {
   type Stepper,
 } from '../../../kernel/stepper.ts';
 import { counter, raftServer, type RaftOptions } from '../index.ts';
-import { entriesFrom } from '../log.ts';
-import type { LogEntry } from '../messages.ts';
-import type { Server } from '../server.ts';
+import { messagesOf, type Post } from './messages-of.ts';
+import { diskOf } from './moves.ts';
+import { compare, NOTHING_SEEN, observe, type Seen } from './observer.ts';
 
 export interface Untimed {
   readonly seed: number;
@@ -42,8 +39,6 @@ export interface UntimedResult {
   /** Entries that some server took to be committed. */
   readonly committed: number;
   readonly terms: number;
-  /** Queries that were answered. */
-  readonly answered: number;
 }
 
 export function runUntimed({ seed, steps, ...how }: Untimed): UntimedResult {
@@ -53,16 +48,15 @@ export function runUntimed({ seed, steps, ...how }: Untimed): UntimedResult {
   const world = newWorld(how);
   for (const node of world.nodes) start(world, node, Infinity);
   const frequencies = drawFrequencies(draw);
-  for (let step = 0; step < steps && world.broken === null; step++) {
+  for (let step = 0; step < steps && world.seen.broken === null; step++) {
+    const { leaders } = world.seen;
     something(world, frequencies, draw);
-    if (step % 64 === 0) checkMatching(world);
+    if (step % 64 !== 0 && leaders === world.seen.leaders) continue;
+    const charts = world.nodes.flatMap(({ chart }) => chart ?? []);
+    world.seen = compare(world.seen, charts);
   }
-  return {
-    broken: world.broken,
-    committed: world.committed.length,
-    terms: world.leaders.size,
-    answered: world.answered,
-  };
+  const { broken, committed, leaders } = world.seen;
+  return { broken, committed: committed.length, terms: Object.keys(leaders).length };
 }
 
 interface Node {
@@ -75,31 +69,19 @@ interface Node {
   readonly timers: Map<string, string>;
 }
 
-interface Post {
-  readonly to: NodeId;
-  readonly input: Input;
-}
-
 interface World {
   readonly nodes: readonly Node[];
   readonly stepper: Stepper;
   readonly underway: Post[];
   /** Sequence numbers that clients have used. */
   requests: number;
-  readonly leaders: Map<number, NodeId>;
-  /** By index: the entry that was applied there first. */
-  readonly committed: LogEntry[];
   readonly options: Partial<RaftOptions>;
-  /** The newest state that a client was told of; and by query, what it was when that was sent. */
-  told: number;
-  readonly queries: Map<string, number>;
-  answered: number;
   /** The client's, where sessions expire; and the requests that ask for one. */
   session: number | null;
   readonly registrations: Set<string>;
   /** What every steady clock says: it goes on with each input. */
   now: number;
-  broken: string | null;
+  seen: Seen;
 }
 
 const MESSAGES = 60;
@@ -118,16 +100,11 @@ function newWorld(how: Omit<Untimed, 'seed' | 'steps'>): World {
     stepper: how.stepper ?? standardStepper(),
     underway: [],
     requests: 0,
-    leaders: new Map(),
-    committed: [],
     options: how.options,
-    told: 0,
-    queries: new Map(),
-    answered: 0,
     session: null,
     registrations: new Set(),
     now: 0,
-    broken: null,
+    seen: NOTHING_SEEN,
   };
 }
 
@@ -223,7 +200,6 @@ function request(world: World, node: Node, { draw, cut }: How): void {
   }
   const server = nodes[draw(nodes.length)]?.name ?? '';
   if (kind === 0 && options.reads) {
-    world.queries.set(id, world.told);
     return take(world, node, { type: 'ClientQuery', ...asked, query: { op: 'read' } }, cut);
   }
   if (kind === 1 && options.changes) {
@@ -245,21 +221,9 @@ const CHANGES = [
   ['AddLearner', 'newServer'],
 ] as const;
 
-/** What a client is told. It may hear of it at once. */
-function hear(world: World, { type, request: id, ...said }: Input): void {
-  if (type !== 'ClientReply' || said['status'] !== 'OK') return;
-  const value = said['response'];
-  if (typeof value !== 'number') return;
-  if (world.registrations.has(id ?? '')) {
-    world.session = value;
-    return;
-  }
-  const least = world.queries.get(id ?? '');
-  if (least === undefined) world.told = Math.max(world.told, value);
-  else world.answered++;
-  if (least !== undefined && value < least) {
-    violate(world, `Reads: ${said['from']} answers ${value} after ${least}`);
-  }
+/** What the client is told, it hears at once. */
+function hear(world: World, { request: id = '', status, response }: Input): void {
+  if (status === 'OK' && world.registrations.has(id)) world.session = Number(response);
 }
 
 function crash(world: World, node: Node): void {
@@ -289,126 +253,24 @@ function take(world: World, node: Node, input: Input, cut: number): void {
   const read = { ...input, steady: world.now };
   const { state, effects } = world.stepper.step(node.machine, before, read);
   node.chart = state;
-  checkAppendOnly(world, before, state);
-  carryOut(world, node, input, effects.slice(0, cut));
+  const done = effects.slice(0, cut);
+  world.seen = observe(world.seen, { before, input, after: state, effects: done });
+  carryOut(world, node, input, done);
   if (cut < effects.length) crash(world, node);
 }
 
 function carryOut(world: World, node: Node, input: Input, effects: readonly Effect[]): void {
-  for (const effect of effects) one(world, node, input, effect);
-}
-
-function one(world: World, node: Node, input: Input, effect: Effect): void {
-  switch (effect.type) {
-    case 'send':
-      return effect.params.forEach((message) => post(world, node, message.to, message));
-    case 'broadcast': {
-      const { to, ...message } = effect.params;
-      return to.forEach((each) => post(world, node, each, message));
-    }
-    case 'reply':
-      return [effect.params]
-        .flat()
-        .forEach((answer) =>
-          post(world, node, input.from ?? '', { request: input.request ?? '', ...answer }),
-        );
-    case 'setTimer':
-      return void node.timers.set(effect.params.name, effect.params.key);
-    case 'clearTimer':
-      return void node.timers.delete(effect.params.name);
-    case 'persist': {
-      const context = serverOf(node.chart) as Payload;
-      node.disk = Object.fromEntries(node.durable.map((name) => [name, context[name] ?? null]));
-      return;
-    }
-    case 'fact':
-      return effect.params.forEach((fact) => witness(world, node, fact));
-    default:
-      throw new Error(`a server asks for no ${effect.type}`);
+  for (const effect of effects) {
+    if (effect.type === 'setTimer') node.timers.set(effect.params.name, effect.params.key);
+    if (effect.type === 'clearTimer') node.timers.delete(effect.params.name);
+    if (effect.type === 'persist' && node.chart) node.disk = diskOf(node.chart, node.durable);
+    for (const message of messagesOf(effect, node.name, input)) post(world, message);
   }
 }
-
-type Message = Pick<Outgoing, 'type' | 'payload' | 'request'>;
 
 /** Of more than a few dozen, the oldest is lost. */
-function post(
-  world: World,
-  from: Node,
-  to: string,
-  { type, payload = {}, request = '' }: Message,
-): void {
-  const input = { ...payload, type, from: from.name, request };
-  if (parseAddress(to).node === 'C1') return hear(world, input);
-  world.underway.push({ to: parseAddress(to).node, input });
+function post(world: World, message: Post): void {
+  if (message.to === 'C1') return hear(world, message.input);
+  world.underway.push(message);
   if (world.underway.length > MESSAGES) world.underway.shift();
-}
-
-// Figure 3.
-
-function witness(world: World, node: Node, fact: Fact): void {
-  if (fact.fact === 'leads') {
-    checkElection(world, node, fact.term);
-    checkCompleteness(world, node, fact.term);
-  }
-  if (fact.fact !== 'applied') return;
-  const { fact: _, index, ...entry } = fact;
-  const applied = entry as LogEntry;
-  const first = (world.committed[index - 1] ??= applied);
-  if (!same(first, applied)) violate(world, `State Machine Safety: ${node.name} at ${index}`);
-}
-
-function checkElection(world: World, { name }: Node, term: number): void {
-  const known = world.leaders.get(term) ?? name;
-  world.leaders.set(term, known);
-  if (known !== name) violate(world, `Election Safety: ${known} and ${name} in term ${term}`);
-}
-
-function checkCompleteness(world: World, { name, chart }: Node, term: number): void {
-  const server = serverOf(chart);
-  world.committed.forEach((entry, i) => {
-    const isCovered = i + 1 < server.firstIndex;
-    if (entry.term < term && !isCovered && !same(entry, entryAt(server, i + 1))) {
-      violate(world, `Leader Completeness: ${name} lacks ${i + 1} in term ${term}`);
-    }
-  });
-}
-
-function checkMatching(world: World): void {
-  const servers = world.nodes.map(({ chart }) => serverOf(chart));
-  for (const a of servers) {
-    for (const b of servers) {
-      const from = Math.max(a.firstIndex, b.firstIndex);
-      const [one, other] = [a, b].map((server) => entriesFrom(server, from));
-      const last = one!.findLastIndex((entry, i) => entry.term === other![i]?.term);
-      const agree = one!.slice(0, last + 1).every((entry, i) => same(entry, other![i]));
-      if (!agree) violate(world, `Log Matching: up to ${from + last}`);
-    }
-  }
-}
-
-function checkAppendOnly(world: World, before: ChartState, after: ChartState): void {
-  if (before.value !== 'leader' || after.value !== 'leader') return;
-  const [old, now] = [serverOf(before), serverOf(after)];
-  const isKept = old.log.every((entry, i) => {
-    const index = old.firstIndex + i;
-    return index < now.firstIndex || entry === entryAt(now, index);
-  });
-  if (!isKept) violate(world, 'Leader Append-Only');
-}
-
-function entryAt({ log, firstIndex }: Server, index: number): LogEntry | undefined {
-  return log[index - firstIndex];
-}
-
-function violate(world: World, sentence: string): void {
-  world.broken ??= sentence;
-}
-
-function same(a: LogEntry, b: LogEntry | undefined): boolean {
-  return a === b || canonical(a as Json) === canonical((b ?? null) as Json);
-}
-
-function serverOf(chart: ChartState | null): Server {
-  assert(chart !== null, 'the server runs');
-  return chart.context as Server;
 }

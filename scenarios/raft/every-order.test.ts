@@ -1,0 +1,206 @@
+/**
+ * Each race of the family in its smallest form, on the lesson's own servers: it is there with the
+ * mistake, and in no order with the cure.
+ */
+import { describe, expect, it } from 'vitest';
+import { ms } from '../../sim-core/base/time.ts';
+import { inEveryOrder } from '../../sim-core/protocols/raft/testing/every-order.ts';
+import { SCENARIOS } from './scenarios.ts';
+
+const ALL = ['S1', 'S2', 'S3', 'S4'];
+
+const timer = (type) => (to) => ({ to, input: { type, key: '' } });
+const [stands, beats] = [timer('electionTimeout'), timer('heartbeat')];
+const misses = timer('leaderTimeout');
+const restarts = (to, restart = 'with its disk') => ({ to, restart });
+
+/** @param request `A#1`: A's first */
+function asks(to, request, type, fields) {
+  const [clientId, n] = request.split('#');
+  return { to, input: { type, from: clientId, request, clientId, sequenceNum: +n, ...fields } };
+}
+
+const gives = (to, request, command, more = {}) =>
+  asks(to, request, 'ClientRequest', { command, ...more });
+const writes = (to, request) => gives(to, request, { op: 'write', value: request });
+const adds = (to, request, more) => gives(to, request, { op: 'add', by: 1 }, more);
+const reads = (to, request) => asks(to, request, 'ClientQuery', { query: { op: 'read' } });
+const operates = (to, request, command) => asks(to, request, command.op, { command });
+const removes = (to, request, oldServer) =>
+  operates(to, request, { op: 'RemoveServer', oldServer });
+
+/** S1 leads, and all know what is committed. */
+const LED = [
+  [stands('S1'), ALL],
+  [beats('S1'), ALL],
+];
+
+const WITHOUT_S3 = ['S1', 'S2'];
+
+/** S3 needs a snapshot that stands for A's command. */
+const BEHIND = [...LED, [adds('S1', 'A#1'), WITHOUT_S3], [beats('S1'), WITHOUT_S3]];
+
+/** Sessions 2 and 3, and a command of the first. */
+const REGISTERED = [
+  ...LED,
+  [operates('S1', 'A#0', { op: 'RegisterClient' }), ALL],
+  [operates('S1', 'B#0', { op: 'RegisterClient' }), ALL],
+  [adds('S1', 'A#1', { session: 2 }), ALL],
+  [beats('S1'), ALL],
+];
+
+const SWAP = {
+  op: 'ChangeConfiguration',
+  changes: [
+    { do: 'voter', server: 'S4' },
+    { do: 'remove', server: 'S2' },
+  ],
+};
+
+const isDeposed = ([first]) => (first.value === 'leader' ? null : 'Deposed');
+
+const RACES = [
+  {
+    race: 'a voter restarts between two candidates',
+    lesson: 'forgotten-vote',
+    before: [],
+    moves: [stands('S1'), stands('S3'), restarts('S2'), restarts('S1')],
+    breaks: { 'in-memory': 'Election Safety' },
+    cures: ['on-the-disk'],
+  },
+  {
+    race: 'a message is overtaken, and then another server leads',
+    lesson: 'truncation',
+    moves: [writes('S1', 'A#1'), writes('S1', 'B#1'), stands('S2')],
+    breaks: { always: 'Leader Completeness' },
+    cures: ['on-conflict'],
+  },
+  {
+    race: 'a command is sent again, to the old leader and to a new one',
+    lesson: 'duplicate-command',
+    moves: [
+      ...['S1', 'S1', 'S2'].map((to) => gives(to, 'A#1', { op: 'acquire', owner: 'A' })),
+      stands('S2'),
+    ],
+    breaks: { 'no-session': 'Once only' },
+    cures: ['session'],
+  },
+  {
+    race: 'a command is sent again while time passes for two servers',
+    lesson: 'expired-session',
+    before: REGISTERED,
+    moves: [
+      ...['S1', 'S2'].map((to) => ({ to, passes: ms(600) })),
+      adds('S1', 'B#1', { session: 3 }),
+      adds('S1', 'A#1', { session: 2 }),
+      ...[restarts('S3'), beats('S1')],
+    ],
+    breaks: { 'own-clocks': /Same state|Once only/, 'a-new-session': 'Once only' },
+    cures: ['by-the-log'],
+  },
+  {
+    race: 'the old leader is asked what a new one has overwritten',
+    lesson: 'stale-read',
+    moves: [stands('S2'), writes('S2', 'B#1'), reads('S1', 'A#1'), beats('S1'), misses('S3')],
+    breaks: { local: 'Reads', 'check-quorum': 'Reads' },
+    cures: ['read-index'],
+  },
+  {
+    race: 'a new leader is asked what the old one has written',
+    lesson: 'stale-read',
+    moves: [writes('S1', 'B#1'), stands('S2'), reads('S2', 'A#1')],
+    breaks: { local: 'Reads' },
+    cures: ['read-index'],
+  },
+  {
+    race: 'a read is asked twice, and another one in between',
+    lesson: 'read-token-reuse',
+    moves: [
+      ...['A#1', 'A#1', 'B#1'].map((request) => reads('S1', request)),
+      ...[stands('S2'), writes('S2', 'C#1')],
+    ],
+    breaks: { 'named-by-the-caller': 'Reads' },
+    cures: ['numbered-by-the-leader'],
+  },
+  {
+    race: 'two leaders have a command at one index',
+    lesson: 'reappearing-index',
+    moves: [writes('S1', 'A#1'), stands('S2'), writes('S2', 'B#1'), beats('S2')],
+    breaks: { 'by-index': 'Answers' },
+    cures: ['by-index-and-term'],
+  },
+  {
+    race: 'a snapshot comes again after the next entry',
+    lesson: 'snapshot',
+    parameters: { after: 2 },
+    before: BEHIND,
+    moves: [beats('S1'), adds('S1', 'B#1'), misses('S3'), stands('S2')],
+    breaks: { 'takes-every-snapshot': 'Leader Completeness' },
+    cures: ['state-and-sessions'],
+  },
+  {
+    race: 'a command is sent again to a leader that has it in a snapshot',
+    lesson: 'snapshot',
+    parameters: { after: 2 },
+    before: BEHIND,
+    moves: [beats('S1'), misses('S2'), stands('S3'), adds('S3', 'A#1')],
+    breaks: { 'without-sessions': 'Once only' },
+    cures: ['state-and-sessions'],
+  },
+  {
+    race: 'a follower restarts, and the third server stands',
+    lesson: 'recovery',
+    before: [...LED, [writes('S1', 'A#1'), ALL], [writes('S1', 'A#2'), ALL]],
+    moves: (variant) => [
+      ...[writes('S1', 'A#3'), beats('S1'), stands('S3')],
+      restarts('S2', variant === 'an-empty-disk' ? 'empty' : 'with its disk'),
+    ],
+    breaks: { 'an-empty-disk': 'Leader Completeness' },
+    cures: ['its-log', 'snapshot-and-log'],
+  },
+  {
+    race: 'a learner takes the place of a follower, and the third server stands',
+    lesson: 'recovery',
+    before: [...LED, [operates('S1', 'O#1', { op: 'AddLearner', newServer: 'S4' }), ALL]],
+    moves: [operates('S1', 'O#2', SWAP), stands('S3')],
+    breaks: {},
+    cures: ['as-a-new-member'],
+  },
+  {
+    race: 'two leaders each remove the other',
+    lesson: 'membership',
+    before: [...LED, [removes('S1', 'O#1', 'S2'), []]],
+    moves: [stands('S2'), removes('S2', 'O#2', 'S1'), stands('S1')],
+    breaks: { 'as-published': 'Leader Completeness' },
+    cures: ['repaired', 'joint-consensus'],
+  },
+  {
+    // This much rests on time: the others do not miss their leader.
+    race: 'one server misses the leader, twice',
+    lesson: 'disruptive-server',
+    moves: [misses('S3'), stands('S3'), stands('S3'), beats('S1'), writes('S1', 'A#1')],
+    wrong: isDeposed,
+    breaks: { plain: 'Deposed', 'votes-refused': 'Deposed', 'pre-vote-by-logs': 'Deposed' },
+    cures: ['pre-vote'],
+  },
+];
+
+describe.each(RACES)('raft/$lesson: $race', ({ lesson, breaks, cures, ...race }) => {
+  const { build } = SCENARIOS.find((one) => one.lesson.id === `raft/${lesson}`);
+  const search = (variant) => {
+    const { parameters = {}, before = LED, moves, wrong } = race;
+    const servers = build(variant, parameters).nodes.filter(({ group }) => group === 'servers');
+    const own = typeof moves === 'function' ? moves(variant) : moves;
+    return inEveryOrder({ servers, before, moves: own, wrong });
+  };
+
+  it.each(Object.entries(breaks))('goes wrong in some order: %s', (variant, property) => {
+    expect(search(variant).broken).toMatch(property);
+  });
+
+  it.each(cures)('goes wrong in no order: %s', (variant) => {
+    const { broken, path, states } = search(variant);
+    expect({ broken, path }).toEqual({ broken: null, path: [] });
+    expect(states).toBeGreaterThan(50);
+  });
+});

@@ -1,0 +1,150 @@
+/**
+ * Raft servers in every order of a few moves and of all the messages that follow from them. A
+ * message that was sent may arrive at any later moment, any number of times, or never: so this
+ * covers every wall, loss and copy. It searches states, breadth first, since the orders are too
+ * many to be counted.
+ *
+ * More messages underway can only allow more. So an answer that costs its sender no change counts
+ * as sent at once, and a state is left out if it is known with all its messages and more.
+ */
+import type { NodeId } from '../../../base/names.ts';
+import type { NodeSpec } from '../../../kernel/part.ts';
+import type { ChartState } from '../../../kernel/stepper.ts';
+import { Moves, type Move, type Numbered, type ServerState } from './moves.ts';
+import { compare, type Seen } from './observer.ts';
+
+export interface Configuration {
+  readonly servers: readonly NodeSpec[];
+  /** How it begins: after each move these servers talk until none has more to say. */
+  readonly before: readonly (readonly [Move, heard: readonly NodeId[]])[];
+  /** Each happens once or never, at any moment. */
+  readonly moves: readonly Move[];
+  /** What else must not be, beside what `observer.ts` looks for. */
+  readonly wrong?: (charts: readonly ChartState[]) => string | null;
+}
+
+export interface Searched {
+  /** The first property that was found broken; null: none is, in any order. */
+  readonly broken: string | null;
+  /** The moves that broke it. */
+  readonly path: readonly Move[];
+  /** Different states of the servers. */
+  readonly states: number;
+}
+
+interface World {
+  readonly servers: readonly Numbered<ServerState>[];
+  readonly seen: Numbered<Seen>;
+  /** A bit for each of the configuration's moves that has been made. */
+  readonly made: number;
+  readonly underway: readonly Numbered<Move>[];
+  readonly last: { readonly world: World; readonly move: Move } | null;
+}
+
+export function inEveryOrder(configuration: Configuration): Searched {
+  const moves = new Moves(configuration.servers);
+  const own = configuration.moves.map((move) => moves.number(move));
+  const known = new Known();
+  for (let worlds = [beginning(moves, configuration)]; worlds.length > 0;) {
+    const next: World[] = [];
+    for (const world of worlds) {
+      const charts = world.servers.map(({ chart }) => chart);
+      const broken = compare(world.seen, charts).broken ?? configuration.wrong?.(charts) ?? null;
+      if (broken !== null) return { broken, path: pathTo(world), states: known.size };
+      next.push(...following(moves, world, own).filter((one) => known.add(one)));
+    }
+    worlds = next.filter((world) => known.isFullest(world));
+  }
+  return { broken: null, path: [], states: known.size };
+}
+
+function beginning(moves: Moves, { servers, before }: Configuration): World {
+  let world: World = {
+    servers: servers.map(({ name }) => moves.start(name, null)),
+    ...{ seen: moves.nothingSeen, made: 0, underway: [], last: null },
+  };
+  for (const [first, heard] of before) {
+    const post = [moves.number(first)];
+    for (const move of post) {
+      world = after(moves, { ...world, underway: [] }, move);
+      post.push(...world.underway.filter(({ to }) => heard.includes(to)));
+    }
+  }
+  return { ...world, underway: [], last: null };
+}
+
+function following(moves: Moves, world: World, own: readonly Numbered<Move>[]): World[] {
+  const delivered = world.underway.filter((move) => changes(moves, world, move));
+  const made = own.flatMap((move, place) => {
+    const bit = 1 << place;
+    return world.made & bit ? [] : [{ ...after(moves, world, move), made: world.made | bit }];
+  });
+  const all = [...delivered.map((move) => after(moves, world, move)), ...made];
+  return all.map((one) => withFreeAnswers(moves, one));
+}
+
+function after(moves: Moves, world: World, move: Numbered<Move>): World {
+  const { server, sent, see } = moves.make(receiverOf(world, move), move);
+  return {
+    servers: world.servers.map((one) => (one.name === move.to ? server : one)),
+    seen: see(world.seen),
+    made: world.made,
+    underway: [...world.underway, ...sent.filter((one) => !world.underway.includes(one))],
+    last: { world, move },
+  };
+}
+
+function changes(moves: Moves, world: World, move: Numbered<Move>): boolean {
+  const before = receiverOf(world, move);
+  const { server, see } = moves.make(before, move);
+  return server !== before || see(world.seen) !== world.seen;
+}
+
+function withFreeAnswers(moves: Moves, world: World): World {
+  const underway = [...world.underway];
+  for (const move of underway) {
+    if (changes(moves, world, move)) continue;
+    const { sent } = moves.make(receiverOf(world, move), move);
+    for (const one of sent) if (!underway.includes(one)) underway.push(one);
+  }
+  return { ...world, underway };
+}
+
+function receiverOf({ servers }: World, { to }: Move): Numbered<ServerState> {
+  return servers.find(({ name }) => name === to)!;
+}
+
+function pathTo({ last }: World): readonly Move[] {
+  return last === null ? [] : [...pathTo(last.world), last.move];
+}
+
+/** For each state of the servers, the fullest sets of messages and moves that it was met with. */
+class Known {
+  private readonly fullest = new Map<string, readonly bigint[]>();
+
+  get size(): number {
+    return this.fullest.size;
+  }
+
+  /** Whether it allows anything that no known one does. */
+  add(world: World): boolean {
+    const [key, open] = [keyOf(world), openIn(world)];
+    const others = this.fullest.get(key) ?? [];
+    if (others.some((other) => (other & open) === open)) return false;
+    this.fullest.set(key, [...others.filter((other) => (other & open) !== other), open]);
+    return true;
+  }
+
+  isFullest(world: World): boolean {
+    return this.fullest.get(keyOf(world))?.includes(openIn(world)) ?? false;
+  }
+}
+
+function keyOf({ servers, seen }: World): string {
+  return `${servers.map(({ id }) => id).join()} ${seen.id}`;
+}
+
+/** A bit for all that can still happen: the moves that are left, and above them the messages. */
+function openIn({ made, underway }: World): bigint {
+  return underway.reduce((bits, { id }) => bits | (1n << BigInt(32 + id)), BigInt(~made >>> 0));
+}

@@ -1,0 +1,132 @@
+/**
+ * What can happen to Raft servers, a step at a time, for a search that comes to the same place
+ * again and again: equal values are one object with a number, and no step is worked out twice.
+ */
+import { assert } from '../../../base/assert.ts';
+import { canonical, type Loose } from '../../../base/json.ts';
+import type { NodeId } from '../../../base/names.ts';
+import type { Micros } from '../../../base/time.ts';
+import type { Payload } from '../../../kernel/effects.ts';
+import type { NodeSpec, Part } from '../../../kernel/part.ts';
+import { standardStepper, type ChartState, type Input } from '../../../kernel/stepper.ts';
+import { messagesOf, type Post } from './messages-of.ts';
+import { NOTHING_SEEN, observe, type Seen, type Step } from './observer.ts';
+
+/** A message or a timer, a crash with a restart, or time that passes for one server. */
+export type Move =
+  | Post
+  | { readonly to: NodeId; readonly restart: 'with its disk' | 'empty' }
+  | { readonly to: NodeId; readonly passes: Micros };
+
+export type Numbered<T> = T & { readonly id: number };
+
+export interface ServerState {
+  readonly name: NodeId;
+  readonly chart: ChartState;
+  readonly disk: Payload | null;
+  /** What its steady clock says. */
+  readonly steady: Micros;
+}
+
+export interface Moved {
+  readonly server: Numbered<ServerState>;
+  /** To other servers. */
+  readonly sent: readonly Numbered<Move>[];
+  /** What has been seen, if this was seen before it. */
+  see(seen: Numbered<Seen>): Numbered<Seen>;
+}
+
+export class Moves {
+  readonly nothingSeen: Numbered<Seen>;
+  private readonly stepper = standardStepper();
+  private readonly parts: ReadonlyMap<NodeId, Part | undefined>;
+  private readonly moves = new Numbers<Move>();
+  private readonly states = new Numbers<ServerState>();
+  private readonly seens = new Numbers<Seen>();
+  /** By the numbers of a server's state, and of a move. */
+  private readonly made: Moved[][] = [];
+
+  constructor(servers: readonly NodeSpec[]) {
+    this.parts = new Map(servers.map(({ name, parts }) => [name, parts[0]]));
+    this.nothingSeen = this.seens.of(NOTHING_SEEN, NOTHING_SEEN);
+  }
+
+  number(move: Move): Numbered<Move> {
+    return this.moves.of(move, move as Loose); // An input has no field that is undefined.
+  }
+
+  start(name: NodeId, disk: Payload | null): Numbered<ServerState> {
+    const told = { self: { node: name, part: 'raft' }, peers: [], key: '', opened: {} };
+    const { state } = this.stepper.start(this.partOf(name).machine, { ...told, restored: disk });
+    return this.stateOf({ name, chart: state, disk, steady: 0 });
+  }
+
+  make(server: Numbered<ServerState>, move: Numbered<Move>): Moved {
+    const known = (this.made[server.id] ??= []);
+    return (known[move.id] ??= this.anew(server, move));
+  }
+
+  private anew(server: ServerState, move: Move): Moved {
+    if ('input' in move) return this.take(server, move.input);
+    const { name, disk, steady } = server;
+    const next =
+      'passes' in move
+        ? this.stateOf({ ...server, steady: steady + move.passes })
+        : this.start(name, move.restart === 'empty' ? null : disk);
+    return { server: next, sent: [], see: (seen) => seen };
+  }
+
+  private take(server: ServerState, taken: Input): Moved {
+    const { name, chart: before, steady } = server;
+    const { machine, durable } = this.partOf(name);
+    const input = { ...taken, steady };
+    const { state: after, effects } = this.stepper.step(machine, before, input);
+    const persists = effects.some(({ type }) => type === 'persist');
+    const posts = effects.flatMap((effect) => messagesOf(effect, name, input));
+    const disk = persists ? diskOf(after, durable) : server.disk;
+    return {
+      server: this.stateOf({ name, chart: after, disk, steady }),
+      sent: posts.filter(({ to }) => this.parts.has(to)).map((post) => this.number(post)),
+      see: this.observer({ before, input, after, effects }),
+    };
+  }
+
+  private observer(step: Step): Moved['see'] {
+    const known: Numbered<Seen>[] = [];
+    return (before) => {
+      if (known[before.id] === undefined) {
+        const { id: _, ...seen } = { ...before, ...observe(before, step) };
+        known[before.id] = this.seens.of(seen, seen);
+      }
+      return known[before.id] ?? before;
+    };
+  }
+
+  private stateOf(state: ServerState): Numbered<ServerState> {
+    const { chart, disk, steady } = state;
+    return this.states.of(state, [chart.value, chart.context, disk, steady]);
+  }
+
+  private partOf(name: NodeId): Part {
+    const part = this.parts.get(name);
+    assert(part !== undefined, `${name} is a server`);
+    return part;
+  }
+}
+
+/** What a `persist` of this step writes. */
+export function diskOf({ context }: ChartState, durable: readonly string[]): Payload {
+  return Object.fromEntries(durable.map((field) => [field, context[field] ?? null]));
+}
+
+class Numbers<T extends object> {
+  private readonly known = new Map<string, Numbered<T>>();
+
+  /** @param what tells it from all others */
+  of(value: T, what: Loose): Numbered<T> {
+    const text = canonical(what);
+    const numbered = this.known.get(text) ?? { ...value, id: this.known.size };
+    this.known.set(text, numbered);
+    return numbered;
+  }
+}
