@@ -9,7 +9,8 @@
  *                                              lesson says *never* happens
  *
  *     npm run soak -- --struck 10000 raft      nothing but so many runs with random faults, of each
- *                                              variant that promises something whatever happens
+ *                                              variant that promises something whatever happens;
+ *                                              `raft/parts` is Raft with any of its switches
  *
  * It begins in a browser, where every chart of every variant is looked at.
  */
@@ -76,10 +77,10 @@ function readArguments(): Asked | string {
   if (positionals.length > 0 && struck === 0) return 'Only --struck takes names of lessons.';
   const named = namedLessons(
     positionals,
-    LESSONS.map(({ lesson }) => lesson),
+    SCENARIOS.map(({ lesson }) => lesson),
   );
   if (!named.ok) return named.error;
-  const lessons = LESSONS.filter(({ lesson }) => named.value.includes(lesson));
+  const lessons = SCENARIOS.filter(({ lesson }) => named.value.includes(lesson));
   const minutes = Number(values['minutes'] ?? 5);
   const seed = Number(values['seed'] ?? Date.now() % (HIGHEST_SEED + 1));
   if (!(minutes > 0 && minutes <= 100_000)) return '--minutes should be a number above 0.';
@@ -103,12 +104,16 @@ async function isAllWell(wanted: Asked): Promise<boolean> {
 
 function promisesHold({ lessons, struck, seed }: Asked): boolean {
   say(`seed ${seed}`);
-  for (const { scenario, variant, broken } of strikeAll(lessons, struck, seed)) {
+  let variants = 0;
+  for (const { scenario, variant, tested, broken } of strikeAll(lessons, struck, seed)) {
     if (broken) sayWrong(writeLink({ spec: broken.spec, view: {} }), broken.verdicts);
     if (broken) return false;
-    say(`${scenario}, ${variant}: all is well in ${struck} runs with faults.`);
+    const runs = `${struck} runs with faults, of which ${tested} tested every promise`;
+    say(`${scenario}, ${variant}: all is well in ${runs}.`);
+    variants++;
   }
-  return true;
+  if (variants === 0) say('No variant of these lessons promises anything whatever happens.');
+  return variants > 0;
 }
 
 /** `npm test` looks at one seed of each chart; here are all variants. */

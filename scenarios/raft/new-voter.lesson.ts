@@ -31,9 +31,7 @@ const diesLate: Beat = {
   text: 'S3 dies. S4 has the log by now, so three of four are left.',
 };
 
-/** That later leaders have everything is not tested: there is none. */
-const { 'leader-completeness': _, ...othersSafe } = safe;
-const always = { ...othersSafe, 'still-answers': holds, 'a-command-commits': holds };
+const always = { ...safe, 'still-answers': holds, 'a-command-commits': holds };
 
 export const newVoter: Lesson = {
   id: 'raft/new-voter',

@@ -7,7 +7,7 @@ import { crash, restart } from '../../sim-core/network/faults.ts';
 import type { Lesson } from '../../sim-core/run/lesson.ts';
 import type { Intervention } from '../../sim-core/run/spec.ts';
 import { pickWith } from './pick.ts';
-import { brokenPromises } from './promises.ts';
+import { brokenPromises, promisedWhateverHappens } from './promises.ts';
 import { randomFaults } from './random-faults.ts';
 
 const FIVE = [
@@ -41,6 +41,12 @@ describe('a run with faults by hand', () => {
 
 it('a variant that empties a disk itself is held to all that it says', () => {
   expect(broken([], [at(ms(3), restart('S1', 'empty'))])).toEqual([...FIVE, 'served']);
+});
+
+it('a variant that breaks one of the five promises none of them under other faults', () => {
+  const breaksOne = { ...holds, 'leader-completeness': { is: 'sometimes' } };
+  expect(promisedWhateverHappens({ expect: holds })).toEqual(FIVE);
+  expect(promisedWhateverHappens({ expect: breaksOne })).toEqual([]);
 });
 
 it('random faults restart some nodes with an empty disk, and most with what it has', () => {

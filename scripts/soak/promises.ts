@@ -7,22 +7,26 @@ import type { Intervention, RunSpec } from '../../sim-core/run/spec.ts';
 /**
  * Claims that no fault may break, because their source says so of every network and every crash:
  * Raft's five (Ongaro and Ousterhout, Figure 3; "never returning an incorrect result under all
- * non-Byzantine conditions", section 2). A variant that expects one of them to hold promises it
- * under all that `randomSpec` can think of, but for a restart with an empty disk: a server's term,
- * vote and log are on stable storage (Figure 2), and one that lost them may vote twice in a term.
+ * non-Byzantine conditions", section 2). A variant that expects them to hold promises them under
+ * all that `randomSpec` can think of, but for a restart with an empty disk: a server's term, vote
+ * and log are on stable storage (Figure 2), and one that lost them may vote twice in a term.
  */
-const WHATEVER_HAPPENS: ReadonlySet<string> = new Set([
+const WHATEVER_HAPPENS: readonly string[] = [
   'election-safety',
   'leader-append-only',
   'log-matching',
   'leader-completeness',
   'state-machine-safety',
   'raft-is-linearizable',
-]);
+];
 
-/** Whether a variant has a promise that no fault may break. */
-export function promisesWhateverHappens({ expect }: Variant): boolean {
-  return [...WHATEVER_HAPPENS].some((claim) => expect[claim]?.is === 'holds');
+/**
+ * A variant's claims that no fault may break. None if it is known to break one: they rest on each
+ * other. Where a committed change of members can be lost, two servers can lead in one term.
+ */
+export function promisedWhateverHappens({ expect }: Variant): readonly string[] {
+  const asked = WHATEVER_HAPPENS.filter((claim) => expect[claim] !== undefined);
+  return asked.every((claim) => expect[claim]?.is === 'holds') ? asked : [];
 }
 
 /**
@@ -36,13 +40,12 @@ export function brokenPromises(
   verdicts: readonly Verdict[],
 ): readonly Verdict[] {
   const variant = lesson.variants.find(({ id }) => id === spec.variant);
-  const keepsDisks = !emptiesDisks(spec, script);
-  return verdicts.filter(
-    ({ claim, outcome }) =>
-      outcome === 'violated' &&
-      variant?.expect[claim]?.is === 'holds' &&
-      (isUsual(spec) || (keepsDisks && WHATEVER_HAPPENS.has(claim))),
-  );
+  if (variant === undefined) return [];
+  const keepsDisks = !emptiesDisks([...script, ...spec.interventions]);
+  const promised = keepsDisks ? promisedWhateverHappens(variant) : [];
+  const counts = (claim: string) =>
+    isUsual(spec) ? variant.expect[claim]?.is === 'holds' : promised.includes(claim);
+  return verdicts.filter(({ claim, outcome }) => outcome === 'violated' && counts(claim));
 }
 
 /**
@@ -54,12 +57,8 @@ function isUsual({ interventions, parameters }: RunSpec): boolean {
   return interventions.length === 0 && Object.keys(parameters).length === 0;
 }
 
-/** @param script the variant's own faults */
-export function emptiesDisks(
-  { interventions }: RunSpec,
-  script: readonly ScriptedFault[],
-): boolean {
-  return [...script, ...interventions].some(emptiesDisk);
+export function emptiesDisks(faults: readonly (ScriptedFault | Intervention)[]): boolean {
+  return faults.some(emptiesDisk);
 }
 
 function emptiesDisk(one: ScriptedFault | Intervention): boolean {

@@ -7,7 +7,7 @@ import { ratio } from '../../sim-core/base/integers.ts';
 import type { NodeId } from '../../sim-core/base/names.ts';
 import { ms, type Micros } from '../../sim-core/base/time.ts';
 import { SWARM_KINDS } from '../../sim-core/network/swarm.ts';
-import { THAT_NODE } from '../../sim-core/network/faults.ts';
+import { STANDING_STILL, THAT_NODE } from '../../sim-core/network/faults.ts';
 import type {
   Fault,
   Intervention,
@@ -106,8 +106,7 @@ function downtime({ nodes, ends }: RunContents, pick: Pick): Intervention[] {
 }
 
 function standstill({ nodes, ends }: RunContents, pick: Pick): Intervention[] {
-  // Another node than most others strike: what is down cannot be paused.
-  const node = nodes.at(-1) ?? pick(nodes);
+  const node = pick(nodes);
   return fromTo(ends, pick, { type: 'pause', node }, { type: 'resume', node });
 }
 
@@ -141,7 +140,7 @@ function jam({ nodes, ends }: RunContents, pick: Pick): Intervention[] {
 function clocks({ nodes, ends }: RunContents, pick: Pick): Intervention[] {
   const node = pick(nodes);
   const by = pick.below(ms(2000)) - ms(1000);
-  const ppm = pick.below(200_001) - 100_000;
+  const ppm = pick.below(4) === 0 ? STANDING_STILL : pick.below(200_001) - 100_000;
   return [
     fault(pick.below(ends + 1), { type: 'clockStep', node, by }),
     fault(pick.below(ends + 1), { type: 'clockDrift', node, ppm }),

@@ -3,6 +3,7 @@
  * from `random-faults.ts`.
  */
 import type { Recorder } from '../../sim-core/kernel/recorder.ts';
+import type { Lesson } from '../../sim-core/run/lesson.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { run } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
@@ -12,7 +13,12 @@ import { randomFaults, type RunContents } from './random-faults.ts';
 
 /** Every other spec is left as it is: its variant's claims are then held to what they promise. */
 export function randomSpec(scenario: Scenario, pick: Pick): RunSpec {
-  const { lesson } = scenario;
+  const spec = calmSpec(scenario.lesson, pick);
+  return pick([true, false]) ? spec : struck(scenario, spec, pick);
+}
+
+/** One with no faults but the lesson's own. */
+export function calmSpec(lesson: Lesson, pick: Pick): RunSpec {
   // Texts stay as they are: what is random means nothing to a lesson.
   const numbers = lesson.parameters.filter((one) => one.unit !== 'text');
   const turned = numbers.map(({ name, least, most, usual }): [string, number] => [
@@ -20,7 +26,7 @@ export function randomSpec(scenario: Scenario, pick: Pick): RunSpec {
     pick([usual, least + pick.below(most - least + 1)]),
   ]);
   const usual = new Map(numbers.map(({ name, usual }) => [name, usual]));
-  const spec: RunSpec = {
+  return {
     scenario: lesson.id,
     variant: pick(lesson.variants).id,
     // As a link says it: what is as usual is left out.
@@ -28,7 +34,6 @@ export function randomSpec(scenario: Scenario, pick: Pick): RunSpec {
     seed: pick.below(2 ** 32),
     interventions: [],
   };
-  return pick([true, false]) ? spec : struck(scenario, spec, pick);
 }
 
 /** The spec with faults, unless two of them get in each other's way: then as it is. */
@@ -40,7 +45,7 @@ function struck(scenario: Scenario, spec: RunSpec, pick: Pick): RunSpec {
 }
 
 /** What there is in a run. One that throws has nothing: it is tried as it is, and told. */
-function hear(scenario: Scenario, spec: RunSpec): RunContents | null {
+export function hear(scenario: Scenario, spec: RunSpec): RunContents | null {
   const nodes = new Set<string>();
   const parts = new Map<string, RunContents['parts'][number]>();
   const messages: RunContents['messages'][number][] = [];

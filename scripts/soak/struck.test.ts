@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { recovery } from '../../scenarios/raft/recovery.ts';
 import { truncation } from '../../scenarios/raft/truncation.ts';
 import { strikeAll } from './struck.ts';
 
@@ -13,7 +14,10 @@ function struckWith(variant) {
 }
 
 it('a promise that no fault may break is kept, in every run that was asked for', () => {
-  expect(struckWith(onConflict)).toMatchObject([{ runs: 60, broken: null }]);
+  const [struck] = struckWith(onConflict);
+  expect(struck).toMatchObject({ runs: 60, broken: null });
+  expect(struck.tested).toBeGreaterThan(20);
+  expect(struck.tested).toBeLessThan(60);
 });
 
 it('a variant that breaks it is found out, and how', () => {
@@ -24,4 +28,9 @@ it('a variant that breaks it is found out, and how', () => {
 
 it('a variant that promises nothing is not struck', () => {
   expect(struckWith({ ...always, expect: {} })).toEqual([]);
+});
+
+it('nor is one whose own script empties a disk', () => {
+  const struck = [...strikeAll([recovery], 1, 1)].map(({ variant }) => variant);
+  expect(struck).toEqual(['its-log', 'snapshot-and-log', 'as-a-new-member']);
 });

@@ -1,21 +1,25 @@
 /**
  * Random runs with random faults of one variant after the other, for what lessons promise whatever
- * happens. A variant that promises nothing of the kind has none.
+ * happens. A variant that promises nothing of the kind has none, nor has one that empties a disk.
  */
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
-import { builtOf, runBuilt } from '../../sim-core/run/run.ts';
+import { standardStepper } from '../../sim-core/kernel/stepper.ts';
+import { checkInterventions } from '../../sim-core/run/check-script.ts';
 import type { Lesson, Variant } from '../../sim-core/run/lesson.ts';
+import { builtOf, runBuilt, type RunResult } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
-import { pickWith } from './pick.ts';
-import { brokenPromises, emptiesDisks, promisesWhateverHappens } from './promises.ts';
-import { randomSpec } from './random-spec.ts';
+import { pickWith, type Pick } from './pick.ts';
+import { brokenPromises, emptiesDisks, promisedWhateverHappens } from './promises.ts';
+import { randomFaults } from './random-faults.ts';
+import { calmSpec, hear } from './random-spec.ts';
 
 export interface Struck {
   readonly scenario: string;
   readonly variant: string;
-  /** Runs in which the promises counted. */
   readonly runs: number;
+  /** Those in which each promise had something to be judged by. */
+  readonly tested: number;
   /** The first run that broke one. */
   readonly broken: { readonly spec: RunSpec; readonly verdicts: readonly Verdict[] } | null;
 }
@@ -26,10 +30,15 @@ export function* strikeAll(
   seed: number,
 ): Generator<Struck> {
   for (const scenario of scenarios) {
-    for (const variant of scenario.lesson.variants.filter(promisesWhateverHappens)) {
+    for (const variant of scenario.lesson.variants.filter((one) => isAsked(scenario, one))) {
       yield strike(scenario, variant, { count, seed });
     }
   }
+}
+
+function isAsked(scenario: Scenario, variant: Variant): boolean {
+  if (promisedWhateverHappens(variant).length === 0) return false;
+  return !emptiesDisks(builtOf(scenario, { variant: variant.id, parameters: {} }).script);
 }
 
 interface Luck {
@@ -39,16 +48,34 @@ interface Luck {
 
 function strike(scenario: Scenario, variant: Variant, { count, seed }: Luck): Struck {
   const lesson: Lesson = { ...scenario.lesson, variants: [variant] };
-  const names = { scenario: lesson.id, variant: variant.id };
-  let runs = 0;
-  for (let n = 0; runs < count; n++) {
-    const spec = randomSpec({ ...scenario, lesson }, pickWith(seed, `struck ${variant.id} ${n}`));
-    const built = builtOf(scenario, spec);
-    if (spec.interventions.length === 0 || emptiesDisks(spec, built.script)) continue;
-    runs++;
-    const { verdicts } = runBuilt(built, spec);
-    const broken = brokenPromises(lesson, spec, built.script, verdicts);
-    if (broken.length > 0) return { ...names, runs, broken: { spec, verdicts: broken } };
+  const promised = promisedWhateverHappens(variant);
+  const isTested = ({ claim, premises }: Verdict) => premises > 0 || !promised.includes(claim);
+  const struck = { scenario: lesson.id, variant: variant.id, runs: 0, tested: 0, broken: null };
+  for (let n = 0; ; n++) {
+    const pick = pickWith(seed, `struck ${lesson.id} ${variant.id} ${n}`);
+    for (const { spec, verdicts } of batch(scenario, calmSpec(lesson, pick), pick)) {
+      struck.runs++;
+      if (verdicts.every(isTested)) struck.tested++;
+      const broken = brokenPromises(lesson, spec, [], verdicts);
+      if (broken.length > 0) return { ...struck, broken: { spec, verdicts: broken } };
+      if (struck.runs === count) return struck;
+    }
   }
-  return { ...names, runs, broken: null };
+}
+
+/** So many runs have the same parameters: to build their charts takes as long as to make a few. */
+const BATCH = 25;
+
+/** Each with a seed and faults of its own. Throws if the run without faults does. */
+function* batch(scenario: Scenario, calm: RunSpec, pick: Pick): Generator<RunResult> {
+  const built = builtOf(scenario, calm);
+  const how = { stepper: standardStepper(), isAnonymous: true };
+  const heard = hear(scenario, calm);
+  if (heard === null) throw new Error(`This run throws: ${JSON.stringify(calm)}`);
+  for (let n = 0; n < BATCH; n++) {
+    const interventions = randomFaults(heard, pick);
+    if (interventions.length === 0 || emptiesDisks(interventions)) continue;
+    if (!checkInterventions(interventions, built.nodes, built.script).ok) continue;
+    yield runBuilt(built, { ...calm, seed: pick.below(2 ** 32), interventions }, how);
+  }
 }
