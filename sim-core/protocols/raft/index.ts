@@ -124,6 +124,7 @@ export function raftServer(name: NodeId, options: RaftOptions): NodeSpec {
     timers: timersOf(options),
     durable: ['currentTerm', 'votedFor', 'log'],
   };
+  // The snapshot first: a write that is torn must not leave the short log alone.
   const compacts = { durable: ['snapshot', ...part.durable, 'firstIndex'], records: [LOG_RECORD] };
   const whole: Part = {
     ...part,

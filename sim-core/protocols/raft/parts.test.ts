@@ -1,36 +1,78 @@
 /** One server and its parts, input by input: what a run would show only with much luck. */
 import { describe, expect, it } from 'vitest';
 import { configurationOf } from './configuration.ts';
-import { sentBy, startServer } from './testing/one-server.ts';
+import { termAt } from './log.ts';
+import { answer, elect, leading, sentBy, startServer, told } from './testing/one-server.ts';
 import { entry } from './testing/servers.ts';
-
-/** S1 leads in term 1, with S2 and S3; its no-op is committed. */
-function leading(options) {
-  const driven = startServer(options);
-  driven.take({ type: 'electionTimeout', key: '' });
-  driven.take({ type: 'RequestVoteReply', from: 'S2', term: 1, voteGranted: true });
-  answer(driven, { matchIndex: 1, round: driven.server.reading?.round });
-  return driven;
-}
-
-function answer(driven, { from = 'S2', term = 1, matchIndex, round }) {
-  const said = { success: true, conflict: null, matchIndex, round };
-  return driven.take({ type: 'AppendEntriesReply', from, term, ...said });
-}
 
 function ask(driven, request = 'A#1') {
   return driven.take({ type: 'ClientQuery', from: 'A', request, query: { op: 'read' } });
 }
 
-const told = (effects) => sentBy(effects).filter(({ type }) => type === 'ClientReply');
+const setsTimer = (effects, name) =>
+  effects.some(({ type, params }) => type === 'setTimer' && params.name === name);
 
-it('a candidate that has not won in time asks again before it raises its term', () => {
-  const driven = startServer({ preVote: 'full' });
-  driven.take({ type: 'electionTimeout', key: '' });
-  driven.take({ type: 'PreVoteReply', from: 'S2', term: 0, nextTerm: 1, voteGranted: true });
-  expect(driven.state).toBe('candidate');
-  driven.take({ type: 'electionTimeout', key: '' });
-  expect([driven.state, driven.server.currentTerm]).toEqual(['preCandidate', 1]);
+const HEARTBEAT = {
+  ...{ type: 'AppendEntries', term: 1, leaderId: 'S2', from: 'S2' },
+  ...{ prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 },
+};
+
+describe('with PreVote', () => {
+  const asks = { from: 'S3', candidateId: 'S3', lastLogIndex: 9, lastLogTerm: 9 };
+  const isGranted = (effects) => sentBy(effects)[0].payload.voteGranted;
+
+  function asking() {
+    const driven = startServer({ preVote: 'full' }, { currentTerm: 1 });
+    driven.take({ type: 'electionTimeout', key: '' });
+    expect(driven.state).toBe('preCandidate');
+    return driven;
+  }
+
+  it('a candidate that has not won in time asks again before it raises its term', () => {
+    const driven = asking();
+    driven.take({ type: 'PreVoteReply', from: 'S2', term: 1, nextTerm: 2, voteGranted: true });
+    expect(driven.state).toBe('candidate');
+    driven.take({ type: 'electionTimeout', key: '' });
+    expect([driven.state, driven.server.currentTerm]).toEqual(['preCandidate', 2]);
+  });
+
+  it('a server that asks learns of a newer term by a refusal', () => {
+    const driven = asking();
+    driven.take({ type: 'PreVoteReply', from: 'S2', term: 7, nextTerm: 2, voteGranted: false });
+    expect([driven.state, driven.server.currentTerm]).toEqual(['follower', 7]);
+  });
+
+  it('a server that asks follows a leader of its own term', () => {
+    const driven = asking();
+    driven.take(HEARTBEAT);
+    expect([driven.state, driven.server.leaderId]).toEqual(['follower', 'S2']);
+  });
+
+  it('a leader says no', () => {
+    const driven = leading({ preVote: 'full' });
+    expect(isGranted(driven.take({ type: 'PreVote', nextTerm: 9, ...asks }))).toBe(false);
+  });
+
+  it('a yes puts no election off', () => {
+    const effects = startServer({ preVote: 'full' }).take({
+      type: 'PreVote',
+      nextTerm: 9,
+      ...asks,
+    });
+    expect([isGranted(effects), setsTimer(effects, 'electionTimeout')]).toEqual([true, false]);
+  });
+
+  it('a vote that was granted is no word of a leader', () => {
+    const driven = startServer({ preVote: 'full' });
+    expect(isGranted(driven.take({ type: 'RequestVote', term: 9, ...asks }))).toBe(true);
+    expect(isGranted(driven.take({ type: 'PreVote', nextTerm: 10, ...asks }))).toBe(true);
+  });
+
+  it('a server that is told to stand does not ask', () => {
+    const driven = startServer({ preVote: 'full', transfers: true }, { currentTerm: 1 });
+    driven.take({ type: 'TimeoutNow', term: 1, leaderId: 'S2', from: 'S2' });
+    expect([driven.state, driven.server.currentTerm]).toEqual(['candidate', 2]);
+  });
 });
 
 describe('a read', () => {
@@ -41,6 +83,35 @@ describe('a read', () => {
     expect(told(answer(driven, { term: 0, matchIndex: 1, round }))).toEqual([]);
     expect(told(answer(driven, { matchIndex: 1, round: round - 1 }))).toEqual([]);
     expect(told(answer(driven, { matchIndex: 1, round }))).toHaveLength(1);
+  });
+
+  it('may be confirmed by a refusal', () => {
+    const driven = leading({ reads: 'readIndex' });
+    driven.take({ type: 'AppendEntriesReply', from: 'S2', term: 2 });
+    elect(driven);
+    answer(driven, { term: 3, matchIndex: 2 });
+    ask(driven);
+    const conflict = { prevLogIndex: 1, conflictTerm: null, conflictIndex: 1 };
+    const refusal = { from: 'S3', term: 3, success: false, matchIndex: 0, conflict, round: 1 };
+    expect(told(driven.take({ type: 'AppendEntriesReply', ...refusal }))).toHaveLength(1);
+  });
+
+  it('that was refused in one term is not answered in the next', () => {
+    const driven = leading({ reads: 'readIndex' });
+    ask(driven);
+    const [refused] = told(driven.take({ type: 'AppendEntriesReply', from: 'S2', term: 2 }));
+    expect(refused.payload.status).toBe('NOT_LEADER');
+    elect(driven);
+    expect(told(answer(driven, { term: 3, matchIndex: 2, round: 1 }))).toEqual([]);
+  });
+
+  it('that a follower is asked again waits for the answer to the second time', () => {
+    const driven = startServer({ reads: 'readIndex', followersRead: true });
+    driven.take(HEARTBEAT);
+    const [first, second] = [1, 2].map(() => sentBy(ask(driven))[0].payload.id);
+    const reply = (id) => driven.take({ type: 'ReadIndexReply', from: 'S2', id, readIndex: 0 });
+    expect(told(reply(first))).toEqual([]);
+    expect(told(reply(second))).toHaveLength(1);
   });
 
   it('is answered at once under a lease, and no longer when that is over', () => {
@@ -91,6 +162,24 @@ describe('a server that restarts', () => {
 });
 
 describe('a server that restarts after half of a write', () => {
+  it('has lost nothing, wherever the write of a snapshot was torn', () => {
+    const options = { snapshotAfter: 2 };
+    const driven = startServer(options);
+    driven.take({ ...HEARTBEAT, entries: [1, 1, 1].map(entry) });
+    const before = driven.server;
+    driven.take({ ...HEARTBEAT, prevLogIndex: 3, prevLogTerm: 1, leaderCommit: 2 });
+    const { durable, records } = driven.part;
+    for (let written = 0; written <= durable.length; written++) {
+      const some = durable.slice(0, written);
+      const whole = [...some, ...records.filter((one) => some.includes(one[0])).flat()];
+      const disk = durable.map((field) => {
+        return [field, (whole.includes(field) ? driven.server : before)[field] ?? null];
+      });
+      const { server } = startServer(options, Object.fromEntries(disk));
+      expect(server.lastApplied + server.log.length).toBe(3);
+    }
+  });
+
   it('throws away what the snapshot was to replace', () => {
     const brought = { lastIndex: 2, lastTerm: 2, state: 'x', sessions: {}, clock: 0 };
     const snapshot = { ...brought, configuration: configurationOf(['S1', 'S2', 'S3']) };
@@ -111,6 +200,39 @@ describe('a snapshot', () => {
     const types = effects.map(({ type }) => type);
     expect(types.indexOf('persist')).toBeGreaterThan(-1);
     expect(types.indexOf('persist')).toBeLessThan(types.indexOf('reply'));
+  });
+
+  it('brings sessions, members and the time, and is word of the leader', () => {
+    const driven = startServer({ snapshotAfter: 9, changes: 'joint', sessionTimeout: 1000 });
+    const sessions = { 2: { sequenceNum: 1, response: 'x', lastActive: 70 } };
+    const effects = driven.take({
+      ...{ ...brings, lastIndex: 4, lastTerm: 1, lastConfig: configurationOf(['S1', 'S2']) },
+      data: { ...data, sessions, clock: 70 },
+    });
+    expect(setsTimer(effects, 'electionTimeout')).toBe(true);
+    expect(driven.server).toMatchObject({ sessions, configuration: { voters: ['S1', 'S2'] } });
+    elect(driven);
+    expect(driven.server.log).toMatchObject([{ term: 2, clock: 70 }]);
+  });
+
+  it('of a leader of an older term is refused', () => {
+    const driven = startServer({ snapshotAfter: 9 }, { currentTerm: 2 });
+    const effects = driven.take({ ...brings, lastIndex: 4, lastTerm: 1, lastConfig, data });
+    expect(sentBy(effects)[0].payload).toEqual({ term: 2, matchIndex: 0 });
+    expect(driven.server).toMatchObject({ lastApplied: 0, leaderId: null });
+  });
+
+  it('has the time of its last entry', () => {
+    const driven = startServer({ snapshotAfter: 1, sessionTimeout: 1000 });
+    driven.take({ ...HEARTBEAT, entries: [{ ...entry(1), clock: 70 }] });
+    driven.take({ ...HEARTBEAT, prevLogIndex: 1, prevLogTerm: 1, leaderCommit: 1 });
+    expect(driven.server).toMatchObject({ snapshot: { clock: 70 }, log: [] });
+  });
+
+  it('leaves the terms before its end unknown: none is that of an empty log', () => {
+    const snapshot = { lastIndex: 4, lastTerm: 1, configuration: lastConfig, ...data };
+    const terms = [0, 3, 4].map((index) => termAt({ snapshot, log: [], firstIndex: 5 }, index));
+    expect(terms).toEqual([0, -1, 1]);
   });
 
   it('takes no server back to an older state', () => {
@@ -189,6 +311,16 @@ describe('a leader that hands over', () => {
     expect(answered.payload.status).toBe('NOT_LEADER');
   });
 
+  it('changes no members until that is over', () => {
+    const driven = leading({ transfers: true, changes: 'repaired' });
+    driven.take(transferTo('S3'));
+    const command = { op: 'RemoveServer', oldServer: 'S3' };
+    driven.take({ type: 'RemoveServer', from: 'P', clientId: 'P', sequenceNum: 1, command });
+    expect(driven.server.configuration.voters).toEqual(['S1', 'S2', 'S3']);
+    driven.take({ type: 'transferTimeout', key: '' });
+    expect(driven.server.configuration.voters).toEqual(['S1', 'S2']);
+  });
+
   it('leaves no joint configuration meanwhile, and begins no session', () => {
     const driven = leading({ transfers: true, changes: 'joint', sessionTimeout: 1000 });
     const command = { op: 'RemoveServer', oldServer: 'S2' };
@@ -208,7 +340,9 @@ describe('a leader that hands over', () => {
     driven.take(transferTo('S3'));
     const [answered] = told(driven.take({ type: 'transferTimeout', key: '' }));
     expect(answered.payload.status).toBe('TIMEOUT');
-    expect(driven.state).toBe('leader');
+    const command = { op: 'write', value: 1 };
+    driven.take({ type: 'ClientRequest', from: 'A', clientId: 'A', sequenceNum: 1, command });
+    expect(driven.server.log).toHaveLength(2);
   });
 });
 

@@ -155,7 +155,7 @@ function timeoutNow() {
 function inAnyState(settings: Settings) {
   const { snapshotAfter } = settings;
   const isDue = (server: Server) => isSnapshotDue(server, snapshotAfter ?? Infinity);
-  // Saved before the log is cut: a crash in between leaves both.
+  // The disk has the snapshot before the short log (`index.ts`): a crash in between leaves both.
   const compact = [update(takeSnapshot), persist(), update(cutLog), persist()];
   const forget = { leaderTimeout: { actions: update(elections.forgetLeader) } };
   return {

@@ -3,6 +3,7 @@ import { assert } from '../../../base/assert.ts';
 import type { Json } from '../../../base/json.ts';
 import { ms } from '../../../base/time.ts';
 import type { Effect, Payload } from '../../../kernel/effects.ts';
+import type { Part } from '../../../kernel/part.ts';
 import { standardStepper, type Input } from '../../../kernel/stepper.ts';
 import { raftServer, register, type RaftOptions } from '../index.ts';
 import type { Server } from '../server.ts';
@@ -12,6 +13,7 @@ export interface Driven {
   take(input: Input): readonly Effect[];
   readonly server: Server;
   readonly state: Json;
+  readonly part: Part;
 }
 
 /** S1 of three, with this on its disk. */
@@ -35,6 +37,7 @@ export function startServer(options: Partial<RaftOptions>, disk: Payload | null 
   };
   let { state } = stepper.start(machine, told);
   return {
+    part,
     take(input) {
       const stepped = stepper.step(machine, state, input);
       ({ state } = stepped);
@@ -47,6 +50,41 @@ export function startServer(options: Partial<RaftOptions>, disk: Payload | null 
       return state.value as Json;
     },
   };
+}
+
+/** S1 leads in term 1, with S2 and S3; its no-op is committed. */
+export function leading(options: Partial<RaftOptions>): Driven {
+  const driven = startServer(options);
+  elect(driven);
+  answer(driven, { matchIndex: 1, round: driven.server.reading?.round });
+  return driven;
+}
+
+/** Its time is over, and S2 votes for it. */
+export function elect(driven: Driven): void {
+  driven.take({ type: 'electionTimeout', key: '' });
+  const term = driven.server.currentTerm;
+  driven.take({ type: 'PreVoteReply', from: 'S2', term, nextTerm: term + 1, voteGranted: true });
+  const won = { from: 'S2', term: driven.server.currentTerm, voteGranted: true };
+  driven.take({ type: 'RequestVoteReply', ...won });
+}
+
+interface Accepted {
+  readonly from?: string;
+  readonly term?: number;
+  readonly matchIndex: number;
+  readonly round?: number | undefined;
+}
+
+/** A follower, S2 unless it is said otherwise, has taken entries. */
+export function answer(driven: Driven, accepted: Accepted): readonly Effect[] {
+  const usual = { from: 'S2', term: 1, success: true, conflict: null };
+  return driven.take({ type: 'AppendEntriesReply', ...usual, ...accepted });
+}
+
+/** What it tells clients. */
+export function told(effects: readonly Effect[]): readonly Sent[] {
+  return sentBy(effects).filter(({ type }) => type === 'ClientReply');
 }
 
 /** What it sends and answers, one after the other. */

@@ -1,0 +1,115 @@
+/** One server while members change, input by input. */
+import { describe, expect, it } from 'vitest';
+import { configurationOf } from './configuration.ts';
+import { answer, elect, leading, sentBy, startServer, told } from './testing/one-server.ts';
+import { entry } from './testing/servers.ts';
+
+const THREE = ['S1', 'S2', 'S3'];
+const FOUR = { servers: [...THREE, 'S4'], members: THREE, changes: 'repaired' };
+
+function operate(driven, command) {
+  return driven.take({ type: command.op, from: 'O', clientId: 'O', sequenceNum: 1, command });
+}
+
+function write(driven, sequenceNum) {
+  const command = { op: 'write', value: sequenceNum };
+  return driven.take({ type: 'ClientRequest', from: 'A', clientId: 'A', sequenceNum, command });
+}
+
+/** The first entry of a log, from S2. */
+function brings(driven, first) {
+  const from = { term: first.term, leaderId: 'S2', from: 'S2', leaderCommit: 0 };
+  driven.take({
+    type: 'AppendEntries',
+    ...from,
+    prevLogIndex: 0,
+    prevLogTerm: 0,
+    entries: [first],
+  });
+}
+
+const statuses = (effects) => told(effects).map(({ payload }) => payload.status);
+
+it('a configuration that is cut off a log brings the one before it back', () => {
+  const driven = startServer(FOUR);
+  brings(driven, { ...entry(1), configuration: configurationOf(['S1', 'S2']) });
+  expect(driven.server.configuration.voters).toEqual(['S1', 'S2']);
+  brings(driven, entry(2));
+  expect(driven.server.configuration.voters).toEqual(THREE);
+});
+
+it('a smaller majority commits at once what it has already', () => {
+  const driven = leading({ servers: ['S1', 'S2'], changes: 'repaired' });
+  expect(statuses(write(driven, 1))).toEqual([]);
+  expect(statuses(operate(driven, { op: 'RemoveServer', oldServer: 'S2' }))).toEqual(['OK', 'OK']);
+});
+
+it('a new leader leaves the joint configuration that another one began', () => {
+  const driven = startServer({ changes: 'joint' });
+  const configuration = { ...configurationOf(['S1', 'S2']), outgoing: THREE };
+  brings(driven, { ...entry(1), configuration });
+  elect(driven);
+  answer(driven, { term: 2, matchIndex: 2 });
+  expect(driven.server.configuration).toEqual(configurationOf(['S1', 'S2']));
+});
+
+describe('a learner', () => {
+  it('gets entries', () => {
+    const driven = leading(FOUR);
+    const sent = sentBy(operate(driven, { op: 'AddLearner', newServer: 'S4' }));
+    expect(sent.map(({ to }) => to)).toEqual(['S2/raft', 'S3/raft', 'S4/raft']);
+  });
+
+  it('votes if it is asked: it may be a voter, and not know yet', () => {
+    const driven = startServer(FOUR);
+    const configuration = { ...configurationOf(['S2', 'S3']), learners: ['S1'] };
+    brings(driven, { ...entry(1), configuration });
+    const asks = { from: 'S3', candidateId: 'S3', term: 2, lastLogIndex: 2, lastLogTerm: 1 };
+    const [vote] = sentBy(driven.take({ type: 'RequestVote', ...asks }));
+    expect(vote.payload.voteGranted).toBe(true);
+  });
+});
+
+describe('a server that is added', () => {
+  const ADD = { op: 'AddServer', newServer: 'S4' };
+  const ROUND_IS_LONG = { type: 'roundTimeout', key: '' };
+
+  it('has until the next check to answer', () => {
+    const driven = leading({ ...FOUR, catchesUp: false, stepsDownWithoutQuorum: true });
+    operate(driven, ADD);
+    driven.take({ type: 'quorumTimeout', key: '' });
+    expect(driven.state).toBe('leader');
+  });
+
+  it('is given up if it gets no further for an election timeout', () => {
+    const driven = leading(FOUR);
+    operate(driven, ADD);
+    expect(statuses(driven.take(ROUND_IS_LONG))).toEqual(['TIMEOUT']);
+    expect(driven.server.configuration.voters).toEqual(THREE);
+  });
+
+  /** Two commands come in each round: S4 has all that was there when that began, and no more. */
+  function afterTenRounds(slow) {
+    const driven = leading(FOUR);
+    operate(driven, ADD);
+    let effects = [];
+    for (let round = 1; round <= 10; round++) {
+      const { until } = driven.server.changing.catchUp;
+      for (const n of [0, 1]) write(driven, 2 * round + n);
+      if (round === slow) {
+        answer(driven, { from: 'S4', matchIndex: until - 1 });
+        expect(statuses(driven.take(ROUND_IS_LONG))).toEqual([]);
+      }
+      effects = answer(driven, { from: 'S4', matchIndex: until });
+    }
+    return { told: statuses(effects), voters: driven.server.configuration.voters };
+  }
+
+  it('votes after ten rounds, if the last was short', () => {
+    expect(afterTenRounds(9)).toEqual({ told: [], voters: FOUR.servers });
+  });
+
+  it('is given up if the last was not', () => {
+    expect(afterTenRounds(10)).toEqual({ told: ['TIMEOUT'], voters: THREE });
+  });
+});
