@@ -30,7 +30,9 @@ import type { TimelineProps } from './props.ts';
 export function Timeline(props: TimelineProps) {
   const { trace, spans } = props;
   const sheet = useRef<HTMLDivElement>(null);
+  const figure = useRef<HTMLElement>(null);
   const size = useSize(sheet);
+  const room = useSize(figure)?.height ?? 0;
   const survey = surveyOf(trace, spans);
   const lanes = useMemo(() => firstArrangement(trace), [trace]);
   const arrangement = props.arrangement ?? lanes;
@@ -40,7 +42,7 @@ export function Timeline(props: TimelineProps) {
   const scene = useScene(props, size, { logs, scrolled: pins ? scrolled : 0 });
   const minHeight = leastHeight(survey, arrangement);
   return (
-    <figure className={styles.timeline}>
+    <figure ref={figure} className={styles.timeline}>
       <div className={styles.scroller} onScroll={(event) => setScrolled(topOf(event))}>
         <div ref={sheet} className={styles.sheet} style={{ minHeight }}>
           {scene && <Surface {...props} scene={scene} title={titleOf(trace)} />}
@@ -55,7 +57,7 @@ export function Timeline(props: TimelineProps) {
           {scene && props.view && <FitButton onFit={() => props.onView(null)} />}
         </div>
       </div>
-      <Caption trace={trace}>
+      <Caption trace={trace} room={room}>
         {scene && scene.sheet.hidden.length > 0 && (
           <HiddenNote
             count={scene.sheet.hidden.length}

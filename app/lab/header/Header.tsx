@@ -24,7 +24,8 @@ export function Header({ run }: { readonly run: OpenRun }) {
   const said =
     (spec.interventions.length > 0 ? CHANGES : 0) +
     (replayed ? REPLAYED : 0) +
-    (run.solved === null ? 0 : SOLVED);
+    (run.solved === null ? 0 : SOLVED) +
+    Math.max(0, LETTER * longestVerdict(run) - VERDICT);
   const room = useMemo(() => roomFor(lesson, said), [lesson, said]);
   const [tight, folded] = [useMedia(room.inOneRow), useMedia(room.sideBySide)];
   return (
@@ -59,6 +60,12 @@ export function Header({ run }: { readonly run: OpenRun }) {
   );
 }
 
+/** In letters, of all that may happen in its lesson: what can be turned stays in its row. */
+function longestVerdict({ lesson, trace }: OpenRun): number {
+  const { happened = {} } = trace.data.guide ?? {};
+  return Math.max(0, ...lesson.claims.map(({ name }) => happened[name]?.length ?? 0));
+}
+
 interface Room {
   /** Too little for what can be turned between the title and the verdict: it gets a second row. */
   readonly inOneRow: MediaQueryList;
@@ -80,6 +87,8 @@ function roomFor({ title, variants, parameters }: Lesson, said: number): Room {
 
 /** In pixels, about: all that is always in the first row, a button without its words, a letter. */
 const FURNITURE = 690;
+/** So much of that is for the words of a verdict. */
+const VERDICT = 150;
 const BUTTON = 22;
 const LETTER = 6.8;
 /** With the air about them. */
