@@ -166,6 +166,8 @@ function valuesOf({ content, value, comparand, ...others }: Fields): string {
     const words = given(held);
     // A switch that is on: `NX`.
     if (held === true) return field;
+    // `RemoveServer S2` says it.
+    if (field.endsWith('Server')) return words;
     if (isOfRecords(held)) return count(held.length, field.replace(/ies$/, 'y').replace(/s$/, ''));
     return words === null ? null : `${field} ${words}`;
   });

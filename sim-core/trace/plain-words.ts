@@ -51,7 +51,8 @@ function inShort(value: Json | undefined): string {
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   if (Array.isArray(value)) return value.map((one) => inShort(one as Json)).join(' ');
   if (!isRecord(value)) return String(value);
-  return 'op' in value ? inShort(Object.values(value)) : Object.keys(value).join(', ');
+  const { op, ...others } = value;
+  return op === undefined ? Object.keys(value).join(', ') : inShort([op, ...Object.values(others)]);
 }
 
 /** The same data, where there is nothing to say otherwise. What it is about stands first. */
