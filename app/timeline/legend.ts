@@ -45,6 +45,8 @@ export const FIRST: readonly string[] = [
     'shares',
     'queue',
     'lease',
+    'round',
+    'unanswered',
     'work',
     'inbox',
     'timer',

@@ -22,11 +22,12 @@ import { held } from './marks/held.ts';
 import { holdings } from './marks/holdings.ts';
 import { inbox } from './marks/inbox.ts';
 import { lanes } from './marks/lanes.ts';
-import { leases } from './marks/leases.ts';
+import { leases } from './marks/strips/leases.ts';
 import { minimapOf } from './marks/minimap.ts';
 import { order } from './marks/order.ts';
 import { outages } from './marks/outages.ts';
 import { profiles } from './marks/profiles.ts';
+import { readRounds } from './marks/strips/read-rounds.ts';
 import { requestPath } from './marks/request-path.ts';
 import { rings } from './marks/rings.ts';
 import type { Sheet } from './sheet/sheet.ts';
@@ -55,6 +56,7 @@ export const MARKS = {
   inbox,
   holdings,
   leases,
+  readRounds,
   drops,
   attempts,
   bands,

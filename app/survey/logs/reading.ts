@@ -3,15 +3,15 @@
  * round of heartbeats that it sent after they came (Ongaro's thesis, section 6.4).
  */
 import { allOf, count } from '../../../sim-core/base/numbers-in-words.ts';
-import type { Json } from '../../../sim-core/base/json.ts';
 import { fieldsOf, type DataFields } from '../../words/words.ts';
+import { awaitedIn } from './read-rounds.ts';
 
 /** "round 3 of heartbeats: S2 has answered; 1 read waits for a majority"; null where none waits. */
 export function readingWords({ reading }: DataFields): string | null {
   const { acknowledged, waiting } = fieldsOf(reading ?? null);
   if (!Array.isArray(waiting) || waiting.length === 0) return null;
   const reads = `${count(waiting.length, 'read')} ${waiting.length === 1 ? 'waits' : 'wait'}`;
-  const rounds = waiting.map((read) => Number(fieldsOf(read as Json)['round'])).filter(Boolean);
+  const rounds = awaitedIn(reading ?? null);
   // Without a round they wait until the leader knows all that is committed.
   if (rounds.length === 0) return `first entry is not committed yet: ${reads} for that`;
   const round = Math.min(...rounds);

@@ -74,14 +74,17 @@ export function sketch(scene: Scene): string {
   return lines.join('\n');
 }
 
-function heldLines({ held, leases, holdings: { holdings, queue } }: Scene): string[] {
+function heldLines(scene: Scene): string[] {
+  const { held, leases, readRounds } = scene;
+  const { holdings, queue } = scene.holdings;
+  const strips = [...leases, ...readRounds];
   return [
     ...held.map((one) => `held ${one.text} ${box(one)}${said(one.label)}`),
     ...holdings.map(
       (one) => `${one.isShared ? 'shared' : 'alone'} ${box(one)} #${one.event}${said(one.label)}`,
     ),
     ...queue.map((one) => `queue ${box(one)} #${one.event}${said(one.label)}`),
-    ...leases.map((one) => `${one.name} ${box(one)} #${one.event}${said(one.label)}`),
+    ...strips.map((one) => `${one.name} ${box(one)} #${one.event}${said(one.label)}`),
   ];
 }
 

@@ -42,6 +42,7 @@ export const states: readonly Fixture[] = [
   },
   { name: 'lock', trace: recorded(['S1'], lock()) },
   { name: 'two-leases', trace: recorded(['S1', 'S2'], leases()) },
+  { name: 'read-rounds', trace: recorded(['S1'], readRounds()) },
   { name: 'profile', trace: recorded(['S1', 'S2', 'S3'], crowded()) },
 ];
 
@@ -172,6 +173,16 @@ function leases(): WrittenEvent[] {
   const data = { resource: 'lease', mode: 'exclusive' };
   const caused = events.map((one, at) => (one.type === 'leads' ? { ...one, cause: at - 1 } : one));
   return [...caused, { ms: 27, kind: 'fact', node: 'S1', type: 'releases', data }, end(40, 'S1')];
+}
+
+/** A majority answers S1's first round, and none its second. */
+function readRounds(): WrittenEvent[] {
+  const waits = (ms: number, round: number, waiting: readonly { round: number }[]) => {
+    const context = { currentTerm: 1, reading: { round, waiting } };
+    return { ms, kind: 'step', node: 'S1', state: 'leader', context } as const;
+  };
+  const first = [waits(3, 1, [{ round: 1 }]), waits(6, 1, [])];
+  return [...first, waits(14, 2, [{ round: 2 }]), waits(24, 0, []), end(40, 'S1')];
 }
 
 /** More events than there are places for dots, the more the later; and not the same everywhere. */

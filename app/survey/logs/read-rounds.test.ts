@@ -1,0 +1,36 @@
+/** The rounds of heartbeats for which reads waited. */
+import { expect, it } from 'vitest';
+import { recorded, surveyed } from '../../timeline/testing/recorded.ts';
+import { readRoundsOf } from './read-rounds.ts';
+
+/** S1 in this round, with reads that wait for those. */
+const reading = (ms, round, ...awaited) => {
+  const context = { reading: { round, waiting: awaited.map((one) => ({ round: one })) } };
+  return { ms, kind: 'step', node: 'S1', state: round > 0 ? 'leader' : 'follower', context };
+};
+
+function toldOf(...events) {
+  const trace = recorded(['S1'], [...events, { ms: 50, kind: 'note', node: 'S1' }]);
+  return readRoundsOf(surveyed(trace)).rounds.map(({ round, from, until, isAnswered }) => {
+    return [round, from / 1000, until / 1000, isAnswered];
+  });
+}
+
+it('each lasts until a majority has answered it, and then the next is waited for', () => {
+  const events = [reading(2, 1, 1), reading(4, 2, 1, 2), reading(6, 2, 2), reading(9, 2)];
+  expect(toldOf(...events)).toEqual([
+    [1, 2, 6, true],
+    [2, 6, 9, true],
+  ]);
+});
+
+it('is not answered if the leader steps down, dies, or waits to the end', () => {
+  const crash = { ms: 8, kind: 'crash', node: 'S1', state: null };
+  expect(toldOf(reading(2, 1, 1), reading(7, 0))).toEqual([[1, 2, 7, false]]);
+  expect(toldOf(reading(2, 1, 1), crash)).toEqual([[1, 2, 8, false]]);
+  expect(toldOf(reading(2, 1, 1))).toEqual([[1, 2, 50, false]]);
+});
+
+it('a read that waits for the leader’s first entry has none yet', () => {
+  expect(toldOf(reading(2, 1, 0))).toEqual([]);
+});

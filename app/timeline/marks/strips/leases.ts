@@ -1,0 +1,53 @@
+/**
+ * The lease of a server that leads, under its lane. Two leaders that have one at the same time are
+ * seen by two of them, one above the other:
+ *
+ *     S1 ──▐ leader · term 1           ▌──
+ *          ▭▭▭▭▭▭▭▭▭▭ lease
+ *     S2 ────────────▐ leader · term 2 ▌──
+ *                    ▭▭▭▭▭▭▭▭▭▭ lease
+ */
+import { fillBox, strokeBox, type Brush } from '../../../canvas/brush.ts';
+import type { Point } from '../../../canvas/geometry.ts';
+import type { Palette } from '../../../canvas/palette.ts';
+import { leasesOf } from '../../../survey/logs/leases.ts';
+import type { Drawing } from '../../sheet/drawing.ts';
+import { boxPath, type LegendEntry } from '../../sheet/legend-entry.ts';
+import { longestIn } from '../bands.ts';
+import { stripAt, stripUnder, writeStrips, type Strip } from './strip.ts';
+
+interface Leases {
+  readonly leases: readonly Strip[];
+}
+
+export const leases = {
+  layOut(drawing: Drawing): readonly Strip[] {
+    const { leases: all, intervals } = leasesOf(drawing.survey);
+    return longestIn(drawing, intervals).flatMap((number) => {
+      const lease = all[number];
+      return lease ? (stripUnder(drawing, lease, [lease.name]) ?? []) : [];
+    });
+  },
+
+  paint(brush: Brush, { leases: marks }: Leases, palette: Palette): void {
+    for (const box of marks) {
+      fillBox(brush, box, palette.accentSoft, 2);
+      strokeBox(brush, box, { color: palette.accent, width: 1.4 }, 2);
+    }
+  },
+
+  paintWords: (brush: Brush, scene: Leases, palette: Palette) =>
+    writeStrips(brush, scene.leases, palette),
+
+  eventAt: (scene: Leases, point: Point) => stripAt(scene.leases, point),
+
+  legend: [
+    {
+      kind: 'lease',
+      words: 'has a lease',
+      swatch: [{ path: boxPath(1, 4, [24, 6], 2), color: 'accent', fill: 'accentSoft' }],
+      isIn: ({ leases: marks }) => marks.length > 0,
+      eventsIn: (survey) => leasesOf(survey).leases.map(({ event }) => event),
+    },
+  ] satisfies readonly LegendEntry<Leases>[],
+};

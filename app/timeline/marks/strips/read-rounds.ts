@@ -1,0 +1,69 @@
+/**
+ * Reads that wait at a leader for a round of heartbeats, under its lane. One that no majority
+ * answered is dashed:
+ *
+ *     S1 ──▐ leader · term 1                 ▌──
+ *            ▮ round 1    ┌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌┐ round 2: no majority
+ */
+import { fillBox, strokeBox, type Brush } from '../../../canvas/brush.ts';
+import type { Point } from '../../../canvas/geometry.ts';
+import type { Palette } from '../../../canvas/palette.ts';
+import { readRoundsOf } from '../../../survey/logs/read-rounds.ts';
+import type { Drawing } from '../../sheet/drawing.ts';
+import { boxPath, type LegendEntry } from '../../sheet/legend-entry.ts';
+import { stripAt, stripUnder, writeStrips, type Strip } from './strip.ts';
+
+export interface ReadRoundMark extends Strip {
+  readonly isAnswered: boolean;
+}
+
+interface ReadRounds {
+  readonly readRounds: readonly ReadRoundMark[];
+}
+
+/** So many of the longest are drawn. */
+const MOST = 200;
+
+export const readRounds = {
+  layOut(drawing: Drawing): readonly ReadRoundMark[] {
+    const { rounds, intervals } = readRoundsOf(drawing.survey);
+    return intervals.longest({ ...drawing.sheet.seen, least: 0 }, MOST).flatMap((number) => {
+      const { round, isAnswered, ...stretch } = rounds[number]!;
+      const name = `round ${round}`;
+      const isGivenUp = !isAnswered && stretch.until < drawing.survey.trace.ends;
+      const names = isGivenUp ? [`${name}: no majority`, name] : [name];
+      const strip = stripUnder(drawing, stretch, names);
+      return strip ? { ...strip, isAnswered } : [];
+    });
+  },
+
+  paint(brush: Brush, { readRounds: marks }: ReadRounds, palette: Palette): void {
+    for (const mark of marks) {
+      fillBox(brush, mark, mark.isAnswered ? palette.accent : palette.paper, 2);
+      const dash = mark.isAnswered ? [] : [3, 2];
+      strokeBox(brush, mark, { color: palette.accent, width: 1.4, dash }, 2);
+    }
+  },
+
+  paintWords: (brush: Brush, scene: ReadRounds, palette: Palette) =>
+    writeStrips(brush, scene.readRounds, palette),
+
+  eventAt: (scene: ReadRounds, point: Point) => stripAt(scene.readRounds, point),
+
+  legend: [entry(true), entry(false)],
+};
+
+function entry(isAnswered: boolean): LegendEntry<ReadRounds> {
+  const look = isAnswered ? ({ fill: 'accent' } as const) : { dash: '3 2' };
+  const isSuch = (round: { readonly isAnswered: boolean }) => round.isAnswered === isAnswered;
+  return {
+    kind: isAnswered ? 'round' : 'unanswered',
+    words: `a read’s round: ${isAnswered ? 'a' : 'no'} majority answers`,
+    swatch: [{ path: boxPath(1, 4, [24, 6], 2), color: 'accent', ...look }],
+    isIn: (scene) => scene.readRounds.some(isSuch),
+    eventsIn: (survey) =>
+      readRoundsOf(survey)
+        .rounds.filter(isSuch)
+        .map(({ event }) => event),
+  };
+}

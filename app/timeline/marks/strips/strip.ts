@@ -1,0 +1,64 @@
+/** A thin strip under a leader's lane, with a word beside it: a lease, or a round of reads. */
+import { write, type Brush } from '../../../canvas/brush.ts';
+import { contains, type Box, type Label, type Point } from '../../../canvas/geometry.ts';
+import type { Palette } from '../../../canvas/palette.ts';
+import type { Drawing } from '../../sheet/drawing.ts';
+import { boxIn } from '../bands.ts';
+
+export interface Strip extends Box {
+  readonly event: number;
+  readonly name: string;
+  readonly label: Label | null;
+}
+
+interface Stretch {
+  readonly event: number;
+  /** Microseconds. */
+  readonly from: number;
+  readonly until: number;
+}
+
+/** In CSS pixels. */
+const GAP = 3;
+const TALL = 6;
+const NARROWEST = 4;
+
+/**
+ * Null where its lane is folded or hidden.
+ * @param names from the longest to the shortest: the first that has room is written
+ */
+export function stripUnder(
+  drawing: Drawing,
+  stretch: Stretch,
+  names: readonly string[],
+): Strip | null {
+  const { event } = stretch;
+  const row = drawing.sheet.rowOf(event);
+  if (!row || row.folded) return null;
+  const { left, right, bottom } = boxIn(drawing, row, stretch);
+  const top = bottom + GAP;
+  const box = { left, right: Math.max(right, left + NARROWEST), top, bottom: top + TALL };
+  const label = names.reduce<Label | null>((found, name) => {
+    return found ?? labelOf(drawing, box, name);
+  }, null);
+  return { ...box, event, name: names[0] ?? '', label };
+}
+
+export function writeStrips(brush: Brush, strips: readonly Strip[], palette: Palette): void {
+  const style = { face: 'words', color: palette.accent, halo: palette.paper } as const;
+  for (const { label } of strips) write(brush, label, style);
+}
+
+export function stripAt(strips: readonly Strip[], point: Point): number | null {
+  return strips.find((strip) => contains(strip, point))?.event ?? null;
+}
+
+/** Behind its end; of one that goes on, before its beginning. */
+function labelOf({ room, furniture }: Drawing, box: Box, name: string): Label | null {
+  if (furniture !== 'whole') return null;
+  const y = (box.top + box.bottom) / 2;
+  return (
+    room.place(name, 'words', { x: box.right + 4, y, align: 'left' }) ??
+    room.place(name, 'words', { x: box.left - 4, y, align: 'right' })
+  );
+}
