@@ -1,0 +1,72 @@
+/**
+ * How much the heap grows while five Raft servers take ten commands and reads a second, with
+ * snapshots and without. Nothing is recorded or judged: a trace and a claim remember the run.
+ */
+import { getHeapSpaceStatistics } from 'node:v8';
+import { keyedLuck } from '../../sim-core/base/luck.ts';
+import { ms, seconds } from '../../sim-core/base/time.ts';
+import type { Recorder } from '../../sim-core/kernel/recorder.ts';
+import { runWorld } from '../../sim-core/kernel/run-world.ts';
+import { standardStepper } from '../../sim-core/kernel/stepper.ts';
+import { BOUNDS } from '../../sim-core/kernel/world.ts';
+import {
+  raftClient,
+  raftServer,
+  register,
+  type RaftOptions,
+} from '../../sim-core/protocols/raft/index.ts';
+import type { Figures } from './figure.ts';
+
+/** In simulated seconds: the heap is weighed at both. */
+const [FROM, UNTIL] = [1200, 3000];
+
+/** Needs `--expose-gc`. */
+export function raftMemoryFigures(): Figures {
+  return {
+    'kernel.raft.snapshots.bytesPerSimulatedSecond': growthWith({ snapshotAfter: 10 }),
+    'kernel.raft.noSnapshots.bytesPerSimulatedSecond': growthWith({}),
+  };
+}
+
+function growthWith(compaction: Pick<RaftOptions, 'snapshotAfter'>): number {
+  const weights: number[] = [];
+  const moments = [seconds(FROM), seconds(UNTIL)];
+  const recorder: Recorder = {
+    event({ at }) {
+      if (at < (moments[weights.length] ?? Infinity)) return;
+      globalThis.gc?.();
+      weights.push(dataOnHeap());
+    },
+  };
+  const latency = { shape: 'uniform', low: ms(1), high: ms(10) } as const;
+  runWorld({
+    nodes: nodesWith(compaction),
+    network: { links: 'unordered', rules: [{ type: 'latency', latency }] },
+    ...{ script: [], interventions: [], choices: keyedLuck(1), stepper: standardStepper() },
+    bounds: { ...BOUNDS, events: Number.MAX_SAFE_INTEGER, bytes: Number.MAX_SAFE_INTEGER },
+    ends: seconds(UNTIL + 1),
+    recorder,
+  });
+  const [before = NaN, after = NaN] = weights;
+  return (after - before) / (UNTIL - FROM);
+}
+
+/** In bytes, without compiled code: that goes on growing for a while, whatever runs. */
+function dataOnHeap(): number {
+  const spaces = getHeapSpaceStatistics().filter(({ space_name }) => !space_name.includes('code'));
+  return spaces.reduce((sum, { space_used_size }) => sum + space_used_size, 0);
+}
+
+/** With the parts that keep something for each round and each client: leases, and sessions. */
+function nodesWith(compaction: Pick<RaftOptions, 'snapshotAfter'>) {
+  const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
+  const options: RaftOptions = {
+    ...{ servers, electionTimeout: { low: ms(150), high: ms(300) }, heartbeat: ms(50) },
+    ...{ machine: register(), reads: 'lease', sessionTimeout: seconds(5), ...compaction },
+  };
+  const client = raftClient('C', {
+    ...{ servers, commands: [{ op: 'write', value: 1 }, { op: 'read' }], repeat: true },
+    ...{ think: { low: ms(90), high: ms(90) }, patience: ms(500), queries: true, registers: true },
+  });
+  return [...servers.map((name) => raftServer(name, options)), client];
+}
