@@ -4,7 +4,9 @@
  */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
+import { raftServer, register } from '../../sim-core/protocols/raft/index.ts';
 import { inEveryOrder } from '../../sim-core/protocols/raft/testing/every-order.ts';
+import { USUAL_TIMES } from './cluster.ts';
 import { SCENARIOS } from './scenarios.ts';
 
 const ALL = ['S1', 'S2', 'S3', 'S4'];
@@ -57,6 +59,35 @@ const SWAP = {
   ],
 };
 
+const LATE_HEARTBEAT = {
+  to: 'S3',
+  input: {
+    ...{ type: 'AppendEntries', from: 'S1', leaderId: 'S1', term: 1, round: 1 },
+    ...{ prevLogIndex: 1, prevLogTerm: 1, entries: [], leaderCommit: 1 },
+  },
+};
+
+/** Three are enough for Figure 8. */
+function threeServers(variant) {
+  const servers = ['S1', 'S2', 'S3'];
+  const rules = { commitsOldTerms: variant === 'counts-old-terms', appendsNoOp: false };
+  const options = { ...USUAL_TIMES, servers, machine: register(), ...rules };
+  return servers.map((name) => raftServer(name, options));
+}
+
+/** S3 misses its leader, twice. That the others do not, rests on time. */
+function disturbance(story, before, breaks, cures) {
+  return {
+    ...{ race: `S3 stands, in story ${story}`, lesson: 'disruptive-server' },
+    ...{ parameters: { story }, before: [...LED, ...before], wrong: isDeposed, cures },
+    moves: [misses('S3'), stands('S3'), stands('S3'), beats('S1'), writes('S1', 'B#1')],
+    breaks: Object.fromEntries(breaks.map((variant) => [variant, 'Deposed'])),
+  };
+}
+
+const [REFUSED, BY_LOGS] = ['votes-refused', 'pre-vote-by-logs'];
+const REMOVED = [[removes('S1', 'O#1', 'S3'), ALL]];
+
 const isDeposed = ([first]) => (first.value === 'leader' ? null : 'Deposed');
 
 const RACES = [
@@ -74,6 +105,23 @@ const RACES = [
     moves: [writes('S1', 'A#1'), writes('S1', 'B#1'), stands('S2')],
     breaks: { always: 'Leader Completeness' },
     cures: ['on-conflict'],
+  },
+  {
+    race: 'two entries of old terms wait at one index, and both their servers stand',
+    lesson: 'figure-8',
+    servers: threeServers,
+    before: [
+      [stands('S1'), ALL],
+      [writes('S1', 'A#1'), []],
+      [stands('S3'), ['S2', 'S3']],
+      [writes('S3', 'B#1'), []],
+      ...['S1', 'S3'].flatMap((server) =>
+        [restarts(server), stands(server)].map((one) => [one, []]),
+      ),
+    ],
+    moves: [stands('S1'), writes('S1', 'A#2'), stands('S3')],
+    breaks: { 'counts-old-terms': 'Leader Completeness' },
+    cures: ['counts-its-own-term'],
   },
   {
     race: 'a command is sent again, to the old leader and to a new one',
@@ -109,6 +157,22 @@ const RACES = [
     race: 'a new leader is asked what the old one has written',
     lesson: 'stale-read',
     moves: [writes('S1', 'B#1'), stands('S2'), reads('S2', 'A#1')],
+    breaks: { local: 'Reads' },
+    cures: ['read-index'],
+  },
+  {
+    race: 'a server leads twice, and a heartbeat of its first term is late',
+    lesson: 'stale-read',
+    before: [...LED, [restarts('S1'), []], ...LED],
+    moves: [LATE_HEARTBEAT, stands('S2'), writes('S2', 'B#1'), reads('S1', 'A#1')],
+    breaks: { local: 'Reads' },
+    cures: ['read-index'],
+  },
+  {
+    race: 'the old leader is asked what has been read at a new one',
+    lesson: 'stale-read',
+    before: [...LED, [writes('S1', 'B#1'), ['S2']]],
+    moves: [stands('S2'), reads('S2', 'A#1'), reads('S1', 'A#2')],
     breaks: { local: 'Reads' },
     cures: ['read-index'],
   },
@@ -174,22 +238,19 @@ const RACES = [
     breaks: { 'as-published': 'Leader Completeness' },
     cures: ['repaired', 'joint-consensus'],
   },
-  {
-    // This much rests on time: the others do not miss their leader.
-    race: 'one server misses the leader, twice',
-    lesson: 'disruptive-server',
-    moves: [misses('S3'), stands('S3'), stands('S3'), beats('S1'), writes('S1', 'A#1')],
-    wrong: isDeposed,
-    breaks: { plain: 'Deposed', 'votes-refused': 'Deposed', 'pre-vote-by-logs': 'Deposed' },
-    cures: ['pre-vote'],
-  },
+  disturbance(0, [], ['plain', REFUSED, BY_LOGS], ['pre-vote']),
+  // By logs alone it rests on more: that S3 does not stand once it has caught up.
+  disturbance(1, [[writes('S1', 'A#1'), WITHOUT_S3]], ['plain', REFUSED], ['pre-vote']),
+  disturbance(2, REMOVED, ['plain', BY_LOGS], [REFUSED, 'pre-vote']),
+  disturbance(3, REMOVED, ['plain'], [REFUSED, BY_LOGS, 'pre-vote']),
 ];
 
 describe.each(RACES)('raft/$lesson: $race', ({ lesson, breaks, cures, ...race }) => {
   const { build } = SCENARIOS.find((one) => one.lesson.id === `raft/${lesson}`);
   const search = (variant) => {
     const { parameters = {}, before = LED, moves, wrong } = race;
-    const servers = build(variant, parameters).nodes.filter(({ group }) => group === 'servers');
+    const nodes = race.servers?.(variant) ?? build(variant, parameters).nodes;
+    const servers = nodes.filter(({ group }) => group === 'servers');
     const own = typeof moves === 'function' ? moves(variant) : moves;
     return inEveryOrder({ servers, before, moves: own, wrong });
   };

@@ -211,4 +211,14 @@ export const MEMBER_MUTANTS: readonly Mutant[] = [
     ],
     tests: CHANGES,
   },
+  {
+    name: 'raft: a server that is added again is taken to have its old log',
+    edits: [edit(MEMBERSHIP, 'known.includes(one) || !servers.includes(one)', 'true')],
+    tests: CHANGES,
+  },
+  {
+    name: 'raft: a learner stands because it is told to',
+    edits: [edit(ELECTIONS, ' && mayStand(server);', ';')],
+    tests: CHANGES,
+  },
 ];

@@ -8,6 +8,7 @@ import {
   PARTS,
   READS,
   REPLICATION,
+  RULES,
   SERVER,
   STORIES,
 } from './files.ts';
@@ -104,6 +105,11 @@ export const READ_MUTANTS: readonly Mutant[] = [
   {
     name: 'raft: votes while it hears a leader that has a lease',
     edits: [edit(OPTIONS, "?? options.reads === 'lease'", '?? false')],
+    tests: PARTS,
+  },
+  {
+    name: 'raft: refuses an old term with its round, which then counts in a new one',
+    edits: [edit(RULES, 'answer(server, {}, {', 'answer(server, _request, {')],
     tests: PARTS,
   },
 ];

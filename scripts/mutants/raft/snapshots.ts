@@ -74,13 +74,7 @@ export const SNAPSHOT_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'raft: cuts its log before the snapshot is on the disk',
-    edits: [
-      edit(
-        OPTIONS,
-        "['snapshot', ...part.durable, 'firstIndex']",
-        "[...part.durable, 'firstIndex', 'snapshot']",
-      ),
-    ],
+    edits: [edit(OPTIONS, "'snapshot', 'log', 'firstIndex']", "'log', 'firstIndex', 'snapshot']")],
     tests: PARTS,
   },
   {
@@ -139,6 +133,17 @@ export const SNAPSHOT_MUTANTS: readonly Mutant[] = [
   {
     name: 'raft: a place before its snapshot has the term of an empty log',
     edits: [edit(LOG, 'UNKNOWN = -1', 'UNKNOWN = 0')],
+    tests: PARTS,
+  },
+  {
+    name: 'raft: writes a snapshot before its term',
+    edits: [
+      edit(
+        OPTIONS,
+        "'currentTerm', 'votedFor', 'snapshot'",
+        "'snapshot', 'currentTerm', 'votedFor'",
+      ),
+    ],
     tests: PARTS,
   },
 ];

@@ -15,7 +15,7 @@ export const TRANSFER_MUTANTS: readonly Mutant[] = [
   },
   {
     name: 'raft: stands because a leader of old wanted it',
-    edits: [edit(ELECTIONS, 'return term === currentTerm;', 'return term > 0;')],
+    edits: [edit(ELECTIONS, 'term === server.currentTerm && mayStand', 'mayStand')],
     tests: TABLES,
   },
   {

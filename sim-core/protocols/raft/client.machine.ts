@@ -288,10 +288,12 @@ function isOfRegistration(context: Client, { request }: Input): boolean {
   return request === requestId(aside(context, ''));
 }
 
-/** After a restart its name may be that of an earlier KeepAlive, which is answered with nothing. */
-function isRegistered(context: Client, reply: Input): boolean {
-  const isOk = reply.status === 'OK' && reply.response !== null;
-  return isOk && isOfRegistration(context, reply);
+/**
+ * The answer to any of its tries will do: each may take longer than its patience. A KeepAlive, its
+ * only other request with a number below 0, is answered with nothing.
+ */
+function isRegistered({ self }: Client, { status, response, request }: Input): boolean {
+  return status === 'OK' && response !== null && request.startsWith(`${self}#-`);
 }
 
 function isSentOn(context: Client, reply: Input): boolean {

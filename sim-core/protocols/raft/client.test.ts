@@ -36,12 +36,16 @@ it('registers although it says again and again that it is there', () => {
   expect(told({ keepAlive: ms(3), thinks: 20, ends: 300 })).toContain('ok');
 });
 
+it('registers although every answer takes longer than its patience', () => {
+  expect(told({ patience: ms(3), thinks: 20, ends: 300 })).toContain('ok');
+});
+
 /** How A's three commands end; sessions last for 300 ms. */
-function told({ keepAlive, script = [], thinks = 500, ends = 2200 }) {
+function told({ keepAlive, script = [], thinks = 500, ends = 2200, patience = ms(100) }) {
   const options = { servers: SERVERS, heartbeat: ms(50), machine: counter() };
   const add = { op: 'add', by: 1 };
   const client = { servers: SERVERS, patience: ms(100), registers: true };
-  const a = { ...client, think: exactly(thinks), commands: [add, add, add] };
+  const a = { ...client, patience, think: exactly(thinks), commands: [add, add, add] };
   const b = { ...client, think: exactly(100), commands: [{ op: 'read' }], repeat: true };
   const { events } = watch({
     nodes: [

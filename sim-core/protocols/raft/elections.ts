@@ -198,6 +198,7 @@ export function standForTransfer({ currentTerm }: Server): Partial<Server> {
   return { transferTerm: currentTerm + 1 };
 }
 
-export function isTimeoutOfNow({ currentTerm }: Server, { term }: TimeoutNow): boolean {
-  return term === currentTerm;
+/** It may have lost its vote since it was told. */
+export function isTimeoutOfNow(server: Server, { term }: TimeoutNow): boolean {
+  return term === server.currentTerm && mayStand(server);
 }

@@ -124,11 +124,9 @@ export function raftServer(name: NodeId, options: RaftOptions): NodeSpec {
     timers: timersOf(options),
     durable: ['currentTerm', 'votedFor', 'log'],
   };
-  // The snapshot first: a write that is torn must not leave the short log alone.
-  const compacts = { durable: ['snapshot', ...part.durable, 'firstIndex'], records: [LOG_RECORD] };
   const whole: Part = {
     ...part,
-    ...(snapshotAfter === undefined ? {} : compacts),
+    ...(snapshotAfter === undefined ? {} : WITH_SNAPSHOT),
     ...(sessionTimeout === undefined ? {} : { reads: STEADY }),
   };
   return defineNode(name, 'servers', [definePart(whole)]);
@@ -158,8 +156,14 @@ function refuseSenseless(options: RaftOptions): void {
   assert(sessions !== false || sessionTimeout === undefined, 'only sessions can expire');
 }
 
-/** The disk has a log with the index at which it begins, or neither. */
-const LOG_RECORD = ['log', 'firstIndex'];
+/**
+ * In the order of writing. A write that is torn leaves no snapshot without its term, no short log
+ * without its snapshot, and no log without the index at which it begins.
+ */
+const WITH_SNAPSHOT = {
+  durable: ['currentTerm', 'votedFor', 'snapshot', 'log', 'firstIndex'],
+  records: [['log', 'firstIndex']],
+};
 
 /** Whatever may lead to an entry comes with the steady clock, by which leaders stamp entries. */
 const STEADY = Object.fromEntries(STAMPED.map((type) => [type, ['steady'] as const]));

@@ -19,6 +19,7 @@ import type { Delivered, ClientQuery } from './messages.ts';
 import * as reads from './reads.ts';
 import { adoptNewerTerm, appendEntries, installSnapshot, requestVote } from './remote-calls.ts';
 import * as replication from './replication.ts';
+import { isNewer } from './rules.ts';
 import type { Server } from './server.ts';
 import {
   awaitElection,
@@ -28,6 +29,7 @@ import {
   raft,
   ROUND,
   TRANSFER,
+  type Input,
   type Settings,
 } from './settings.ts';
 import { startClock, tellTime } from './time.ts';
@@ -309,9 +311,10 @@ function transferFailed(server: Server) {
   return transfer.answerTransfer(server, 'TIMEOUT');
 }
 
-/** It steps down: because of the target, if that has been told to stand. */
-function handedOver(server: Server) {
-  return transfer.answerTransfer(server, server.transfer?.isSent ? 'OK' : 'NOT_LEADER');
+/** It steps down: because of the target, if that was told to stand and there is a newer term. */
+function handedOver(server: Server, input: Input) {
+  const isDone = server.transfer?.isSent && 'term' in input && isNewer(server, input);
+  return transfer.answerTransfer(server, isDone ? 'OK' : 'NOT_LEADER');
 }
 
 // Reads.

@@ -7,8 +7,8 @@ import { entry } from './testing/servers.ts';
 const THREE = ['S1', 'S2', 'S3'];
 const FOUR = { servers: [...THREE, 'S4'], members: THREE, changes: 'repaired' };
 
-function operate(driven, command) {
-  return driven.take({ type: command.op, from: 'O', clientId: 'O', sequenceNum: 1, command });
+function operate(driven, command, sequenceNum = 1) {
+  return driven.take({ type: command.op, from: 'O', clientId: 'O', sequenceNum, command });
 }
 
 function write(driven, sequenceNum) {
@@ -17,8 +17,8 @@ function write(driven, sequenceNum) {
 }
 
 /** The first entry of a log, from S2. */
-function brings(driven, first) {
-  const from = { term: first.term, leaderId: 'S2', from: 'S2', leaderCommit: 0 };
+function brings(driven, first, leaderCommit = 0) {
+  const from = { term: first.term, leaderId: 'S2', from: 'S2', leaderCommit };
   driven.take({
     type: 'AppendEntries',
     ...from,
@@ -60,6 +60,14 @@ describe('a learner', () => {
     expect(sent.map(({ to }) => to)).toEqual(['S2/raft', 'S3/raft', 'S4/raft']);
   });
 
+  it('does not stand, although it was told to while it was a voter', () => {
+    const driven = startServer({ ...FOUR, transfers: true });
+    const configuration = { ...configurationOf(['S2', 'S3']), learners: ['S1'] };
+    brings(driven, { ...entry(1), configuration }, 1);
+    driven.take({ type: 'TimeoutNow', term: 1, leaderId: 'S2', from: 'S2' });
+    expect(driven.state).toBe('follower');
+  });
+
   it('votes if it is asked: it may be a voter, and not know yet', () => {
     const driven = startServer(FOUR);
     const configuration = { ...configurationOf(['S2', 'S3']), learners: ['S1'] };
@@ -80,6 +88,19 @@ describe('a server that is added', () => {
     driven.take({ type: 'quorumTimeout', key: '' });
     expect(driven.state).toBe('leader');
   });
+
+  it.each(['AddServer', 'AddLearner'])(
+    'is taken to have nothing, whatever it once had: %s',
+    (op) => {
+      const driven = leading(FOUR);
+      answer(driven, { from: 'S3', matchIndex: 1 });
+      operate(driven, { op: 'RemoveServer', oldServer: 'S3' });
+      answer(driven, { matchIndex: 2 });
+      const sent = sentBy(operate(driven, { op, newServer: 'S3' }, 2));
+      expect(sent.find(({ to }) => to === 'S3/raft').payload.prevLogIndex).toBe(0);
+      expect(driven.server.matchIndex.S3 ?? 0).toBe(0);
+    },
+  );
 
   it('is given up if it gets no further for an election timeout', () => {
     const driven = leading(FOUR);

@@ -25,8 +25,8 @@ import {
 } from './configuration.ts';
 import { configurationAt, configurationIndex, knowsCommitted, lastIndex } from './log.ts';
 import { requestId, type Command, type ConfigurationRequest, type Status } from './messages.ts';
-import { appendEntriesTo, appendOwn, toClient } from './replication.ts';
-import type { Server } from './server.ts';
+import { appendEntriesTo, appendOwn, followersOf, toClient } from './replication.ts';
+import type { Places, Server } from './server.ts';
 
 /** Published: one server at a time, without the repair. */
 export type ChangeRule = 'published' | 'repaired' | 'joint';
@@ -111,9 +111,22 @@ export function mustCatchUp(server: Server): boolean {
 
 export function startCatchUp(server: Server): Partial<Server> {
   const servers = newVotersOf(server);
-  const matched = slowestOf(server, servers);
+  const places = forgetStrangers(server, servers);
+  const matched = slowestOf(places, servers);
   const catchUp = { servers, round: 1, until: lastIndex(server), matched, isSlow: false };
-  return { changing: { ...(server.changing ?? NOTHING_ASKED), catchUp } };
+  return { ...places, changing: { ...(server.changing ?? NOTHING_ASKED), catchUp } };
+}
+
+/** One of these that is no member may once have been, and have another disk by now. */
+function forgetStrangers(
+  server: Server,
+  servers: readonly NodeId[],
+): Pick<Server, 'nextIndex' | 'matchIndex'> {
+  const known = followersOf(server);
+  const isKept = ([one]: readonly [NodeId, number]) =>
+    known.includes(one) || !servers.includes(one);
+  const kept = (places: Places) => Object.fromEntries(Object.entries(places).filter(isKept));
+  return { nextIndex: kept(server.nextIndex), matchIndex: kept(server.matchIndex) };
 }
 
 export function sendToNew(server: Server): readonly Outgoing[] {
@@ -122,7 +135,7 @@ export function sendToNew(server: Server): readonly Outgoing[] {
 }
 
 /** How far the slowest of them is. */
-function slowestOf({ matchIndex }: Server, servers: readonly NodeId[]): number {
+function slowestOf({ matchIndex }: Pick<Server, 'matchIndex'>, servers: readonly NodeId[]): number {
   return Math.min(...servers.map((server) => matchIndex[server] ?? 0));
 }
 
@@ -214,7 +227,8 @@ export function appendConfiguration(server: Server, rule: ChangeRule): Partial<S
   const { changes: _, ...command } = asked;
   // It has just got to know them: they have until the next check to answer.
   const heard = [...new Set([...server.heard, ...newVotersOf(server)])];
-  return { ...appendAs(server, next.value, command), ...dropChange(server), heard };
+  const places = forgetStrangers(server, membersOf(next.value));
+  return { ...appendAs(server, next.value, command), ...dropChange(server), ...places, heard };
 }
 
 /** Both majorities have it: from now on the new one is enough. Any leader does this. */

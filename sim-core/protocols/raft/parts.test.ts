@@ -96,6 +96,17 @@ describe('a read', () => {
     expect(told(driven.take({ type: 'AppendEntriesReply', ...refusal }))).toHaveLength(1);
   });
 
+  it.each(['readIndex', 'lease'])('is not confirmed by a round of an earlier term: %s', (reads) => {
+    const follower = startServer({ reads }, { currentTerm: 3 });
+    const [refusal] = sentBy(follower.take({ ...HEARTBEAT, round: 50 }));
+    const driven = leading({ reads });
+    driven.take({ type: 'AppendEntriesReply', from: 'S2', term: 2 });
+    elect(driven);
+    answer(driven, { term: 3, matchIndex: 2 });
+    driven.take({ type: refusal.type, from: 'S2', ...refusal.payload });
+    expect(told(ask(driven))).toEqual([]);
+  });
+
   it('that was refused in one term is not answered in the next', () => {
     const driven = leading({ reads: 'readIndex' });
     ask(driven);
@@ -161,6 +172,16 @@ describe('a server that restarts', () => {
   });
 });
 
+/** What its disk may have if it dies while it writes: each beginning of the fields. */
+function tornDisks(before, { server: after, part: { durable, records } }) {
+  return durable.map((_, last) => {
+    const some = durable.slice(0, last + 1);
+    const whole = [...some, ...records.filter((one) => some.includes(one[0])).flat()];
+    const onDisk = (field) => (whole.includes(field) ? after : before)[field] ?? null;
+    return Object.fromEntries(durable.map((field) => [field, onDisk(field)]));
+  });
+}
+
 describe('a server that restarts after half of a write', () => {
   it('has lost nothing, wherever the write of a snapshot was torn', () => {
     const options = { snapshotAfter: 2 };
@@ -168,16 +189,28 @@ describe('a server that restarts after half of a write', () => {
     driven.take({ ...HEARTBEAT, entries: [1, 1, 1].map(entry) });
     const before = driven.server;
     driven.take({ ...HEARTBEAT, prevLogIndex: 3, prevLogTerm: 1, leaderCommit: 2 });
-    const { durable, records } = driven.part;
-    for (let written = 0; written <= durable.length; written++) {
-      const some = durable.slice(0, written);
-      const whole = [...some, ...records.filter((one) => some.includes(one[0])).flat()];
-      const disk = durable.map((field) => {
-        return [field, (whole.includes(field) ? driven.server : before)[field] ?? null];
-      });
-      const { server } = startServer(options, Object.fromEntries(disk));
+    for (const disk of tornDisks(before, driven)) {
+      const { server } = startServer(options, disk);
       expect(server.lastApplied + server.log.length).toBe(3);
     }
+  });
+
+  it('has no snapshot of a term that it does not know', () => {
+    const driven = startServer({ snapshotAfter: 9 }, { currentTerm: 1 });
+    const before = driven.server;
+    driven.take({
+      ...{
+        type: 'InstallSnapshot',
+        term: 2,
+        leaderId: 'S2',
+        from: 'S2',
+        lastIndex: 4,
+        lastTerm: 2,
+      },
+      ...{ lastConfig: before.configuration, data: { state: 'x', sessions: {}, clock: 0 } },
+    });
+    const withSnapshot = tornDisks(before, driven).filter(({ snapshot }) => snapshot !== null);
+    expect(new Set(withSnapshot.map(({ currentTerm }) => currentTerm))).toEqual(new Set([2]));
   });
 
   it('throws away what the snapshot was to replace', () => {
@@ -290,9 +323,10 @@ describe('a leader that hands over', () => {
 
   it('refuses to hand over to itself, and to a server that does not vote', () => {
     const driven = leading({ transfers: true });
-    for (const target of ['S1', 'S9']) {
-      expect(told(driven.take(transferTo(target)))[0].payload.status).toBe('REFUSED');
-    }
+    expect(['S1', 'S9'].map((to) => told(driven.take(transferTo(to)))[0].payload)).toMatchObject([
+      { status: 'REFUSED', response: 'it leads already' },
+      { status: 'REFUSED', response: 'it is no voter' },
+    ]);
   });
 
   it('takes no longer because it is asked again', () => {
@@ -309,6 +343,14 @@ describe('a leader that hands over', () => {
     driven.take(transferTo('S3'));
     const [answered] = told(driven.take({ type: 'AppendEntriesReply', from: 'S2', term: 2 }));
     expect(answered.payload.status).toBe('NOT_LEADER');
+  });
+
+  it('does not say that it has if it steps down because no server answers', () => {
+    const driven = leading({ transfers: true, stepsDownWithoutQuorum: true });
+    driven.take({ type: 'quorumTimeout', key: '' });
+    expect(sentBy(driven.take(transferTo('S2'))).at(-1).type).toBe('TimeoutNow');
+    const [answered] = told(driven.take({ type: 'quorumTimeout', key: '' }));
+    expect([driven.state, answered.payload.status]).toEqual(['follower', 'NOT_LEADER']);
   });
 
   it('changes no members until that is over', () => {

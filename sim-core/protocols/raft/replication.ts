@@ -265,7 +265,7 @@ export function toClient(
 }
 
 /** All that get entries from it: the members, and servers that are to vote. */
-function followersOf({ configuration, self, changing }: Server): readonly NodeId[] {
+export function followersOf({ configuration, self, changing }: Server): readonly NodeId[] {
   const members = membersOf(configuration).filter((server) => server !== self);
   const newServers = changing?.catchUp?.servers.filter((server) => !members.includes(server));
   return newServers === undefined ? members : [...members, ...newServers];

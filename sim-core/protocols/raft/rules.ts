@@ -143,9 +143,12 @@ export function accept(server: Server, request: AppendEntries): AppendAnswer {
   return answer(server, request, { success: true, matchIndex, conflict: null });
 }
 
-/** Its sender leads no more: the answer's term tells it so. */
-export function refuseStale(server: Server, request: AppendEntries): AppendAnswer {
-  return answer(server, request, { success: false, matchIndex: 0, conflict: null });
+/**
+ * That term is over: the answer's term tells its sender so. The answer has no round, for the sender
+ * may lead again by now, and would take it for one of its new term.
+ */
+export function refuseStale(server: Server, _request: AppendEntries): AppendAnswer {
+  return answer(server, {}, { success: false, matchIndex: 0, conflict: null });
 }
 
 export function refuse(server: Server, request: AppendEntries): AppendAnswer {
@@ -157,7 +160,7 @@ type Said = Pick<AppendEntriesReply, 'success' | 'matchIndex' | 'conflict'>;
 
 function answer(
   { currentTerm: term }: Server,
-  { round }: AppendEntries,
+  { round }: Pick<AppendEntries, 'round'>,
   { success, matchIndex, conflict }: Said,
 ): AppendAnswer {
   const payload = { term, success, matchIndex, conflict };

@@ -46,8 +46,9 @@ export function bringUpToDate(server: Server): readonly Outgoing[] {
   return server.transfer ? [appendEntriesTo(server, server.transfer.to)] : [];
 }
 
-export function refuseTransfer({ self }: Server): ReplyEffect {
-  const payload = { status: 'REFUSED', response: 'no other voter', leaderHint: self } as const;
+export function refuseTransfer({ self }: Server, request: TransferLeadership): ReplyEffect {
+  const response = targetOf(request) === self ? 'it leads already' : 'it is no voter';
+  const payload = { status: 'REFUSED', response, leaderHint: self } as const;
   return { type: 'ClientReply', payload };
 }
 

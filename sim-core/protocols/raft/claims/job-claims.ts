@@ -20,7 +20,8 @@ import type { Command } from '../messages.ts';
 import type { StateMachine } from '../state-machine.ts';
 
 export function executedTwice(): Claim {
-  return firstBreach(EXECUTED_TWICE, 'A worker did a step that no other had done', () => {
+  const fine = (times: number) => `${eachOf(times, 'step', 'done once')}.`;
+  return firstBreach(EXECUTED_TWICE, fine, () => {
     const first = new Map<string, TraceEvent>();
     return (event) => {
       const step = stepIn(event);

@@ -110,7 +110,7 @@ class NothingCommitsMeanwhile implements Monitor {
     if (!death) return holds('No server died while a new one was without the log.', 0);
     if (this.broken) return this.broken;
     const words = count(without, 'command');
-    const done = `After ${death.node} had died ${words} did not wait for ${this.newServer ?? ''}.`;
+    const done = `With ${death.node} dead, ${words} went through without ${this.newServer ?? ''}.`;
     if (without > 0 || open.size === 0) return holds(done, without);
     const sentence = `After ${death.node} had died no command was committed.`;
     return notYet(sentence, run, { witness: [death.index], premises: open.size });

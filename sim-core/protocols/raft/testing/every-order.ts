@@ -2,7 +2,7 @@
  * Raft servers in every order of a few moves and of all the messages that follow from them. A
  * message that was sent may arrive at any later moment, any number of times, or never: so this
  * covers every wall, loss and copy. It searches states, breadth first, since the orders are too
- * many to be counted.
+ * many to be counted. A server dies between its steps here; `untimed.ts` lets it die within one.
  *
  * More messages underway can only allow more. So an answer that costs its sender no change counts
  * as sent at once, and a state is left out if it is known with all its messages and more.
@@ -15,7 +15,7 @@ import { compare, type Seen } from './observer.ts';
 
 export interface Configuration {
   readonly servers: readonly NodeSpec[];
-  /** How it begins: after each move these servers talk until none has more to say. */
+  /** How it begins: after each move these servers talk until they are done. The rest is lost. */
   readonly before: readonly (readonly [Move, heard: readonly NodeId[]])[];
   /** Each happens once or never, at any moment. */
   readonly moves: readonly Move[];

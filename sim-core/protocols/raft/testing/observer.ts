@@ -21,7 +21,7 @@ export type Seen = {
   readonly states: { readonly [index: number]: Json };
   /** By a client's request: the index at which it was carried out; null: at none so far. */
   readonly commands: { readonly [request: string]: number | null };
-  /** The last index of a command whose client was told ok. */
+  /** The last index of a command that a client knows of: by an ok, or by a read. */
   readonly told: number;
   /** By query: what `told` was when it was first asked. */
   readonly queries: { readonly [request: string]: number };
@@ -125,11 +125,16 @@ function answered(seen: Seen, { self, lastApplied }: Server, { input }: Post): S
   const least = seen.queries[request];
   if (least !== undefined) {
     const sentence = `Reads: ${self} answers as of ${lastApplied}, after ${least}`;
-    return least <= lastApplied ? seen : broken(seen, sentence);
+    const read = seen.committed.slice(0, lastApplied).findLastIndex(({ entry }) => entry.command);
+    return least <= lastApplied ? toldOf(seen, read + 1) : broken(seen, sentence);
   }
   if (!(request in seen.commands)) return seen;
   const index = seen.commands[request] ?? null;
   if (index === null) return broken(seen, `Answers: ${request} was not carried out`);
+  return toldOf(seen, index);
+}
+
+function toldOf(seen: Seen, index: number): Seen {
   return index <= seen.told ? seen : { ...seen, told: index };
 }
 
