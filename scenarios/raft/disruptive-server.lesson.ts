@@ -105,7 +105,7 @@ export const disruptiveServer: Lesson = {
     'term inflation',
   ],
   theme: 'consensus',
-  question: 'A server was cut off for a while, and comes back. Does it disturb the others?',
+  question: 'One server no longer hears the leader. Does it disturb the others?',
   source: raftThesis('Sections 4.2.3 and 9.6'),
   text: [
     prose`While S3 was alone it heard no leader, so it began one election after the other, each in

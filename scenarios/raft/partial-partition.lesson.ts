@@ -16,8 +16,8 @@ const resigned = { kind: 'fact', type: 'resigns', after: broken } as const;
 
 const breaksUp: Beat = {
   when: broken,
-  text: prose`Some connections between servers break, and stay broken. All four servers run on, and
-    the client still reaches each of them.`,
+  text: prose`Some connections between servers break, and stay broken: *Topology* shows which. All
+    four servers run on, and the client still reaches each of them.`,
 };
 
 const always = { ...safe, 'a-command-commits': holds };
@@ -74,7 +74,7 @@ export const partialPartition: Lesson = {
   outcomes: {
     parameter: 'left',
     claim: 'leads-for-ever-without-a-majority',
-    title: 'How often a leader without a majority leads for ever',
+    title: 'How often a leader without a majority leads for ever (endless elections do not count)',
   },
   picture: {
     messages: ['RequestVote', 'RequestVoteReply', 'ClientRequest', 'ClientReply'],
@@ -134,7 +134,7 @@ export const partialPartition: Lesson = {
             data: { voteGranted: false },
             after: broken,
           },
-          text: 'A server hears no leader, and asks for votes. This one it does not get.',
+          text: 'A server hears no leader, asks for votes, and is refused.',
         },
         {
           when: { violated: 'leads-for-ever-without-a-majority' },

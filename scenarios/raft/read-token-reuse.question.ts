@@ -7,6 +7,9 @@ import { prose } from '../vocabulary.ts';
 const FALLS = { kind: 'heal' } as const;
 const WRITTEN = { kind: 'end', node: 'C', why: 'ok', nth: 2 } as const;
 
+const BY_NAME = 'named-by-the-caller';
+const NAMED = 'S1 asks under the name of a read, and one answer about A’s is still on its way.';
+
 export const question: Question = {
   stop: (run) => {
     const falls = run.first(FALLS);
@@ -14,9 +17,10 @@ export const question: Question = {
     return soFar.first({ kind: 'begin', node: 'B', after: WRITTEN }) ? falls : null;
   },
 
-  ask: () => ({
+  ask: ({ variant }) => ({
     text: prose`B reads *x* at S1, which asks S2 and S3 whether it still leads. They have another
-      leader, and there C has changed *x* from 1 to 2. The wall falls: what is B told?`,
+      leader, and there C has changed *x* from 1 to 2. ${variant === BY_NAME ? NAMED : ''} The wall
+      falls: what is B told?`,
     choices: [
       { text: 'to ask another server', because: 'S1 hears that it leads no more.' },
       { text: 'that it is 1', because: 'An answer confirms that S1 leads.' },
@@ -45,7 +49,7 @@ export const question: Question = {
   },
 
   often: (variant) =>
-    variant === 'named-by-the-caller'
+    variant === BY_NAME
       ? {
           ask: 'In how many of 100 runs is B told the old value?',
           counts: [1],

@@ -60,9 +60,9 @@ export const recovery: Lesson = {
     prose`A write is acknowledged once it is on two of three servers, because any two of them will
       always include one that has it. A server that comes back with an empty disk breaks this rule.
       It still has its name and its vote, but no longer what it had said it would keep.`,
-    prose`It will soon get the log again from the leader. Only if the leader dies before that can
-      the other two elect one of them that never had the write. At no time is more than one server
-      down.`,
+    prose`The leader does not send it the log again: it has noted that this server has it. So the
+      write is on one server only, until the third one gets it. If the leader dies before that, the
+      other two elect one of them that does not have it. At no time is more than one server down.`,
     prose`With its own disk a server has the log as soon as it is back. Its state is not on the
       disk: it carries out the whole log again, or takes its last *snapshot* and carries out what
       follows.`,
@@ -72,13 +72,14 @@ export const recovery: Lesson = {
   ],
   advice: prose`If a server loses any of its persistent state, it cannot safely rejoin the cluster
     with its prior identity.`,
-  challenge: prose`Let S1 live longer. How much time does S2 need until it can do no harm?`,
+  challenge: prose`Let S1 live longer. What has to happen before it dies, for the write to be
+    safe?`,
   goal: {
     variant: 'an-empty-disk',
     by: { lives: [100, 500] },
     keeps: ['committed-entry-lost'],
-    why: prose`S1 had sent the log to S2 again before it died, and S2 did not vote for a server with
-      less in it.`,
+    why: prose`S3 had got the write before S1 died, and did not vote for a server with less in its
+      log. S2 was no help: S1 still believed that it had everything.`,
   },
   seed: 3,
   parameters: [
@@ -131,8 +132,7 @@ export const recovery: Lesson = {
         },
         leaderIsBack,
       ],
-      otherwise: prose`Nothing was lost this time: S3 had got the write, too, or S2 had got the log
-        again.`,
+      otherwise: 'Nothing was lost this time: the next leader had the write, too.',
     },
     {
       id: 'its-log',
@@ -180,7 +180,7 @@ export const recovery: Lesson = {
         { ...leaderIsBack, text: 'S1 is back, and has its disk. With S3 it is a majority again.' },
         {
           when: { kind: 'begin', node: 'O', type: 'ChangeConfiguration' },
-          text: 'S4 is a learner now. O puts it in the place of S2, in one change.',
+          text: 'O has been told that S4 is a learner. It puts S4 in the place of S2, in one change.',
         },
         {
           when: { kind: 'end', node: 'O', type: 'ChangeConfiguration', why: 'ok' },

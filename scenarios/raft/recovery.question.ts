@@ -15,10 +15,11 @@ export const question: Question = {
 
   ask(run) {
     const { entry, servers } = lastWrite(run);
+    const disk = run.variant === 'an-empty-disk' ? 'an empty disk' : 'its disk';
     return {
       text: prose`A was told that *${entry?.value ?? ''}* is written, when it was on
-        ${servers.join(' and ')}. S2 has restarted since, and S1 is dead now: which of S2 and S3
-        will have it in the end?`,
+        ${servers.join(' and ')}. S2 has restarted since, with ${disk}, and S1 is dead now: which
+        of S2 and S3 will have it in the end?`,
       choices: [
         { text: 'both', because: 'One passes it on to the other.' },
         { text: 'only one of them', because: 'The other never got it.' },

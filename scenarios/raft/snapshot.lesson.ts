@@ -97,7 +97,7 @@ export const snapshot: Lesson = {
       stays away longer: that is why etcd keeps 5000 old entries, and sends snapshots all the
       same.`,
   },
-  seed: 28,
+  seed: 14,
   parameters: [
     {
       ...{ name: 'after', title: 'A snapshot stands for at least', unit: 'entries' },
@@ -149,8 +149,8 @@ export const snapshot: Lesson = {
         {
           when: { kind: 'fact', type: 'installed', node: 'S3', nth: 2 },
           unless: death,
-          text: prose`Another snapshot arrives. S3 throws its log away once more, with whatever it
-            has acknowledged since the first.`,
+          text: prose`Another snapshot arrives, and S3 throws its log away once more. Whenever such
+            a snapshot is late, S3 loses what it has acknowledged since that was sent.`,
         },
         dead,
         {
@@ -160,7 +160,8 @@ export const snapshot: Lesson = {
         },
         answered,
       ],
-      otherwise: 'Nothing was lost this time: no late snapshot came after newer entries.',
+      otherwise: prose`No committed entry was lost this time: whatever S3 threw away, the next leader
+        had.`,
     },
     {
       id: 'without-sessions',

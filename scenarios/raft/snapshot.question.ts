@@ -20,10 +20,11 @@ export const question: Question = {
 
   ask(run) {
     const entries = [...(logsIn(run).get('S3')?.keys() ?? [])];
+    const can = run.variant === 'log-only' ? 'These servers send only what is in their logs.' : '';
     return {
       text: prose`S3 is cut off, and has entries 1 to *${String(Math.max(0, ...entries))}*. To save
-        room, S1 and S2 now throw away entries 1 to *${String(run.parameters['after'])}*. With what
-        will S3 catch up when it is back?`,
+        room, S1 and S2 now throw away entries 1 to *${String(run.parameters['after'])}*. ${can}
+        With what will S3 catch up when it is back?`,
       choices: [
         { text: 'with nothing', because: 'What it needs is gone.' },
         { text: 'with the entries that are left', because: 'The rest is history.' },

@@ -5,6 +5,8 @@ import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { prose } from '../vocabulary.ts';
 import { logsIn, type Entry } from './logs.ts';
 
+const CARELESS = 'These servers write what comes into their log, without comparing.';
+
 export const question: Question = {
   stop: (run) => run.events[(overtakenIn(run)?.index ?? Infinity) + 1] ?? null,
 
@@ -13,9 +15,10 @@ export const question: Question = {
     const { node = '', peer = '' } = message ?? {};
     const last = lastOf(node, run);
     const [first, end] = broughtBy(message);
+    const rule = run.variant === 'always' ? CARELESS : '';
     return {
       text: prose`${node} has ${entries(1, last)}. Now an old message of ${peer} has arrived, late,
-        with ${entries(first, end)} alone. What does ${node} have then?`,
+        with ${entries(first, end)} alone. ${rule} What does ${node} have then?`,
       choices: [
         { text: entries(1, last), because: 'It has had all that already.' },
         { text: entries(1, end), because: 'That is where the leader’s message ends.' },
