@@ -171,6 +171,14 @@ describe.concurrent('lightcone', { timeout: 120_000 }, () => {
     expect(second.link).toContain(`seed=8&fp=${second.fingerprint}`);
   });
 
+  test('diff says so if nodes make something else of the same messages', async () => {
+    const links = ['own-clocks', 'a-new-session'].map((variant) => {
+      return `#/raft/expired-session?seed=2&variant=${variant}`;
+    });
+    const { out } = await lightcone('diff', ...links);
+    expect(out).toMatch(/^The same messages and timers: \w+\. .*: same-log-other-state\.\n$/);
+  });
+
   test('diff says of a link what is no longer so', async () => {
     const lost = await lightcone('diff', `#/${id}?seed=7`, linkWith({ ...drop, n: 99 }));
     expect(lost.exit).toBe(0);

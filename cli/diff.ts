@@ -61,7 +61,7 @@ function compare(first: Followed, second: Followed, asJson: boolean): Answer {
   const sentence = difference
     ? differenceSentence(difference, ['the first run', 'the second'])
     : same
-      ? `The same run, to the last bit: ${one}.`
+      ? sameWords(first.result, second.result)
       : `The same events, after other draws: ${one}, ${other}.`;
   return {
     out: asJson ? json({ same, sentence, ...sidesOf(first, second, difference) }) : sentence,
@@ -71,6 +71,16 @@ function compare(first: Followed, second: Followed, asJson: boolean): Answer {
     ],
     exit: same ? 0 : 1,
   };
+}
+
+/** What a node keeps to itself is not in the fingerprint, and a claim may be about it. */
+function sameWords({ fingerprint, verdicts }: RunResult, second: RunResult): string {
+  const other = verdicts.filter(({ claim, outcome }) => {
+    return second.verdicts.some((one) => one.claim === claim && one.outcome !== outcome);
+  });
+  if (other.length === 0) return `The same run, to the last bit: ${fingerprint}.`;
+  const claims = other.map(({ claim }) => claim).join(', ');
+  return `The same messages and timers: ${fingerprint}. But they are judged otherwise: ${claims}.`;
 }
 
 function sidesOf(first: Followed, second: Followed, difference: Difference | null) {

@@ -13,6 +13,7 @@ import {
   stepDifference,
   type Differing,
   type RunPair,
+  verdictRows,
 } from '../session/pair.ts';
 import { countWords, partingWords } from './words.ts';
 import styles from './compare.module.css';
@@ -38,14 +39,22 @@ export function CompareBar({ pair }: { readonly pair: RunPair }) {
         <CloseIcon />
       </button>
       <p className={styles['found']} role="status">
-        <strong>{differ ? countWords(countsOf(differences)) : SAME_RUNS}</strong>{' '}
+        <strong>{differ ? countWords(countsOf(differences)) : sameWords(pair)}</strong>{' '}
         {partingWords(pair, differences)}
       </p>
     </div>
   );
 }
 
-const SAME_RUNS = 'The two runs are the same, event by event.';
+/** What a node keeps to itself is in no event, and a claim may be about it. */
+function sameWords(pair: RunPair): string {
+  const isJudgedOtherwise = verdictRows(pair).some(({ above, below }) => {
+    return above && below && above.outcome !== below.outcome;
+  });
+  return isJudgedOtherwise
+    ? 'The same messages and timers, but nodes make something else of them: see the verdicts.'
+    : 'The two runs are the same, event by event.';
+}
 
 interface StepsProps {
   readonly pair: RunPair;
