@@ -2,6 +2,19 @@
 import { expect } from '@playwright/test';
 import { atRest, open, test, verdict } from './visitor.ts';
 
+test('a speaker steps through the story, and the class sees the two majorities', async ({
+  page,
+}) => {
+  await open(page, '#/raft/membership?show&present');
+  const title = page.getByRole('region', { name: 'Majorities' }).getByRole('heading');
+  for (let step = 0; step < 9; step++) {
+    await page.getByRole('button', { name: 'Next step' }).click();
+    await atRest(page);
+  }
+  await expect(page.getByRole('status').last()).toContainText('both sides commit');
+  await expect(title).toHaveText('Two majorities share no server');
+});
+
 test('a visitor removes two servers at once, and sees two majorities', async ({ page }) => {
   await open(page, '#/raft/membership?show');
   await expect(verdict(page, /^Verdict: Both sides of the wall committed commands/)).toBeVisible();

@@ -1,6 +1,7 @@
 /** A lesson as it is projected: the picture, and under it the step of the story, for a speaker. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
+import { fetched } from '../controls/fetched.tsx';
 import { Section } from '../failures/Section.tsx';
 import { keyName } from '../page/key-name.ts';
 import { Prose } from '../panels/story/Prose.tsx';
@@ -10,8 +11,14 @@ import { togglePlay } from '../session/navigate.ts';
 import { player } from '../session/player.ts';
 import { present } from '../session/presenting.ts';
 import { stepAt, stepInStory, stepsOf } from '../session/story-steps.ts';
+import { hasChangingMembers } from '../survey/logs/members.ts';
 import controls from '../style/controls.module.css';
 import styles from './presented.module.css';
+
+const Majorities = fetched(
+  async () => (await import('../panels/majorities/MajoritiesPanel.tsx')).ProjectedMajorities,
+  null,
+);
 
 export function Presented({ run }: { readonly run: OpenRun }) {
   useEffect(startPresentingKeys, []);
@@ -25,6 +32,11 @@ export function Presented({ run }: { readonly run: OpenRun }) {
         <Section name="The diagram" about={run}>
           <Picture run={run} />
         </Section>
+        {hasChangingMembers(run.trace) && (
+          <Section name="The majorities" about={run}>
+            <Majorities run={run} />
+          </Section>
+        )}
       </main>
       <footer>
         <p role="status">{now ? <Prose text={now.text} /> : <span>{run.variant.title}</span>}</p>

@@ -17,14 +17,7 @@ import controls from '../../style/controls.module.css';
 import styles from './majorities.module.css';
 
 export default function MajoritiesPanel({ run }: { readonly run: OpenRecording }) {
-  const { trace, spans, momentAt } = run;
-  const event = useStore(player, (state) => currentEvent(state, trace));
-  const until = event < 0 ? event : handlingOf(trace, event).last;
-  const majorities = useMemo(() => majoritiesAt(trace, until), [trace, until]);
-  const walls = useMemo(() => {
-    return until < 0 ? [] : momentAt(until).walls.map(({ wall }) => wall);
-  }, [momentAt, until]);
-  const scene = useMemo(() => sceneOf(spans, majorities, walls), [spans, majorities, walls]);
+  const { majorities, walls, scene } = useMajorities(run);
   return (
     <section
       className={`${beside['panel']} ${styles['panel']}`}
@@ -40,6 +33,27 @@ export default function MajoritiesPanel({ run }: { readonly run: OpenRecording }
   );
 }
 
+/** The picture and its title alone, for the back row. */
+export function ProjectedMajorities({ run }: { readonly run: OpenRecording }) {
+  const { majorities, scene } = useMajorities(run);
+  return (
+    <section className={styles['projected']} aria-label="Majorities">
+      <Picture scene={scene} />
+      <h2 data-apart={hasApart(majorities) || undefined}>{findingOf(majorities)}</h2>
+    </section>
+  );
+}
+
+function useMajorities({ trace, spans, momentAt }: OpenRecording) {
+  const event = useStore(player, (state) => currentEvent(state, trace));
+  const until = event < 0 ? event : handlingOf(trace, event).last;
+  return useMemo(() => {
+    const majorities = majoritiesAt(trace, until);
+    const walls = until < 0 ? [] : momentAt(until).walls.map(({ wall }) => wall);
+    return { majorities, walls, scene: sceneOf(spans, majorities, walls) };
+  }, [trace, spans, momentAt, until]);
+}
+
 /** What one should not miss of this run, where it is not at the playhead. */
 function Elsewhere({ run: { trace } }: { readonly run: OpenRecording }) {
   const event = useMemo(() => firstApart(trace), [trace]);
@@ -50,7 +64,11 @@ function Elsewhere({ run: { trace } }: { readonly run: OpenRecording }) {
         type="button"
         className={controls['button']}
         onMouseDown={leaveFocus}
-        onClick={() => player.setState(goTo(event, trace))}
+        onClick={({ currentTarget }) => {
+          // On a phone the picture is above this, out of sight.
+          currentTarget.closest('section')?.scrollTo(0, 0);
+          player.setState(goTo(event, trace));
+        }}
       >
         {`At ${timeWords(trace.at(event))}, two majorities share no server`}
       </button>

@@ -35,6 +35,8 @@ export interface Contender {
   /** Two while one is replaced by the other: then each needs a majority of its own. */
   readonly sets: readonly VoterSet[];
   readonly learners: readonly string[];
+  /** Those that it brings up to date before they may vote. */
+  readonly newcomers: readonly string[];
   /** The entry with these members is not committed, as far as this server knows. */
   readonly isPending: boolean;
   /** Voters that have its last entry; before it has one of its own, those that voted for it. */
@@ -121,11 +123,17 @@ function contenderOf(server: Server, servers: readonly Server[]): Contender | nu
   const isGone = (other: Server) => side.includes(other.name) && term < other.term;
   return {
     ...{ name, term, does, side, sets: counted, learners: members.learners },
+    newcomers: newcomersOf(server),
     isPending: isPending(server),
     reading: readingWords(server.fields),
     gone: servers.filter(isGone).map((other) => other.name),
     hasMajority: counted.length > 0 && counted.every(({ isMajority }) => isMajority),
   };
+}
+
+function newcomersOf({ fields }: Server): readonly string[] {
+  const { catchUp = null } = fieldsOf(fields['changing'] ?? null);
+  return namesIn(fieldsOf(catchUp)['servers']);
 }
 
 function sideOf(server: Server, servers: readonly Server[]): readonly string[] {

@@ -81,15 +81,24 @@ describe('a server that leads', () => {
     return recorded(names, events);
   };
 
+  it('says whom it brings up to date', () => {
+    const { trace } = sampleRun({
+      scenario: 'raft/new-voter',
+      variant: 'a-learner-first',
+      seed: 1,
+    });
+    expect(toldAt(trace, 1700).join(' ')).toContain('It brings S4 up to date, to vote later.');
+  });
+
   it('needs a majority of the old members and of the new ones while they change', () => {
     const joint = members('S1 S4 S5', 'S1 S2 S3');
     expect(toldAt(led(joint, 'S4'), 1)).toEqual([
-      'S1 leads, and its last entry is on 2 of 3 and 1 of 3',
+      'S1 leads, and its last entry is on 2 of 3 new, 1 of 3 old',
       'S1 leads term 2. Its members: S1, S4, S5, and until the change is over S1, S2, S3. ' +
-        'On its side: S1, S4: 2 of 3 and 1 of 3, not yet a majority of both.',
+        'On its side: S1, S4: 2 of 3 new, 1 of 3 old, not yet a majority of both.',
     ]);
     expect(toldAt(led(joint, 'S2 S4'), 1)[0]).toBe(
-      'S1 leads, and its last entry is on 2 of 3 and 2 of 3',
+      'S1 leads, and its last entry is on 2 of 3 new, 2 of 3 old',
     );
   });
 

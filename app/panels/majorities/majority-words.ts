@@ -30,9 +30,10 @@ export function hasApart({ contenders }: Pick<Majorities, 'contenders'>): boolea
   });
 }
 
-/** "2 of 3"; of two sets at once "2 of 3 and 1 of 3". */
+/** "2 of 3"; of two sets at once "2 of 3 new, 1 of 3 old". */
 export function sharesWords({ sets }: Contender): string {
-  return allOf(sets.map(({ agree, voters }) => `${agree.length} of ${voters.length}`));
+  const [now = '', old] = sets.map(({ agree, voters }) => `${agree.length} of ${voters.length}`);
+  return old === undefined ? now : `${now} new, ${old} old`;
 }
 
 /** "S1 leads term 3" */
@@ -43,6 +44,7 @@ export function contenderWords({ name, does, term }: Contender): string {
 /** All that the picture shows of a server that leads or stands. */
 export function sentencesOf(contender: Contender): readonly string[] {
   const { name, does, sets, learners, isPending, side, gone, reading } = contender;
+  const { newcomers } = contender;
   const [now, before] = sets;
   if (!now) return [`It knows of no members.`];
   const still = before ? `, and until the change is over ${listed(before.voters)}` : '';
@@ -56,6 +58,7 @@ export function sentencesOf(contender: Contender): readonly string[] {
     ...(gone.length === 0 ? [] : [`${allOf(gone)} ${has(gone)} gone on to a newer term.`]),
     ...(reading === null ? [] : [`Its ${reading}.`]),
     ...(learners.length === 0 ? [] : [`${allOf(learners)} only ${learn(learners)}.`]),
+    ...(newcomers.length === 0 ? [] : [`It brings ${allOf(newcomers)} up to date, to vote later.`]),
   ];
 }
 

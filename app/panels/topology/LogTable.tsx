@@ -119,7 +119,7 @@ function Snapshot({ last, term, changed }: RowSnapshot) {
     >
       {term !== null && <b>{term}</b>}{' '}
       <span>
-        <span aria-hidden>{snapshotName(last)}, as a state</span>
+        <span aria-hidden>snapshot {snapshotName(last)}</span>
         <span className={controls['hidden']}>{snapshotWords(last)}</span>
       </span>
       {changed && <span className={controls['hidden']}>, changed</span>}

@@ -3,7 +3,7 @@
  * entries up to an index.
  *
  *     index    1   2   3   4   5 │ 6   7
- *     S1      [ as a state      ] x   y     firstIndex 6, snapshot.lastIndex 5
+ *     S1      [ snapshot        ] x   y     firstIndex 6, snapshot.lastIndex 5
  *     S2       a   b   c   d   e   x   y    firstIndex 1
  */
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
@@ -36,9 +36,9 @@ export function snapshotName(last: number): string {
   return last === 1 ? '1' : `1–${last}`;
 }
 
-/** `entries 1 to 5, as a state` */
+/** `a snapshot of entries 1 to 5` */
 export function snapshotWords(last: number): string {
-  return last === 1 ? 'entry 1, as a state' : `entries 1 to ${last}, as a state`;
+  return last === 1 ? 'a snapshot of entry 1' : `a snapshot of entries 1 to ${last}`;
 }
 
 function endOf(fields: DataFields): Json {

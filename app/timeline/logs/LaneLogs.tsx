@@ -113,7 +113,7 @@ function Snapshot({ last, term, width, down }: SnapshotProps) {
       </span>
       <b aria-hidden>{snapshotName(last)}</b>
       <small aria-hidden>{term}</small>
-      <small aria-hidden>as a state</small>
+      <small aria-hidden>snapshot</small>
     </span>
   );
 }
