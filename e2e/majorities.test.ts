@@ -5,7 +5,7 @@ import { atRest, open, test, verdict } from './visitor.ts';
 test('a speaker steps through the story, and the class sees the two majorities', async ({
   page,
 }) => {
-  await open(page, '#/raft/membership?show&present');
+  await open(page, '#/raft/membership?show&present&time=0');
   const title = page.getByRole('region', { name: 'Majorities' }).getByRole('heading');
   for (let step = 0; step < 9; step++) {
     await page.getByRole('button', { name: 'Next step' }).click();

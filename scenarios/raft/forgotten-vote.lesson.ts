@@ -1,4 +1,5 @@
 /** A vote that was not on the disk. */
+import { ratio } from '../../sim-core/base/integers.ts';
 import type { Beat, Lesson } from '../../sim-core/run/lesson.ts';
 import {
   A_COMMAND_COMMITS,
@@ -71,7 +72,8 @@ export const forgottenVote: Lesson = {
       expect: {
         'two-leaders-in-a-term': sometimes(38),
         'one-leader': holds,
-        'a-command-commits': holds,
+        // Very seldom every term has a split vote, or two leaders that depose each other.
+        'a-command-commits': { is: 'sometimes', share: ratio(1, 5000) },
       },
       story: [
         ...voted,

@@ -8,7 +8,7 @@ const FALLS = { kind: 'heal' } as const;
 const WRITTEN = { kind: 'end', node: 'C', why: 'ok', nth: 2 } as const;
 
 const BY_NAME = 'named-by-the-caller';
-const NAMED = 'S1 asks under the name of a read, and one answer about A’s is still on its way.';
+const NAMED = 'S1 knows reads by their names, and an old yes to A’s is on its way.';
 
 export const question: Question = {
   stop: (run) => {
