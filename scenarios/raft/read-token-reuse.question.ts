@@ -8,7 +8,8 @@ const FALLS = { kind: 'heal' } as const;
 const WRITTEN = { kind: 'end', node: 'C', why: 'ok', nth: 2 } as const;
 
 const BY_NAME = 'named-by-the-caller';
-const NAMED = 'S1 knows reads by their names, and an old yes to A’s is on its way.';
+const NAMED = 'S1 knows reads by name, and an old yes to A’s is on its way.';
+const NUMBERED = 'S1 asks them whether it still leads, in a new round.';
 
 export const question: Question = {
   stop: (run) => {
@@ -18,9 +19,8 @@ export const question: Question = {
   },
 
   ask: ({ variant }) => ({
-    text: prose`B reads *x* at S1, which asks S2 and S3 whether it still leads. They have another
-      leader, and there C has changed *x* from 1 to 2. ${variant === BY_NAME ? NAMED : ''} The wall
-      falls: what is B told?`,
+    text: prose`B reads *x* at S1. The others have another leader, and C has changed *x* from 1
+      to 2. ${variant === BY_NAME ? NAMED : NUMBERED} The wall falls: what is B told?`,
     choices: [
       { text: 'to ask another server', because: 'S1 hears that it leads no more.' },
       { text: 'that it is 1', because: 'An answer confirms that S1 leads.' },
