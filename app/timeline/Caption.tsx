@@ -3,9 +3,9 @@
  * picture must not jump at that: the caption keeps the most room that it needed for this run,
  * until the figure gets another size.
  */
-import { useRef, useState, type ReactNode } from 'react';
+import { useRef, type ReactNode } from 'react';
 import type { Trace } from '../../sim-core/trace/trace.ts';
-import { useSize } from '../page/use-size.ts';
+import { useMostHeight } from '../page/use-size.ts';
 import styles from './timeline.module.css';
 
 export interface CaptionProps {
@@ -15,21 +15,11 @@ export interface CaptionProps {
   readonly children: ReactNode;
 }
 
-interface Kept {
-  readonly trace: Trace;
-  readonly room: number;
-  readonly width: number;
-  readonly height: number;
-}
-
 export function Caption({ trace, room, children }: CaptionProps) {
   const words = useRef<HTMLDivElement>(null);
-  const { width, height } = useSize(words) ?? { width: 0, height: 0 };
-  const [kept, keep] = useState<Kept>({ trace, room, width, height });
-  const isOther = kept.trace !== trace || kept.room !== room || kept.width !== width;
-  if (isOther || kept.height < height) keep({ trace, room, width, height });
+  const minHeight = useMostHeight(words, trace, room);
   return (
-    <figcaption style={{ minHeight: kept.height }}>
+    <figcaption style={{ minHeight }}>
       <div ref={words} className={styles.caption}>
         {children}
       </div>

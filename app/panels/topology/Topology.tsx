@@ -7,7 +7,7 @@ import { leaveFocus } from '../../page/leave-focus.ts';
 import { currentEvent, player } from '../../session/player.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { Segments } from '../../controls/Segments.tsx';
-import { useSize, type Size } from '../../page/use-size.ts';
+import { useMostHeight, useSize, type Size } from '../../page/use-size.ts';
 import { layOutNodes, shapeFor, type Layout, type LayoutShape } from './layout.ts';
 import { Legend } from './Legend.tsx';
 import { LogTable } from './LogTable.tsx';
@@ -20,20 +20,26 @@ import controls from '../../style/controls.module.css';
 
 export default function Topology({ run }: { readonly run: OpenRecording }) {
   const room = useRef<HTMLDivElement>(null);
+  const frame = useRef<HTMLElement>(null);
+  const foot = useRef<HTMLDivElement>(null);
   const layout = useLayout(run, useSize(room));
+  // A larger picture has more marks, and their legend would make it smaller again, without end.
+  const minHeight = useMostHeight(foot, run, useSize(frame)?.height ?? 0);
   const event = useStore(player, (state) => currentEvent(state, run.trace));
   const world = useWorld(run, layout, event);
   const withLogs = useMemo(() => hasLogs(run.trace), [run]);
   return (
-    <section className={styles.frame} aria-label="Topology">
+    <section ref={frame} className={styles.frame} aria-label="Topology">
       <div className={styles.topology} data-logs={withLogs || undefined}>
         <div className={styles.picture}>
           <div ref={room} className={styles.room}>
             {layout && world && <Stage run={run} world={world} layout={layout} />}
           </div>
-          <div className={styles.foot}>
-            <ShapeChoice run={run} />
-            {world && <Legend world={world} />}
+          <div style={{ minHeight }}>
+            <div ref={foot} className={styles.foot}>
+              <ShapeChoice run={run} />
+              {world && <Legend world={world} />}
+            </div>
           </div>
         </div>
         {withLogs && <LogTable run={run} event={event} />}
