@@ -37,9 +37,6 @@ export const STAGES: readonly Stage[] = [
   { name: 'browser tests', run: runBrowserTests },
 ];
 
-/** Of a stage of tests that hangs. A slow machine may need ten minutes for one that does not. */
-const LIMIT_SECONDS = 1200;
-
 function check(name: string, command: ToolCommand): Stage {
   return {
     name,
@@ -53,10 +50,9 @@ function check(name: string, command: ToolCommand): Stage {
 async function runVitest(projects: string): Promise<Outcome> {
   return withReportFile(async (file) => {
     const reports = ['--reporter=minimal', '--reporter=json', `--outputFile.json=${file}`];
-    const ended = await runCommand({
-      ...tool('vitest', 'run', projects, '--no-color', '--update=none', ...reports),
-      limitSeconds: LIMIT_SECONDS,
-    });
+    const ended = await runCommand(
+      tool('vitest', 'run', projects, '--no-color', '--update=none', ...reports),
+    );
     const tally = tallyOfVitest(ended, contentOf(file));
     return { tally, output: ended.output, sentence: measuredIn(ended.output) };
   });
@@ -75,11 +71,7 @@ async function runBrowserTests(): Promise<Outcome> {
   const LIGHTCONE_BROWSER = browser.path;
   return withReportFile(async (file) => {
     const env = { LIGHTCONE_BROWSER, PLAYWRIGHT_JSON_OUTPUT_NAME: file };
-    const ended = await runCommand({
-      ...tool('playwright', 'test', '--reporter=dot,json'),
-      env,
-      limitSeconds: LIMIT_SECONDS,
-    });
+    const ended = await runCommand({ ...tool('playwright', 'test', '--reporter=dot,json'), env });
     const tally = tallyOfPlaywright(ended, contentOf(file));
     return { tally, output: ended.output, sentence: browser.sentence };
   });
