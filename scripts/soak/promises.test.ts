@@ -43,10 +43,12 @@ it('a variant that empties a disk itself is held to all that it says', () => {
   expect(broken([], [at(ms(3), restart('S1', 'empty'))])).toEqual([...FIVE, 'served']);
 });
 
-it('a variant that breaks one of the five promises none of them under other faults', () => {
+it('a variant that breaks one of the five promises the others, unless they rest on it', () => {
   const breaksOne = { ...holds, 'leader-completeness': { is: 'sometimes' } };
-  expect(promisedWhateverHappens({ expect: holds })).toEqual(FIVE);
-  expect(promisedWhateverHappens({ expect: breaksOne })).toEqual([]);
+  const promised = (id, variant) =>
+    promisedWhateverHappens({ id }, { id: variant, expect: breaksOne });
+  expect(promised('raft/truncation', 'always')).toHaveLength(4);
+  expect(promised('raft/membership', 'as-published')).toEqual([FIVE[1], FIVE[4]]);
 });
 
 it('random faults restart some nodes with an empty disk, and most with what it has', () => {

@@ -20,14 +20,18 @@ const WHATEVER_HAPPENS: readonly string[] = [
   'raft-is-linearizable',
 ];
 
-/**
- * A variant's claims that no fault may break. None if it is known to break one: they rest on each
- * other. Where a committed change of members can be lost, two servers can lead in one term.
- */
-export function promisedWhateverHappens({ expect }: Variant): readonly string[] {
-  const asked = WHATEVER_HAPPENS.filter((claim) => expect[claim] !== undefined);
-  return asked.every((claim) => expect[claim]?.is === 'holds') ? asked : [];
+/** A variant's claims that no fault may break. */
+export function promisedWhateverHappens({ id }: Lesson, variant: Variant): readonly string[] {
+  const notPromised = NOT_PROMISED[`${id} ${variant.id}`] ?? [];
+  return WHATEVER_HAPPENS.filter((claim) => {
+    return variant.expect[claim]?.is === 'holds' && !notPromised.includes(claim);
+  });
 }
+
+/** Where a committed change of members can be lost, two servers can lead in one term. */
+const NOT_PROMISED: Readonly<Record<string, readonly string[]>> = {
+  'raft/membership as-published': ['election-safety', 'log-matching'],
+};
 
 /**
  * Those of the run's verdicts that break a promise of its variant.
@@ -42,7 +46,7 @@ export function brokenPromises(
   const variant = lesson.variants.find(({ id }) => id === spec.variant);
   if (variant === undefined) return [];
   const keepsDisks = !emptiesDisks([...script, ...spec.interventions]);
-  const promised = keepsDisks ? promisedWhateverHappens(variant) : [];
+  const promised = keepsDisks ? promisedWhateverHappens(lesson, variant) : [];
   const counts = (claim: string) =>
     isUsual(spec) ? variant.expect[claim]?.is === 'holds' : promised.includes(claim);
   return verdicts.filter(({ claim, outcome }) => outcome === 'violated' && counts(claim));

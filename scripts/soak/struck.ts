@@ -37,7 +37,7 @@ export function* strikeAll(
 }
 
 function isAsked(scenario: Scenario, variant: Variant): boolean {
-  if (promisedWhateverHappens(variant).length === 0) return false;
+  if (promisedWhateverHappens(scenario.lesson, variant).length === 0) return false;
   return !emptiesDisks(builtOf(scenario, { variant: variant.id, parameters: {} }).script);
 }
 
@@ -48,7 +48,7 @@ interface Luck {
 
 function strike(scenario: Scenario, variant: Variant, { count, seed }: Luck): Struck {
   const lesson: Lesson = { ...scenario.lesson, variants: [variant] };
-  const promised = promisedWhateverHappens(variant);
+  const promised = promisedWhateverHappens(lesson, variant);
   const isTested = ({ claim, premises }: Verdict) => premises > 0 || !promised.includes(claim);
   const struck = { scenario: lesson.id, variant: variant.id, runs: 0, tested: 0, broken: null };
   for (let n = 0; ; n++) {
