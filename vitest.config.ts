@@ -1,38 +1,36 @@
-/** Unit, property and scenario tests: `*.test.ts` beside what it tests. `e2e` is Playwright's. */
-import { defineConfig } from 'vitest/config';
+/**
+ * Unit, property and scenario tests, beside what they test. `e2e` is Playwright's. A file's name
+ * gives its tier: `*.slow.test.ts` is slow, and any other `*.test.ts` is quick.
+ */
+import { defineConfig, type TestProjectConfiguration } from 'vitest/config';
+
+const SLOW = '**/*.slow.test.{ts,tsx}';
+const IGNORED = ['**/node_modules', '**/testdata', 'dist', 'lib', 'e2e'];
+
+/** This only ends a test that hangs. No test comes near it, even on a slow machine. */
+const HANG_MILLISECONDS = 60 * 60_000;
 
 export default defineConfig({
   test: {
     setupFiles: ['scripts/test/luck.ts', 'scripts/test/poison.ts'],
     // All cores: by default one is left free, and of two that is half.
     maxWorkers: '100%',
-    // Some tests try every order of a run; on a busy machine that takes its time.
-    testTimeout: 60_000,
+    testTimeout: HANG_MILLISECONDS,
+    hookTimeout: HANG_MILLISECONDS,
     projects: [
-      {
-        // The engine has no state of its own, so its files can share a process: half the time.
-        extends: true,
-        test: {
-          name: 'engine',
-          include: ['**/*.test.ts'],
-          exclude: ['node_modules', 'dist', 'e2e', 'app', 'package/installed.test.ts'],
-          isolate: false,
-        },
-      },
-      {
-        // What the page draws is worked out without state, too.
-        extends: true,
-        test: {
-          name: 'page',
-          include: ['app/**/*.test.{ts,tsx}'],
-          exclude: ['app/session'],
-          isolate: false,
-        },
-      },
-      // Which run is open, and who makes it, is state, and in these tests another one in each.
-      { extends: true, test: { name: 'runs', include: ['app/session/*.test.ts'] } },
-      // It keeps every core busy by itself.
-      { extends: true, test: { name: 'installed', include: ['package/installed.test.ts'] } },
+      ...defineTier('quick', '**/*.test.{ts,tsx}', [SLOW]),
+      ...defineTier('slow', SLOW, []),
     ],
   },
 });
+
+/**
+ * Most modules have no state, so their test files share a process, which halves the time. The open
+ * run in `app/session` is state, so each of those files gets a process of its own.
+ */
+function defineTier(name: string, files: string, others: string[]): TestProjectConfiguration[] {
+  const exclude = [...IGNORED, ...others];
+  const shared = { name, include: [files], exclude: [...exclude, 'app/session'], isolate: false };
+  const isolated = { name: `${name}-isolated`, include: [`app/session/${files}`], exclude };
+  return [shared, isolated].map((test) => ({ extends: true, test }));
+}

@@ -70,7 +70,7 @@ function linkWith(intervention: Intervention): string {
   return writeLink({ spec, view: {} });
 }
 
-describe.concurrent('lightcone', { timeout: 120_000 }, () => {
+describe.concurrent('lightcone', () => {
   test('list --json, by npm', async () => {
     const args = ['run', '-s', 'lightcone', '--', 'list', '--json'];
     const out = await new Promise<string>((resolve, reject) => {

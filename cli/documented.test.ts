@@ -53,7 +53,7 @@ describe.each(pages.filter(({ commands }) => commands.length > 0))('$name', (pag
   });
 
   // In their order: some read what those before them wrote.
-  test('has commands that do what it says', { timeout: 300_000 }, async () => {
+  test('has commands that do what it says', async () => {
     writeExamples(page.text);
     const exits: (readonly [command: string, exit: number])[] = [];
     for (const command of typed) exits.push([command, await exitOf(command)]);

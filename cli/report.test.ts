@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { CATALOGUE } from '../scenarios/catalogue.ts';
-import { counter } from '../scenarios/store/counter.ts';
+import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
 import { list } from './list.ts';
 import { run } from './run.ts';

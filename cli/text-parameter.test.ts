@@ -1,6 +1,6 @@
 /** A lesson with a text among its parameters, from a terminal: run, replayed, compared. */
 import { expect, it, test } from 'vitest';
-import { counter } from '../scenarios/store/counter.ts';
+import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
 import { randomSpec } from '../scripts/soak/random-spec.ts';
 import { pickWith } from '../scripts/soak/pick.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';

@@ -4,21 +4,28 @@ import { mistakesIn } from '../sim-core/run/check-family.ts';
 import type { Family } from '../sim-core/run/family.ts';
 import type { Lesson } from '../sim-core/run/lesson.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
-import { staleLists } from '../scripts/families.ts';
+import { findStale } from '../scripts/update/files.ts';
+import { findMistakes } from '../scripts/update/lessons.ts';
+import { generateFamilyLists, generateLessonLists } from '../scripts/update/lists.ts';
 import { SCENARIOS } from './all.ts';
 import { THEMES } from './cards.ts';
 import { CATALOGUE } from './catalogue.ts';
 import { FAMILIES } from './families.ts';
 import { everyScenario, scenariosAround } from './load.ts';
 
-it('the lists of families are up to date: else `npm run families` writes them', async () => {
-  expect(await staleLists()).toEqual([]);
+it('the generated lists are up to date (`npm run update`)', async () => {
+  expect(findStale(await generateLessonLists())).toEqual([]);
+  expect(findStale(await generateFamilyLists())).toEqual([]);
 });
 
-it.each(FAMILIES)('$id says what is there', (family) => {
-  const before = FAMILIES.slice(0, FAMILIES.indexOf(family));
-  const own = SCENARIOS.filter((scenario) => scenario.family === family);
-  expect(mistakesIn(family, own, before)).toEqual([]);
+it('no manifest or lesson has a mistake', () => {
+  expect(findMistakes()).toEqual([]);
+});
+
+it.each(FAMILIES)('the guide of $id has words for known claims only', ({ lessons, guide }) => {
+  const known = lessons.flatMap(({ claims }) => claims.map(({ name }) => name));
+  const named = Object.keys({ ...guide.happened, ...guide.claims });
+  expect(named.filter((name) => !known.includes(name))).toEqual([]);
 });
 
 it('every lesson has a theme that the gallery knows', () => {
@@ -68,7 +75,7 @@ describe('a mistake is named, with its file', () => {
     const text = { name: 'who', title: 'Who', unit: 'text', most: 20, usual: '' } as const;
     expect(toldOf({ parameters: [text, { ...text, usual: 'a'.repeat(20) }] })).toEqual([]);
     expect(toldOf({ parameters: [{ ...text, most: 201 }] })).toEqual([
-      'scenarios/raft/election.lesson.ts: the text “who” can have at most 200 characters',
+      'scenarios/raft/election/lesson.ts: the text “who” can have at most 200 characters',
     ]);
     expect(toldOf({ parameters: [{ ...text, usual: 'a\n' }] })).toEqual([
       expect.stringMatching(/the text “who” should have no line breaks/),
@@ -79,7 +86,7 @@ describe('a mistake is named, with its file', () => {
     const way = { name: 'way', title: 'Way', unit: 'choice', least: 1, most: 3, usual: 1 } as const;
     const choices = ['by sea', 'by air', 'by land'];
     const outcomes = { parameter: 'way', claim: 'split-vote', title: 'How often' };
-    const lesson = 'scenarios/raft/election.lesson.ts';
+    const lesson = 'scenarios/raft/election/lesson.ts';
     expect(toldOf({ parameters: [{ ...way, choices }], outcomes })).toEqual([]);
     expect(toldOf({ parameters: [way] })).toEqual([`${lesson}: “way” has no choices`]);
     expect(toldOf({ parameters: [{ ...way, unit: 'ms', choices }] })).toEqual([
@@ -99,7 +106,7 @@ describe('a mistake is named, with its file', () => {
     const strange = { ...variant!, expect: { ...variant!.expect, 'one-king': { is: 'holds' } } };
     expect(toldOf({ variants: [strange as typeof variant & object, ...variants] })).toEqual([
       expect.stringMatching(
-        /^scenarios\/raft\/election\.lesson\.ts: variant “[\w-]+” expects a claim “one-king”; /,
+        /^scenarios\/raft\/election\/lesson\.ts: variant “[\w-]+” expects a claim “one-king”; /,
       ),
     ]);
     const goal = { variant: 'thre', by: 'seed', keeps: ['peace'], why: '' } as const;
@@ -118,7 +125,7 @@ describe('a mistake is named, with its file', () => {
 
   it('a source that is no document of the family', () => {
     expect(toldOf({ source: { document: 'hearsay', where: '' } })).toEqual([
-      'scenarios/raft/election.lesson.ts: its source “hearsay” is no document of the family',
+      'scenarios/raft/election/lesson.ts: its source “hearsay” is no document of the family',
     ]);
   });
 });

@@ -1,6 +1,5 @@
 /** What each *never* is said to stand on, held against a search. */
 import { describe, expect, it } from 'vitest';
-import { isLong, shareOf } from '../scripts/test/long.ts';
 import { checkRows } from '../sim-core/explore/check.ts';
 import { searchLesson } from '../sim-core/explore/search-lesson.ts';
 import { searchAll } from '../sim-core/explore/states/search.ts';
@@ -11,27 +10,13 @@ import { footingsOf, withFootings } from '../sim-core/run/footings.ts';
 import type { Scenario, Smallest } from '../sim-core/run/scenario.ts';
 import { SCENARIOS } from './all.ts';
 
-/** Lessons with more states are searched only where there is time for all. */
-const FEW_STATES = 1500;
-
-describe('the tables of the families (`npm run footings -- --update`)', () => {
+describe('the stored search results (`npm run update`)', () => {
   it('have every variant that has a smallest configuration, and no other', () => {
     for (const { lesson, smallest, searched = {} } of SCENARIOS) {
       const variants = lesson.variants.map(({ id }) => id).filter((id) => smallest?.(id));
       expect(Object.keys(searched), lesson.id).toEqual(variants);
     }
   });
-
-  const statesOf = ({ searched = {} }: Scenario) =>
-    Object.values(searched).reduce((sum, { states }) => sum + states, 0);
-  const tried = SCENARIOS.filter((one) => one.smallest && (isLong || statesOf(one) < FEW_STATES));
-  it.each(shareOf(shareOf(tried)))(
-    'say what a search finds: $lesson.id',
-    (scenario) => {
-      expect(searchLesson(scenario)).toEqual({ searched: scenario.searched, differences: [] });
-    },
-    600_000,
-  );
 });
 
 describe('a never', () => {

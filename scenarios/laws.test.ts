@@ -21,7 +21,7 @@ import { permutedNodes, withPermutedKeys } from '../sim-core/testing/permuted.ts
 import { runTwice } from '../sim-core/testing/twice.ts';
 import { SCENARIOS } from './all.ts';
 
-const options = { seed: 20120612, numRuns: 75 };
+const options = { numRuns: 75 };
 
 /** Runs that come to rest by themselves are short. */
 const SHORT = SCENARIOS.filter((scenario) =>

@@ -1,4 +1,4 @@
-/** Runs a command to its end: what it said, how it ended, and no longer than it may. */
+/** Runs a command to its end: its output, its exit code and its duration. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -11,6 +11,7 @@ export interface ToolCommand {
   readonly args: readonly string[];
   /** Beside those of this process. */
   readonly env?: Readonly<Record<string, string>>;
+  /** Left out: the command may take as long as it needs. */
   readonly limitSeconds?: number;
   /** Left out: the root of this repository. */
   readonly cwd?: string;
@@ -26,11 +27,10 @@ export interface CommandResult {
 
 export const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
-const USUAL_LIMIT_SECONDS = 600;
 const PATIENCE_SECONDS = 5;
 
 export async function runCommand(command: ToolCommand): Promise<CommandResult> {
-  const limitSeconds = command.limitSeconds ?? USUAL_LIMIT_SECONDS;
+  const { limitSeconds } = command;
   const started = performance.now();
   const child = spawn(command.program, command.args, {
     cwd: command.cwd ?? ROOT,
@@ -73,13 +73,14 @@ const TOOL_PACKAGES: Readonly<Record<string, string>> = {
 };
 
 /** Ends a command that takes too long, and all that it started when the terminal says stop. */
-function watchOver(child: ChildProcess, limitSeconds: number) {
+function watchOver(child: ChildProcess, limitSeconds: number | undefined) {
   let late = false;
   let interrupted = false;
-  const limit = setTimeout(() => {
+  const expire = () => {
     late = true;
     endGroup(child);
-  }, limitSeconds * 1000);
+  };
+  const limit = limitSeconds === undefined ? undefined : setTimeout(expire, limitSeconds * 1000);
   const interrupt = () => {
     interrupted = true;
     endGroup(child);

@@ -14,17 +14,18 @@ import { bundleProgramme } from './engines/bundle.ts';
 import { loadEngine, type Engine, type EngineLauncher } from './engines/engine.ts';
 import { firefox } from './engines/firefox.ts';
 import {
-  goldenChanges,
-  goldenFiles,
+  describeChanges,
   hashOf,
-  readGolden,
-  writeGolden,
-  type VariantPrints,
+  printFingerprints,
+  printHashes,
+  readFingerprints,
+  type FingerprintTable,
 } from './engines/golden.ts';
 import { node } from './engines/node.ts';
 import { systemChromium } from './engines/playwright.ts';
 import { catalogueRuns, SEEDS } from './engines/specs.ts';
 import { webkit } from './engines/webkit.ts';
+import { writeFiles } from './update/files.ts';
 
 const families = process.argv.slice(2).filter((word) => word !== '--update');
 const unknown = families.filter((family) => !SCENARIOS.some(isOf(family)));
@@ -66,14 +67,14 @@ async function compareEngines(): Promise<boolean> {
     say('There is nothing to compare: it takes Node and at least one browser.');
     return false;
   }
-  const prints: VariantPrints[] = [];
+  const prints = new Map<string, string>();
   const partings: string[] = [];
   const variants = catalogueRuns(scenarios);
   const row = rowOf(Math.max(...variants.map(nameOf).map(({ length }) => length)));
   say('', row(`${SEEDS} seeds each`, '', ...engines.map(({ name }) => name)));
   for (const { scenario, variant, specs } of variants) {
     const rows = await first.fingerprints(specs);
-    prints.push({ scenario, variant, rows });
+    prints.set(nameOf({ scenario, variant }), printHashes(rows));
     const marks: string[] = [];
     for (const other of others) {
       const [one, ...more] = differing(rows, await other.fingerprints(specs));
@@ -86,16 +87,20 @@ async function compareEngines(): Promise<boolean> {
   if (partings.length > MOST_PARTINGS) say(`And ${partings.length - MOST_PARTINGS} more.`);
   if (partings.length > 0) return false;
   const names = engines.map(({ name }) => name).join(', ');
-  say(`${prints.length * SEEDS} runs are the same, to the last bit, in ${names}.`);
-  return holdAgainstGolden(goldenFiles(prints));
+  say(`${prints.size * SEEDS} runs are the same, to the last bit, in ${names}.`);
+  return compareWithStored(prints);
 }
 
-function holdAgainstGolden(files: ReadonlyMap<string, string>): boolean {
-  const promised = [...readGolden()].filter(([path]) => families.length === 0 || files.has(path));
-  const changes = goldenChanges(new Map(promised), files);
+function compareWithStored(prints: FingerprintTable): boolean {
+  const stored = readFingerprints();
+  const others = [...stored].filter(([name]) => {
+    return families.length > 0 && !families.some((family) => name.startsWith(`${family}/`));
+  });
+  const current = new Map([...others, ...prints]);
+  const changes = describeChanges(stored, current);
   if (process.argv.includes('--update')) {
-    writeGolden(files);
-    say(`${[...files.keys()].join(', ')} are written.`, ...changes);
+    writeFiles(printFingerprints(current));
+    say(...changes);
     return true;
   }
   if (changes.length === 0) {
@@ -105,7 +110,7 @@ function holdAgainstGolden(files: ReadonlyMap<string, string>): boolean {
   say(
     `They are not those that the repository promises. Links that were shared say so, too.`,
     ...changes,
-    'If that is meant: npm run test:engines -- --update',
+    'If that is intended, run: npm run update -- <lesson>',
   );
   return false;
 }

@@ -1,40 +1,42 @@
 /**
- * `npm test`: everything that guards this repository, one line per stage, failures in full. It goes
- * on after a failure, so that one run tells all there is to mend. The last line counts everything.
+ * The test runner. It prints one line per stage and failures in full, and continues after a
+ * failure. The last line counts everything.
  *
- *     npm test                    all of it
- *     npm test -- types lint      the stages whose names have one of these words in them
- *     npm test -- long            more of everything, in more than its ten minutes
+ *     npm test                    the quick tier
+ *     npm run test:slow           the slow tier
+ *     npm test -- long            both tiers
+ *     npm test -- types lint      only the stages with one of these words in their names
  */
-import { STAGES, type Outcome, type Stage } from './test/stages.ts';
-import { add, inWords, NONE, ONE_FAILED } from './test/tally.ts';
+import { selectTiers } from './test/select.ts';
+import { TIERS, type Stage } from './test/stages.ts';
+import { add, inWords, NONE, type TestCounts } from './test/tally.ts';
 
-const asked = process.argv.slice(2);
-if (asked.includes('long')) process.env['LIGHTCONE_LONG'] = '1';
-const wanted = asked.filter((word) => word !== 'long');
-const stages = STAGES.filter(
-  ({ name }) => wanted.length === 0 || wanted.some((word) => name.includes(word)),
-);
+const tiers = selectTiers(process.argv.slice(2), TIERS);
+if (!tiers.ok) {
+  process.stderr.write(`${tiers.error}\n`);
+  process.exit(2);
+}
 
-let total = stages.length === 0 ? ONE_FAILED : NONE;
-for (const stage of stages) {
-  const { tally } = await report(stage);
-  total = add(total, tally);
+let total = NONE;
+for (const { name, stages } of tiers.value) {
+  const started = performance.now();
+  for (const stage of stages) total = add(total, await runStage(stage));
+  process.stdout.write(`The ${name} tier took ${formatElapsed(started)}.\n`);
 }
 process.stdout.write(`${inWords(total)}\n`);
 process.exitCode = total.failed === 0 ? 0 : 1;
 
-async function report(stage: Stage): Promise<Outcome> {
-  process.stdout.write(`${stage.name.padEnd(20)}`);
-  const { outcome, seconds } = await timed(stage);
-  process.stdout.write(`${inWords(outcome.tally)} (${seconds.toFixed(1)} s)\n`);
-  if (outcome.sentence) process.stdout.write(`${outcome.sentence}\n`);
-  if (outcome.tally.failed > 0) process.stdout.write(`\n${outcome.output.trimEnd()}\n\n`);
-  return outcome;
+async function runStage(stage: Stage): Promise<TestCounts> {
+  process.stdout.write(stage.name.padEnd(22));
+  const started = performance.now();
+  const { tally, sentence, output } = await stage.run();
+  process.stdout.write(`${inWords(tally)} (${formatElapsed(started)})\n`);
+  if (sentence) process.stdout.write(`${sentence}\n`);
+  if (tally.failed > 0) process.stdout.write(`\n${output.trimEnd()}\n\n`);
+  return tally;
 }
 
-async function timed(stage: Stage): Promise<{ outcome: Outcome; seconds: number }> {
-  const started = performance.now();
-  const outcome = await stage.run();
-  return { outcome, seconds: (performance.now() - started) / 1000 };
+function formatElapsed(since: number): string {
+  const seconds = Math.round((performance.now() - since) / 1000);
+  return seconds < 60 ? `${seconds} s` : `${Math.floor(seconds / 60)} min ${seconds % 60} s`;
 }

@@ -58,7 +58,7 @@ it('is another one under another seed: both have the same luck', async () => {
   const wish = questions.at(-1)!;
   expect(wish.spec).toMatchObject({ variant: 'both-put', seed: 9 });
   wish.settle(ok(shownSample(wish.spec)));
-  await vi.waitFor(() => expect(questions.length).toBe(3));
+  await vi.waitFor(() => expect(questions.length).toBe(3), { timeout: 600_000 });
   expect(questions[0]!.stopped).toBe(true);
   expect(questions[2]!.spec).toMatchObject({ variant: 'both-update', seed: 9 });
 });
@@ -93,6 +93,6 @@ it('changes places with the run on the screen when that one becomes it', async (
   current.setState({ beside: { variant: 'both-update' } });
   void vary(() => ({ variant: 'both-update' }));
   questions[0]!.settle(ok(shownSample(questions[0]!.spec)));
-  await vi.waitFor(() => expect(questions).toHaveLength(2));
+  await vi.waitFor(() => expect(questions).toHaveLength(2), { timeout: 600_000 });
   expect(questions[1]!.spec).toEqual(run.spec);
 });

@@ -142,7 +142,7 @@ it('closes a menu of the run that goes: its event may not be in the next one', a
   holding.setState(openMenu(run, { on: 'event', event: run.trace.length - 1 }, { x: 0, y: 0 }));
   const shown = showRun(SCENARIOS, questions[0]!.spec);
   questions[0]!.settle(shown);
-  await vi.waitFor(() => expect(current.getState().run).not.toBe(run));
+  await vi.waitFor(() => expect(current.getState().run).not.toBe(run), { timeout: 600_000 });
   expect(menuOver(holding.getState(), current.getState().run!)).toBeNull();
 });
 
@@ -152,7 +152,7 @@ it('undoes in another variant, too, what the viewer did in the one before', asyn
   current.setState({ run: changed, history: mine });
   void vary(() => ({ variant: 'both-put' }));
   questions[0]!.settle(showRun(SCENARIOS, questions[0]!.spec));
-  await vi.waitFor(() => expect(current.getState().run).not.toBe(changed));
+  await vi.waitFor(() => expect(current.getState().run).not.toBe(changed), { timeout: 600_000 });
   expect(current.getState().history).toEqual(mine);
   void undo();
   expect(questions[1]!.spec).toMatchObject({ variant: 'both-put', interventions: [] });

@@ -1,6 +1,5 @@
 /** Claims and verdicts in words. */
 import { expect, it } from 'vitest';
-import { FAMILIES } from '../../scenarios/families.ts';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import { innocentWords, markWords, toldWith, verdictWords, wholeVerdict } from './claim-words.ts';
 import type { ToldVerdict } from './tone.ts';
@@ -58,28 +57,3 @@ it('says that the store did nothing wrong where only its clients came to harm', 
   expect(innocentWords([twice, { ...right, tone: 'untested' }])).toBe(null);
   expect(innocentWords([twice, told({ kind: 'always' }), right])).toBe(null);
 });
-
-/**
- * Every claim of every lesson as it is told where it holds and where it is violated. An author who
- * adds one reads here whether it is English. In brackets: the verdict's own sentence stands there.
- */
-it.each(FAMILIES.map((family) => [family.id, family] as const))(
-  'tells the claims of %s as it was written down',
-  async (id, { lessons, guide: { happened = {}, claims: names = {} } }) => {
-    const claims = new Map(
-      lessons.flatMap((one) => one.claims.map((claim) => [claim.name, claim])),
-    );
-    const named = Object.keys({ ...happened, ...names });
-    expect(named.filter((name) => !claims.has(name))).toEqual([]);
-    const lines = [...claims.values()].map(({ name, kind }) => {
-      const sentence = '(its own sentence)';
-      const { [name]: what } = happened;
-      const { [name]: words } = names;
-      const said = { ...(what && { happened: what }), ...(words && { words }) };
-      const verdict = told({ claim: name, kind, sentence, ...said });
-      const [yes, no] = [verdictWords({ ...verdict, ...held }), verdictWords(verdict)];
-      return `${kind} ${name}\n    ${yes}\n    ${no}\n`;
-    });
-    await expect(lines.toSorted().join('')).toMatchFileSnapshot(`testdata/claims-${id}.txt`);
-  },
-);

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { ok } from '../../sim-core/base/result.ts';
 import { notYet } from '../../sim-core/teaching/grade.ts';
-import { putVersusUpdate } from '../../scenarios/store/put-versus-update.ts';
+import { scenario as putVersusUpdate } from '../../scenarios/store/put-versus-update/scenario.ts';
 import { tellCharts } from './charts.ts';
 import { scenariosFor, tellGrade, toldGrade } from './grading.ts';
 

@@ -1,11 +1,7 @@
 /** What this family is, what it teaches, and how its runs are to be read. */
 import type { Family } from '../../sim-core/run/family.ts';
 import { DECISION, PYTHON, RWLOCK } from './documents.ts';
-import { doublePromote } from './double-promote.lesson.ts';
-import { lease } from './lease.lesson.ts';
-import { lockOrder } from './lock-order.lesson.ts';
-import { readersWriter } from './readers-writer.lesson.ts';
-import { reentrant } from './reentrant.lesson.ts';
+import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
   id: 'locks',
@@ -13,7 +9,7 @@ export const FAMILY: Family = {
   about: 'Threads that wait for each other, and a lease for those that are not in one process.',
   place: 7,
   documents: [DECISION, PYTHON, RWLOCK],
-  lessons: [reentrant, readersWriter, doublePromote, lockOrder, lease],
+  lessons: LESSONS,
   protocols: ['locks', 'lease', 'redis', 'program'],
   guide: {
     unfolds: ['processes'],

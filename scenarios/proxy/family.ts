@@ -2,23 +2,7 @@
 import type { Family } from '../../sim-core/run/family.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
 import { COMMUNICATION, SOURCE } from './documents.ts';
-import { ackForResult } from './ack-for-result.lesson.ts';
-import { andOr } from './and-or.lesson.ts';
-import { crossedSends } from './crossed-sends.lesson.ts';
-import { deadPeer } from './dead-peer.lesson.ts';
-import { discovery } from './discovery.lesson.ts';
-import { distributedWorker } from './distributed-worker.lesson.ts';
-import { driver } from './driver.lesson.ts';
-import { fastWorker } from './fast-worker.lesson.ts';
-import { masterWorker } from './master-worker.lesson.ts';
-import { notification } from './notification.lesson.ts';
-import { overtakenStop } from './overtaken-stop.lesson.ts';
-import { rejoin } from './rejoin.lesson.ts';
-import { sixtyPercent } from './sixty-percent.lesson.ts';
-import { slowJoiner } from './slow-joiner.lesson.ts';
-import { straggler } from './straggler.lesson.ts';
-import { swallowedMessage } from './swallowed-message.lesson.ts';
-import { whoMatches } from './who-matches.lesson.ts';
+import { LESSONS } from './lessons.ts';
 
 /** The bars above the lanes say what is called, and what is worked on. */
 const SILENT = Object.fromEntries(
@@ -42,25 +26,7 @@ export const FAMILY: Family = {
   about: 'A master gives work to many workers, and acts when enough of them have answered.',
   place: 9,
   documents: [COMMUNICATION, SOURCE],
-  lessons: [
-    masterWorker,
-    notification,
-    sixtyPercent,
-    andOr,
-    whoMatches,
-    fastWorker,
-    straggler,
-    ackForResult,
-    crossedSends,
-    swallowedMessage,
-    overtakenStop,
-    driver,
-    distributedWorker,
-    discovery,
-    slowJoiner,
-    deadPeer,
-    rejoin,
-  ],
+  lessons: LESSONS,
   protocols: ['maro', 'zeromq', 'redis', 'program'],
   guide: {
     ...SOCKETS,

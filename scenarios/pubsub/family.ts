@@ -1,9 +1,7 @@
 /** What this family is, what it teaches, and how its runs are to be read. */
 import type { Family } from '../../sim-core/run/family.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
-import { blockingSubscriber } from './blocking-subscriber.lesson.ts';
-import { slowJoiner } from './slow-joiner.lesson.ts';
-import { slowSubscriber } from './slow-subscriber.lesson.ts';
+import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
   id: 'pubsub',
@@ -11,7 +9,7 @@ export const FAMILY: Family = {
   about: 'One message for all subscribers, over ZeroMQ’s PUB and SUB sockets.',
   place: 5,
   documents: ['Summary of My Explorative Work on the RPC Library', 'ZeroMQ guide'],
-  lessons: [slowJoiner, slowSubscriber, blockingSubscriber],
+  lessons: LESSONS,
   protocols: ['pubsub', 'zeromq', 'program'],
   guide: {
     ...SOCKETS,

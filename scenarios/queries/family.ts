@@ -3,21 +3,7 @@ import type { Family } from '../../sim-core/run/family.ts';
 import type { Names } from '../../sim-core/trace/guide.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
 import { DECISION, FLOWKIT } from './documents.ts';
-import { cancelAndRerun } from './cancel-and-rerun.lesson.ts';
-import { checkThenWait } from './check-then-wait.lesson.ts';
-import { clearedWhileRead } from './cleared-while-read.lesson.ts';
-import { connectionsRunOut } from './connections-run-out.lesson.ts';
-import { deadOwner } from './dead-owner.lesson.ts';
-import { oneProcessLock } from './one-process-lock.lesson.ts';
-import { runItAgain } from './run-it-again.lesson.ts';
-import { runPollGet } from './run-poll-get.lesson.ts';
-import { askTheDatabase } from './ask-the-database.lesson.ts';
-import { errorIsForEver } from './error-is-for-ever.lesson.ts';
-import { lostRequest } from './lost-request.lesson.ts';
-import { halfBuiltMachine } from './half-built-machine.lesson.ts';
-import { lockTooLate } from './lock-too-late.lesson.ts';
-import { redisLost } from './redis-lost.lesson.ts';
-import { poolDeadlock } from './pool-deadlock.lesson.ts';
+import { LESSONS } from './lessons.ts';
 
 const ENDS = ['completed', 'errored', 'cancelled'];
 
@@ -35,23 +21,7 @@ export const FAMILY: Family = {
   about: 'Long queries, several processes, and a cache that they share.',
   place: 8,
   documents: [DECISION, FLOWKIT],
-  lessons: [
-    runPollGet,
-    oneProcessLock,
-    runItAgain,
-    askTheDatabase,
-    lockTooLate,
-    checkThenWait,
-    halfBuiltMachine,
-    poolDeadlock,
-    cancelAndRerun,
-    deadOwner,
-    redisLost,
-    errorIsForEver,
-    lostRequest,
-    clearedWhileRead,
-    connectionsRunOut,
-  ],
+  lessons: LESSONS,
   protocols: ['flowkit', 'postgres', 'redis', 'locks', 'zeromq', 'program'],
   guide: {
     keeps: [

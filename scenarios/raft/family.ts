@@ -2,25 +2,7 @@
 import type { Family } from '../../sim-core/run/family.ts';
 import { DOCUMENT } from '../ring/document.ts';
 import { RAFT_SAYS, RAFT_STEPS } from '../raft-words.ts';
-import { disruptiveServer } from './disruptive-server.lesson.ts';
-import { duplicateCommand } from './duplicate-command.lesson.ts';
-import { election } from './election.lesson.ts';
-import { expiredSession } from './expired-session.lesson.ts';
-import { figure8 } from './figure-8.lesson.ts';
-import { forgottenVote } from './forgotten-vote.lesson.ts';
-import { handingOver } from './handing-over.lesson.ts';
-import { jobs } from './jobs.lesson.ts';
-import { leaderInTheMinority } from './leader-in-the-minority.lesson.ts';
-import { membership } from './membership.lesson.ts';
-import { newVoter } from './new-voter.lesson.ts';
-import { partialPartition } from './partial-partition.lesson.ts';
-import { readTokenReuse } from './read-token-reuse.lesson.ts';
-import { reappearingIndex } from './reappearing-index.lesson.ts';
-import { recovery } from './recovery.lesson.ts';
-import { replication } from './replication.lesson.ts';
-import { snapshot } from './snapshot.lesson.ts';
-import { truncation } from './truncation.lesson.ts';
-import { staleRead } from './stale-read.lesson.ts';
+import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
   id: 'raft',
@@ -34,27 +16,7 @@ export const FAMILY: Family = {
     'Gjengset, Students’ Guide to Raft (2016)',
     'etcd, issue 20418 (2025)',
   ],
-  lessons: [
-    election,
-    replication,
-    leaderInTheMinority,
-    disruptiveServer,
-    partialPartition,
-    forgottenVote,
-    truncation,
-    figure8,
-    duplicateCommand,
-    expiredSession,
-    staleRead,
-    readTokenReuse,
-    reappearingIndex,
-    handingOver,
-    snapshot,
-    recovery,
-    newVoter,
-    membership,
-    jobs,
-  ],
+  lessons: LESSONS,
   protocols: ['raft', 'program'],
   guide: {
     words: { of: [], says: RAFT_SAYS },

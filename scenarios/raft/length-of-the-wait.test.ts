@@ -8,7 +8,7 @@ import { ms } from '../../sim-core/base/time.ts';
 import { raftServer, register } from '../../sim-core/protocols/raft/index.ts';
 import { runBuilt } from '../../sim-core/run/run.ts';
 import { serversNamed } from './cluster.ts';
-import { election } from './election.ts';
+import { scenario as election } from './election/scenario.ts';
 
 const RUNS = 40;
 

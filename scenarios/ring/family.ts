@@ -2,15 +2,7 @@
 import type { Family } from '../../sim-core/run/family.ts';
 import { RAFT_SAYS, RAFT_STEPS } from '../raft-words.ts';
 import { DOCUMENT } from './document.ts';
-import { falseSuspicion } from './false-suspicion.lesson.ts';
-import { jobUnderLock } from './job-under-lock.lesson.ts';
-import { jobs } from './jobs.lesson.ts';
-import { lostRelease } from './lost-release.lesson.ts';
-import { masterDies } from './master-dies.lesson.ts';
-import { memberDies } from './member-dies.lesson.ts';
-import { resize } from './resize.lesson.ts';
-import { slowJoiner } from './slow-joiner.lesson.ts';
-import { staleAck } from './stale-ack.lesson.ts';
+import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
   id: 'ring',
@@ -18,17 +10,7 @@ export const FAMILY: Family = {
   about: 'A Master stops its members, gives their jobs to new owners, and lets them go on.',
   place: 6,
   documents: [DOCUMENT],
-  lessons: [
-    resize,
-    memberDies,
-    masterDies,
-    staleAck,
-    lostRelease,
-    falseSuspicion,
-    slowJoiner,
-    jobs,
-    jobUnderLock,
-  ],
+  lessons: LESSONS,
   protocols: ['ring', 'locks'],
   guide: {
     keeps: [{ shape: 'ring', master: 'master', member: 'member', title: 'Ring' }],

@@ -2,15 +2,7 @@
 import type { Family } from '../../sim-core/run/family.ts';
 import { RAFT_SAYS, RAFT_STEPS } from '../raft-words.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
-import { blockedForever } from './blocked-forever.lesson.ts';
-import { callCycle } from './call-cycle.lesson.ts';
-import { executedTwice } from './executed-twice.lesson.ts';
-import { oneAtATime } from './one-at-a-time.lesson.ts';
-import { openDoor } from './open-door.lesson.ts';
-import { paranoidPirate } from './paranoid-pirate.lesson.ts';
-import { reconnect } from './reconnect.lesson.ts';
-import { retryStorm } from './retry-storm.lesson.ts';
-import { shouldYouUseThis } from './should-you-use-this.lesson.ts';
+import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
   id: 'rpc',
@@ -22,17 +14,7 @@ export const FAMILY: Family = {
     'ZeroMQ guide',
     'Interprocess Communication (IPC) Methods - zeromq and redis',
   ],
-  lessons: [
-    blockedForever,
-    reconnect,
-    executedTwice,
-    retryStorm,
-    oneAtATime,
-    paranoidPirate,
-    callCycle,
-    openDoor,
-    shouldYouUseThis,
-  ],
+  lessons: LESSONS,
   protocols: ['rpc', 'pirate', 'zeromq'],
   guide: {
     transport: SOCKETS.transport,

@@ -13,12 +13,12 @@ import { choosing } from '../../sim-core/kernel/orders.ts';
 import { standardStepper } from '../../sim-core/kernel/stepper.ts';
 import { runBuilt } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
-import { migrationHole } from './migration-hole.ts';
-import { oneCopy } from './one-copy.ts';
-import { replicaRead } from './replica-read.ts';
-import { ringLookup } from './ring-lookup.ts';
-import { splitRing } from './split-ring.ts';
-import { unlessOtherwiseNoted } from './unless-otherwise-noted.ts';
+import { scenario as migrationHole } from './migration-hole/scenario.ts';
+import { scenario as oneCopy } from './one-copy/scenario.ts';
+import { scenario as replicaRead } from './replica-read/scenario.ts';
+import { scenario as ringLookup } from './ring-lookup/scenario.ts';
+import { scenario as splitRing } from './split-ring/scenario.ts';
+import { scenario as unlessOtherwiseNoted } from './unless-otherwise-noted/scenario.ts';
 
 const RUNS = 30;
 const CHOICES = 200;

@@ -4,7 +4,6 @@
  * that did not happen.
  */
 import { describe, expect, it } from 'vitest';
-import { shareOf } from '../../scripts/test/long.ts';
 import type { NodeId } from '../../sim-core/base/names.ts';
 import { ms } from '../../sim-core/base/time.ts';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
@@ -28,7 +27,7 @@ export function holdByHand(
   scenarios: readonly Scenario[],
   mayBreak: Readonly<Record<string, string>>,
 ): void {
-  describe.each(shareOf(scenarios))('$lesson.id, changed by hand', (scenario) => {
+  describe.each(scenarios)('$lesson.id, changed by hand', (scenario) => {
     it.each(scenario.lesson.variants)('is judged by what happened: $id', (variant) => {
       const { lesson } = scenario;
       const spec = specOf(scenario, variant.id);

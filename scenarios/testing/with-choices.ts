@@ -1,6 +1,6 @@
 /** For tests: the counter with a choice among its parameters, and a table of what comes of it. */
 import type { Scenario } from '../../sim-core/run/scenario.ts';
-import { counter } from '../store/counter.ts';
+import { scenario as counter } from '../store/counter/scenario.ts';
 
 const { lesson } = counter;
 

@@ -8,7 +8,7 @@ import { runWorld } from '../../sim-core/kernel/run-world.ts';
 import { BOUNDS } from '../../sim-core/kernel/world.ts';
 import { parametersOf, run } from '../../sim-core/run/run.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
-import { putVersusUpdate } from '../../scenarios/store/put-versus-update.ts';
+import { scenario as putVersusUpdate } from '../../scenarios/store/put-versus-update/scenario.ts';
 import type { Figures } from './figure.ts';
 import { inTurn, type SeedRunner } from './rounds.ts';
 

@@ -13,7 +13,7 @@ describe('Raft with any of its parts', () => {
       return trySpec([RAFT_PARTS], RAFT_PARTS, spec).wrong;
     });
     expect(wrong.flat()).toEqual([]);
-  }, 120_000);
+  });
 
   it('is a claim about reads that a leader without a majority can break', () => {
     const { build } = RAFT_PARTS;

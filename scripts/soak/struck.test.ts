@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { recovery } from '../../scenarios/raft/recovery.ts';
-import { truncation } from '../../scenarios/raft/truncation.ts';
+import { scenario as recovery } from '../../scenarios/raft/recovery/scenario.ts';
+import { scenario as truncation } from '../../scenarios/raft/truncation/scenario.ts';
 import { promising, strike } from './struck.ts';
 
 const { lesson } = truncation;

@@ -1,6 +1,6 @@
 /**
- * The luck of property tests: fixed, so that a change is judged by itself. A nightly run sets
- * LIGHTCONE_SEED to something fresh; fast-check prints the seed with every failure.
+ * The seed of property tests. It is fixed, so that only a change can make them fail. Set
+ * LIGHTCONE_SEED to try another; fast-check prints the seed with every failure.
  */
 import fc from 'fast-check';
 

@@ -1,4 +1,4 @@
-/** What `npm test` runs, in this order. */
+/** The stages of the two test tiers, in order. No stage has a time limit. */
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,12 +12,17 @@ import {
   type TestCounts,
 } from './tally.ts';
 
+export interface Tier {
+  readonly name: 'quick' | 'slow';
+  readonly stages: readonly Stage[];
+}
+
 export interface Stage {
   readonly name: string;
   run(): Promise<Outcome>;
 }
 
-export interface Outcome {
+interface Outcome {
   readonly tally: TestCounts;
   /** Shown in full if something failed. */
   readonly output: string;
@@ -25,16 +30,32 @@ export interface Outcome {
   readonly sentence?: string;
 }
 
-export const STAGES: readonly Stage[] = [
-  check('types of sim-core', tool('tsc', '-p', 'sim-core')),
-  check('types of scenarios', tool('tsc', '-p', 'scenarios')),
-  check('types of app', tool('tsc', '-p', 'app')),
-  check('types of the rest', tool('tsc', '-p', '.')),
-  check('lint', tool('oxlint', '--deny-warnings')),
-  check('format', tool('oxfmt', '--check')),
-  { name: 'unit tests', run: () => runVitest('--project=!installed') },
-  { name: 'installation', run: () => runVitest('--project=installed') },
-  { name: 'browser tests', run: runBrowserTests },
+/** Tests of the CLI start five times as fast with an up-to-date build. */
+const BUILD = check('build', { program: process.execPath, args: ['scripts/prepare.js'] });
+
+export const TIERS: readonly Tier[] = [
+  {
+    name: 'quick',
+    stages: [
+      check('types of sim-core', tool('tsc', '-p', 'sim-core')),
+      check('types of scenarios', tool('tsc', '-p', 'scenarios')),
+      check('types of app', tool('tsc', '-p', 'app')),
+      check('types of the rest', tool('tsc', '-p', '.')),
+      check('lint', tool('oxlint', '--deny-warnings')),
+      check('format', tool('oxfmt', '--check')),
+      BUILD,
+      { name: 'unit tests', run: () => runVitest('--project=quick*') },
+      { name: 'browser smoke tests', run: () => runBrowserTests('--grep=@smoke') },
+    ],
+  },
+  {
+    name: 'slow',
+    stages: [
+      BUILD,
+      { name: 'slow unit tests', run: () => runVitest('--project=slow*') },
+      { name: 'all browser tests', run: () => runBrowserTests() },
+    ],
+  },
 ];
 
 function check(name: string, command: ToolCommand): Stage {
@@ -65,13 +86,14 @@ function measuredIn(output: string): string {
   return said.filter((line) => /^[A-Z][^:]*: .*\d/.test(line)).join('\n');
 }
 
-async function runBrowserTests(): Promise<Outcome> {
+async function runBrowserTests(...filters: readonly string[]): Promise<Outcome> {
   const browser = await findBrowser();
   if (browser.path === null) return { tally: ONE_FAILED, output: '', sentence: browser.sentence };
   const LIGHTCONE_BROWSER = browser.path;
   return withReportFile(async (file) => {
     const env = { LIGHTCONE_BROWSER, PLAYWRIGHT_JSON_OUTPUT_NAME: file };
-    const ended = await runCommand({ ...tool('playwright', 'test', '--reporter=dot,json'), env });
+    const playwright = tool('playwright', 'test', '--reporter=dot,json', ...filters);
+    const ended = await runCommand({ ...playwright, env });
     const tally = tallyOfPlaywright(ended, contentOf(file));
     return { tally, output: ended.output, sentence: browser.sentence };
   });

@@ -1,6 +1,6 @@
 /** What a check of a whole lesson runs, and the rows that come of it. */
 import { expect, it } from 'vitest';
-import { counter } from '../../scenarios/store/counter.ts';
+import { scenario as counter } from '../../scenarios/store/counter/scenario.ts';
 import { withChoices } from '../../scenarios/testing/with-choices.ts';
 import type { Scenario } from '../run/scenario.ts';
 import { run } from '../run/run.ts';

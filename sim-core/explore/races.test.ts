@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../scenarios/all.ts';
-import { isLong } from '../../scripts/test/long.ts';
 import { builtOf, run } from '../run/run.ts';
 import { scheduleOf } from '../run/schedule.ts';
 import type { RunSpec } from '../run/spec.ts';
@@ -34,7 +33,7 @@ describe('known answers', () => {
 
   it('raft/election: none does', () => {
     const { scenario, spec } = lesson('raft/election');
-    const { races, decisive } = finished(turnRaces(scenario, spec, isLong ? Infinity : 30_000));
+    const { races, decisive } = finished(turnRaces(scenario, spec));
     expect(races).toBeGreaterThan(100);
     expect(decisive).toEqual([]);
   });

@@ -73,7 +73,7 @@ function mistakesInLesson(lesson: Lesson, { documents }: Family): readonly strin
     ...(lesson.outcomes ? mistakesInTable(lesson.outcomes, lesson) : []),
     ...(known ? [] : [`its source “${source.document}” is no document of the family`]),
   ];
-  return mistakes.map((mistake) => `scenarios/${id}.lesson.ts: ${mistake}`);
+  return mistakes.map((mistake) => `scenarios/${id}/lesson.ts: ${mistake}`);
 }
 
 function mistakesInVariant({ id, expect, story }: Variant, lesson: Lesson): readonly string[] {

@@ -1,7 +1,7 @@
 /**
  * What each *never* of a variant stands on: all states of its smallest configuration where these
  * were searched and could have violated it, else seeds, and why. Nothing is searched here: a family
- * brings what `npm run footings` has found.
+ * brings the results that `npm run update` has stored.
  */
 import type { Claim } from '../checkers/claim.ts';
 import { NEEDS_TIME } from '../checkers/memory.ts';

@@ -1,6 +1,6 @@
 /** A challenge is watched for once it is tried in the way that it asks for. */
 import { expect, it } from 'vitest';
-import { counter } from '../../scenarios/store/counter.ts';
+import { scenario as counter } from '../../scenarios/store/counter/scenario.ts';
 import { watchGoal } from './goal.ts';
 import type { Goal } from './lesson.ts';
 import type { Settings } from './spec.ts';

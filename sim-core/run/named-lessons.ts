@@ -16,6 +16,6 @@ export function namedLessons(
   );
 }
 
-export function isNamed(name: string): (lesson: Lesson) => boolean {
+export function isNamed(name: string): (lesson: Pick<Lesson, 'id'>) => boolean {
   return ({ id }) => id === name || id.startsWith(`${name}/`);
 }

@@ -1,4 +1,4 @@
-/** What is on record of searches through states: a family's `footings.ts` is a table of it. */
+/** Stored results of model checking, as each lesson's `searched.json` has them. */
 
 /** Of the smallest configuration of one variant, searched as `lightcone explore` does. */
 export interface Searched {

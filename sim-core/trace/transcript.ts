@@ -21,7 +21,7 @@ export interface TranscriptOptions {
 
 export function transcript(trace: Trace, { all = false }: TranscriptOptions = {}): string {
   const lines: string[] = [];
-  const width = Math.max(...trace.nodes.map(({ name }) => name.length), 1);
+  const width = nameWidth(trace);
   for (let index = 0; index < trace.length; index++) {
     const event = trace.event(index);
     const changed = event.kind === 'step' ? changedBy(trace, index) : '';
@@ -29,6 +29,17 @@ export function transcript(trace: Trace, { all = false }: TranscriptOptions = {}
     lines.push(line(event, width, changed).trimEnd());
   }
   return lines.join('\n');
+}
+
+/** One event's line, as a transcript of all events has it. */
+export function printEvent(trace: Trace, index: number): string {
+  const event = trace.event(index);
+  const changed = event.kind === 'step' ? changedBy(trace, index) : '';
+  return line(event, nameWidth(trace), changed).trimEnd();
+}
+
+function nameWidth({ nodes }: Trace): number {
+  return Math.max(...nodes.map(({ name }) => name.length), 1);
 }
 
 function line(event: TraceEvent, width: number, changed: string): string {

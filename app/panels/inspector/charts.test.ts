@@ -1,43 +1,29 @@
-/** The charts of the real protocols: drawn as text, each rule found where it is written. */
+/** Sample charts of the real protocols: their text, their rules and the steps that they take. */
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
-import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import { chartsOf, stepsTaken, type ChartPicture } from '../../../sim-core/run/charts.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
-import { builtOf } from '../../../sim-core/run/run.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { chartText, turnText } from './chart/chart-words.ts';
 import { firstToRead, usesIn } from './chart/uses.ts';
 import { stepsOf } from '../../survey/changes.ts';
-import { chartFile, findRule, type Use } from './source/find-rule.ts';
+import { findRule } from './source/find-rule.ts';
 import { FAMILIES } from '../../../scenarios/families.ts';
 import { protocolFiles } from './source/protocol-files.ts';
 
 const PROTOCOL_FILES = await protocolFiles(FAMILIES.flatMap(({ protocols }) => protocols));
 
-const EVERY_CHART = everyChart();
-
-it('draws every chart of every scenario', async () => {
-  const texts = EVERY_CHART.map(({ picture, used }) => `# ${used}\n\n${chartText(picture)}`);
-  await expect(texts.join('\n')).toMatchFileSnapshot('testdata/charts.txt');
-});
-
-it('finds every rule that has a name where it is written', async () => {
-  const lines = EVERY_CHART.flatMap(({ picture }) => {
-    const file = chartFile(picture, PROTOCOL_FILES);
-    return rulesOf(picture).map((use) => {
-      const found = findRule(picture, use, PROTOCOL_FILES);
-      const written = found?.lines[found.line - found.first] ?? '';
-      expect(written, `${use.verb}(${use.rule})`).toMatch(new RegExp(`\\b${use.rule}\\b`));
-      return `${file}: ${use.verb}(${use.rule}) in ${found?.file}`;
-    });
-  });
-  const text = `${[...new Set(lines)].toSorted().join('\n')}\n`;
-  await expect(text).toMatchFileSnapshot('testdata/rules.txt');
+it.each([
+  ['store/put-versus-update', 'store'],
+  ['locks/lease', 'program'],
+  ['raft/election', 'raft'],
+])('draws a chart as text: %s, %s', async (lesson, part) => {
+  const file = `testdata/${lesson.replace('/', '-')}.txt`;
+  await expect(chartText(findChart(lesson, part))).toMatchFileSnapshot(file);
 });
 
 it('cuts a rule out of its file whole: from its comment to where it closes', () => {
-  const raft = EVERY_CHART.find(({ picture }) => picture.part === 'raft')!.picture;
+  const raft = findChart('raft/election', 'raft');
   const { file, line, lines } = findRule(
     raft,
     { verb: 'when', rule: 'mayVoteFor' },
@@ -104,30 +90,6 @@ function indexOf(trace: Trace, is: (event: ReturnType<Trace['event']>) => boolea
   throw new Error('no such event');
 }
 
-function rulesOf({ root, turns }: ChartPicture): readonly Use[] {
-  const states = [root, ...root.states];
-  const ways = states.flatMap(({ begins, entry, exit }) => [...begins, ...entry, ...exit]);
-  const acts = [...ways, ...turns.flatMap((turn) => turn.acts)];
-  const uses = [
-    ...acts.map(({ does, rule }) => ({ verb: does, rule })),
-    ...turns.map(({ guard }) => ({ verb: 'when', rule: guard ?? '' })),
-  ];
-  return uses.filter(({ rule }) => rule !== '');
-}
-
-/** Each chart once, with the first place where it is used. */
-function everyChart() {
-  const found = new Map<string, { readonly picture: ChartPicture; readonly used: string }>();
-  for (const scenario of SCENARIOS) {
-    const { id, variants } = scenario.lesson;
-    for (const variant of variants) {
-      const built = builtOf(scenario, { variant: variant.id, parameters: {} });
-      for (const { node, picture } of chartsOf(built)) {
-        const key = canonical(picture as unknown as Json);
-        const used = `${node}’s ${picture.part}: ${id}, ${variant.id}`;
-        if (!found.has(key)) found.set(key, { picture, used });
-      }
-    }
-  }
-  return [...found.values()];
+function findChart(lesson: string, part: string): ChartPicture {
+  return chartsOf(madeRun(lesson).built).find(({ picture }) => picture.part === part)!.picture;
 }

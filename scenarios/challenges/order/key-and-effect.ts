@@ -11,7 +11,7 @@ import { neverExecuted, noneExecutedTwice } from '../../../sim-core/protocols/rp
 import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
 import { byTiles } from '../../../sim-core/teaching/grade.ts';
 import { holds, violated, type Claim } from '../../../sim-core/checkers/claim.ts';
-import { executedTwice } from '../../rpc/executed-twice.lesson.ts';
+import { lesson as executedTwice } from '../../rpc/executed-twice/lesson.ts';
 import { FAMILY } from '../../rpc/family.ts';
 import { connectAtOnce } from '../../rpc/orders.ts';
 import { calmConnections, prose, within } from '../../vocabulary.ts';

@@ -10,7 +10,7 @@ import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/gr
 import { byTiles } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../queries/family.ts';
 import { answersAtOnce, flowKit, forSeconds, REDIS, smallest } from '../../queries/flowkit.ts';
-import { halfBuiltMachine } from '../../queries/half-built-machine.lesson.ts';
+import { lesson as halfBuiltMachine } from '../../queries/half-built-machine/lesson.ts';
 import { calmConnections, prose, within } from '../../vocabulary.ts';
 import { trialOf } from '../made.ts';
 import { STATE_LAST as card } from './cards.ts';

@@ -9,7 +9,7 @@ import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/gr
 import { bySwitches } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../rpc/family.ts';
 import { connectAtOnce } from '../../rpc/orders.ts';
-import { reconnect } from '../../rpc/reconnect.lesson.ts';
+import { lesson as reconnect } from '../../rpc/reconnect/lesson.ts';
 import { calmConnections, prose, within } from '../../vocabulary.ts';
 import { trialOf } from '../made.ts';
 import { ONE_BEHIND as card } from './cards.ts';

@@ -6,7 +6,7 @@ import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/gr
 import { bySwitches } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../queries/family.ts';
 import { answersAtOnce, flowKit, forSeconds, ROOM, smallest, step } from '../../queries/flowkit.ts';
-import { poolDeadlock } from '../../queries/pool-deadlock.lesson.ts';
+import { lesson as poolDeadlock } from '../../queries/pool-deadlock/lesson.ts';
 import { prose } from '../../vocabulary.ts';
 import { trialOf } from '../made.ts';
 import { ONE_MORE_THREAD as card } from './cards.ts';

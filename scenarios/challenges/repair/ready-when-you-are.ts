@@ -3,7 +3,7 @@ import type { Settings } from '../../../sim-core/run/spec.ts';
 import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
 import { bySwitches } from '../../../sim-core/teaching/grade.ts';
 import { FAMILY } from '../../kvs/family.ts';
-import { outOfBandTrigger } from '../../kvs/out-of-band-trigger.ts';
+import { scenario as outOfBandTrigger } from '../../kvs/out-of-band-trigger/scenario.ts';
 import { prose } from '../../vocabulary.ts';
 import { READY_WHEN_YOU_ARE as card } from './cards.ts';
 

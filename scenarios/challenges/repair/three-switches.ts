@@ -18,7 +18,7 @@ import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/gr
 import { bySwitches } from '../../../sim-core/teaching/grade.ts';
 import { connectionBreaks } from '../../store/broken-connections.ts';
 import { FAMILY } from '../../store/family.ts';
-import { putAsLock } from '../../store/put-as-lock.lesson.ts';
+import { lesson as putAsLock } from '../../store/put-as-lock/lesson.ts';
 import { calmConnections, prose, within } from '../../vocabulary.ts';
 import { trialOf } from '../made.ts';
 import { THREE_SWITCHES as card } from './cards.ts';

@@ -14,7 +14,7 @@ import type { StoreRequest } from './messages.ts';
 import { errands } from './programs/errands.ts';
 import { plainStore } from './testing/plain-store.ts';
 
-const options = { seed: 20120612, numRuns: 60 };
+const options = { numRuns: 60 };
 
 const CONTENTS = { car: 'a', bike: 'b', constructor: 'c' };
 

@@ -2,7 +2,6 @@
 import ELK from 'elkjs';
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../../scenarios/all.ts';
-import { shareOf } from '../../../../scripts/test/long.ts';
 import type {
   ChartPicture,
   StatePicture,
@@ -79,22 +78,6 @@ it('ends every arrow at the states that it is between', async () => {
   expect(scene.dots).toHaveLength(2);
 });
 
-it('draws every transition of the charts of lessons, from afar and from near', async () => {
-  const elk = new ELK();
-  for (const [from, picture] of shareOf(shareOf([...everyChart()]))) {
-    for (const detail of ['afar', 'near'] as const) {
-      const scene = sceneOf(picture, detail, await elk.layout(graphOf(picture, detail)));
-      const labels = [
-        ...scene.arrows.flatMap(({ arrow, label }) => (arrow && label ? arrow.labels : [])),
-        ...scene.boxes.flatMap(({ box }) => box.rows),
-      ];
-      const drawn = new Set(labels.flatMap(({ turns }) => turns));
-      const missing = picture.turns.filter((_, number) => !drawn.has(number));
-      expect(missing, `${from}, ${picture.part}, ${detail}`).toEqual([]);
-    }
-  }
-});
-
 it('lights where a part is and where it was', () => {
   const { trace, spans } = sampleRun();
   const { ended } = spans.operations[0]!;
@@ -139,20 +122,6 @@ async function laidOut(picture: ChartPicture, detail: 'afar' | 'near'): Promise<
 }
 
 /** Each different chart once, with the first variant that has it. */
-function everyChart(): ReadonlyMap<string, ChartPicture> {
-  const charts = new Map<string, [string, ChartPicture]>();
-  for (const scenario of SCENARIOS) {
-    const { id, variants } = scenario.lesson;
-    for (const { id: variant } of variants) {
-      for (const { picture } of chartsOf(builtOf(scenario, { variant, parameters: {} }))) {
-        const key = JSON.stringify(picture);
-        if (!charts.has(key)) charts.set(key, [`${id}, ${variant} (${charts.size})`, picture]);
-      }
-    }
-  }
-  return new Map(charts.values());
-}
-
 function chartOf(id: string, part: string, node?: string): ChartPicture {
   const scenario = SCENARIOS.find(({ lesson }) => lesson.id === id)!;
   const variant = scenario.lesson.variants[0]!.id;

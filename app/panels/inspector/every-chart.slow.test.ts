@@ -1,0 +1,64 @@
+/** Every chart of every lesson: the inspector draws it whole, and finds the source of its rules. */
+import ELK from 'elkjs';
+import { describe, expect, it } from 'vitest';
+import { SCENARIOS } from '../../../scenarios/all.ts';
+import { chartsOf, type ChartPicture } from '../../../sim-core/run/charts.ts';
+import { builtOf } from '../../../sim-core/run/run.ts';
+import { chartText, turnText } from './chart/chart-words.ts';
+import { graphOf, sceneOf } from './chart/graph.ts';
+import { findRule, type Use } from './source/find-rule.ts';
+import { protocolFiles } from './source/protocol-files.ts';
+
+const elk = new ELK();
+
+/** Lessons share most of their charts, so each distinct chart is laid out once. */
+const drawn = new Set<string>();
+
+describe.each(SCENARIOS)('$lesson.id', (scenario) => {
+  const charts = new Map(
+    scenario.lesson.variants
+      .flatMap(({ id }) => chartsOf(builtOf(scenario, { variant: id, parameters: {} })))
+      .map(({ picture }) => [JSON.stringify(picture), picture]),
+  );
+
+  it('has every named rule in the files that its family offers', async () => {
+    const files = await protocolFiles(scenario.family.protocols);
+    for (const picture of charts.values()) {
+      for (const use of rulesOf(picture)) {
+        const found = findRule(picture, use, files);
+        const written = found?.lines[found.line - found.first] ?? '';
+        expect(written, `${use.verb}(${use.rule})`).toMatch(new RegExp(`\\b${use.rule}\\b`));
+      }
+    }
+  });
+
+  it('has every transition drawn: as text, from afar and from near', async () => {
+    for (const [key, picture] of charts) {
+      if (drawn.has(key)) continue;
+      const text = chartText(picture);
+      expect(picture.turns.map(turnText).filter((turn) => !text.includes(turn))).toEqual([]);
+      for (const detail of ['afar', 'near'] as const) {
+        const scene = sceneOf(picture, detail, await elk.layout(graphOf(picture, detail)));
+        const labels = [
+          ...scene.arrows.flatMap(({ arrow, label }) => (arrow && label ? arrow.labels : [])),
+          ...scene.boxes.flatMap(({ box }) => box.rows),
+        ];
+        const shown = new Set(labels.flatMap(({ turns }) => turns));
+        const missing = picture.turns.filter((_, number) => !shown.has(number));
+        expect(missing, `${picture.part}, ${detail}`).toEqual([]);
+      }
+      drawn.add(key);
+    }
+  });
+});
+
+function rulesOf({ root, turns }: ChartPicture): readonly Use[] {
+  const states = [root, ...root.states];
+  const ways = states.flatMap(({ begins, entry, exit }) => [...begins, ...entry, ...exit]);
+  const acts = [...ways, ...turns.flatMap((turn) => turn.acts)];
+  const uses = [
+    ...acts.map(({ does, rule }) => ({ verb: does, rule })),
+    ...turns.map(({ guard }) => ({ verb: 'when', rule: guard ?? '' })),
+  ];
+  return uses.filter(({ rule }) => rule !== '');
+}

@@ -1,0 +1,113 @@
+/**
+ * The matrix and the Job of docs/many-machines.md, as far as one machine can: their commands as
+ * they stand there, a process for each shard, one of them killed and run again.
+ */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, watch } from 'node:fs';
+import { writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
+import { build } from 'vite';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+
+const root = fileURLToPath(new URL('..', import.meta.url));
+const folder = mkdtempSync(join(tmpdir(), 'lightcone-machines-'));
+const page = readFileSync(join(root, 'docs/many-machines.md'), 'utf8');
+const [workflow = '', job = '', mergeJob = ''] = page.match(/(?<=^```yaml\n).*?(?=^```)/gms) ?? [];
+
+interface Launch {
+  readonly command: string;
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+const SCHEDULERS = [
+  {
+    name: 'the matrix',
+    shards: (/ shard: \[(.*)\]/.exec(workflow)?.[1] ?? '').split(', ').map((shard): Launch => {
+      return { command: commandIn(workflow, 'check').replaceAll('${{ matrix.shard }}', shard) };
+    }),
+    merge: commandIn(workflow, 'merge'),
+  },
+  {
+    name: 'the Indexed Job',
+    shards: Array.from({ length: Number(/completions: (\d+)/.exec(job)?.[1]) }, (_, n): Launch => {
+      return { command: commandIn(job, 'check'), env: { JOB_COMPLETION_INDEX: String(n) } };
+    }),
+    merge: commandIn(mergeJob, 'merge'),
+  },
+];
+
+/** As it is in a package: from its sources it takes five times as long to start. */
+beforeAll(async () => {
+  await build({
+    configFile: join(root, 'scripts/library.ts'),
+    logLevel: 'error',
+    ssr: { noExternal: true },
+    build: { outDir: join(folder, 'lib') },
+  });
+  writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
+  writeFileSync(join(folder, 'lightcone.js'), "import './lib/command.js';");
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+test.each(SCHEDULERS)('$name has as many shards as its command says', ({ shards }) => {
+  expect(shards).toHaveLength(Number(/\/(\d+) --out/.exec(shards[0]!.command)?.[1]));
+});
+
+describe.each(SCHEDULERS)('$name', ({ shards: all, merge }) => {
+  const shards = all.map(withFewSeeds);
+
+  test('answers as one machine, though a shard is killed', async () => {
+    rmSync(join(folder, 'shards'), { recursive: true, force: true });
+    const [first, victim, ...others] = shards as [Launch, Launch, ...Launch[]];
+    await killAtWork(victim);
+    const spared = await Promise.all([first, ...others].map(said));
+    expect(spared.map(({ exit }) => exit)).toEqual(spared.map(() => 0));
+    expect(readdirSync(join(folder, 'shards'))).toHaveLength(shards.length - 1);
+    const error = `Shard 2 of ${shards.length} is missing.\n`;
+    expect(await said({ command: merge })).toEqual({ exit: 2, out: '', error });
+
+    expect((await said(victim)).exit).toBe(0);
+    for (const manner of ['', ' --json']) {
+      const alone = await said({ command: first.command.replace(/ --shard .*/, manner) });
+      expect(alone.out).toContain('store/counter');
+      expect(await said({ command: merge + manner })).toEqual(alone);
+    }
+  });
+});
+
+function commandIn(yaml: string, name: string): string {
+  return new RegExp(`node lightcone ${name} .*`).exec(yaml)?.[0] ?? '';
+}
+
+function withFewSeeds({ command, ...rest }: Launch): Launch {
+  return { ...rest, command: command.replace(/--seeds \d+/, '--seeds 50 --cores 1') };
+}
+
+/** Both schedulers give their command to `sh`. */
+function launch({ command, env }: Launch) {
+  return spawn('sh', ['-c', `exec ${command}`], { cwd: folder, env: { ...process.env, ...env } });
+}
+
+async function said(one: Launch) {
+  const child = launch(one);
+  const [out, error, [exit]] = await Promise.all([
+    text(child.stdout),
+    text(child.stderr),
+    once(child, 'close'),
+  ]);
+  return { exit: exit as number, out, error };
+}
+
+/** A shard makes the folder of its file, and then begins with its runs. */
+async function killAtWork(one: Launch): Promise<void> {
+  const watcher = watch(folder);
+  const child = launch(one);
+  await once(watcher, 'change');
+  watcher.close();
+  child.kill('SIGKILL');
+  expect(await once(child, 'close')).toEqual([null, 'SIGKILL']);
+}

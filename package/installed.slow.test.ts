@@ -1,0 +1,148 @@
+/** The package as others get it: packed, and from a git URL, where npm builds it. */
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { tool } from '../scripts/command.ts';
+
+const root = fileURLToPath(new URL('..', import.meta.url));
+const folder = mkdtempSync(join(tmpdir(), 'lightcone-installed-'));
+
+/** The library's example in README. */
+const example = partOf('README.md', /^```js\n(.*?)^```$/ms);
+
+/** Of the first run that links promise of this lesson. */
+const fingerprint = partOf(
+  'scenarios/store/fingerprints.txt',
+  /^store\/counter get-and-update +\w+ +(\w+)/m,
+);
+
+beforeAll(async () => {
+  await Promise.all([
+    packed().then((file) => install('file', file)),
+    committed().then((url) => install('git', url)),
+  ]);
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+describe.concurrent.each([
+  ['a packed file', 'file'],
+  ['a git URL', 'git'],
+])('installed from %s', (_, way) => {
+  const home = join(folder, way);
+  const here = join(home, 'node_modules/lightcone');
+  const command = join(home, 'node_modules/.bin/lightcone');
+
+  test('it brings four packages, and all that it exports', () => {
+    const packages = readdirSync(join(home, 'node_modules')).filter(
+      (name) => !name.startsWith('.'),
+    );
+    expect(packages).toEqual(['fflate', 'jsonc-parser', 'lightcone', 'xstate', 'zod']);
+    const { exports } = JSON.parse(readFileSync(join(here, 'package.json'), 'utf8')) as Manifest;
+    const files = Object.values(exports).flatMap((door) => {
+      return typeof door === 'string' ? [door] : Object.values(door);
+    });
+    expect(files.filter((file) => !existsSync(join(here, file)))).toEqual([]);
+  });
+
+  test('its command runs a lesson, checks one, and judges a history', async () => {
+    const made = await ended(command, ['run', 'store/counter', '--seed', '1', '--json']);
+    expect(JSON.parse(made.out)).toMatchObject({ fingerprint });
+    const checked = await ended(command, ['check', 'store/counter', '--seeds', '5']);
+    expect(checked).toMatchObject({ exit: 0, error: '' });
+    expect(checked.out).toMatch(/\nAll \d+ expectations are met\.\n$/);
+    const judged = await ended(command, ['judge', join(here, 'docs/stale-read.json')]);
+    expect(judged).toMatchObject({ exit: 1, error: '' });
+  });
+
+  test('its command serves the page', async () => {
+    const server = spawn(process.execPath, [join(here, 'lightcone.js'), 'serve']);
+    const [line] = (await once(server.stdout, 'data')) as [Buffer];
+    const [address = ''] = /http:\S+/.exec(line.toString()) ?? [];
+    const page = await fetch(address);
+    const script = /src="\.\/(assets\/[^"]+\.js)"/.exec(await page.text())?.[1];
+    const { status, headers } = await fetch(`${address}${script}`);
+    expect([status, headers.get('content-type')]).toEqual([200, 'text/javascript; charset=utf-8']);
+    expect((await fetch(`${address}package.json`)).status).toBe(404);
+    server.kill('SIGINT');
+    expect(await once(server, 'close')).toEqual([0, null]);
+  });
+
+  test('the example of its library runs, and has types', async () => {
+    const says = 'console.log(link, events.length, rows.every(({ ok }) => ok), verdict);';
+    writeFileSync(join(home, 'example.mjs'), `${example}${says}`);
+    const { out, error } = await ended(process.execPath, [join(home, 'example.mjs')]);
+    expect(error).toBe('');
+    expect(out).toMatch(/^#\/store\/counter\?\S+ \d+ true not linearizable\n$/);
+
+    writeFileSync(join(home, 'example.mts'), example);
+    writeFileSync(join(home, 'tsconfig.json'), JSON.stringify({ compilerOptions: STRICT }));
+    const { program, args } = tool('tsc', '-p', home);
+    expect(await ended(program, args)).toEqual({ exit: 0, out: '', error: '' });
+  });
+});
+
+interface Manifest {
+  readonly exports: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
+}
+
+/** Without Node and without a browser, and with a look into the types that are installed. */
+const STRICT = {
+  ...{ strict: true, exactOptionalPropertyTypes: true, noUncheckedIndexedAccess: true },
+  ...{ target: 'es2023', lib: ['es2023'], module: 'nodenext', types: [], skipLibCheck: false },
+  noEmit: true,
+};
+
+function partOf(file: string, pattern: RegExp): string {
+  return pattern.exec(readFileSync(join(root, file), 'utf8'))?.[1] ?? '';
+}
+
+async function packed(): Promise<string> {
+  await done('npm', ['pack', '--pack-destination', folder], root);
+  return join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz')) ?? '');
+}
+
+/** The files of this checkout as they are now, in a repository of their own. */
+async function committed(): Promise<string> {
+  const repository = join(folder, 'repository');
+  const git = (...args: readonly string[]) =>
+    done('git', [`--git-dir=${repository}`, `--work-tree=${root}`, ...args], root);
+  await git('init', '--quiet');
+  await git('add', '--all');
+  const author = ['-c', 'user.name=test', '-c', 'user.email=test@localhost'];
+  await git(...author, 'commit', '--quiet', '--no-verify', '--no-gpg-sign', '--message=Now');
+  return `git+${pathToFileURL(repository).href}`;
+}
+
+async function install(way: string, source: string): Promise<void> {
+  const home = join(folder, way);
+  mkdirSync(home);
+  writeFileSync(join(home, 'package.json'), '{}');
+  await done('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', source], home);
+}
+
+/** On Windows, npm and what it installs are scripts for the shell. */
+const shell = process.platform === 'win32';
+
+async function done(program: string, args: readonly string[], cwd: string): Promise<void> {
+  const { exit, out, error } = await ended(program, args, cwd);
+  if (exit !== 0) throw new Error(`${program} ${args[0]} failed.\n${out}${error}`);
+}
+
+function ended(program: string, args: readonly string[], cwd = folder): Promise<Ended> {
+  return new Promise((resolve) => {
+    execFile(program, args, { cwd, shell }, (failure, out, error) => {
+      resolve({ exit: failure?.code ?? 0, out, error });
+    });
+  });
+}
+
+interface Ended {
+  readonly exit: number | string;
+  readonly out: string;
+  readonly error: string;
+}

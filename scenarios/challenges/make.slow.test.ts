@@ -1,0 +1,169 @@
+/**
+ * What is to be brought about can be, does not happen by itself, and takes some thinking: of all
+ * single changes that the tools allow, few do it.
+ */
+import { describe, expect, it } from 'vitest';
+import { ms } from '../../sim-core/base/time.ts';
+import { parseLink, writeLink } from '../../sim-core/run/link.ts';
+import { prepareRun } from '../../sim-core/run/prepare.ts';
+import type { Intervention } from '../../sim-core/run/spec.ts';
+import type { HandChallenge } from '../../sim-core/teaching/by-hand.ts';
+import type { Graded, ToolId } from '../../sim-core/teaching/challenge.ts';
+import { SCENARIOS } from '../all.ts';
+import { singleChanges, type Change } from '../testing/single-changes.ts';
+import { everyChallenge, MAKE } from './load.ts';
+
+const message = (tool: 'drop' | 'delay' | 'duplicate', name: string): Change => {
+  const [type = '', number, from = '', to = ''] = name.split(/ (?:from |to )?/);
+  const named = { from, to, type, n: Number(number) - 1, copy: 0 };
+  return [tool === 'delay' ? { do: tool, by: ms(50), ...named } : { do: tool, ...named }];
+};
+
+/** @param at and `until` in milliseconds; for good, where that is left out */
+const away = (type: 'crash' | 'pause', node: string, at: number, until?: number): Change => {
+  const end = type === 'crash' ? 'restart' : 'resume';
+  const back: Change =
+    until === undefined ? [] : [{ do: 'fault', at: ms(until), fault: { type: end, node } }];
+  return [{ do: 'fault', at: ms(at), fault: { type, node } }, ...back];
+};
+
+const timer = (node: string) => {
+  return { node, part: 'raft', timer: 'electionTimeout', key: '', n: 0 };
+};
+
+const collide = (one: string, other: string): Intervention => {
+  return { do: 'collide', timers: [timer(one), timer(other)] };
+};
+
+interface Tried {
+  readonly solution: Change;
+  /** In the order of the hints for known attempts. */
+  readonly known: readonly Change[];
+  /** How many single changes do it, by tool. */
+  readonly single: { readonly [tool in ToolId]?: string };
+}
+
+const TRIED: Readonly<Record<string, Tried>> = {
+  'make/lost-booking': {
+    solution: message('drop', 'update 1 from B to server'),
+    known: [message('drop', 'get 1 from A to server'), message('drop', 'reply 2 from server to B')],
+    single: { drop: '3 of 6' },
+  },
+  'make/old-price-wins': {
+    solution: message('duplicate', 'update 2 from A to server'),
+    known: [
+      message('duplicate', 'update 3 from A to server'),
+      message('delay', 'update 2 from A to server'),
+      message('drop', 'update 2 from A to server'),
+    ],
+    single: { drop: '0 of 8', duplicate: '1 of 8', delay: '0 of 80' },
+  },
+  'make/a-friend-frees-it': {
+    solution: message('drop', 'reply 2 from server to A'),
+    known: [
+      message('drop', 'remove 1 from A to server'),
+      message('duplicate', 'remove 1 from A to server'),
+    ],
+    single: { drop: '1 of 12', duplicate: '0 of 12' },
+  },
+  'make/three-is-a-crowd': {
+    solution: [collide('S1', 'S2'), collide('S2', 'S3')],
+    known: [[collide('S1', 'S2')], [{ do: 'hurry', at: ms(20), ...timer('S3') }]],
+    single: { collide: '0 of 93', fire: '0 of 4470' },
+  },
+  'make/ok-and-gone': {
+    solution: message('drop', 'AppendEntries 7 from S3 to S1'),
+    known: [
+      message('drop', 'ClientRequest 2 from A to S3'),
+      message('drop', 'AppendEntries 7 from S3 to S4'),
+    ],
+    single: { drop: '2 of 340' },
+  },
+  'make/kill-to-save': {
+    solution: away('crash', 'S5', 450),
+    known: [away('crash', 'S1', 450), away('crash', 'S5', 450, 500), away('crash', 'S5', 900)],
+    single: { crash: '42 of 776' },
+  },
+  'make/forgetful-majority': {
+    solution: away('crash', 'N2', 400, 450),
+    known: [
+      away('pause', 'N2', 400, 450),
+      away('crash', 'N1', 400, 450),
+      away('crash', 'N2', 300, 350),
+      away('crash', 'N2', 600, 650),
+    ],
+    single: { 'crash for': '2 of 187' },
+  },
+  'make/sleeper': {
+    solution: away('pause', 'A', 26, 626),
+    known: [away('crash', 'A', 26), away('pause', 'A', 26, 226)],
+    single: { crash: '0 of 21', 'crash for': '0 of 21', 'pause for': '2 of 63' },
+  },
+  'make/right-victim': {
+    solution: message('drop', 'SYNC 2 from Master to A'),
+    known: [
+      message('drop', 'SYNC 1 from Master to A'),
+      message('drop', 'SYNC 2 from Master to D'),
+      message('drop', 'SYNC 2 from Master to B'),
+    ],
+    single: { drop: '1 of 48' },
+  },
+};
+
+const challenges = await everyChallenge();
+
+describe.each(MAKE.map((one) => [one.card.id, one] as const))('%s', (id, challenge) => {
+  const { solution, known, single } = TRIED[id]!;
+
+  it('does not happen by itself', () => {
+    expect(graded(challenge, [])).toMatchObject({ solved: false, hint: challenge.hint });
+  });
+
+  it('can be done in as few steps as it says', () => {
+    expect(graded(challenge, solution)).toMatchObject({ solved: true, points: 5, hint: null });
+  });
+
+  it('has a hint of its own for each known attempt', () => {
+    const hints = known.map((change) => graded(challenge, change).hint);
+    expect(hints).toEqual(challenge.known.map(({ hint }) => hint));
+    expect(new Set([...hints, challenge.hint]).size).toBe(hints.length + 1);
+  });
+
+  // Where no single change does it, all having been tried, par is two.
+  it('takes some thinking', () => {
+    const counts = Object.keys(single).map((tool) => [tool, solvedBy(challenge, tool as ToolId)]);
+    expect(Object.fromEntries(counts)).toEqual(single);
+  });
+});
+
+it('says which change was in vain', () => {
+  const [challenge] = MAKE;
+  const { sentence } = graded(challenge!, message('drop', 'update 9 from B to server'));
+  expect(sentence).toBe(
+    'The seat was not booked twice. The intervention “drop update 9 from B to server” found ' +
+      'nothing to act on in this run.',
+  );
+});
+
+function graded(challenge: HandChallenge, interventions: Change): Graded {
+  const { card } = challenge;
+  const start = parseLink(card.play.start);
+  if (!start.ok) throw new Error(start.error);
+  const link = writeLink({ spec: { ...start.value.spec, interventions }, view: {} });
+  const result = challenges
+    .find((one) => one.card.id === card.id)!
+    .grade({ challenge: card.id, link });
+  if (!result.ok) throw new Error(result.error);
+  return result.value;
+}
+
+/** "3 of 6" */
+function solvedBy(challenge: HandChallenge, tool: ToolId): string {
+  const start = parseLink(challenge.card.play.start);
+  const prepared = start.ok ? prepareRun(SCENARIOS, start.value.spec) : start;
+  if (!prepared.ok) throw new Error(prepared.error);
+  const { scenario, spec } = prepared.value;
+  const changes = singleChanges(scenario, spec, tool);
+  const solutions = changes.filter((change) => graded(challenge, change).solved);
+  return `${solutions.length} of ${changes.length}`;
+}

@@ -1,0 +1,164 @@
+/**
+ * Steps in a row: what is right is right in every order of events, and what is wrong is found, by
+ * seeds or by one order in many.
+ */
+import { describe, expect, it } from 'vitest';
+import { tryEveryOrder } from '../../sim-core/explore/every-order.ts';
+import { everyChallenge } from './load.ts';
+import * as keyAndEffect from './order/key-and-effect.ts';
+import * as readBackwards from './order/read-backwards.ts';
+import * as stateLast from './order/state-last.ts';
+import * as tidyUp from './order/tidy-up.ts';
+
+const challenges = await everyChallenge();
+
+function graded(id, tiles) {
+  const { grade } = challenges.find(({ card }) => card.id === id);
+  return grade({ challenge: id, tiles: tiles.split(' ') }).value;
+}
+
+const RIGHT = [
+  ['where-the-lock-goes', 'lock get update unlock', '36'],
+  ['tidy-up', 'car motorbike newest', '330'],
+  ['tidy-up', 'motorbike car newest', '330'],
+  ['read-backwards', 'done car motorbike begun', '2002'],
+  ['key-and-effect', 'look both answer', '21'],
+  ['state-last', 'queue execute state', '61'],
+];
+
+it.each(RIGHT)('%s is solved by %s, in all %s orders', (name, tiles, orders) => {
+  const { solved, points, sentence, idea } = graded(`order/${name}`, tiles);
+  expect({ solved, points }).toEqual({ solved: true, points: 5 });
+  expect(sentence).toBe(`200 runs were right, and so are all ${orders} orders of events.`);
+  expect(idea).not.toBeNull();
+});
+
+it('gives fewer points for a step too many', () => {
+  const tiles = 'look lock get update unlock';
+  expect(graded('order/where-the-lock-goes', tiles)).toMatchObject({ solved: true, points: 3 });
+});
+
+/** By challenge: what is laid, in how many of 200 runs it goes wrong, and a word of the hint. */
+const WRONG = {
+  'where-the-lock-goes': [
+    ['lock get unlock update', 10, 'new number'],
+    ['get update', 90, 'Both may read'],
+    ['look get update', 87, 'Both may read'],
+    ['get lock update unlock', 165, 'How old'],
+    ['lock get update', 200, 'still waits'],
+    ['lock look get update unlock', 200, 'Who would remove'],
+    ['unlock lock get update', 116, 'Whose lock'],
+    ['update get', 200, 'not read'],
+    ['look', 200, 'To add one'],
+  ],
+  'tidy-up': [
+    ['newest car motorbike', 14, 'Stop A'],
+    ['newest motorbike car', 38, 'Stop A'],
+    ['car motorbike newest tidy', 8, 'old number'],
+    ['car newest motorbike tidy', 1, 'Stop A'],
+    ['car motorbike tidy newest', 65, 'old number'],
+    ['car motorbike', 200, 'know of it'],
+    ['newest', 90, 'Which two'],
+  ],
+  'read-backwards': [
+    ['begun car motorbike done', 3, 'already old'],
+    ['done motorbike begun car', 6, 'before the first number'],
+  ],
+  'key-and-effect': [
+    ['look work key answer', 59, 'after the payment'],
+    ['look key work answer', 59, 'written the key'],
+    ['look answer both', 55, 'has its answer'],
+    ['work answer', 69, 'a second time'],
+    ['look both', 200, 'waiting for'],
+    ['look answer', 200, 'what for'],
+  ],
+  'state-last': [
+    ['state queue execute', 24, 'after one step'],
+    ['execute state queue', 3, 'just then'],
+    ['queue state execute', 10, 'its turn'],
+    ['queue execute', 200, 'no state'],
+    ['state', 200, 'Which moves'],
+  ],
+};
+
+describe.each(Object.entries(WRONG))('%s', (name, rows) => {
+  it.each(rows)('finds what is wrong with %s, in %i of 200 runs', (tiles, runs, hint) => {
+    const found = graded(`order/${name}`, tiles);
+    expect(found).toMatchObject({ solved: false, points: 0, idea: null });
+    const [, wrong = ''] = /^(?:All )?(\d+) (?:of 200 )?runs go(?:es)? wrong\./.exec(
+      found.sentence,
+    );
+    expect(Number(wrong)).toBe(runs);
+    expect(found.hint).toContain(hint);
+    expect(found.shownBy.spec.scenario).toBe(`order/${name}`);
+  });
+});
+
+it.each([
+  ['tidy-up', 'car newest motorbike', 30],
+  ['read-backwards', 'done car begun motorbike', 48],
+  ['read-backwards', 'car done motorbike begun', 59],
+])('%s: 200 runs of %s are right, and one order in %i is not', (name, tiles, each) => {
+  const { solved, sentence, shownBy } = graded(`order/${name}`, tiles);
+  expect(solved).toBe(false);
+  const beginning = `200 runs were right. One order of events in ${each} breaks it. B `;
+  expect(sentence.slice(0, beginning.length)).toBe(beginning);
+  expect(shownBy.spec.variant).toBe('late');
+});
+
+it('says so where there is nothing to run', () => {
+  const { grade } = challenges.find(({ card }) => card.id === 'order/tidy-up');
+  const { value } = grade({ challenge: 'order/tidy-up', tiles: [] });
+  expect(value).toMatchObject({ solved: false, shownBy: null });
+  expect(value.sentence).toBe('There is no step yet, so nothing happens.');
+  expect(graded('order/read-backwards', 'done car').sentence).toMatch(/^B cannot say/);
+});
+
+/** In how many orders of events. A search that finds no mistake would prove nothing. */
+const IN_ORDERS = [
+  [keyAndEffect, 'look work key answer', 2, 23],
+  [stateLast, 'execute state queue', 2, 59],
+  [tidyUp, 'newest car motorbike', 56, 330],
+  [tidyUp, 'newest motorbike car', 97, 330],
+  [tidyUp, 'car newest motorbike', 11, 330],
+  [tidyUp, 'car motorbike newest tidy', 695, 1365],
+  [tidyUp, 'car newest motorbike tidy', 543, 1365],
+  [tidyUp, 'car motorbike tidy newest', 1177, 1365],
+  [readBackwards, 'begun car motorbike done', 203, 2002],
+  [readBackwards, 'done motorbike begun car', 53, 2002],
+  [readBackwards, 'done car begun motorbike', 42, 2002],
+  [readBackwards, 'car done motorbike begun', 34, 2002],
+].map(([{ trial }, tiles, wrong, orders]) => ({ trial, tiles, wrong, orders }));
+
+it.each(IN_ORDERS)(
+  '$tiles goes wrong in $wrong of $orders orders of events',
+  ({ trial, tiles, wrong, orders }) => {
+    const { scenario, variant } = trial(tiles.split(' '));
+    const tried = tryEveryOrder(scenario, variant, 3000);
+    expect(tried).toMatchObject({ wrong, orders, complete: true });
+  },
+);
+
+const played = challenges.filter(({ card }) => card.kind === 'order');
+
+it.each(played.map(({ card, grade }) => [card, grade]))(
+  'knows a run for all that is wrong with $title, and no shorter way to be right',
+  ({ id: challenge, play, par }, grade) => {
+    const answers = arrangements(play.tiles.map(({ id }) => id));
+    const grades = answers.map((tiles) => grade({ challenge, tiles }).value);
+    const wrong = grades.filter(({ solved, sentence }) => !solved && sentence.includes(' runs '));
+    expect(wrong.filter(({ shownBy }) => shownBy === null)).toEqual([]);
+    const right = answers.filter((_, place) => grades[place].solved);
+    expect(Math.min(...right.map(({ length }) => length))).toBe(par);
+  },
+);
+
+/** Some of them or all, in every order. */
+function arrangements(tiles) {
+  return [
+    [],
+    ...tiles.flatMap((first) =>
+      arrangements(tiles.filter((tile) => tile !== first)).map((rest) => [first, ...rest]),
+    ),
+  ];
+}

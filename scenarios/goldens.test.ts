@@ -1,0 +1,20 @@
+/**
+ * Runs every variant of every lesson once, and compares the result with the lesson's golden file.
+ * `npm run update -- <lesson>` rewrites the files, and their diff is the change in behaviour.
+ */
+import { expect, it } from 'vitest';
+import { claimWordingPath, printClaimWording } from '../scripts/update/claim-wording.ts';
+import { readText } from '../scripts/update/files.ts';
+import { goldenPath, printGolden } from '../scripts/update/golden.ts';
+import { SCENARIOS } from './all.ts';
+import { FAMILIES } from './families.ts';
+
+it.each(SCENARIOS)('$lesson.id runs as its golden file says', (scenario) => {
+  const hint = `npm run update -- ${scenario.lesson.id}`;
+  expect(printGolden(scenario), hint).toBe(readText(goldenPath(scenario)));
+});
+
+it.each(FAMILIES)('the claims of $id are worded as its claims.txt says', (family) => {
+  const hint = `npm run update -- ${family.id}`;
+  expect(printClaimWording(family), hint).toBe(readText(claimWordingPath(family)));
+});

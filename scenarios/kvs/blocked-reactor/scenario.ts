@@ -1,0 +1,91 @@
+/** Two services at different ranks, and a client of each; the variants differ in how they wait. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { BOTH_ANSWERED } from '../../../sim-core/protocols/flux/claim-words.ts';
+import { allAnswered, bothCall, deadlock } from '../../../sim-core/protocols/flux/claims.ts';
+import {
+  askingService,
+  calls,
+  fluxClient,
+  fluxInstance,
+  type WaitingStyle,
+} from '../../../sim-core/protocols/flux/index.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, drop } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { treeOf } from '../instance.ts';
+
+const WAYS: readonly WaitingStyle[] = ['blocking', 'asynchronous', 'coroutine'];
+
+interface Size {
+  /** Where the services are. */
+  readonly jobs: number;
+  readonly nodes: number;
+  readonly times: number;
+  readonly think: number;
+  readonly threads?: 'own' | 'one';
+}
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: {
+    seed: 1,
+    change: { ...drop('rank2', 'rank0', 'jobs.running'), do: 'delay', by: 100_000 },
+  },
+  build: (variant, parameters) =>
+    built(variant, { jobs: 1, nodes: 2, times: 2, think: ms(parameters['think'] ?? 0) }),
+  smallest: (variant) => {
+    const once = { times: 1, think: 0 };
+    // A blocked reactor needs a thread to block, and what threads do has many orders.
+    const size =
+      variant === 'blocking'
+        ? ({ jobs: 0, nodes: 0, ...once } as const)
+        : ({ jobs: 1, nodes: 2, ...once, threads: 'one' } as const);
+    return { ...built(variant, size), endless: [] };
+  },
+};
+
+function built(variant: string, { jobs, nodes, times, think, threads = 'own' }: Size): Built {
+  const waiting = WAYS.find((way) => way === variant);
+  assert(waiting !== undefined, `a way to build ${variant}`);
+  const jobsService = askingService(
+    {
+      ...{ name: 'jobs', asks: 'jobs.submit', other: { topic: 'nodes.free', nodeid: nodes } },
+      ...{ tells: 'jobs.running', answer: { running: 3 } },
+    },
+    waiting,
+  );
+  const nodesService = askingService(
+    {
+      ...{ name: 'nodes', asks: 'nodes.drain', other: { topic: 'jobs.running', nodeid: jobs } },
+      ...{ tells: 'nodes.free', answer: { free: 5 } },
+    },
+    waiting,
+  );
+  const submit = { operation: 'submit', key: 'jobs', topic: 'jobs.submit', returns: 'free' };
+  const drain = { operation: 'drain', key: 'nodes', topic: 'nodes.drain', returns: 'running' };
+  const clients = ['A', 'B'];
+  return {
+    nodes: [
+      fluxClient('A', { rank: jobs, program: calls({ call: submit, times, think }) }),
+      ...fluxInstance({
+        size: Math.max(jobs, nodes) + 1,
+        threads,
+        modules: (rank) => [
+          ...(rank === jobs ? jobsService : []),
+          ...(rank === nodes ? nodesService : []),
+        ],
+      }),
+      fluxClient('B', { rank: nodes, program: calls({ call: drain, times, think }) }),
+    ],
+    network: treeOf(clients),
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      deadlock(),
+      allAnswered(BOTH_ANSWERED, { A: times, B: times }),
+      bothCall(clients),
+    ]),
+  };
+}

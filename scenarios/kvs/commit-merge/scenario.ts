@@ -1,0 +1,77 @@
+/** Clients who commit at about the same time; the variants differ in what rank 0 makes of it. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
+import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
+import { kvsModules, type KvsOptions } from '../../../sim-core/protocols/kvs/index.ts';
+import {
+  badCommitRefused,
+  numberGivenTwice,
+  refusedForAnother,
+} from '../../../sim-core/protocols/kvs/merge-claims.ts';
+import {
+  customer,
+  FIRST_IN_QUEUE,
+  invalidCustomer,
+} from '../../../sim-core/protocols/kvs/programs/tickets.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { treeOf } from '../instance.ts';
+
+interface Way extends KvsOptions {
+  /** Whether clients ask for a version of their own. */
+  readonly alone?: boolean;
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  merge: {},
+  'all-or-none': { fallsBack: false },
+  'no-merge': { alone: true },
+};
+
+const bad = 'X';
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant, parameters) => built(variant, parameters, ['A', 'B', 'C', 'D']),
+  // On one thread a new root comes back to rank 0 before it takes up the next commit.
+  smallest: (variant) => ({
+    ...built(variant, {}, ['A', 'B'], 'one'),
+    endless: [],
+    prompt: variant === 'all-or-none' ? ['rank0>A'] : ['rank0>A', 'rank0>B'],
+  }),
+};
+
+function built(
+  variant: string,
+  parameters: Parameters,
+  customers: readonly string[],
+  threads: 'own' | 'one' = 'own',
+): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { alone = false, ...options } = way;
+  const [think, busy] = [ms(parameters['think'] ?? 0), ms(parameters['busy'] ?? 0)];
+  const flags = alone ? (['NO_MERGE'] as const) : [];
+  const kvs = { ...options, contents: FIRST_IN_QUEUE, busy: { low: 0, high: busy } };
+  return {
+    nodes: [
+      ...fluxInstance({ size: 1, threads, modules: (rank) => kvsModules(rank, kvs) }),
+      ...customers.map((name) =>
+        fluxClient(name, { rank: 0, program: customer(name, think, flags) }),
+      ),
+      fluxClient(bad, { rank: 0, program: invalidCustomer(think, flags) }),
+    ],
+    network: treeOf([...customers, bad]),
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      numberGivenTwice(),
+      refusedForAnother(bad),
+      badCommitRefused(bad),
+      ...contract(),
+    ]),
+  };
+}

@@ -1,0 +1,112 @@
+/** What a viewer does to a run: whichever broker dies, no client waits for ever for its commit. */
+import { describe, expect, it } from 'vitest';
+import { assert } from '../../sim-core/base/assert.ts';
+import { ms, seconds, type Micros } from '../../sim-core/base/time.ts';
+import type { Intervention } from '../../sim-core/kernel/interventions.ts';
+import { crash, restart, type Fault } from '../../sim-core/network/faults.ts';
+import { EACH_COMMIT_ANSWERED_ONCE } from '../../sim-core/protocols/kvs/claim-words.ts';
+import { OTHERS_ARE_CUT_OFF } from '../../sim-core/protocols/kvs/outage-claim-words.ts';
+import { boundOf, builtOf, run } from '../../sim-core/run/run.ts';
+import type { Scenario } from '../../sim-core/run/scenario.ts';
+import type { RunSpec } from '../../sim-core/run/spec.ts';
+import type { TraceEvent } from '../../sim-core/trace/event.ts';
+import { SCENARIOS } from './scenarios.ts';
+
+/** One for each seed, from 1. */
+const MOMENTS = [ms(5), ms(30), ms(50)];
+
+/** The same, from the first message between ranks 0 and 1: before it they are not connected. */
+const AFTER_THE_FIRST = [ms(1), ms(5), ms(20)];
+const RESET = 'the connection of ranks 0 and 1 is reset';
+const FOR_GOOD = 'rank 1 is down for good';
+
+/** Its connection breaks without a broker noticing, and then a commit may well be forgotten. */
+const UNNOTICED = 'kvs/lost-setroot';
+
+type Deed = (at: Micros, ranks: readonly string[]) => readonly Intervention[];
+
+const DEEDS: Readonly<Record<string, Deed>> = {
+  'a leaf is down for 100 ms': (at, ranks) => outage(ranks.at(-1) ?? '', at, ms(100)),
+  'rank 0 is down for 50 ms': (at) => outage('rank0', at, ms(50)),
+  [FOR_GOOD]: (at) => [strikes(at, crash('rank1'))],
+  [RESET]: (at) => [strikes(at, { type: 'reset', between: ['rank0', 'rank1'] })],
+};
+
+function outage(rank: string, at: Micros, length: Micros): readonly Intervention[] {
+  return [strikes(at, crash(rank)), strikes(at + length, restart(rank))];
+}
+
+function strikes(at: Micros, fault: Fault): Intervention {
+  return { do: 'fault', at, fault };
+}
+
+const tried = SCENARIOS.filter(({ lesson }) => lesson.id !== UNNOTICED);
+
+/** Some lessons have one broker only. */
+function hasRank1(scenario: Scenario): boolean {
+  const [variant] = scenario.lesson.variants;
+  const { nodes } = builtOf(scenario, { variant: variant?.id ?? '', parameters: {} });
+  return nodes.some(({ name }) => name === 'rank1');
+}
+
+describe.each(Object.keys(DEEDS))('if %s', (name) => {
+  const concerned = name === RESET || name === FOR_GOOD ? tried.filter(hasRank1) : tried;
+  it.each(concerned.map((scenario) => [scenario.lesson.id, scenario] as const))(
+    'every commit is answered or refused in %s',
+    (_id, scenario) => {
+      const runs = scenario.lesson.variants.flatMap(({ id }) => runsOf(scenario, id, name));
+      expect(runs.filter(({ verdict }) => verdict?.outcome === 'violated')).toEqual([]);
+      // Who is below a broker that does not come back learns it after 300 s, the others soon.
+      const limit = name === FOR_GOOD ? seconds(700) : seconds(10);
+      expect(runs.filter((one) => boundOf(one) !== null || one.ends > limit)).toEqual([]);
+      expect(runs.filter(({ notApplied }) => notApplied.length > 0)).toEqual([]);
+    },
+  );
+});
+
+function runsOf(scenario: Scenario, variant: string, name: string) {
+  const deed = DEEDS[name]!;
+  const spec = { scenario: scenario.lesson.id, variant, parameters: {} };
+  const nodes = builtOf(scenario, spec).nodes.map(({ name }) => name);
+  const ranks = nodes.filter((name) => name.startsWith('rank'));
+  return MOMENTS.map((moment, place) => {
+    const seed = place + 1;
+    const at =
+      name === RESET
+        ? firstMessage(scenario, { ...spec, seed, interventions: [] }) + AFTER_THE_FIRST[place]!
+        : moment;
+    const interventions = deed(at, ranks);
+    const result = run(scenario, { ...spec, seed, interventions });
+    const { verdicts, ended, ends, notApplied } = result;
+    const verdict = verdicts.find(({ claim }) => claim === EACH_COMMIT_ANSWERED_ONCE.name);
+    return { variant, seed, at, verdict, ended, ends, notApplied };
+  });
+}
+
+function firstMessage(scenario: Scenario, spec: RunSpec): Micros {
+  const pair = ['rank0', 'rank1'];
+  let first: Micros | null = null;
+  const event = ({ kind, node, peer, at }: TraceEvent) => {
+    if (kind === 'send' && pair.includes(node) && pair.includes(peer)) first ??= at;
+  };
+  run(scenario, spec, { recorder: { event } });
+  assert(first !== null, 'ranks 0 and 1 have something to say');
+  return first;
+}
+
+it.each([75, 100, 130])('its own connection breaks after %i ms: no broker is blamed', (moment) => {
+  const scenario = SCENARIOS.find(({ lesson }) => lesson.id === 'kvs/broker-dies')!;
+  const spec = { scenario: 'kvs/broker-dies', variant: 'leaf', parameters: {}, seed: 1 };
+  const reset = strikes(ms(moment), { type: 'reset', between: ['A', 'rank3'] });
+  const { verdicts, notApplied } = run(scenario, { ...spec, interventions: [reset] });
+  expect(notApplied).toEqual([]);
+  expect(verdicts.find(({ claim }) => claim === OTHERS_ARE_CUT_OFF.name)?.outcome).toBe('holds');
+});
+
+it('an answer that comes twice finds no handler that is still there, and harms nothing', () => {
+  const twice = { from: 'rank0', to: 'rank1', type: 'jobs.running', n: 0, copy: 0 } as const;
+  const spec = { scenario: 'kvs/blocked-reactor', variant: 'coroutine', parameters: { think: 0 } };
+  const doubled = { ...spec, seed: 6203376, interventions: [{ do: 'duplicate', ...twice }] };
+  const scenario = SCENARIOS.find(({ lesson }) => lesson.id === spec.scenario)!;
+  expect(run(scenario, doubled).verdicts.map(({ outcome }) => outcome)).toContain('holds');
+});

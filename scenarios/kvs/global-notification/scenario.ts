@@ -1,0 +1,53 @@
+/** An operator at a leaf, and a module on each rank that is to know; the variants differ in how. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { fluxClient, fluxInstance, rankName } from '../../../sim-core/protocols/flux/index.ts';
+import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
+import { agentModule, kvsModules, operator } from '../../../sim-core/protocols/kvs/index.ts';
+import {
+  everybodyKnows,
+  itIsAnnounced,
+  messages,
+  toldThatAndNotWhat,
+  untilTheLastKnew,
+} from '../../../sim-core/protocols/kvs/maintenance-claims.ts';
+import type { Announcement } from '../../../sim-core/protocols/kvs/index.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, inStates } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { treeOf } from '../instance.ts';
+
+const WAYS: Readonly<Record<string, Announcement>> = { watches: 'key', event: 'event' };
+
+export const scenario: Scenario = { lesson, question, build, smallest };
+
+function build(variant: string, parameters: Parameters): Built {
+  const by = WAYS[variant];
+  assert(by !== undefined, `a way to build ${variant}`);
+  const size = parameters['brokers'] ?? 3;
+  const contents = { maintenance: 'none' };
+  return {
+    nodes: [
+      ...fluxInstance({
+        size,
+        modules: (rank) => [...kvsModules(rank, { contents }), agentModule(by)],
+      }),
+      fluxClient('operator', { rank: size - 1, program: operator(by, ms(5)) }),
+    ],
+    network: treeOf(['operator']),
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      toldThatAndNotWhat(),
+      everybodyKnows(Array.from({ length: size }, (_, rank) => rankName(rank))),
+      itIsAnnounced(),
+      ...contract(),
+    ]),
+    measures: [messages(), untilTheLastKnew()],
+  };
+}
+
+/** For the contract of the KVS, which an event does not use. */
+function smallest(variant: string): Smallest | null {
+  return variant === 'event' ? null : inStates(build(variant, {}));
+}

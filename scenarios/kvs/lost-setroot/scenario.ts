@@ -1,0 +1,96 @@
+/** A version that one rank never hears of; the variants differ in what is done about it. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import { when } from '../../../sim-core/kernel/script.ts';
+import type { Fault } from '../../../sim-core/network/faults.ts';
+import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
+import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
+import { ranksCatchUp, watcherNeverTold } from '../../../sim-core/protocols/kvs/gap-claims.ts';
+import { kvsModules, type WatchFlag } from '../../../sim-core/protocols/kvs/index.ts';
+import {
+  admin,
+  governor,
+  LIMIT,
+  LIMIT_AT_FIRST,
+  logger,
+} from '../../../sim-core/protocols/kvs/programs/limits.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, inStates, prose } from '../../vocabulary.ts';
+import { treeOf } from '../instance.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  readonly flags: readonly WatchFlag[];
+  readonly resendsEvents: boolean;
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'log-only': { flags: [], resendsEvents: false },
+  'full-watch': { flags: ['WATCH_FULL'], resendsEvents: false },
+  resend: { flags: [], resendsEvents: true },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest,
+  whyNoSmallest: prose`It rests on a script: the connection breaks under that one version. Any
+    later, it takes a commit or an answer with it.`,
+};
+
+/** The version with the new limit, on its way to rank 1. */
+const newLimit: Pattern = {
+  kind: 'send',
+  type: 'kvs.namespace-primary-setroot',
+  peer: 'rank1',
+  after: { kind: 'fact', type: 'committed', data: { key: LIMIT } },
+};
+
+const breaks: Fault = { type: 'reset', between: ['rank0', 'rank1'] };
+
+function build(variant: string, parameters: Parameters): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const next = ms(parameters['next'] ?? 0);
+  return {
+    nodes: [
+      fluxClient('logger', {
+        rank: 0,
+        program: logger({ low: 0, high: ms(5) }, { low: next, high: next }),
+      }),
+      ...fluxInstance({
+        size: 2,
+        resendsEvents: way.resendsEvents,
+        // Else rank 1 would start again, and ask for the newest version.
+        noticesBreaks: false,
+        modules: (rank) => kvsModules(rank, { contents: LIMIT_AT_FIRST }),
+      }),
+      fluxClient('admin', { rank: 1, program: admin({ low: ms(20), high: ms(40) }) }),
+      fluxClient('governor', { rank: 1, program: governor(way.flags) }),
+    ],
+    network: treeOf(['logger', 'admin', 'governor']),
+    script: [when(newLimit, breaks, { chance: ratio(1, 3) })],
+    claims: claimsOf(lesson, variant, [
+      watcherNeverTold('governor', LIMIT),
+      ranksCatchUp(2),
+      ...contract(),
+    ]),
+  };
+}
+
+/**
+ * For the contract of the KVS. The connection breaks at any moment after that version, and may take
+ * more with it: a commit, or an answer that the watch needs.
+ */
+function smallest(variant: string): Smallest {
+  return inStates(build(variant, {}), {
+    script: [when(newLimit, breaks)],
+    prompt: ['rank0>logger', 'rank1>admin', 'rank1>governor', 'kvs/check', 'kvs/store'],
+    keepsPrompt: true,
+    but: ['watcher-never-told', 'each-commit-name-answered-once'],
+  });
+}

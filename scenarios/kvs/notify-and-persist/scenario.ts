@@ -1,0 +1,81 @@
+/** An operator, and two workers who come when they come; the variants differ in how they hear. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { crash } from '../../../sim-core/network/faults.ts';
+import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
+import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
+import {
+  kvsModules,
+  operator,
+  worker,
+  type Announcement,
+  type WatchFlag,
+} from '../../../sim-core/protocols/kvs/index.ts';
+import {
+  earlyBirdNeverKnows,
+  everybodyKnows,
+  itIsAnnounced,
+  lateJoinerNeverKnows,
+} from '../../../sim-core/protocols/kvs/maintenance-claims.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { treeOf } from '../instance.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  readonly by: Announcement;
+  readonly flags: readonly WatchFlag[];
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  event: { by: 'event', flags: [] },
+  watch: { by: 'key', flags: [] },
+  waitcreate: { by: 'key', flags: ['WAITCREATE'] },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: { seed: 1, change: { do: 'fault', at: ms(10), fault: crash('rank1') } },
+  build: (variant, parameters) =>
+    built(variant, { size: 3, workers: ['A', 'B'], late: ms(parameters['late'] ?? 0) }),
+  smallest: (variant) => {
+    // What the KVS does has many orders: there one worker is enough.
+    const few =
+      variant === 'event' ? { size: 1, workers: ['A', 'B'] } : { size: 3, workers: ['A'] };
+    return { ...built(variant, { ...few, late: 0 }), endless: [] };
+  },
+};
+
+interface Size {
+  readonly size: number;
+  readonly workers: readonly string[];
+  readonly late: number;
+}
+
+function built(variant: string, { size, workers, late }: Size): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  return {
+    nodes: [
+      fluxClient('operator', { rank: 0, program: operator(way.by, late) }),
+      ...fluxInstance({ size, threads: 'one', modules: (rank) => kvsModules(rank) }),
+      ...workers.map((name, n) =>
+        fluxClient(name, {
+          rank: size === 1 ? 0 : n + 1,
+          program: worker(way.by, way.flags, late),
+        }),
+      ),
+    ],
+    network: treeOf(['operator', ...workers]),
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      lateJoinerNeverKnows(workers),
+      earlyBirdNeverKnows(workers),
+      everybodyKnows(workers),
+      itIsAnnounced(),
+      ...contract(),
+    ]),
+  };
+}

@@ -1,0 +1,59 @@
+/** A reload that overtakes what is to be loaded; the variants differ in what is sent with it. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
+import {
+  ENDS_WITH_THE_NEW,
+  LOOKS_WHEN_TOLD,
+} from '../../../sim-core/protocols/kvs/follower-claim-words.ts';
+import { actedBeforeTheData } from '../../../sim-core/protocols/kvs/follower-claims.ts';
+import { isAnswered, learnsTheLast } from '../../../sim-core/protocols/kvs/order-claims.ts';
+import type { Saying } from '../../../sim-core/protocols/kvs/programs/reload.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { loading, twoRanks, type TwoRanks } from '../two-ranks.ts';
+
+const WAYS: Readonly<Record<string, Saying>> = {
+  'trigger-only': 'changed',
+  'commit-version': 'version of the commit',
+  'version-afterwards': 'version afterwards',
+  'in-band': 'event',
+  request: 'request',
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant, parameters) => build(variant, parameters, { threads: 'own', looks: false }),
+  smallest: (variant) => {
+    const isEvent = variant === 'in-band' || variant === 'request';
+    return {
+      // Where a trigger is one message A looks, too: else there is hardly an order to choose.
+      ...build(variant, {}, { threads: 'one', looks: !isEvent }),
+      endless: [],
+      // Nothing is sent before there is a listener.
+      patient: isEvent ? ['program/wait'] : [],
+      // What A is told only lets it go on.
+      prompt: isEvent ? [] : ['rank1>A'],
+    };
+  },
+};
+
+function build(
+  variant: string,
+  { far = 0, trigger = 1 }: Parameters,
+  way: Pick<TwoRanks, 'threads' | 'looks'>,
+): Built {
+  const says = WAYS[variant];
+  assert(says !== undefined, `a way to build ${variant}`);
+  return {
+    ...twoRanks({ says, far, word: trigger, again: null, ...way }),
+    claims: claimsOf(lesson, variant, [
+      actedBeforeTheData(),
+      learnsTheLast(loading, ENDS_WITH_THE_NEW),
+      isAnswered(loading, LOOKS_WHEN_TOLD),
+      ...contract(),
+    ]),
+  };
+}

@@ -1,0 +1,68 @@
+/** A door, and a client that looks twice; the variants differ in how answers are taken. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
+import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
+import { kvsModules } from '../../../sim-core/protocols/kvs/index.ts';
+import {
+  isAnswered,
+  learnsTheLast,
+  olderAfterNewer,
+} from '../../../sim-core/protocols/kvs/order-claims.ts';
+import {
+  DOOR,
+  DOOR_AT_FIRST,
+  DOOR_STATES,
+  keeper,
+  watchman,
+  type AnswerOrder,
+} from '../../../sim-core/protocols/kvs/programs/door.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { treeOf } from '../instance.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WAYS: Readonly<Record<string, AnswerOrder>> = {
+  'by-arrival': 'as they come',
+  wait: 'one by one',
+  'by-number': 'by number',
+};
+
+const looking = { key: DOOR, looker: 'watchman', values: DOOR_STATES };
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest: (variant) => ({
+    ...build(variant, { open: 0 }),
+    endless: [],
+    prompt: ['rank0>keeper', 'watchman>rank1', 'rank1>watchman'],
+    // The watchman has subscribed before the door moves.
+    keepsPrompt: true,
+  }),
+};
+
+function build(variant: string, { open = 0 }: Parameters): Built {
+  const taking = WAYS[variant];
+  assert(taking !== undefined, `a way to build ${variant}`);
+  return {
+    nodes: [
+      fluxClient('keeper', { rank: 0, program: keeper(ms(open)) }),
+      ...fluxInstance({
+        size: 2,
+        modules: (rank) => kvsModules(rank, { contents: DOOR_AT_FIRST }),
+      }),
+      fluxClient('watchman', { rank: 1, program: watchman(taking) }),
+    ],
+    network: treeOf(['keeper', 'watchman']),
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      olderAfterNewer(looking),
+      learnsTheLast(looking),
+      isAnswered(looking),
+      ...contract(),
+    ]),
+  };
+}

@@ -1,0 +1,108 @@
+/** Several clients write one key, and one acts on each value; the variants differ in how. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, type Micros } from '../../../sim-core/base/time.ts';
+import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import { crash, restart } from '../../../sim-core/network/faults.ts';
+import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
+import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
+import { kvsModules, type WatchFlag } from '../../../sim-core/protocols/kvs/index.ts';
+import {
+  counting,
+  NOTHING_SUBMITTED,
+  scheduler,
+  SUBMITTED,
+  submitter,
+} from '../../../sim-core/protocols/kvs/programs/submissions.ts';
+import {
+  historyInferred,
+  latestKnown,
+  valueNeverSeen,
+} from '../../../sim-core/protocols/kvs/stream-claims.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { treeOf } from '../instance.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  /** What A, B and C submit; or the sums that A alone writes. */
+  readonly values?: readonly string[];
+  readonly sums?: readonly number[];
+  readonly appends?: boolean;
+  readonly merges?: boolean;
+  readonly flags?: readonly WatchFlag[];
+  readonly schedulerRestarts?: boolean;
+}
+
+const JOBS = ['sim.sh', 'render.sh', 'train.sh'];
+
+const WAYS: Readonly<Record<string, Way>> = {
+  merged: { values: JOBS },
+  'watcher-restarts': { values: JOBS, merges: false, schedulerRestarts: true },
+  'equal-values': {
+    values: ['sim.sh', 'render.sh', 'sim.sh'],
+    merges: false,
+    flags: ['WATCH_UNIQ'],
+  },
+  appended: { values: JOBS, appends: true, flags: ['WATCH_APPEND'], schedulerRestarts: true },
+  'counter-by-one': { sums: [1, 2, 3, 4, 5, 6] },
+  'counter-by-any-step': { sums: [2, 3, 7, 8, 12, 13] },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest: (variant) => ({
+    ...build(variant, {}),
+    // No node crashes: the scheduler may begin late, which has the same effect.
+    script: [],
+    endless: [],
+    // No client does anything with an answer.
+    prompt: ['A', 'B', 'C', 'scheduler'].map((client) => `rank0>${client}`),
+  }),
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { values = [], sums, appends = false, merges = true, flags = [] } = way;
+  const [think, busy] = [ms(parameters['think'] ?? 0), ms(parameters['busy'] ?? 0)];
+  const work = busy === 0 ? {} : { busy: { low: 0, high: busy } };
+  const kvs = { contents: NOTHING_SUBMITTED, merges, ...work };
+  const programs = sums
+    ? [counting(think === 0 ? sums.slice(0, 2) : sums, think)]
+    : values.map((value) => submitter({ value, appends, flags: [] }, think));
+  const writers = programs.map((program, place) => ({
+    name: ['A', 'B', 'C'][place] ?? '',
+    program,
+  }));
+  const stream = { key: SUBMITTED, watcher: 'scheduler' };
+  return {
+    nodes: [
+      ...writers.map(({ name, program }) => fluxClient(name, { rank: 0, program })),
+      ...fluxInstance({ size: 1, modules: (rank) => kvsModules(rank, kvs) }),
+      fluxClient('scheduler', { rank: 0, program: scheduler(flags) }),
+    ],
+    network: treeOf([...writers.map(({ name }) => name), 'scheduler']),
+    script: way.schedulerRestarts ? awayFor(think === 0 ? ms(1) : think) : [],
+    claims: claimsOf(lesson, variant, [
+      valueNeverSeen(stream),
+      historyInferred(stream, variant === 'counter-by-one'),
+      latestKnown(stream),
+      ...contract(),
+    ]),
+  };
+}
+
+/**
+ * The scheduler is away for most of the time in which jobs are submitted, and until they are
+ * stored.
+ * @param think how long that time is, and more than 0: it cannot come back at once
+ */
+function awayFor(think: Micros): readonly ScriptedFault[] {
+  return [
+    at(Math.floor(think / 3), crash('scheduler')),
+    at(Math.floor((4 * think) / 3), restart('scheduler')),
+  ];
+}

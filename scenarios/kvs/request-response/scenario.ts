@@ -1,0 +1,75 @@
+/** Two clients, and a clerk that dies once; the variants differ in how it learns of requests. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { at, when } from '../../../sim-core/kernel/script.ts';
+import { crash, restart } from '../../../sim-core/network/faults.ts';
+import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
+import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
+import { kvsModules } from '../../../sim-core/protocols/kvs/index.ts';
+import { clerk } from '../../../sim-core/protocols/kvs/programs/clerk.ts';
+import {
+  requester,
+  responseKey,
+  type Touching,
+} from '../../../sim-core/protocols/kvs/programs/requests.ts';
+import {
+  eachRequestWritten,
+  requestForgotten,
+  servedTwice,
+} from '../../../sim-core/protocols/kvs/request-claims.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, inStates, prose } from '../../vocabulary.ts';
+import { treeOf } from '../instance.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WAYS: readonly Touching[] = ['scattered', 'touch-point', 'event', 'rpc'];
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: { seed: 1, change: { do: 'fault', at: 56_000, fault: crash('clerk') } },
+  build,
+  smallest,
+  whyNoSmallest: prose`It rests on time: a clerk that were back before its last commit has arrived
+    would serve again.`,
+};
+
+const clients = ['A', 'B'];
+
+function build(variant: string, { think = 0 }: Parameters): Built {
+  const by = WAYS.find((way) => way === variant);
+  assert(by !== undefined, `a way to build ${variant}`);
+  const requests = clients.map((client) => ({ client, response: responseKey(client) }));
+  return {
+    nodes: [
+      fluxClient('clerk', { rank: 0, program: clerk(by, clients) }),
+      ...fluxInstance({ size: 2, modules: (rank) => kvsModules(rank) }),
+      ...clients.map((name) =>
+        fluxClient(name, { rank: 1, program: requester({ name, by, think: ms(think) }) }),
+      ),
+    ],
+    network: treeOf(['clerk', ...clients]),
+    script: [at(ms(25), crash('clerk')), at(ms(55), restart('clerk'))],
+    claims: claimsOf(lesson, variant, [
+      servedTwice(requests),
+      requestForgotten(requests),
+      eachRequestWritten(requests),
+      ...contract(),
+    ]),
+  };
+}
+
+/**
+ * A alone, and the clerk dies at any moment. It may be back before its last commit has arrived, and
+ * serve A again: that a restart takes longer is a matter of time.
+ */
+function smallest(variant: string): Smallest {
+  const built = build(variant, {});
+  return inStates(built, {
+    nodes: built.nodes.filter(({ name }) => name !== 'B'),
+    script: [at(0, crash('clerk')), when({ kind: 'crash' }, restart('clerk'))],
+    budgets: { timeouts: { 'program/again': 1 } },
+    but: ['served-twice'],
+  });
+}

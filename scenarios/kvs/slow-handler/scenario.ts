@@ -1,0 +1,66 @@
+/** One service, a client that wants a lot and one that wants little; the variants differ in how. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import {
+  heartbeatHeardLate,
+  longestSilence,
+  longestWait,
+  shortRequestsWait,
+} from '../../../sim-core/protocols/flux/busy-claims.ts';
+import { ALL_IS_DONE } from '../../../sim-core/protocols/flux/claim-words.ts';
+import { allAnswered } from '../../../sim-core/protocols/flux/claims.ts';
+import {
+  calls,
+  fluxClient,
+  fluxInstance,
+  heartbeat,
+  PULSE,
+  workingService,
+  type WorkingStyle,
+} from '../../../sim-core/protocols/flux/index.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { treeOf } from '../instance.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WAYS: readonly WorkingStyle[] = ['inline', 'slices', 'asynchronous'];
+
+/** Two seconds in flux-core; this lesson has no time for that. */
+const PERIOD = ms(100);
+
+/** When A wants its report, at the latest. */
+const THINK = ms(200);
+
+const report = { operation: 'report', key: 'jobs', topic: 'jobs.report', returns: 'report' };
+const count = { operation: 'count', key: 'jobs', topic: 'jobs.count', returns: 'count' };
+
+/** No `smallest`: it is about how long some wait, and where orders are tried no time passes. */
+export const scenario: Scenario = { lesson, question, build };
+
+function build(variant: string, parameters: Parameters): Built {
+  const working = WAYS.find((way) => way === variant);
+  assert(working !== undefined, `a way to build ${variant}`);
+  const work = ms(parameters['work'] ?? 0);
+  const pause = ms(parameters['pause'] ?? 0);
+  return {
+    nodes: [
+      fluxClient('A', { rank: 1, program: calls({ call: report, times: 1, think: THINK }) }),
+      ...fluxInstance({
+        size: 2,
+        modules: (rank) => (rank === 0 ? [heartbeat(PERIOD)] : workingService(working, work)),
+      }),
+      fluxClient('B', { rank: 1, program: calls({ call: count, times: 2, think: pause }) }),
+    ],
+    network: treeOf(['A', 'B']),
+    script: [],
+    // When the report is made and both short requests are answered, and a heartbeat later.
+    ends: THINK + 2 * work + 2 * pause + PERIOD,
+    claims: claimsOf(lesson, variant, [
+      shortRequestsWait('count', ms(50)),
+      heartbeatHeardLate(PULSE, PERIOD),
+      allAnswered(ALL_IS_DONE, { A: 1, B: 2 }),
+    ]),
+    measures: [longestWait('count'), longestSilence(PULSE)],
+  };
+}

@@ -1,0 +1,44 @@
+/** A client writes at one rank, and reads at two; the variants differ in what the other is told. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
+import { ENDS_WITH_THE_NEW } from '../../../sim-core/protocols/kvs/follower-claim-words.ts';
+import { readOlderThanAcknowledged } from '../../../sim-core/protocols/kvs/follower-claims.ts';
+import { learnsTheLast } from '../../../sim-core/protocols/kvs/order-claims.ts';
+import type { Saying } from '../../../sim-core/protocols/kvs/programs/reload.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { loading, twoRanks } from '../two-ranks.ts';
+
+const WAYS: Readonly<Record<string, Saying>> = {
+  'plain-get': 'changed',
+  'wait-version': 'version afterwards',
+  'pinned-root': 'root',
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant, parameters) => build(variant, parameters, 'own'),
+  smallest: (variant) => ({
+    ...build(variant, {}, 'one'),
+    endless: [],
+    patient: ['program/again'],
+    // What they are told only lets them go on. A plain lookup leaves few orders as it is.
+    prompt: variant === 'plain-get' ? ['rank1>A'] : ['rank1>A', 'rank2>B'],
+  }),
+};
+
+function build(variant: string, { far = 0, again = 0 }: Parameters, threads: 'own' | 'one'): Built {
+  const says = WAYS[variant];
+  assert(says !== undefined, `a way to build ${variant}`);
+  return {
+    ...twoRanks({ says, far, word: 10, looks: true, again, threads }),
+    claims: claimsOf(lesson, variant, [
+      readOlderThanAcknowledged(),
+      learnsTheLast(loading, ENDS_WITH_THE_NEW),
+      ...contract(),
+    ]),
+  };
+}

@@ -1,0 +1,61 @@
+/** A client that writes, then watches; the variants differ in whose root the watch begins with. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
+import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
+import { kvsModules } from '../../../sim-core/protocols/kvs/index.ts';
+import {
+  isAnswered,
+  learnsTheLast,
+  olderAfterNewer,
+} from '../../../sim-core/protocols/kvs/order-claims.ts';
+import {
+  NEW_VALUE,
+  selfWatcher,
+  SETTING,
+  SETTING_AT_FIRST,
+  watcherOf,
+} from '../../../sim-core/protocols/kvs/programs/setting.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { treeOf } from '../instance.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+/** Whether a watch begins with the root that `kvs-watch` has heard of itself. */
+const OWN_ROOT: Readonly<Record<string, boolean>> = { separate: true, 'lookup-plus': false };
+
+const looking = {
+  key: SETTING,
+  looker: 'A',
+  values: [SETTING_AT_FIRST[SETTING] ?? '', NEW_VALUE],
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest: (variant) => ({ ...build(variant, {}), endless: [] }),
+};
+
+function build(variant: string, { behind = 0, pause = 0 }: Parameters): Built {
+  const watchesOwnRoot = OWN_ROOT[variant];
+  assert(watchesOwnRoot !== undefined, `a way to build ${variant}`);
+  const watchBehind = { low: 0, high: ms(behind) };
+  const options = { contents: SETTING_AT_FIRST, watchesOwnRoot, watchBehind };
+  return {
+    nodes: [
+      fluxClient('A', { rank: 0, program: selfWatcher(ms(pause)) }),
+      ...fluxInstance({ size: 1, modules: (rank) => kvsModules(rank, options) }),
+      fluxClient('B', { rank: 0, program: watcherOf([], 0) }),
+    ],
+    network: treeOf(['A', 'B']),
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      olderAfterNewer(looking),
+      learnsTheLast(looking),
+      isAnswered(looking),
+      ...contract(),
+    ]),
+  };
+}

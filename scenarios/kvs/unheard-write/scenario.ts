@@ -1,0 +1,77 @@
+/** Three watchers of one key, one for each flag; the variants differ in how the key is changed. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
+import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
+import { kvsModules, type WatchFlag } from '../../../sim-core/protocols/kvs/index.ts';
+import { watchEnded } from '../../../sim-core/protocols/kvs/news-claims.ts';
+import {
+  admin,
+  NEW_VALUE,
+  SETTING,
+  SETTING_AT_FIRST,
+  watcherOf,
+  type Change,
+} from '../../../sim-core/protocols/kvs/programs/setting.ts';
+import { UNHEARD, WATCH_FLAGS } from '../../../sim-core/protocols/kvs/unheard-claim-words.ts';
+import { unheard, valueChanges } from '../../../sim-core/protocols/kvs/unheard-claims.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { treeOf } from '../instance.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WAYS: Readonly<Record<string, Change>> = {
+  'directory-replaced': 'directory replaced',
+  'made-again': 'made again',
+  written: 'written',
+};
+
+/** Watchers are called like what they watch with. */
+const WATCHERS: readonly (readonly [string, readonly WatchFlag[]])[] = WATCH_FLAGS.map((flag) => [
+  flag,
+  flag === 'WATCH' ? [] : [flag],
+]);
+
+const changing = { key: SETTING, value: NEW_VALUE, writer: 'admin' };
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest: (variant) => ({
+    ...build(variant, { think: 0 }),
+    endless: [],
+    prompt: ['rank0>admin', 'rank0>WATCH_FULL', ...moreOf(variant)],
+  }),
+};
+
+/** Two commits have more orders than one: what a watcher is told has to be prompt as well. */
+function moreOf(variant: string): readonly string[] {
+  return variant === 'directory-replaced' ? [] : ['rank0>WATCH', 'rank0>WATCH_UNIQ'];
+}
+
+function build(variant: string, { think = 0 }: Parameters): Built {
+  const change = WAYS[variant];
+  assert(change !== undefined, `a way to build ${variant}`);
+  return {
+    nodes: [
+      fluxClient('admin', { rank: 0, program: admin(change, ms(think)) }),
+      ...fluxInstance({
+        size: 1,
+        modules: (rank) => kvsModules(rank, { contents: SETTING_AT_FIRST }),
+      }),
+      ...WATCHERS.map(([name, flags]) =>
+        fluxClient(name, { rank: 0, program: watcherOf(flags, ms(think)) }),
+      ),
+    ],
+    network: treeOf(['admin', ...WATCH_FLAGS]),
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      ...UNHEARD.map((words, n) => unheard(words, WATCH_FLAGS[n] ?? '', changing)),
+      watchEnded(),
+      valueChanges(changing),
+      ...contract(),
+    ]),
+  };
+}

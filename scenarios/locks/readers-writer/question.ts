@@ -1,0 +1,92 @@
+/** What does a reader get that comes when a writer is half way? */
+import { apart, saidIn, type Played } from '../../../sim-core/run/played.ts';
+import type { Question } from '../../../sim-core/run/question.ts';
+import type { TraceEvent } from '../../../sim-core/trace/event.ts';
+import { prose } from '../../vocabulary.ts';
+
+export const question: Question = {
+  stop: (run) => readWhileWriting(run),
+
+  ask(run) {
+    const writer = run.last({ kind: 'call', type: 'write', data: { place: 'first' } })?.part ?? '';
+    return {
+      text: prose`${writer} has written the first of the file’s two lines. What does a reader get
+        that comes now?`,
+      choices: [
+        { text: 'The old file', because: `${writer} is not done yet.` },
+        { text: 'The whole new file', because: `${writer} came first.` },
+        { text: 'One line of each', because: 'The second line may still be the old one.' },
+      ],
+    };
+  },
+
+  tell(run) {
+    const begin = readWhileWriting(run);
+    const reader = begin?.part ?? '';
+    const since = run.events.slice(begin?.index ?? 0).filter(({ part }) => part === reader);
+    const end = since.find(({ kind }) => kind === 'end') ?? null;
+    const lines = saidIn(end, 'value').split(' ');
+    const waits = since.find(({ kind }) => kind === 'blocked');
+    if (waits) {
+      return {
+        right: 1,
+        happened: `${reader} got a whole new file.`,
+        because: `The lock kept ${reader} out until both lines were there.`,
+        decides: waits,
+        label: `${reader} has to wait`,
+        shows: end,
+      };
+    }
+    const second = since.find((event) => saidIn(event, 'place') === 'second') ?? null;
+    return { ...withoutLock(run, second, lines), decides: second, shows: end };
+  },
+
+  often: {
+    ask: 'In how many of 100 runs does this reader get one line of each?',
+    counts: [2],
+    yes: 'got one line of each',
+    no: 'got a whole file',
+  },
+};
+
+/** The first read that begins between a writer’s two lines. */
+function readWhileWriting(run: Played): TraceEvent | null {
+  const halfWay = new Set<string>();
+  for (const event of run.events) {
+    const place = event.kind === 'call' && event.type === 'write' ? saidIn(event, 'place') : '';
+    if (place === 'first') halfWay.add(event.part ?? '');
+    if (place === 'second') halfWay.delete(event.part ?? '');
+    if (event.kind === 'begin' && event.type === 'read' && halfWay.size > 0) return event;
+  }
+  return null;
+}
+
+/** @param second where the reader reads the second line */
+function withoutLock(run: Played, second: TraceEvent | null, lines: readonly string[]) {
+  const [first = '', other = ''] = lines;
+  const reader = second?.part ?? '';
+  const place = { place: 'second', value: first };
+  const write = run.first({ kind: 'call', type: 'write', data: place });
+  const by = apart(write, second);
+  const isReplaced = (write?.index ?? 0) < (second?.index ?? 0);
+  const label = `finds ${other}`;
+  if (first === other) {
+    return {
+      right: 1,
+      happened: `${reader} got a whole new file.`,
+      because: prose`The second line was written ${by} before ${reader} read it. That was luck:
+        nothing made ${reader} wait.`,
+      label,
+    };
+  }
+  return {
+    right: 2,
+    happened: `${reader} got one line of each: *${first}* and *${other}*.`,
+    because: isReplaced
+      ? prose`Another writer had already replaced the second line when ${reader} read it. There is
+        no error, so ${reader} cannot tell.`
+      : prose`${reader} read the second line ${by} before the new one was written. There is no
+        error, so ${reader} cannot tell.`,
+    label,
+  };
+}

@@ -1,0 +1,89 @@
+/** Two readers and two writers of one file; the variants differ in who goes first. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import {
+  everyThreadEnds,
+  halfAFile,
+  readerStarves,
+  writerAlone,
+  writerStarves,
+} from '../../../sim-core/protocols/locks/claims.ts';
+import {
+  lock,
+  memory,
+  process,
+  reader,
+  writer,
+  type LockKind,
+} from '../../../sim-core/protocols/locks/index.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, inStates, within } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const KINDS: Readonly<Record<string, LockKind | null>> = {
+  none: null,
+  'readers-first': 'readers first',
+  'writers-first': 'RWLock',
+  fair: 'fair',
+};
+
+const THREADS = { readers: ['R1', 'R2'], writers: ['W1', 'W2'] };
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant, { rest = 0 }: Parameters) => build(variant, { ...THREADS, turns: 3, rest }),
+  // With a turn each a request is overtaken once, if at all: a fair lock lets none be.
+  smallest: (variant) =>
+    variant.endsWith('-first')
+      ? inStates(build(variant, { ...THREADS, turns: 1, rest: 10, overtaken: 0 }), {
+          but: [variant === 'readers-first' ? 'reader-starves' : 'writer-starves'],
+          prompt: ['call process'],
+          keepsPrompt: true,
+        })
+      : {
+          ...build(variant, { ...THREADS, turns: 1, rest: 10, overtaken: 0 }),
+          endless: [],
+          prompt: ['call process'],
+          keepsPrompt: true,
+        },
+  whyNoSmallest:
+    'It bears that a request is overtaken a few times: so many turns have too many states.',
+};
+
+interface Threads {
+  readonly readers: readonly string[];
+  readonly writers: readonly string[];
+  readonly turns: number;
+  /** In milliseconds. */
+  readonly rest: number;
+  /** How often a request may be; left out: as often as the claim says. */
+  readonly overtaken?: number;
+}
+
+function build(variant: string, { readers, writers, turns, rest, overtaken }: Threads): Built {
+  const kind = KINDS[variant];
+  assert(kind !== undefined, `a way to build ${variant}`);
+  const sharing = { lock: kind && 'lock', file: 'file', turns };
+  const pace = { rest: within(0, rest), line: { low: ms(8), high: ms(16) } };
+  return {
+    nodes: [
+      process('process', [
+        ...readers.map((name) => reader(name, sharing, pace)),
+        ...writers.map((name) => writer(name, sharing, pace)),
+        ...(kind ? [lock('lock', kind)] : []),
+        memory('file', { first: 'W0', second: 'W0' }),
+      ]),
+    ],
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      halfAFile(),
+      writerAlone(),
+      writerStarves(overtaken),
+      readerStarves(overtaken),
+      everyThreadEnds(),
+    ]),
+  };
+}

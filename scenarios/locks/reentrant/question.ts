@@ -1,0 +1,63 @@
+/** When is it B’s turn, if A acquires the lock twice? */
+import type { Played } from '../../../sim-core/run/played.ts';
+import type { Answer, Question } from '../../../sim-core/run/question.ts';
+import { prose } from '../../vocabulary.ts';
+
+export const question: Question = {
+  stop: { kind: 'call', part: 'A', type: 'acquire', nth: 2 },
+
+  ask: () => ({
+    text: prose`A has the lock, and acquires it again in the middle of its work. When will B get the
+      lock?`,
+    choices: [
+      { text: 'When A releases it', because: 'It is only one lock.' },
+      { text: 'When A has released it twice', because: 'A has acquired it twice.' },
+      { text: 'Never: A waits for itself', because: 'A wants what is taken.' },
+      { text: 'Never: A goes on, and keeps the lock', because: 'One release may be too few.' },
+    ],
+  }),
+
+  tell(run) {
+    const inTime = run.first({ kind: 'fact', type: 'holds', data: { by: 'B' } });
+    const end = run.first({ kind: 'end', part: 'A', why: 'ok' });
+    if (inTime) return { ...released(run), shows: inTime };
+    return end ? keptFor(run) : stuckIn(run);
+  },
+};
+
+function released(run: Played): Omit<Answer, 'shows'> {
+  const decides = run.last({ kind: 'call', part: 'A', type: 'release' });
+  const isOnce = run.all({ kind: 'call', part: 'A', type: 'release' }).length === 1;
+  return {
+    right: isOnce ? 0 : 1,
+    happened: isOnce ? 'B got the lock when A released it.' : 'B had to wait for both releases.',
+    because: prose`An \`RLock\` knows its owner and lets A in again. It also counts: after A’s first
+      release the count was 1, and only the second one made it 0.`,
+    decides,
+    label: 'the count is 0',
+  };
+}
+
+function stuckIn(run: Played): Answer {
+  return {
+    right: 2,
+    happened: 'A waited for itself, and B waits behind it.',
+    because: prose`A \`Lock\` does not know whose it is, only that it is taken. So A waits until A
+      releases it, and that will never be.`,
+    decides: run.first({ kind: 'fact', type: 'wants', data: { by: 'A' } }),
+    label: 'A waits for A',
+    shows: null,
+  };
+}
+
+function keptFor(run: Played): Answer {
+  return {
+    right: 3,
+    happened: 'A finished its work, and B waits for ever.',
+    because: prose`An \`RLock\` counts. A acquired it twice and released it once, so the count is
+      still 1, and the lock still belongs to A.`,
+    decides: run.first({ kind: 'call', part: 'A', type: 'release' }),
+    label: 'the count is still 1',
+    shows: null,
+  };
+}

@@ -1,0 +1,48 @@
+/** Two threads and a lock; the variants differ in its kind, and in a forgotten release. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import {
+  getsTheLock,
+  othersWaitForEver,
+  waitsForItself,
+} from '../../../sim-core/protocols/locks/claims.ts';
+import { lock, nested, process, type LockKind } from '../../../sim-core/protocols/locks/index.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, inStates, within } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WAYS: Readonly<Record<string, { readonly kind: LockKind; readonly releases: 1 | 2 }>> = {
+  lock: { kind: 'Lock', releases: 2 },
+  rlock: { kind: 'RLock', releases: 2 },
+  'released-once': { kind: 'RLock', releases: 1 },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  // Where a lock is never given back, B may have been before A; in a run it comes later.
+  smallest: (variant) =>
+    variant === 'released-once' ? inStates(build(variant)) : { ...build(variant), endless: [] },
+};
+
+function build(variant: string): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { kind, releases } = way;
+  const work = within(10, 20);
+  return {
+    nodes: [
+      process('process', [
+        nested('A', { lock: 'lock', acquires: 2, releases }, { rest: within(2, 6), work }),
+        nested('B', { lock: 'lock', acquires: 1, releases: 1 }, { rest: within(25, 35), work }),
+        lock('lock', kind),
+      ]),
+    ],
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [waitsForItself(), othersWaitForEver(), getsTheLock()]),
+    lasts: ms(100),
+  };
+}

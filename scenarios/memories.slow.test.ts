@@ -1,0 +1,155 @@
+/** What claims remember, held against their monitors: on seeds, under faults, in random orders. */
+import { describe, expect, it } from 'vitest';
+import { pickWith, type Pick } from '../scripts/soak/pick.ts';
+import { randomFaults } from '../scripts/soak/random-faults.ts';
+import { hear } from '../scripts/soak/random-spec.ts';
+import type { Claim, Monitor } from '../sim-core/checkers/claim.ts';
+import { NEEDS_TIME, type Memory } from '../sim-core/checkers/memory.ts';
+import { limitsOf } from '../sim-core/explore/limits.ts';
+import type { SearchReport } from '../sim-core/explore/states/report.ts';
+import { searchAll, searchStates } from '../sim-core/explore/states/search.ts';
+import { choosing } from '../sim-core/kernel/orders.ts';
+import type { Variant } from '../sim-core/run/lesson.ts';
+import { prepareRun } from '../sim-core/run/prepare.ts';
+import { boundOf, builtOf, runBuilt, type RunOptions } from '../sim-core/run/run.ts';
+import type { Built, Scenario } from '../sim-core/run/scenario.ts';
+import type { RunSpec } from '../sim-core/run/spec.ts';
+import { MemoryTrial } from '../sim-core/testing/memory-laws.ts';
+import type { TraceEvent } from '../sim-core/trace/event.ts';
+import { SCENARIOS } from './all.ts';
+
+/** Of each kind, for each variant. */
+const RUNS = 2;
+
+/** Seeds among which the first that violates a claim is looked for. */
+const MOST_SEEDS = 400;
+
+/** A random order ends after so many steps. */
+const MOST_STEPS = 200;
+
+/** With all events as a memory states are a tree: of that, so many are gone on from. */
+const MOST_STATES = 300;
+
+it('every claim of every variant says what it remembers, or that it needs time', () => {
+  const silent = SCENARIOS.flatMap((scenario) => {
+    const claims = scenario.lesson.variants.flatMap(({ id }) => [
+      ...builtOf(scenario, { variant: id, parameters: {} }).claims,
+      ...(scenario.smallest?.(id)?.claims ?? []),
+    ]);
+    return claims.filter(isSilent).map(({ name }) => `${scenario.lesson.id} ${name}`);
+  });
+  expect([...new Set(silent)]).toEqual([]);
+});
+
+function isSilent({ memory, monitor }: Claim): boolean {
+  if (memory === NEEDS_TIME) return false;
+  return memory === undefined || (memory.monitor ?? monitor)().kept === undefined;
+}
+
+describe.each(SCENARIOS)('the memories of $lesson.id', (scenario) => {
+  it.each(scenario.lesson.variants)('judge runs as their claims do: $id', (variant) => {
+    const spec = specOf(scenario, variant);
+    const pick = pickWith(1, `${spec.scenario} ${spec.variant}`);
+    const court = new Court(builtOf(scenario, spec));
+    for (let seed = 1; seed <= RUNS; seed++) {
+      court.try({ ...spec, seed });
+      court.try(struck(scenario, { ...spec, seed }, pick));
+    }
+    for (let seed = RUNS + 1; seed <= MOST_SEEDS && court.spared(variant).length > 0; seed++) {
+      if (court.violates({ ...spec, seed }, court.spared(variant))) court.try({ ...spec, seed });
+    }
+    expect(court.spared(variant)).toEqual([]);
+
+    const smallest = scenario.smallest?.(variant.id);
+    if (!smallest) return;
+    const small = new Court(smallest);
+    const limits = { ...limitsOf(smallest), prompt: () => false };
+    for (let run = 0; run < 3 * RUNS; run++) {
+      let steps = 0;
+      const order = choosing((of) => (steps++ < MOST_STEPS ? pick.below(of) : null), limits);
+      small.try(spec, { order });
+    }
+  });
+});
+
+const SEARCHED = SCENARIOS.filter(({ smallest }) => smallest);
+
+describe.each(SEARCHED)('a search of $lesson.id', (scenario) => {
+  const configs = scenario.lesson.variants.flatMap(({ id }) => {
+    const config = scenario.smallest?.(id);
+    return config ? [{ id, config }] : [];
+  });
+  it.each(configs)('finds with what is kept what it finds with all events: $id', ({ config }) => {
+    for (const claim of config.claims) {
+      if (typeof claim.memory !== 'object') continue;
+      const byEvents = searchStates({ ...config, claims: [keepingNothing(claim, claim.memory)] });
+      byEvents.advance(MOST_STATES);
+      const { depth } = byEvents.report();
+      const byKept = searchAll({ ...config, claims: [claim] }, { depth });
+      expect(shortestIn(byKept, depth), claim.name).toBe(shortestIn(byEvents.report(), depth));
+    }
+  });
+});
+
+/** Its memory is the list of the events that it looks at. */
+function keepingNothing(claim: Claim, memory: Memory): Claim {
+  const monitor = (): Monitor => {
+    const own = memory.monitor?.() ?? claim.monitor();
+    return { see: (event) => own.see(event), verdict: (run) => own.verdict(run) };
+  };
+  return { ...claim, memory: { ...memory, monitor } };
+}
+
+/** The steps of the shortest run that violates its one claim; null if none within so many does. */
+function shortestIn({ findings: [found] }: SearchReport, depth: number): number | null {
+  return found?.outcome === 'violated' && found.steps.length <= depth ? found.steps.length : null;
+}
+
+function specOf({ lesson }: Scenario, { id }: Variant): RunSpec {
+  return { scenario: lesson.id, variant: id, parameters: {}, seed: 1, interventions: [] };
+}
+
+/** With random faults, unless two of them get in each other's way. */
+function struck(scenario: Scenario, spec: RunSpec, pick: Pick): RunSpec {
+  const heard = hear(scenario, spec);
+  const odd = { ...spec, interventions: heard ? randomFaults(heard, pick) : [] };
+  return prepareRun([scenario], odd).ok ? odd : spec;
+}
+
+/** The claims of one configuration that have a memory. */
+class Court {
+  private readonly trials = new Map<string, MemoryTrial>();
+
+  constructor(private readonly built: Built) {
+    for (const claim of built.claims) {
+      const { name, memory = NEEDS_TIME } = claim;
+      if (memory !== NEEDS_TIME) this.trials.set(name, new MemoryTrial(claim, memory));
+    }
+  }
+
+  try(spec: RunSpec, options: RunOptions = {}): void {
+    const events: TraceEvent[] = [];
+    const recorder = { event: (event: TraceEvent) => void events.push(event) };
+    const unjudged = { ...this.built, claims: [] };
+    const result = runBuilt(unjudged, spec, { ...options, recorder, isAnonymous: true });
+    const problems = [...this.trials].flatMap(([claim, trial]) => {
+      const problem = trial.problemIn(events, boundOf(result) !== null);
+      return problem === null ? [] : [`${claim}: ${problem}`];
+    });
+    expect(problems, JSON.stringify(spec)).toEqual([]);
+  }
+
+  violates(spec: RunSpec, claims: readonly string[]): boolean {
+    const { verdicts } = runBuilt(this.built, spec, { isAnonymous: true });
+    return verdicts.some(({ claim, outcome }) => outcome === 'violated' && claims.includes(claim));
+  }
+
+  /** Those that one run in fifty is to violate, and none has yet. */
+  spared({ expect }: Variant): string[] {
+    return [...this.trials].flatMap(([claim, { outcomes }]) => {
+      const stated = expect[claim] ?? { is: 'holds' };
+      const isOften = stated.is === 'sometimes' && 50 * stated.share.num >= stated.share.of;
+      return (isOften || stated.is === 'breaks') && !outcomes.has('violated') ? [claim] : [];
+    });
+  }
+}

@@ -1,6 +1,0 @@
-import { holdInEveryOrder, holdToPromises } from './testing/promises.ts';
-
-const part = { part: 0, of: 4 };
-
-holdToPromises(part);
-holdInEveryOrder(part);

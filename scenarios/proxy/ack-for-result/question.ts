@@ -1,0 +1,42 @@
+/** A reply is there: how far is the task? */
+import { apart } from '../../../sim-core/run/played.ts';
+import type { Question } from '../../../sim-core/run/question.ts';
+import { prose } from '../../vocabulary.ts';
+
+export const question: Question = {
+  stop: { kind: 'deliver', node: 'worker_1', type: 'task' },
+
+  ask: () => ({
+    text: prose`The master has sent worker_1 a task, and waits for a reply. How far will the task be
+      when the master goes on?`,
+    choices: [
+      { text: 'done', because: 'The reply is the result.' },
+      { text: 'just begun', because: 'The reply may only say “I have got it”.' },
+      { text: 'not begun', because: 'worker_1 may have other things to do first.' },
+    ],
+  }),
+
+  tell(run) {
+    const begins = run.first({ kind: 'begin', node: 'worker_1', type: 'work' });
+    const done = run.first({ kind: 'end', node: 'worker_1', type: 'work' });
+    const returns = run.events.findLast(({ kind, node, type, why }) => {
+      const isCall = type === 'send' || type === 'receive_by_id';
+      return kind === 'end' && node === 'master' && isCall && why === 'ok';
+    });
+    const at = returns?.index ?? 0;
+    const right = at > (done?.index ?? Infinity) ? 0 : at > (begins?.index ?? Infinity) ? 1 : 2;
+    return {
+      right,
+      ...{ decides: returns ?? null, shows: right === 0 ? (returns ?? null) : done },
+      label: right === 0 ? 'This reply is the result' : 'This reply is only a receipt',
+      happened: right === 0 ? 'The task was done.' : 'The task had just begun.',
+      because:
+        right === 0
+          ? prose`worker_1 had sent a receipt first. This program looked at the stage of the reply,
+              and waited for the next one.`
+          : prose`\`send\` waits for one reply, and the first one is a receipt. The work was done
+            ${apart(returns ?? null, done)}
+            later${run.variant === 'v0.3' ? ', and then the worker’s process ended' : ''}.`,
+    };
+  },
+};

@@ -1,0 +1,68 @@
+/** A worker that says “got it” before it works, and a master that waits for one reply. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { crash } from '../../../sim-core/network/faults.ts';
+import { ackTakenForTheResult, workIsDone } from '../../../sim-core/protocols/maro/call-claims.ts';
+import * as calls from '../../../sim-core/protocols/maro/calls.ts';
+import type { Message, Version } from '../../../sim-core/protocols/maro/messages.ts';
+import { workerExits } from '../../../sim-core/protocols/maro/process-claims.ts';
+import { inOrder, rests, type Step } from '../../../sim-core/protocols/maro/programs/in-order.ts';
+import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { clusterOf, MASTER, namesOf } from '../cluster.ts';
+import { orderly } from '../orders.ts';
+
+interface Way {
+  readonly version: Version;
+  readonly steps: Readonly<Record<string, Step>>;
+}
+
+const task = { tag: 'task', destination: 'worker_1', payload: 'the task' } as const;
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'v0.1': { version: 'v0.1', steps: { sending: () => calls.send(task) } },
+  'v0.3': { version: 'v0.3', steps: { sending: () => calls.send(task) } },
+  'by-stage': {
+    version: 'v0.1',
+    steps: {
+      sending: () => calls.isend(task),
+      collecting: {
+        calls: ({ sending = null }) => calls.receiveById(sending),
+        until: (replies) => (replies as readonly Message[])[0]?.session_stage === 'task_complete',
+      },
+    },
+  },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: { seed: 1, change: { do: 'fault', at: ms(40), fault: crash('worker_1') } },
+  build: (variant) => built(variant, 1),
+  smallest: (variant) => ({ ...built(variant, 3), ...orderly(namesOf(3)) }),
+};
+
+/** @param workers of which the first has the task */
+function built(variant: string, workers: number): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  return {
+    nodes: clusterOf({
+      workers: namesOf(workers),
+      master: [inOrder({ resting: rests(ms(20)), ...way.steps })],
+      worker: () => [serving({ work: within(30, 60), acknowledges: true })],
+      options: { version: way.version },
+    }),
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      ackTakenForTheResult(),
+      workerExits(MASTER),
+      workIsDone(['worker_1']),
+    ]),
+    ends: ms(500),
+  };
+}

@@ -1,0 +1,104 @@
+/** The six conditions of the document in one table, and messages for them. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { EventWritten } from '../../../sim-core/conditions/condition.ts';
+import {
+  DOCUMENTED,
+  USUAL_RULES,
+  type Rules,
+} from '../../../sim-core/conditions/register-table.ts';
+import {
+  everyMessageFails,
+  handlerIsCalled,
+} from '../../../sim-core/protocols/maro/batch-claims.ts';
+import { workIsDone } from '../../../sim-core/protocols/maro/call-claims.ts';
+import { isend } from '../../../sim-core/protocols/maro/calls.ts';
+import { component } from '../../../sim-core/protocols/maro/index.ts';
+import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatching.ts';
+import { inOrder, rests } from '../../../sim-core/protocols/maro/programs/in-order.ts';
+import { training } from '../../../sim-core/protocols/maro/programs/training.ts';
+import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
+import type { Built, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { MASTER } from '../cluster.ts';
+import { conditionIn } from '../condition.ts';
+import { connecting, ONLINE } from '../orders.ts';
+
+/** As the document writes them, under its names. */
+const SIX: Readonly<Record<string, EventWritten>> = {
+  unit_event_abs: 'worker:update:10',
+  unit_event_rel: 'worker:update:60%',
+  combined_event_and: ['worker_01:update:2', 'worker_02:update:3', 'AND'],
+  combined_event_or: ['worker_03:update:1', 'worker_04:update:5', 'OR'],
+  combined_event_mix: [
+    ['worker_01:update:2', 'worker_02:update:3', 'AND'],
+    'worker_03:update:1',
+    'OR',
+  ],
+  rollout_event: 'master:rollout:1',
+};
+
+const RULES: Readonly<Record<string, Rules>> = { built: USUAL_RULES, documented: DOCUMENTED };
+
+const LEARNER = 'learner';
+const WORKERS = ['worker_01', 'worker_02', 'worker_03', 'worker_04'];
+const PEERS = { worker: WORKERS, master: [MASTER] };
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: { seed: 1, texts: { condition: 'worker:update:2 AND master:rollout:1' } },
+  build: (variant, _parameters, texts) => built(variant, texts, 3),
+  smallest: (variant) => ({
+    ...built(variant, {}, 1),
+    endless: [],
+    keepsPrompt: true,
+    prompt: [
+      ONLINE,
+      'program/work',
+      'program/resting',
+      ...connecting([MASTER, ...WORKERS], LEARNER),
+    ],
+  }),
+};
+
+/** @param updates of each worker */
+function built(variant: string, texts: Texts, updates: number): Built {
+  const rules = RULES[variant];
+  assert(rules !== undefined, `a way to read the document: ${variant}`);
+  const typed = conditionIn(texts, '');
+  const toLearner = { expected_peers: { [LEARNER]: 1 }, knows: { [LEARNER]: [LEARNER] } };
+  const rollout = isend({ tag: 'rollout', destination: LEARNER, payload: 'begin' });
+  return {
+    nodes: [
+      component(MASTER, {
+        ...{ component_type: MASTER, group: 'master', ...toLearner },
+        runs: [inOrder({ resting: rests(ms(20)), telling: () => rollout })],
+      }),
+      component(LEARNER, {
+        ...{ component_type: LEARNER, group: 'learner' },
+        ...{ expected_peers: { worker: 4, master: 1 }, knows: PEERS },
+        runs: [
+          dispatching({ work: within(1, 2), catches: true }),
+          registerTable({ events: typed === '' ? SIX : { typed }, peers: PEERS, rules }),
+        ],
+      }),
+      ...WORKERS.map((name) =>
+        component(name, {
+          ...{ component_type: 'worker', ...toLearner },
+          runs: [training({ master: LEARNER, updates, work: within(20, 60) })],
+        }),
+      ),
+    ],
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      everyMessageFails(),
+      handlerIsCalled(),
+      workIsDone(WORKERS),
+    ]),
+    ends: ms(400),
+  };
+}

@@ -1,0 +1,52 @@
+/** Two that ask each other at about the same time; the variants differ in how they wait. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { NodeId } from '../../../sim-core/base/names.ts';
+import type { Part } from '../../../sim-core/kernel/part.ts';
+import { allAsk, deadlock, waitsForEver } from '../../../sim-core/protocols/maro/call-claims.ts';
+import { component } from '../../../sim-core/protocols/maro/index.ts';
+import { asking, type Manner } from '../../../sim-core/protocols/maro/programs/asking.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { connecting } from '../orders.ts';
+
+const WAYS: Readonly<Record<string, Manner>> = {
+  crossed: 'send',
+  'until-quiet': 'serve until quiet',
+  'serve-one': 'serve one',
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant, { spread = 22 }) => built(variant, ms(spread)),
+  // To serve until it is quiet rests on time.
+  smallest: (variant) =>
+    variant === 'until-quiet' ? null : { ...built(variant, 0), endless: [], prompt: PROMPT },
+  whyNoSmallest: 'It rests on time: each serves until it has been quiet for a while.',
+};
+
+const PROMPT = connecting(['A'], 'B');
+
+/** @param spread each begins within this time */
+function built(variant: string, spread: number): Built {
+  const manner = WAYS[variant];
+  assert(manner !== undefined, `a way to ask: ${variant}`);
+  const ask = (other: NodeId): readonly Part[] => [
+    asking({ other, manner, before: { low: ms(20), high: ms(20) + spread }, work: within(5, 10) }),
+  ];
+  const peer = (name: NodeId, other: NodeId) =>
+    component(name, {
+      ...{ component_type: name, group: 'peers', runs: ask(other) },
+      ...{ expected_peers: { [other]: 1 }, knows: { [other]: [other] } },
+    });
+  return {
+    nodes: [peer('A', 'B'), peer('B', 'A')],
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [deadlock(), waitsForEver(), allAsk(['A', 'B'])]),
+    ends: ms(1000),
+  };
+}

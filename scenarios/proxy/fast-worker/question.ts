@@ -1,0 +1,70 @@
+/** Three updates are there: from how many workers? */
+import { timeFrom } from '../../../sim-core/run/played.ts';
+import type { Question } from '../../../sim-core/run/question.ts';
+import { prose } from '../../vocabulary.ts';
+import { listed, messagesOf } from '../moments.ts';
+
+const update = { kind: 'deliver', node: 'master', type: 'update' } as const;
+
+/** It needs a third of the others’ time. */
+const FAST = 'worker_1';
+
+export const question: Question = {
+  stop: update,
+
+  ask: ({ variant }) => ({
+    text:
+      variant === 'count'
+        ? prose`Each of three workers sends updates at its own pace, and the master acts when it has
+            three. From how many workers will they be?`
+        : prose`The master has three workers, and acts when three senders have sent an update. From
+            how many workers will the updates be?`,
+    choices: [
+      { text: 'from all three', because: 'Three workers, three updates.' },
+      { text: 'from two', because: 'One of them may be faster.' },
+      { text: 'from one', because: 'It may be much faster than the others.' },
+      { text: 'It never acts.', because: 'It cannot tell the senders apart.' },
+    ],
+  }),
+
+  tell(run) {
+    const acts = run.first({ kind: 'begin', node: 'master', type: 'on_update' });
+    const sources = messagesOf(acts).map(({ source }) => source);
+    const different = [...new Set(sources)].sort();
+    if (!acts) {
+      const last = run.last(update);
+      return {
+        ...{ right: 3, decides: last, label: 'the third answer', shows: null },
+        happened: 'The master never acts.',
+        because: prose`An answer to a broadcast names only the sender’s type, \`worker\`. So the
+          table takes all three for one sender.`,
+      };
+    }
+    const early = run.all(update).filter(({ index }) => index < acts.index);
+    const others = run.all(update).find(({ peer }) => peer !== FAST) ?? null;
+    return {
+      right: 3 - different.length,
+      happened: `The three updates are from ${listed(different)}.`,
+      because:
+        different.length === 3
+          ? 'Each worker had sent its first update by then.'
+          : prose`worker_1 is three times as fast as the others. The table counts messages, and does
+            not check who sent them.`,
+      decides: early.at(-1) ?? null,
+      label: `the third, from ${early.at(-1)?.peer ?? ''}`,
+      shows: acts,
+      measure: timeFrom(others, run.first({ ...update, peer: FAST, nth: 3 })),
+    };
+  },
+
+  often: (variant) =>
+    variant === 'count'
+      ? {
+          ask: 'In how many of 100 runs are all three from one worker?',
+          counts: [2],
+          yes: 'acted on three updates from one worker',
+          no: 'had updates from others, too',
+          by: { title: 'When worker_1’s third update came, from the first of another', unit: 'ms' },
+        }
+      : null,
+};

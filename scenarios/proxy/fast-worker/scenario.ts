@@ -1,0 +1,89 @@
+/** Workers that send updates at their own pace, and a master that waits for three. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Rules } from '../../../sim-core/conditions/register-table.ts';
+import {
+  firedWithoutEveryone,
+  handlerIsCalled,
+} from '../../../sim-core/protocols/maro/batch-claims.ts';
+import { workIsDone } from '../../../sim-core/protocols/maro/call-claims.ts';
+import { ibroadcast } from '../../../sim-core/protocols/maro/calls.ts';
+import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatching.ts';
+import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
+import { training } from '../../../sim-core/protocols/maro/programs/training.ts';
+import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
+import type { Built, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, inStates, within } from '../../vocabulary.ts';
+import { clusterOf, MASTER, namesOf, peersOf } from '../cluster.ts';
+import { conditionIn } from '../condition.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { ONLINE, orderly } from '../orders.ts';
+
+interface Way {
+  readonly counts: Rules['counts'];
+  /** The master asks all by a broadcast; else each sends when it has something. */
+  readonly asks: boolean;
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  count: { counts: 'messages', asks: false },
+  senders: { counts: 'senders', asks: false },
+  'of-a-broadcast': { counts: 'senders', asks: true },
+};
+
+const WORKERS = namesOf(3);
+
+/** It needs a third of the others’ time. */
+const FAST = 'worker_1';
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: {
+    seed: 3,
+    texts: { condition: 'worker_1:update:1 AND worker_2:update:1 AND worker_3:update:1' },
+  },
+  build: (variant, _parameters, texts) => built(variant, texts, 3),
+  smallest: (variant) =>
+    variant === 'of-a-broadcast'
+      ? inStates(built(variant, {}, 3), orderly(WORKERS, ONLINE))
+      : { ...built(variant, {}, 3), ...orderly(WORKERS, ONLINE, 'program/work') },
+};
+
+/** @param updates of each worker that is not asked */
+function built(variant: string, texts: Texts, updates: number): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  // One broadcast reaches one type.
+  const types = { workers: WORKERS, ownTypes: !way.asks };
+  const train = ibroadcast({ component_type: 'worker', tag: 'train' });
+  return {
+    nodes: clusterOf({
+      ...types,
+      master: [
+        dispatching({ work: within(5, 10), first: way.asks ? [train] : [], starts: ms(20) }),
+        registerTable({
+          events: { on_update: conditionIn(texts, '*:update:3') },
+          peers: peersOf(types),
+          rules: { counts: way.counts },
+        }),
+      ],
+      worker: (name) => {
+        const work = name === FAST ? within(10, 20) : within(30, 60);
+        return [
+          way.asks
+            ? serving({ work, answer: () => ({ tag: 'update' }) })
+            : training({ master: MASTER, updates, work }),
+        ];
+      },
+    }),
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      firedWithoutEveryone(WORKERS),
+      handlerIsCalled(),
+      workIsDone(WORKERS),
+    ]),
+  };
+}

@@ -1,0 +1,121 @@
+/** A master with a task for each of its workers; the variants differ in the calls that it makes. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import { at } from '../../../sim-core/kernel/script.ts';
+import { crash } from '../../../sim-core/network/faults.ts';
+import {
+  waitsForItsTurn,
+  waitsForTheDead,
+  workIsDone,
+} from '../../../sim-core/protocols/maro/call-claims.ts';
+import * as calls from '../../../sim-core/protocols/maro/calls.ts';
+import { packings, untilTheLastReply } from '../../../sim-core/protocols/maro/measures.ts';
+import {
+  inOrder,
+  rests,
+  works,
+  type Step,
+} from '../../../sim-core/protocols/maro/programs/in-order.ts';
+import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { clusterOf, MASTER, namesOf } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { ONLINE, orderly, tasksTo } from '../orders.ts';
+
+const WORKERS = namesOf(3);
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: { seed: 1, change: { do: 'fault', at: ms(60), fault: crash('worker_2') } },
+  build: (variant) => built(variant, WORKERS),
+  smallest: (variant) => ({
+    ...built(variant, WORKERS),
+    // Its own work is done at once.
+    ...orderly(WORKERS, ONLINE, 'program/working', ...tasksTo(WORKERS.slice(0, 2))),
+  }),
+};
+
+function built(variant: string, workers: readonly string[]): Built {
+  const isDeadly = variant === 'broadcast';
+  return {
+    nodes: clusterOf({
+      workers,
+      master: [inOrder({ resting: rests(ms(30)), ...stepsOf(variant, workers) })],
+      worker: () => [serving({ work: within(40, 90), answer: addUp })],
+    }),
+    network: calmConnections,
+    script: isDeadly ? [at(ms(25), crash('worker_2'))] : [],
+    claims: claimsOf(lesson, variant, [
+      waitsForItsTurn(MASTER),
+      waitsForTheDead(),
+      workIsDone(workers),
+    ]),
+    measures: [untilTheLastReply(MASTER, SUM), packings(MASTER, SUM)],
+    ends: seconds(2),
+  };
+}
+
+/** The document’s own task: to add up a list. */
+const SUM = 'sum';
+
+function threeFrom(first: number): readonly number[] {
+  return [first, first + 1, first + 2];
+}
+
+function addUp({ payload }: calls.Message): calls.Reply {
+  const sum = (payload as readonly number[]).reduce((all, one) => all + one, 0);
+  return { tag: 'done', payload: sum };
+}
+
+const own = works(within(20, 20), 'its own');
+
+type Steps = Readonly<Record<string, Step>>;
+
+function stepsOf(variant: string, workers: readonly string[]): Steps {
+  // 0, 1, 2; 3, 4, 5; 6, 7, 8
+  const tasks = workers.map((name, place) => [name, threeFrom(place * 3)] as const);
+  const all = { component_type: 'worker', tag: SUM, payload: threeFrom(0) };
+  const each = { tag: SUM, destination_payload_list: tasks };
+  switch (variant) {
+    case 'send':
+      return Object.fromEntries(
+        tasks.map(([destination, payload], place): [string, Step] => [
+          `sending${place + 1}`,
+          () => calls.send({ tag: SUM, destination, payload }),
+        ]),
+      );
+    case 'isend':
+      return {
+        ...Object.fromEntries(
+          tasks.map(([destination, payload], place): [string, Step] => [
+            `sending${place + 1}`,
+            () => calls.isend({ tag: SUM, destination, payload }),
+          ]),
+        ),
+        working: own,
+        collecting: (known) =>
+          calls.receiveById(tasks.flatMap((_, n) => known[`sending${n + 1}`] as string)),
+      };
+    case 'scatter':
+      return { scattering: () => calls.scatter(each) };
+    case 'iscatter':
+      return {
+        scattering: () => calls.iscatter(each),
+        working: own,
+        collecting: ({ scattering = null }) => calls.receiveById(scattering),
+      };
+    case 'broadcast':
+      return { broadcasting: () => calls.broadcast(all) };
+    case 'ibroadcast':
+      return {
+        broadcasting: () => calls.ibroadcast(all),
+        working: own,
+        collecting: ({ broadcasting = null }) => calls.receiveById(broadcasting),
+      };
+    default:
+      assert(false, `a way to hand out work: ${variant}`);
+  }
+}

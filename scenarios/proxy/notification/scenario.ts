@@ -1,0 +1,81 @@
+/** News for a worker; the variants differ in whether the master waits, and for what. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import { crash } from '../../../sim-core/network/faults.ts';
+import {
+  goesOnAtOnce,
+  waitsForEver,
+  workIsDone,
+} from '../../../sim-core/protocols/maro/call-claims.ts';
+import * as calls from '../../../sim-core/protocols/maro/calls.ts';
+import { inOrder, rests, works } from '../../../sim-core/protocols/maro/programs/in-order.ts';
+import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
+import type { PartCall } from '../../../sim-core/kernel/effects.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { clusterOf, MASTER, namesOf } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { ONLINE, orderly } from '../orders.ts';
+
+const news = { tag: 'news', payload: 'news', session_type: 'notification' } as const;
+const toOne = { ...news, destination: 'worker_1' };
+
+interface Way {
+  readonly tells: () => PartCall;
+  readonly answers: boolean;
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  send: { tells: () => calls.send(toOne), answers: false },
+  isend: { tells: () => calls.isend(toOne), answers: false },
+  answered: { tells: () => calls.send(toOne), answers: true },
+  ibroadcast: {
+    tells: () => calls.ibroadcast({ ...news, component_type: 'worker' }),
+    answers: false,
+  },
+};
+
+/** In the smallest configuration the others make enough orders of the one that reads. */
+const WORKERS = namesOf(3);
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: { seed: 1, change: { do: 'fault', at: ms(31), fault: crash('worker_1') } },
+  build: (variant) => built(variant, namesOf(2)),
+  // A broadcast is for those that listen already.
+  smallest: (variant) => ({
+    ...built(variant, WORKERS),
+    ...orderly(WORKERS, ...(variant === 'ibroadcast' ? [ONLINE] : [])),
+  }),
+};
+
+function built(variant: string, workers: readonly string[]): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to tell news: ${variant}`);
+  const heard = variant === 'ibroadcast' ? workers : workers.slice(0, 1);
+  return {
+    nodes: clusterOf({
+      workers,
+      master: [
+        inOrder({
+          resting: rests(ms(30)),
+          telling: way.tells,
+          working: works(within(40, 40), 'its own'),
+        }),
+      ],
+      worker: () => [
+        serving({
+          work: within(10, 20),
+          answers: () => way.answers,
+          answer: () => ({ tag: 'read' }),
+        }),
+      ],
+    }),
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [waitsForEver(), goesOnAtOnce(MASTER), workIsDone(heard)]),
+    ends: seconds(1),
+  };
+}

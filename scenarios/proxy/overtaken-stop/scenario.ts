@@ -1,0 +1,67 @@
+/** A master that calls its workers off, and hands out one more task. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import {
+  waitsForEver,
+  workIsDone,
+  worksAfterStop,
+} from '../../../sim-core/protocols/maro/call-claims.ts';
+import { ibroadcast, isend, iscatter } from '../../../sim-core/protocols/maro/calls.ts';
+import { inOrder, rests, type Step } from '../../../sim-core/protocols/maro/programs/in-order.ts';
+import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { clusterOf, MASTER, namesOf } from '../cluster.ts';
+import { ONLINE, orderly, tasksTo } from '../orders.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WORKERS = namesOf(2);
+const LATE = 'task 3';
+const stop = { tag: 'stop', session_type: 'notification' } as const;
+
+const WAYS: Readonly<Record<string, Step>> = {
+  broadcast: () => ibroadcast({ ...stop, component_type: 'worker' }),
+  unicast: () =>
+    iscatter({ ...stop, destination_payload_list: WORKERS.map((name) => [name, null] as const) }),
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant) => built(variant, ms(60)),
+  smallest: (variant) => ({
+    ...built(variant, 0),
+    ...orderly(
+      WORKERS,
+      ...[ONLINE, ...tasksTo(WORKERS)],
+      ...WORKERS.map((name) => `${name}>${MASTER}:check_out`),
+    ),
+  }),
+};
+
+/** @param spread the master calls them off within this time */
+function built(variant: string, spread: number): Built {
+  const stopping = WAYS[variant];
+  assert(stopping !== undefined, `a way to say stop: ${variant}`);
+  const tasks = WORKERS.map((name, place) => [name, `task ${place + 1}`] as const);
+  return {
+    nodes: clusterOf({
+      workers: WORKERS,
+      master: [
+        inOrder({
+          resting: rests(ms(25)),
+          handingOut: () => iscatter({ tag: 'task', destination_payload_list: tasks }),
+          waiting: rests(ms(30), ms(30) + spread),
+          stopping,
+          handingOutLate: () => isend({ tag: 'task', destination: 'worker_1', payload: LATE }),
+        }),
+      ],
+      worker: () => [serving({ work: within(40, 70), stopsAt: 'stop' })],
+    }),
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [worksAfterStop(LATE), waitsForEver(), workIsDone(WORKERS)]),
+    ends: ms(500),
+  };
+}

@@ -1,0 +1,119 @@
+/** A worker leaves and comes back, and the master has tasks for it all the time. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import type { Part } from '../../../sim-core/kernel/part.ts';
+import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import { crash, restart } from '../../../sim-core/network/faults.ts';
+import { waitsForEver, workIsDone } from '../../../sim-core/protocols/maro/call-claims.ts';
+import { makeProxy, receiveById, send } from '../../../sim-core/protocols/maro/calls.ts';
+import type { ComponentOptions } from '../../../sim-core/protocols/maro/index.ts';
+import { executedTwice, taskLost } from '../../../sim-core/protocols/maro/process-claims.ts';
+import {
+  inOrder,
+  rests,
+  type Known,
+  type Step,
+} from '../../../sim-core/protocols/maro/programs/in-order.ts';
+import { endsAfter } from '../../../sim-core/protocols/maro/programs/operator.ts';
+import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, prose, within } from '../../vocabulary.ts';
+import { namesOf } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { joining } from '../through-redis.ts';
+
+interface Way {
+  readonly options: Partial<ComponentOptions>;
+  /** worker_1 is told to end, and takes itself out of Redis; else it is killed. */
+  readonly isPolite: boolean;
+  readonly tasks: readonly string[];
+  readonly steps: Readonly<Record<string, Step>>;
+}
+
+const task = (payload: string) => ({ tag: 'task', destination: 'worker_1', payload }) as const;
+
+/** Two of them while it is away, 10 s and more after the master has read the list. */
+const FOUR = {
+  tasks: ['task 1', 'task 2', 'task 3', 'task 4'],
+  steps: {
+    first: () => send(task('task 1')),
+    restingLong: rests(ms(10_500)),
+    second: () => send(task('task 2')),
+    resting: rests(ms(500)),
+    third: () => send(task('task 3')),
+    restingAgain: rests(ms(10_500)),
+    fourth: () => send(task('task 4')),
+  },
+} as const;
+
+/** It asks again after 12 s of silence. */
+const TWICE = {
+  tasks: ['task 1'],
+  steps: {
+    asking: () => send(task('task 1'), seconds(12)),
+    askingAgain: ({ asking = [] }: Known) =>
+      Array.isArray(asking) && asking.length === 0 ? send(task('task 1')) : receiveById([]),
+  },
+} as const;
+
+const on = { version: 'v0.2', enable_rejoin: true } as const;
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'no-rejoin': { options: { version: 'v0.2' }, isPolite: true, ...FOUR },
+  rejoin: { options: on, isPolite: true, ...FOUR },
+  cache: { options: { ...on, enable_message_cache_for_rejoin: true }, isPolite: true, ...FOUR },
+  killed: {
+    options: { ...on, enable_message_cache_for_rejoin: true },
+    ...{ isPolite: false, ...FOUR },
+  },
+  'asks-again': { options: on, isPolite: false, ...TWICE },
+};
+
+const WORKERS = namesOf(2);
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build(variant): Built {
+    const way = WAYS[variant];
+    assert(way !== undefined, `a way to come back: ${variant}`);
+    const asksAgain = variant === 'asks-again';
+    const isLeaving = (name: string) => way.isPolite && name === 'worker_1';
+    const leaving = (name: string): readonly Part[] =>
+      isLeaving(name) ? [endsAfter(within(6000, 6000))] : [];
+    const killed = asksAgain ? ms(3220) : seconds(6);
+    const script: ScriptedFault[] = [
+      ...(way.isPolite ? [] : [at(killed, crash('worker_1'))]),
+      when({ kind: 'crash', node: 'worker_1' }, restart('worker_1'), {
+        after: seconds(asksAgain ? 1 : 11),
+      }),
+    ];
+    return {
+      nodes: joining({
+        workers: WORKERS,
+        expected: WORKERS.length,
+        master: [inOrder({ starting: rests(ms(100)), joining: makeProxy, ...way.steps })],
+        worker: (name) => [
+          serving({
+            ...{ starts: within(10, 50), work: within(20, 60) },
+            ...(asksAgain ? { packs: within(20, 60) } : {}),
+          }),
+          ...leaving(name),
+        ],
+        options: way.options,
+      }),
+      network: calmConnections,
+      script,
+      claims: claimsOf(lesson, variant, [
+        waitsForEver(),
+        taskLost(way.tasks),
+        executedTwice(way.tasks),
+        workIsDone(['worker_1']),
+      ]),
+      ends: seconds(40),
+    };
+  },
+  whyNoSmallest: prose`It rests on time: the master reads its list of peers again after ten seconds,
+    while the worker is away.`,
+};

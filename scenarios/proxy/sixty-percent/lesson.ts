@@ -1,0 +1,156 @@
+/** What 60 % of the workers is, when they are four, and when there is one. */
+import {
+  FIRES_TOO_EARLY,
+  HIDES_WHAT_STANDS_AFTER_IT,
+  NEVER_FIRES,
+} from '../../../sim-core/protocols/maro/batch-claim-words.ts';
+import { WORK_IS_DONE } from '../../../sim-core/protocols/maro/call-claim-words.ts';
+import type { Lesson } from '../../../sim-core/run/lesson.ts';
+import { breaks, holds, prose } from '../../vocabulary.ts';
+import { CONDITION } from '../condition.ts';
+import { COMMUNICATION } from '../documents.ts';
+
+const right = { 'fires-too-early': holds, 'never-fires': holds, 'work-is-done': holds };
+
+export const lesson: Lesson = {
+  id: 'proxy/sixty-percent',
+  title: 'When 60 % have answered',
+  alsoCalled: ['quorum', 'rounding', 'off by one', 'k of n'],
+  theme: 'gathering',
+  question: prose`The master acts when 60 % of its workers have answered, and each answers once. How
+    often does it act?`,
+  source: { document: COMMUNICATION, where: 'Conditional Event Register Table' },
+  text: [
+    prose`In MARO, a handler is called when its condition is met. \`worker:update:60%\` means an
+      \`update\` from 60 % of the workers, so that the others need not wait for a slow one. A table
+      keeps the messages, turns the percentage into a number, and compares that with the messages
+      that have arrived.`,
+    prose`60 % of four is 2.4, and **the table rounds that down** to two. So the handler is called
+      when only half of the workers have answered. The two other answers make the next batch, so it
+      is called again. With one worker, 60 % is 0.6, which is rounded down to 0. But a handler is
+      never called with 0 messages, so it is never called at all.`,
+    prose`In an \`OR\`, a 0 does even more harm: that part is always met, so the table never looks
+      at the other part. And if a condition asks for more messages than there are workers, the table
+      lowers the number without an error: with two workers, \`worker:update:10\` is met by two
+      updates.`,
+  ],
+  footnote: prose`To round up is our repair, and not an option of MARO. The number of workers is
+    read when the table is made. If three of five die, 60 % are still three.`,
+  advice: prose`Test a rule with one worker, and with none.`,
+  isOurAdvice: true,
+  challenge: prose`With *as built: rounded down*, choose a number of workers with which rounding
+    does no harm.`,
+  goal: {
+    variant: 'rounded-down',
+    by: { workers: [5, 10] },
+    keeps: ['fires-too-early', 'never-fires'],
+    why: prose`60 % of five and of ten are whole numbers. If you test with five workers, you do not
+      find the mistake. With eight, it is there.`,
+  },
+  seed: 1,
+  parameters: [
+    CONDITION,
+    {
+      name: 'workers',
+      title: 'Workers, unless the variant says',
+      unit: 'workers',
+      least: 1,
+      most: 10,
+      usual: 4,
+    },
+  ],
+  picture: { messages: ['train', 'update'] },
+  claims: [FIRES_TOO_EARLY, NEVER_FIRES, HIDES_WHAT_STANDS_AFTER_IT, WORK_IS_DONE],
+  variants: [
+    {
+      id: 'rounded-down',
+      title: 'as built: rounded down',
+      ends: 'acts twice, with half',
+      expect: { ...right, 'fires-too-early': breaks },
+      story: [
+        {
+          when: { violated: 'fires-too-early' },
+          text: prose`Fewer than 60 % of the workers have answered, but the handler is called,
+            because the number is rounded down.`,
+        },
+        {
+          when: { kind: 'begin', type: 'on_update', nth: 2 },
+          text: 'Others have answered, and the handler is called again.',
+        },
+      ],
+      otherwise: 'Here rounding down does not make the handler act too early.',
+    },
+    {
+      id: 'one-worker',
+      title: 'as built, with one worker',
+      ends: 'never acts',
+      expect: { ...right, 'never-fires': breaks },
+      story: [
+        {
+          when: { violated: 'never-fires' },
+          text: prose`The only worker has answered. 60 % of one is rounded down to 0, and with 0
+            messages the handler is never called.`,
+        },
+      ],
+    },
+    {
+      id: 'rounded-up',
+      title: 'rounded up',
+      ends: 'acts once, with three',
+      expect: right,
+      story: [
+        {
+          when: { kind: 'begin', type: 'on_update' },
+          text: 'Now at least 60 % of the workers have answered, and the handler is called.',
+        },
+      ],
+    },
+    {
+      id: 'all',
+      title: 'all of them',
+      ends: 'as late as the slowest',
+      expect: right,
+      story: [
+        {
+          when: { kind: 'begin', type: 'on_update' },
+          text: 'The slowest worker has answered, and the handler is called.',
+        },
+      ],
+    },
+    {
+      id: 'zero-first',
+      title: 'an OR that begins with 0',
+      ends: 'never acts',
+      expect: {
+        ...right,
+        'never-fires': breaks,
+        'hides-what-stands-after-it': breaks,
+      },
+      story: [
+        {
+          when: { kind: 'begin', type: 'work' },
+          text: prose`The master should act when 10 % of the workers send an \`alarm\`, or when all
+            have sent an \`update\`. 10 % of fewer than ten workers is rounded down to 0.`,
+        },
+        {
+          when: { violated: 'hides-what-stands-after-it' },
+          text: prose`All workers have sent their updates. But the table looks only at the first
+            part that is met. That is the alarms, because it needs 0 of them.`,
+        },
+      ],
+    },
+    {
+      id: 'ten-of-two',
+      title: 'ten updates, from two workers',
+      ends: 'acts with two',
+      expect: { ...right, 'fires-too-early': breaks },
+      story: [
+        {
+          when: { kind: 'begin', type: 'on_update' },
+          text: prose`The condition asks for ten updates, but the handler is called with two,
+            because there are two workers.`,
+        },
+      ],
+    },
+  ],
+};

@@ -1,0 +1,87 @@
+/** A master that acts when enough of its workers have answered; each answers once. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { EventWritten } from '../../../sim-core/conditions/condition.ts';
+import type { Rules } from '../../../sim-core/conditions/register-table.ts';
+import {
+  firesTooEarly,
+  hidesWhatStandsAfterIt,
+  neverFires,
+} from '../../../sim-core/protocols/maro/batch-claims.ts';
+import { workIsDone } from '../../../sim-core/protocols/maro/call-claims.ts';
+import { iscatter } from '../../../sim-core/protocols/maro/calls.ts';
+import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatching.ts';
+import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
+import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
+import type { Built, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { clusterOf, namesOf, peersOf } from '../cluster.ts';
+import { askedIn, conditionIn } from '../condition.ts';
+import { ONLINE, orderly, tasksTo } from '../orders.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  readonly event: EventWritten;
+  readonly rounds: Rules['rounds'];
+  /** How many answers it takes to do what the condition says. */
+  readonly asks: (workers: number) => number;
+  /** Left out: as the visitor says. */
+  readonly workers?: number;
+}
+
+const sixty = (workers: number) => Math.ceil((workers * 60) / 100);
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'rounded-down': { event: 'worker:update:60%', rounds: 'down', asks: sixty },
+  'one-worker': { event: 'worker:update:60%', rounds: 'down', asks: sixty, workers: 1 },
+  'rounded-up': { event: 'worker:update:60%', rounds: 'up', asks: sixty },
+  all: { event: 'worker:update:100%', rounds: 'down', asks: (workers) => workers },
+  'zero-first': {
+    event: ['worker:alarm:10%', 'worker:update:100%', 'OR'],
+    rounds: 'down',
+    asks: (workers) => workers,
+  },
+  'ten-of-two': { event: 'worker:update:10', rounds: 'down', asks: () => 10, workers: 2 },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant, { workers = 4 }, texts) => built(variant, workers, texts),
+  smallest: (variant) => ({
+    ...built(variant, 3, {}),
+    ...orderly(namesOf(3), ONLINE, ...tasksTo(namesOf(2))),
+  }),
+};
+
+function built(variant: string, count: number, texts: Texts): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const workers = namesOf(way.workers ?? count);
+  const tasks = workers.map((name) => [name, 'train'] as const);
+  const first = iscatter({ tag: 'train', destination_payload_list: tasks });
+  return {
+    nodes: clusterOf({
+      workers,
+      master: [
+        dispatching({ work: within(5, 10), first: [first] }),
+        registerTable({
+          events: { on_update: conditionIn(texts, way.event) },
+          peers: peersOf({ workers }),
+          rules: { rounds: way.rounds },
+        }),
+      ],
+      worker: () => [serving({ work: within(20, 80), answer: () => ({ tag: 'update' }) })],
+    }),
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      firesTooEarly(askedIn(texts, peersOf({ workers }), way.asks(workers.length))),
+      neverFires(workers),
+      hidesWhatStandsAfterIt(workers),
+      workIsDone(workers),
+    ]),
+    ends: ms(400),
+  };
+}

@@ -1,0 +1,68 @@
+/** All have slept, so that all are there: who hears the first message? */
+import { apart, timeFrom } from '../../../sim-core/run/played.ts';
+import type { Question } from '../../../sim-core/run/question.ts';
+import { prose } from '../../vocabulary.ts';
+
+const WORKERS = ['worker_1', 'worker_2'];
+
+export const question: Question = {
+  // Later it can be seen who came last.
+  stop: (run) => run.events.find(({ at }) => at > 0) ?? null,
+
+  ask: ({ variant }) => ({
+    text:
+      variant === 'handshake'
+        ? prose`The master says hello until both workers have answered, and then sends its message
+            to all. How many of the two will get it?`
+        : prose`The master and two workers start at about the same time, and each sleeps for
+            ${variant === 'sleep' ? '3' : '10'} s. Then the master sends a message to all: how many
+            workers will get it?`,
+    choices: [
+      { text: 'both', because: 'By then all must be ready.' },
+      { text: 'one', because: 'The one that was ready first.' },
+      { text: 'none', because: 'They may still be asleep, too.' },
+    ],
+  }),
+
+  tell(run) {
+    const got = WORKERS.filter((node) => {
+      return run.first({ kind: 'begin', node, type: 'work', data: { tag: 'begin' } });
+    });
+    const awake = run.first({ kind: 'end', node: 'master', type: 'Proxy' });
+    const last = run.events.findLast(({ kind, node, type }) => {
+      return kind === 'end' && type === 'Proxy' && WORKERS.includes(node);
+    });
+    const by = apart(awake, last ?? null);
+    const isLate = (timeFrom(awake, last ?? null) ?? 0) > 0;
+    const isAll = got.length === WORKERS.length;
+    return {
+      right: 2 - got.length,
+      happened: isAll
+        ? 'Both workers got it.'
+        : `${got[0] ? `Only ${got[0]}` : 'None of the workers'} got it.`,
+      because: !isAll
+        ? prose`A worker subscribes when it wakes up, and the last one woke up ${by}
+            ${isLate ? 'after' : 'before'} the master${isLate ? '' : ', which was too late'}. All
+            sleep equally long, so it depends on who found the others first.`
+        : run.variant === 'handshake'
+          ? 'A worker that answers has subscribed, and the master waited for that.'
+          : prose`This time the master woke up last, ${by} after the workers. They had
+              subscribed by then.`,
+      decides: awake,
+      label: 'The master is awake',
+      shows: isAll ? run.last({ kind: 'begin', type: 'work' }) : (last ?? null),
+      measure: timeFrom(last ?? null, awake),
+    };
+  },
+
+  often: (variant) =>
+    variant === 'handshake'
+      ? null
+      : {
+          ask: 'In how many of 100 runs does a worker miss the message?',
+          counts: [1, 2],
+          yes: 'did not reach both workers',
+          no: 'reached both workers',
+          by: { title: 'When the master woke up, from the last worker', unit: 'ms' },
+        },
+};

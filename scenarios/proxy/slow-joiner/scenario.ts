@@ -1,0 +1,116 @@
+/** A master that broadcasts as soon as it takes its workers to be there. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, seconds, type Micros } from '../../../sim-core/base/time.ts';
+import type { Part } from '../../../sim-core/kernel/part.ts';
+import { allAsk, waitsForEver } from '../../../sim-core/protocols/maro/call-claims.ts';
+import { broadcast, makeProxy, receiveById } from '../../../sim-core/protocols/maro/calls.ts';
+import { broadcastIsMissed } from '../../../sim-core/protocols/maro/process-claims.ts';
+import { greeting } from '../../../sim-core/protocols/maro/programs/greeting.ts';
+import { inOrder, rests } from '../../../sim-core/protocols/maro/programs/in-order.ts';
+import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
+import type { Claim } from '../../../sim-core/checkers/claim.ts';
+import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, inStates, within } from '../../vocabulary.ts';
+import { clusterOf, MASTER, namesOf } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { connecting, ONLINE } from '../orders.ts';
+import { joining } from '../through-redis.ts';
+
+interface Way {
+  /** How long all of them sleep when they have connected. */
+  readonly sleep: Micros;
+  readonly greets: boolean;
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  sleep: { sleep: seconds(3), greets: false },
+  'sleep-longer': { sleep: seconds(10), greets: false },
+  handshake: { sleep: seconds(3), greets: true },
+};
+
+const WORKERS = namesOf(2);
+
+const news = { component_type: 'worker', tag: 'begin', payload: 'round 1' } as const;
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant) => built(variant, ms(700)),
+  smallest: (variant) =>
+    variant === 'handshake' ? greetingOnly(variant) : inStates(greetingOnly(variant)),
+};
+
+/** The processes know each other, and none has read yet when the master begins. */
+function greetingOnly(variant: string): Smallest {
+  const workers = WORKERS;
+  const work = within(1, 1);
+  return {
+    nodes: clusterOf({
+      workers,
+      master: [
+        variant === 'handshake'
+          ? greeting({ starts: work, workers: workers.length, tells: () => broadcast(news) })
+          : inOrder({ beginning: () => broadcast(news) }),
+      ],
+      worker: (name) => [
+        serving({
+          // As if it slept: it is connected, and does not read.
+          ...{ work, first: { after: work, calls: () => receiveById([]) } },
+          answer: () => ({ tag: 'here', payload: name }),
+        }),
+      ],
+    }),
+    network: calmConnections,
+    script: [],
+    claims: claimsFor(variant, workers),
+    endless: [],
+    patient: ['proxy/silence'],
+    keepsPrompt: true,
+    prompt: [
+      ...[ONLINE, 'program/starts', 'program/work'],
+      // Whether a subscription is there when the master says hello is the race.
+      ...connecting(workers, MASTER).filter((link) => !/^worker.*subscribe$/.test(link)),
+    ],
+  };
+}
+
+/** @param spread all start within this time */
+function built(variant: string, spread: Micros): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to begin: ${variant}`);
+  const starts = { low: 0, high: spread };
+  const master: Part = way.greets
+    ? greeting({ starts, workers: WORKERS.length, tells: () => broadcast(news) })
+    : inOrder({
+        starting: rests(0, spread),
+        joining: makeProxy,
+        beginning: () => broadcast(news),
+      });
+  return {
+    nodes: joining({
+      workers: WORKERS,
+      expected: WORKERS.length,
+      master: [master],
+      worker: (name) => [
+        serving({
+          ...{ starts, work: within(10, 20) },
+          answer: () => ({ tag: 'here', payload: name }),
+        }),
+      ],
+      options: { delay_for_slow_joiner: way.sleep },
+    }),
+    network: calmConnections,
+    script: [],
+    claims: claimsFor(variant, WORKERS),
+    ends: way.sleep + seconds(3),
+  };
+}
+
+function claimsFor(variant: string, workers: readonly string[]): readonly Claim[] {
+  return claimsOf(lesson, variant, [
+    broadcastIsMissed(workers, news.payload),
+    waitsForEver(),
+    allAsk([MASTER]),
+  ]);
+}

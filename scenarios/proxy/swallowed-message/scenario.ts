@@ -1,0 +1,90 @@
+/**
+ * A master that asks something while it handles an update, and a worker that checks in meanwhile.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { PartCall } from '../../../sim-core/kernel/effects.ts';
+import { handlerIsCalled } from '../../../sim-core/protocols/maro/batch-claims.ts';
+import {
+  arrivedAndNeverHandled,
+  waitsForEver,
+} from '../../../sim-core/protocols/maro/call-claims.ts';
+import { isend, reply, send } from '../../../sim-core/protocols/maro/calls.ts';
+import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatching.ts';
+import { inOrder, rests } from '../../../sim-core/protocols/maro/programs/in-order.ts';
+import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
+import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { clusterOf, MASTER, namesOf, peersOf } from '../cluster.ts';
+import { ONLINE, orderly } from '../orders.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WORKERS = namesOf(2);
+
+const askedOfOne = { tag: 'question', destination: 'worker_1' } as const;
+
+/** How the handler of an update asks for more. */
+const WAYS: Readonly<Record<string, () => PartCall>> = {
+  nested: () => send(askedOfOne),
+  'one-loop': () => isend(askedOfOne),
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant, { work = 20 }) => built(variant, ms(70), work),
+  smallest: (variant) => ({ ...built(variant, 0, 20), ...orderly(WORKERS, ONLINE) }),
+};
+
+/**
+ * @param spread worker_2 checks in within this time
+ * @param work worker_1 needs about so many milliseconds for its answer
+ */
+function built(variant: string, spread: number, work: number): Built {
+  const asksMore = WAYS[variant];
+  assert(asksMore !== undefined, `a way to ask: ${variant}`);
+  const update = isend({ tag: 'update', destination: MASTER, session_type: 'notification' });
+  const checkIn = send({ tag: 'check_in', destination: MASTER });
+  return {
+    nodes: clusterOf({
+      workers: WORKERS,
+      master: [
+        dispatching({
+          work: within(1, 2),
+          calls: ({ handler, messages: [message] }) => {
+            if (handler === 'on_update') return [asksMore()];
+            return handler === 'on_check_in' && message ? [reply(message, { tag: 'welcome' })] : [];
+          },
+        }),
+        registerTable({
+          events: {
+            on_update: 'worker:update:1',
+            on_check_in: 'worker:check_in:1',
+            on_answer: 'worker:answer:1',
+          },
+          peers: peersOf({ workers: WORKERS }),
+        }),
+      ],
+      worker: (name) =>
+        name === 'worker_1'
+          ? [
+              serving({
+                first: { after: within(20, 30), calls: () => update },
+                work: within(work - 5, work + 5),
+                answer: () => ({ tag: 'answer' }),
+              }),
+            ]
+          : [inOrder({ resting: rests(ms(20), ms(20) + spread), checkingIn: () => checkIn })],
+    }),
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      arrivedAndNeverHandled(),
+      waitsForEver(),
+      handlerIsCalled(),
+    ]),
+    ends: ms(500),
+  };
+}

@@ -1,0 +1,45 @@
+/** A rule for “worker”, and four names with that word in them. */
+import type { Question } from '../../../sim-core/run/question.ts';
+import { prose } from '../../vocabulary.ts';
+import { listed, messagesOf } from '../moments.ts';
+
+const acts = { kind: 'begin', node: 'master', type: 'on_update' } as const;
+
+const SENDERS = ['worker_1', 'worker_2', 'worker_eval_1', 'coworker_9'];
+
+export const question: Question = {
+  stop: { kind: 'deliver', node: 'master', type: 'update' },
+
+  ask: () => ({
+    text: prose`A rule counts updates from *worker*. Which of these will it count:
+      ${SENDERS.join(', ')}?`,
+    choices: [
+      { text: 'worker_1 and worker_2', because: 'The others are of another kind.' },
+      { text: 'also worker_eval_1', because: 'Its name begins with that word, too.' },
+      { text: 'all four', because: 'The word is in every name.' },
+    ],
+  }),
+
+  tell(run) {
+    const calls = run.all(acts);
+    const sources = calls.flatMap((call) => messagesOf(call).map(({ source }) => source));
+    const counted = SENDERS.filter((name) => sources.includes(name));
+    const isStranger = (name: string) => !/^worker_\d/.test(name);
+    const first = calls.find((call) => {
+      return messagesOf(call).some(({ source }) => isStranger(source));
+    });
+    const right = counted.includes('coworker_9') ? 2 : counted.some(isStranger) ? 1 : 0;
+    return {
+      ...{ right, decides: first ?? calls[0] ?? null, shows: calls.at(-1) ?? null },
+      label: first ? 'not only from workers' : 'two updates from two workers',
+      happened: `It counted the updates from ${listed(counted)}.`,
+      because: first
+        ? prose`The table checks whether the word is anywhere in the sender’s name, and it is in all
+            four.`
+        : run.variant === 'type'
+          ? 'The table knows the type of each sender, and does not look at its name.'
+          : prose`worker_eval_1 has a rule of its own, with a longer name, and coworker_9 does not
+              begin with that word.`,
+    };
+  },
+};

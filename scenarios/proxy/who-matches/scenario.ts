@@ -1,0 +1,87 @@
+/** A table with rules for three types of peers, whose names have one word in common. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Rules } from '../../../sim-core/conditions/register-table.ts';
+import { handlerIsCalled, strangerCounted } from '../../../sim-core/protocols/maro/batch-claims.ts';
+import { workIsDone } from '../../../sim-core/protocols/maro/call-claims.ts';
+import { component } from '../../../sim-core/protocols/maro/index.ts';
+import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatching.ts';
+import { training } from '../../../sim-core/protocols/maro/programs/training.ts';
+import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
+import type { Built, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { MASTER } from '../cluster.ts';
+import { conditionIn } from '../condition.ts';
+import { ONLINE, orderly } from '../orders.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const SOURCES: Readonly<Record<string, Rules['sources']>> = {
+  anywhere: 'in the name',
+  prefix: 'longest prefix',
+  type: 'type',
+};
+
+const PEERS = {
+  worker: ['worker_1', 'worker_2'],
+  coworker: ['coworker_9'],
+  worker_eval: ['worker_eval_1'],
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant, _parameters, texts) => built(variant, texts, 1),
+  smallest: (variant) => ({
+    ...built(variant, {}, 2),
+    ...orderly(Object.values(PEERS).flat(), ONLINE, 'program/work'),
+  }),
+};
+
+/** @param updates of each worker; the others send one */
+function built(variant: string, texts: Texts, updates: number): Built {
+  const sources = SOURCES[variant];
+  assert(sources !== undefined, `a way to match: ${variant}`);
+  const names = Object.entries(PEERS).flatMap(([type, all]) =>
+    all.map((name) => [type, name] as const),
+  );
+  const expected_peers = { worker: 2, coworker: 1, worker_eval: 1 };
+  return {
+    nodes: [
+      component(MASTER, {
+        ...{ component_type: MASTER, group: 'master', expected_peers, knows: PEERS },
+        runs: [
+          dispatching({ work: within(1, 3) }),
+          registerTable({
+            events: {
+              on_update: conditionIn(texts, 'worker:update:2'),
+              on_evaluation: 'worker_eval:update:1',
+            },
+            peers: PEERS,
+            rules: { sources },
+          }),
+        ],
+      }),
+      ...names.map(([component_type, name]) =>
+        component(name, {
+          ...{ component_type, group: 'peers', knows: { [MASTER]: [MASTER] } },
+          ...{ expected_peers: { [MASTER]: 1 } },
+          runs: [
+            training({
+              ...{ master: MASTER, work: within(20, 60) },
+              updates: component_type === 'worker' ? updates : 1,
+            }),
+          ],
+        }),
+      ),
+    ],
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      strangerCounted('on_update', PEERS.worker),
+      handlerIsCalled(),
+      workIsDone(PEERS.worker),
+    ]),
+    ends: ms(300),
+  };
+}

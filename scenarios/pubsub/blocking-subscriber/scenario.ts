@@ -1,0 +1,59 @@
+/** A subscriber that has more to do; the variants differ in where it blocks, and for how long. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { lastIsHeard } from '../../../sim-core/protocols/pubsub/claims.ts';
+import {
+  heartbeatNotSent,
+  shutdownHangs,
+} from '../../../sim-core/protocols/pubsub/health-claims.ts';
+import {
+  listener,
+  monitor,
+  publisher,
+  type Listening,
+} from '../../../sim-core/protocols/pubsub/index.ts';
+import type { Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, prose } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WAYS: Readonly<Record<string, Listening>> = {
+  'main-loop': { in: 'the main loop', timeout: null },
+  thread: { in: 'a thread', ends: 'by a flag' },
+  term: { in: 'a thread', ends: 'with the context' },
+  poll: { in: 'the main loop', timeout: ms(50) },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build(variant, parameters) {
+    const listening = WAYS[variant];
+    assert(listening !== undefined, `a way to build ${variant}`);
+    const handshake = { by: 'subscriptions' } as const;
+    const news = parameters['news'] ?? 0;
+    // On a busy day it ends shortly before the last message.
+    const shift = ms(Math.max(1000, 100 * news - 120));
+    return {
+      nodes: [
+        publisher('P', { handshake, subscribers: 1, start: 0, news, gap: ms(100) }),
+        listener('B', { publisher: 'P', monitor: 'M', listening, period: ms(100) }),
+        monitor('M', {
+          of: 'B',
+          patience: ms(300),
+          shift,
+          grace: ms(500),
+        }),
+      ],
+      network: calmConnections,
+      script: [],
+      claims: claimsOf(lesson, variant, [
+        heartbeatNotSent('B'),
+        shutdownHangs('B'),
+        lastIsHeard(['B']),
+      ]),
+    };
+  },
+  whyNoSmallest: prose`It rests on time: the subscriber has to end within the half second that its
+    monitor grants it.`,
+};

@@ -1,0 +1,104 @@
+/** A node that publishes and two that subscribe; the variants differ in what it waits for. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, type Micros } from '../../../sim-core/base/time.ts';
+import { LAST_IS_HEARD } from '../../../sim-core/protocols/pubsub/claim-words.ts';
+import {
+  firstMessagesMissed,
+  lastIsHeard,
+  nothingLeftOut,
+  publishingBegins,
+} from '../../../sim-core/protocols/pubsub/claims.ts';
+import {
+  publisher,
+  subscriber,
+  type Handshake,
+  type SubscriberOptions,
+} from '../../../sim-core/protocols/pubsub/index.ts';
+import { crash } from '../../../sim-core/network/faults.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  readonly reports: SubscriberOptions['reports'];
+  readonly smallest: Size;
+}
+
+interface Size {
+  readonly subscribers: readonly string[];
+  /** Each process starts within this time; 0: all at once. */
+  readonly start: Micros;
+  readonly news: number;
+  readonly gap: Micros;
+}
+
+/** Enough for the race, and a subscriber that is tried again. */
+const late: Size = { subscribers: ['A'], start: 1, news: 1, gap: 0 };
+
+const WAYS: Readonly<Record<Handshake['by'], Way>> = {
+  sleep: { reports: 'never', smallest: late },
+  requests: { reports: 'at once', smallest: late },
+  hello: { reports: 'when greeted', smallest: { ...late, subscribers: ['A', 'B'], start: 0 } },
+  subscriptions: { reports: 'never', smallest: { ...late, subscribers: ['A', 'B'], news: 1 } },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: { seed: 1, change: { do: 'fault', at: ms(1), fault: crash('A') } },
+  build: (variant, parameters) =>
+    built(variant, handshakeOf(variant, parameters), {
+      ...{ subscribers: ['A', 'B'], start: ms(parameters['start'] ?? 0), news: 10, gap: ms(30) },
+    }),
+  smallest(variant) {
+    const handshake = handshakeOf(variant, { sleep: 1 });
+    const { smallest } = WAYS[handshake.by];
+    const { claims, ...small } = built(variant, handshake, smallest);
+    return {
+      ...small,
+      // A subscriber that is late hears the last news because time passes, and here none does.
+      claims: smallest === late ? claims.filter(({ name }) => name !== LAST_IS_HEARD.name) : claims,
+      endless: [],
+      // What P tells A changes nothing for B: it may as well arrive at once.
+      prompt: handshake.by === 'hello' ? ['P>A'] : [],
+      // P is up before a connection is tried again, and hello is said again if it has to be.
+      patient: ['news/reconnect', 'ready/reconnect', 'ready/rcvtimeo'],
+    };
+  },
+};
+
+function handshakeOf(variant: string, parameters: Parameters): Handshake {
+  switch (variant) {
+    case 'sleep':
+      return { by: 'sleep', sleep: ms(parameters['sleep'] ?? 0) };
+    case 'requests':
+    case 'hello':
+    case 'subscriptions':
+      return { by: variant };
+    default:
+      assert(false, `a way to build ${variant}`);
+  }
+}
+
+function built(variant: string, handshake: Handshake, { subscribers, ...size }: Size): Built {
+  const { reports } = WAYS[handshake.by];
+  const around = subscribers.map((name) =>
+    subscriber(name, { publisher: 'P', reports, start: size.start, work: 0 }),
+  );
+  return {
+    nodes: [
+      ...around.slice(0, 1),
+      publisher('P', { handshake, subscribers: subscribers.length, ...size }),
+      ...around.slice(1),
+    ],
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      firstMessagesMissed(subscribers),
+      nothingLeftOut(subscribers),
+      publishingBegins(),
+      lastIsHeard(subscribers),
+    ]),
+  };
+}

@@ -1,0 +1,73 @@
+/** What becomes of new messages when a queue is full? */
+import { apart, saidIn, type Played } from '../../../sim-core/run/played.ts';
+import type { Question } from '../../../sim-core/run/question.ts';
+import type { TraceEvent } from '../../../sim-core/trace/event.ts';
+import { prose } from '../../vocabulary.ts';
+
+export const question: Question = {
+  // With room enough, nothing happens.
+  stop: (run) => (isFull(run) ? run.first({ kind: 'begin', node: 'P' }) : null),
+
+  ask: ({ variant, parameters }) => ({
+    text: prose`P publishes 20 numbers, ${variant === 'burst' ? 'all at once' : 'one every 10 ms'}.
+      B takes ${String(parameters['work'] ?? 0)} ms for each, and only a few numbers can wait in
+      between. What happens when no more fit?`,
+    choices: [
+      { text: 'P waits until there is room', because: 'Nothing is to be lost.' },
+      { text: 'the newest number is dropped', because: 'When it is full, it is full.' },
+      { text: 'the oldest number is dropped', because: 'The latest news matter most.' },
+      { text: 'P keeps the rest for later', because: 'P knows what B has not had yet.' },
+    ],
+  }),
+
+  tell(run) {
+    const dropped = droppedIn(run);
+    const waits = waitIn(run);
+    const number = saidIn(before(run, dropped), 'value');
+    if (dropped) {
+      return {
+        ...{ right: 1, happened: `Number ${number} was dropped: B never got it.` },
+        because: prose`Older ones were waiting for B, and there was no more room. P was told ok
+          all the same.`,
+        ...{ decides: dropped, label: `no room for number ${number}` },
+        shows: run.last({ kind: 'end', node: 'B', type: 'receive', why: 'ok' }),
+      };
+    }
+    return waits
+      ? {
+          ...{ right: 0, happened: `P waited for ${apart(waits.begin, waits.end)}.` },
+          because: 'So B got all the numbers. But A, which is fast, had to wait, too.',
+          ...{ decides: waits.begin, label: 'P waits for B', shows: waits.end },
+        }
+      : {
+          ...{ right: 3, happened: 'P kept them, and B got them all.' },
+          because: prose`B says how many numbers it can take, and P sends no more than that. A did
+            not have to wait for B.`,
+          decides: run.first({ kind: 'deliver', node: 'P', peer: 'B', type: 'more' }),
+          ...{ label: 'B says how many it can take', shows: null },
+        };
+  },
+};
+
+function isFull(run: Played): boolean {
+  return run.variant === 'credit' || droppedIn(run) !== null || waitIn(run) !== null;
+}
+
+function droppedIn(run: Played): TraceEvent | null {
+  return run.first({ kind: 'fact', type: 'dropped', data: { to: 'B/news' } });
+}
+
+/** The call in which P had to wait first. */
+function waitIn(run: Played) {
+  const ends = run.all({ kind: 'end', node: 'P', type: 'publish' });
+  const calls = run.all({ kind: 'begin', node: 'P', type: 'publish' });
+  const place = calls.findIndex((begin, nth) => (ends[nth]?.at ?? begin.at) > begin.at);
+  const [begin, end] = [calls[place], ends[place]];
+  return begin && end ? { begin, end } : null;
+}
+
+/** The call in which something happened. */
+function before(run: Played, event: TraceEvent | null): TraceEvent | null {
+  const calls = run.all({ kind: 'begin', node: 'P', type: 'publish' });
+  return calls.findLast(({ index }) => index < (event?.index ?? 0)) ?? null;
+}

@@ -1,0 +1,96 @@
+/** A node that publishes, a fast subscriber and a slow one; the variants differ in what is full. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, type Micros } from '../../../sim-core/base/time.ts';
+import { publisher, subscriber, type Handshake } from '../../../sim-core/protocols/pubsub/index.ts';
+import {
+  FAST_READER_HAS_GAPS,
+  SLOW_READER_HAS_GAPS,
+} from '../../../sim-core/protocols/pubsub/queue-claim-words.ts';
+import {
+  allIsPublished,
+  allWaitForTheSlowest,
+  hasGaps,
+  longestQueue,
+  publishingTook,
+} from '../../../sim-core/protocols/pubsub/queue-claims.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+type Way = 'drops' | 'blocks' | 'on credit';
+
+const WAYS: Readonly<Record<string, Way>> = {
+  drop: 'drops',
+  burst: 'drops',
+  block: 'blocks',
+  credit: 'on credit',
+};
+
+const NEWS = 20;
+
+const BOTH = ['A', 'B'];
+
+/** How long A takes for each number. */
+const FAST = ms(1);
+
+interface Size {
+  readonly subscribers: readonly string[];
+  /** Between two numbers. */
+  readonly gap: Micros;
+  readonly news: number;
+  /** Of each queue, at both ends; 0: no limit. */
+  readonly mark: number;
+  readonly work: Micros;
+}
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant, parameters) =>
+    built(variant, {
+      ...{ subscribers: BOTH, news: NEWS, gap: variant === 'burst' ? 0 : ms(10) },
+      ...{ mark: parameters['mark'] ?? 0, work: ms(parameters['work'] ?? 0) },
+    }),
+  // One number more than there is room for, all at once: then it takes no time to be slow.
+  smallest: (variant) => ({
+    ...built(variant, {
+      ...{ subscribers: variant === 'drop' ? ['B'] : BOTH, news: variant === 'credit' ? 2 : 3 },
+      ...{ gap: 0, mark: 1, work: 0 },
+    }),
+    endless: [],
+    prompt: BOTH.map((name) => `P>${name}`),
+  }),
+};
+
+function built(variant: string, { subscribers, news, gap, mark, work }: Size): Built {
+  const sends = WAYS[variant];
+  assert(sends !== undefined, `a way to build ${variant}`);
+  const onCredit = sends === 'on credit';
+  const queue = onCredit ? {} : { sndhwm: mark, rcvhwm: mark };
+  const common = { publisher: 'P', reports: 'never', start: 0, socket: queue } as const;
+  // Without a limit, all there is.
+  const credit = onCredit ? mark || news : 0;
+  const handshake: Handshake = onCredit ? { by: 'sleep', sleep: 0 } : { by: 'subscriptions' };
+  const publishes = publisher('P', {
+    ...{ handshake, subscribers: subscribers.length, start: 0, news, gap, onCredit },
+    socket: { ...queue, nodrop: sends === 'blocks' },
+  });
+  const [b, a] = subscribers
+    .map((name) =>
+      subscriber(name, { ...common, credit, work: name === 'A' ? Math.min(FAST, work) : work }),
+    )
+    .toReversed();
+  return {
+    nodes: [a, publishes, b].filter((node) => node !== undefined),
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      hasGaps(SLOW_READER_HAS_GAPS, 'B'),
+      hasGaps(FAST_READER_HAS_GAPS, 'A'),
+      allWaitForTheSlowest(),
+      allIsPublished(news),
+    ]),
+    measures: [publishingTook(), longestQueue(['A', 'B'])],
+  };
+}

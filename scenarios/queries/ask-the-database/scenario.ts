@@ -1,0 +1,86 @@
+/** Where is it written that a table is being made? The variants try the database and Redis. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import { at } from '../../../sim-core/kernel/script.ts';
+import { crash } from '../../../sim-core/network/faults.ts';
+import {
+  anotherAsks,
+  aResultIsThere,
+  paidTwice,
+  waitsForEver,
+} from '../../../sim-core/protocols/flowkit/claims.ts';
+import {
+  flowMachineOf2018,
+  flowRedis,
+  query,
+  type ClaimantsOptions,
+} from '../../../sim-core/protocols/flowkit/index.ts';
+import { postgres } from '../../../sim-core/protocols/postgres/index.ts';
+import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, inStates, prose, within } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { DATABASE, forSeconds, REDIS, ROOM, smallest } from '../flowkit.ts';
+
+interface Way {
+  readonly by: ClaimantsOptions['by'];
+  readonly dies: boolean;
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'look-for-the-table': { by: null, dies: false },
+  row: { by: 'a row', dies: false },
+  'row-owner-dies': { by: 'a row', dies: true },
+  redis: { by: 'a key', dies: false },
+  'redis-owner-dies': { by: 'a key', dies: true },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest: (variant) =>
+    variant === 'redis'
+      ? { ...build(variant), ...smallest(['A', 'B'], ['analyst', 'colleague']) }
+      : variant === 'row'
+        ? { ...build(variant), endless: [], prompt: ['call A', 'call B', 'FlowDB>A', 'FlowDB>B'] }
+        : unsafe(variant),
+  whyNoSmallest: prose`It rests on a script: A dies while its query runs. Had the query just ended,
+    B would pay for it again.`,
+};
+
+/** Each looks again twice. An owner may die at any moment: with a row, after it has paid. */
+function unsafe(variant: string): Smallest {
+  const budgets = { timeouts: { 'analyst/poll': 2, 'colleague/poll': 2 } };
+  const but =
+    { 'row-owner-dies': ['paid-twice'], 'redis-owner-dies': ['waits-for-ever'] }[variant] ?? [];
+  return inStates(build(variant), { budgets, but });
+}
+
+function build(variant: string): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { by, dies } = way;
+  const isInRedis = by === 'a key';
+  const how = {
+    ...{ by, looksAgain: isInRedis, query: 'Q', takes: query(forSeconds(3, 4)).takes },
+    ...{ database: DATABASE, ...(isInRedis ? { redis: REDIS } : {}) },
+  };
+  return {
+    nodes: [
+      flowMachineOf2018('A', { ...how, users: { analyst: within(0, 100) } }),
+      ...(isInRedis ? [flowRedis(REDIS)] : []),
+      postgres(DATABASE),
+      flowMachineOf2018('B', { ...how, users: { colleague: within(500, 1500) } }),
+    ],
+    network: ROOM,
+    script: dies ? [at(ms(2000), crash('A'))] : [],
+    claims: claimsOf(lesson, variant, [
+      paidTwice(),
+      waitsForEver(),
+      anotherAsks(),
+      aResultIsThere(),
+    ]),
+    ends: seconds(16),
+  };
+}

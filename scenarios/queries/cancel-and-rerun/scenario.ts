@@ -1,0 +1,70 @@
+/** A run is cancelled and begun again elsewhere, while its first owner works on. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import { when } from '../../../sim-core/kernel/script.ts';
+import { aResultIsThere } from '../../../sim-core/protocols/flowkit/claims.ts';
+import { flowRedis, query } from '../../../sim-core/protocols/flowkit/index.ts';
+import {
+  failedThoughThere,
+  oldOwnerEndsNewRun,
+} from '../../../sim-core/protocols/flowkit/state-claims.ts';
+import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, inStates } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { DATABASE, flowKit, forSeconds, LOOKS_ONCE, REDIS, ROOM, step } from '../flowkit.ts';
+
+const IS_NUMBERED: Readonly<Record<string, boolean>> = { 'as-built': false, numbered: true };
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest,
+  whyNoSmallest: 'It rests on time: without it, a query could be cancelled before it is stored.',
+};
+
+function build(variant: string): Built {
+  const isNumbered = IS_NUMBERED[variant];
+  assert(isNumbered !== undefined, `a way to build ${variant}`);
+  const queries = { Q: query(forSeconds(2, 3)) };
+  const how = { queries, ifNotExists: isNumbered };
+  return {
+    nodes: flowKit(
+      {
+        A: { ...how, users: { analyst: [step('store', 'Q', 0, 100)] } },
+        B: {
+          ...how,
+          users: { colleague: [step('cancel', 'Q', 1000, 3500), step('rerun', 'Q', 100, 300)] },
+        },
+      },
+      flowRedis(REDIS, { isNumbered }),
+    ),
+    network: ROOM,
+    script: [
+      // While B makes the table, A may lose its connection to the database.
+      when(
+        { kind: 'begin', node: 'B', type: 'rerun' },
+        { type: 'reset', between: ['A', DATABASE] },
+        { chance: ratio(1, 2), after: ms(500) },
+      ),
+    ],
+    claims: claimsOf(lesson, variant, [
+      oldOwnerEndsNewRun(),
+      failedThoughThere(),
+      aResultIsThere(),
+    ]),
+    ends: seconds(12),
+  };
+}
+
+/** No connection breaks: without time, a query could be cancelled before it is stored. */
+function smallest(variant: string): Smallest {
+  const timeouts = { ...LOOKS_ONCE, 'colleague/poll': 1 };
+  return inStates(build(variant), {
+    script: [],
+    budgets: { timeouts },
+    but: ['failed-though-there'],
+  });
+}

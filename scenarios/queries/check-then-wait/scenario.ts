@@ -1,0 +1,57 @@
+/** Some who need a result, just when its query begins; the variants differ in how they look. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { seconds } from '../../../sim-core/base/time.ts';
+import {
+  aResultIsThere,
+  isAccepted,
+  paidTwice,
+  returnedWithoutResult,
+} from '../../../sim-core/protocols/flowkit/claims.ts';
+import { query } from '../../../sim-core/protocols/flowkit/index.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { answersAtOnce, flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const READS: Readonly<Record<string, 'once' | 'separately'>> = {
+  'separate-reads': 'separately',
+  'one-read': 'once',
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant) => build(variant, ['T1', 'T2', 'T3', 'T4']),
+  smallest(variant) {
+    const config = {
+      ...build(variant, ['T1']),
+      ...smallest(['A'], ['T1'], answersAtOnce(['A'])),
+    };
+    return variant === 'one-read' ? config : looksOnce(config);
+  },
+};
+
+/** Each asks when D is about to begin: the pool’s only thread is busy for a second before. */
+function build(variant: string, askers: readonly string[]): Built {
+  const reads = READS[variant];
+  assert(reads !== undefined, `a way to build ${variant}`);
+  const queries = { P: query(forSeconds(1)), D: query(forSeconds(2, 3)) };
+  const asking = askers.map((name) => [name, [step('get', 'D', 1000, 1040)]] as const);
+  const users = {
+    analyst: [step('store', 'P', 0, 2), step('store', 'D', 5, 10)],
+    ...Object.fromEntries(asking),
+  };
+  return {
+    nodes: flowKit({ A: { queries, users, reads, threads: 1, isAlone: true } }),
+    network: ROOM,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      returnedWithoutResult(),
+      paidTwice(),
+      isAccepted(),
+      aResultIsThere(),
+    ]),
+    ends: seconds(12),
+  };
+}

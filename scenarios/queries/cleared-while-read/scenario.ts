@@ -1,0 +1,43 @@
+/** A result is cleared while a query reads it, and that query has to ask about it once more. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { seconds } from '../../../sim-core/base/time.ts';
+import {
+  aResultIsThere,
+  deadlock,
+  isAccepted,
+} from '../../../sim-core/protocols/flowkit/claims.ts';
+import { query } from '../../../sim-core/protocols/flowkit/index.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { answersAtOnce, flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
+
+const BUILDS_AGAIN: Readonly<Record<string, boolean>> = { 'built-again': true, kept: false };
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest(variant) {
+    const config = { ...build(variant), ...smallest(['machine'], [], answersAtOnce(['machine'])) };
+    return variant === 'kept' ? config : looksOnce(config);
+  },
+};
+
+function build(variant: string): Built {
+  const buildsAgain = BUILDS_AGAIN[variant];
+  assert(buildsAgain !== undefined, `a way to build ${variant}`);
+  const queries = { A: query(forSeconds(1)), B: query(forSeconds(1, 2), 'A') };
+  const users = {
+    analyst: [step('store', 'B', 0, 100)],
+    cleaner: [step('clear', 'A', 1500, 4000)],
+  };
+  return {
+    nodes: flowKit({ machine: { queries, users, buildsAgain, isAlone: true } }),
+    network: ROOM,
+    script: [],
+    claims: claimsOf(lesson, variant, [deadlock(), isAccepted(), aResultIsThere()]),
+    ends: seconds(12),
+  };
+}

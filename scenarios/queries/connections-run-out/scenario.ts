@@ -1,0 +1,55 @@
+/** Jobs that need a second connection to finish, and a pool that has no more. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { seconds } from '../../../sim-core/base/time.ts';
+import {
+  aResultIsThere,
+  deadlock,
+  isAccepted,
+} from '../../../sim-core/protocols/flowkit/claims.ts';
+import { query, type FlowMachineOptions } from '../../../sim-core/protocols/flowkit/index.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { answersAtOnce, flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
+
+const JOBS = ['Q1', 'Q2', 'Q3'];
+const SECOND = 'over a second connection';
+
+type Way = Pick<FlowMachineOptions, 'connections' | 'records'>;
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'as-many-as-jobs': { connections: JOBS.length, records: SECOND },
+  'one-more': { connections: JOBS.length + 1, records: SECOND },
+  'its-own': { connections: JOBS.length, records: 'over its own' },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest(variant) {
+    // With the colleague there are too many states.
+    if (variant === 'one-more') return null;
+    const config = { ...build(variant), ...smallest(['A'], [], answersAtOnce(['A'])) };
+    return variant === 'its-own' ? config : looksOnce(config);
+  },
+};
+
+function build(variant: string): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const queries = Object.fromEntries(JOBS.map((name) => [name, query(forSeconds(2, 3))]));
+  const users = {
+    analyst: JOBS.map((name) => step('store', name, 10, 50)),
+    // He has a transaction open, and waits for a result with it.
+    ...(variant === 'one-more' ? { colleague: [step('report', 'Q1', 1000, 3500)] } : {}),
+  };
+  return {
+    nodes: flowKit({ A: { queries, users, threads: JOBS.length, isAlone: true, ...way } }),
+    network: ROOM,
+    script: [],
+    claims: claimsOf(lesson, variant, [deadlock(), isAccepted(), aResultIsThere()]),
+    ends: seconds(12),
+  };
+}

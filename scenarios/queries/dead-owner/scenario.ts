@@ -1,0 +1,81 @@
+/** A dies while it executes Q, and comes back; B executes P, and somebody waits for Q. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import { at } from '../../../sim-core/kernel/script.ts';
+import { crash, pause, restart, resume } from '../../../sim-core/network/faults.ts';
+import {
+  aResultIsThere,
+  paidTwice,
+  waitsForEver,
+} from '../../../sim-core/protocols/flowkit/claims.ts';
+import { flowRedis, query } from '../../../sim-core/protocols/flowkit/index.ts';
+import { oldOwnerEndsNewRun } from '../../../sim-core/protocols/flowkit/state-claims.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { flowKit, forSeconds, REDIS, ROOM, step } from '../flowkit.ts';
+
+interface Way {
+  /** Whether a process that starts takes all that is underway for left behind. */
+  readonly tidies: boolean;
+  /** In milliseconds. */
+  readonly lease: number | null;
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'as-built': { tidies: false, lease: null },
+  'reset-at-start': { tidies: true, lease: null },
+  lease: { tidies: false, lease: 1500 },
+};
+
+export const scenario: Scenario = { lesson, question, build, whyNoSmallest };
+
+function build(variant: string): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { tidies, lease } = way;
+  const isNumbered = lease !== null;
+  const queries = { Q: query(forSeconds(2, 3)), P: query(forSeconds(5, 6)) };
+  const how = { queries, lease, ifNotExists: isNumbered };
+  const tidy = tidies ? [step('tidy', '', 0, 10)] : [];
+  // B is slow as well: its lease on P ends while it stands still, and A makes P anew.
+  const slow = isNumbered ? [at(ms(2000), pause('B')), at(ms(4600), resume('B'))] : [];
+  const also = isNumbered ? [step('store', 'P', 1000, 1600)] : [];
+  return {
+    nodes: flowKit(
+      {
+        A: {
+          ...how,
+          users: {
+            analyst: [...tidy, step('store', 'Q', 10, 50), ...also, step('get', 'P', 100, 3000)],
+          },
+        },
+        B: {
+          ...how,
+          users: {
+            colleague: [step('get', 'Q', 1500, 2500)],
+            other: [step('store', 'P', 200, 600)],
+          },
+        },
+      },
+      flowRedis(REDIS, { isNumbered }),
+    ),
+    network: ROOM,
+    script: [at(ms(1200), crash('A')), at(ms(2600), restart('A')), ...slow],
+    claims: claimsOf(lesson, variant, [
+      waitsForEver(),
+      paidTwice(),
+      oldOwnerEndsNewRun(),
+      aResultIsThere(),
+    ]),
+    ends: seconds(20),
+  };
+}
+
+function whyNoSmallest(variant: string): string {
+  if (variant === 'lease') {
+    return 'It rests on time: a lease has to end when its owner is dead, and not before.';
+  }
+  return 'It rests on a script: A dies while it executes Q, and comes back at a certain moment.';
+}

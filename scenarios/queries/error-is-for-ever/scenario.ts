@@ -1,0 +1,50 @@
+/** A process loses its connection to the database, once, while it runs the query. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import { at } from '../../../sim-core/kernel/script.ts';
+import { errorForAResult, isAccepted } from '../../../sim-core/protocols/flowkit/claims.ts';
+import { clientHasTheResult } from '../../../sim-core/protocols/flowkit/http-claims.ts';
+import { flowApi, query } from '../../../sim-core/protocols/flowkit/index.ts';
+import { NEVER_RUN_AGAIN } from '../../../sim-core/protocols/flowkit/claim-words.ts';
+import { acceptedAndNeverRun } from '../../../sim-core/protocols/flowkit/state-claims.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, prose, within } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { DATABASE, flowKit, forSeconds, ROOM } from '../flowkit.ts';
+import { API, client } from '../http.ts';
+
+const RETRIES_FAILED: Readonly<Record<string, boolean>> = {
+  'as-built': false,
+  'like-cancelled': true,
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  whyNoSmallest: prose`It rests on time: the connection to the database has to be back before the
+    client’s third try.`,
+};
+
+function build(variant: string): Built {
+  const retriesFailed = RETRIES_FAILED[variant];
+  assert(retriesFailed !== undefined, `a way to build ${variant}`);
+  const queries = { Q: query(forSeconds(2, 3)) };
+  return {
+    nodes: [
+      client('C', within(0, 200), 'Q', 3),
+      flowApi(API, { flowmachines: ['A'] }),
+      ...flowKit({ A: { queries, users: {}, serves: true, retriesFailed } }),
+    ],
+    network: ROOM,
+    script: [at(ms(1500), { type: 'reset', between: ['A', DATABASE] })],
+    claims: claimsOf(lesson, variant, [
+      { ...acceptedAndNeverRun('run'), ...NEVER_RUN_AGAIN },
+      errorForAResult(),
+      isAccepted('run'),
+      clientHasTheResult(),
+    ]),
+    ends: seconds(20),
+  };
+}

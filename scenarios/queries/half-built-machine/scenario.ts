@@ -1,0 +1,69 @@
+/** A looks at a new query, and B stores it meanwhile. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { seconds } from '../../../sim-core/base/time.ts';
+import { when } from '../../../sim-core/kernel/script.ts';
+import { crash } from '../../../sim-core/network/faults.ts';
+import { isAccepted } from '../../../sim-core/protocols/flowkit/claims.ts';
+import { flowRedis, query } from '../../../sim-core/protocols/flowkit/index.ts';
+import {
+  acceptedAndNeverRun,
+  twoOwners,
+} from '../../../sim-core/protocols/flowkit/state-claims.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, inStates, within } from '../../vocabulary.ts';
+import { answersAtOnce, flowKit, forSeconds, LOOKS_ONCE, REDIS, smallest } from '../flowkit.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  readonly order: 'state first' | 'table first';
+  readonly dies: boolean;
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'state-first': { order: 'state first', dies: false },
+  'builder-dies': { order: 'state first', dies: true },
+  'table-first': { order: 'table first', dies: false },
+};
+
+/** A has written the first of it. */
+const BEGUN = { kind: 'fact', type: 'committed', data: { key: 'Q-state' } } as const;
+
+/** Both write the same table, event by event: in which order makes no difference. */
+const TABLE = [`A>${REDIS}:HSET`, `B>${REDIS}:HSET`];
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant) => build(variant),
+  smallest: (variant) =>
+    variant === 'table-first'
+      ? { ...build(variant), ...smallest(['A', 'B'], [], [...TABLE, ...answersAtOnce(['A'])]) }
+      : inStates(build(variant), { budgets: { timeouts: LOOKS_ONCE } }),
+};
+
+function build(variant: string): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { order, dies } = way;
+  const queries = { Q: query(forSeconds(1, 2)) };
+  const look = { query: 'Q', does: 'look', order, rest: within(0, 20) } as const;
+  const store = { query: 'Q', does: 'store', order } as const;
+  return {
+    nodes: flowKit(
+      {
+        A: { queries, users: {}, makers: { colleague: look } },
+        B: {
+          queries,
+          users: {},
+          makers: { analyst: { ...store, rest: dies ? within(150, 250) : within(0, 20) } },
+        },
+      },
+      flowRedis(REDIS, { isInRedis: true }),
+    ),
+    network: calmConnections,
+    script: dies ? [when(BEGUN, crash('A'))] : [],
+    claims: claimsOf(lesson, variant, [acceptedAndNeverRun(), twoOwners(), isAccepted()]),
+    ends: seconds(8),
+  };
+}

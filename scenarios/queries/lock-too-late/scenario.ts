@@ -1,0 +1,56 @@
+/** Four queries for a pool of three; the variants differ in who says that a query is queued. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { seconds } from '../../../sim-core/base/time.ts';
+import {
+  aResultIsThere,
+  isAccepted,
+  paidTwice,
+  returnedWithoutResult,
+} from '../../../sim-core/protocols/flowkit/claims.ts';
+import { query } from '../../../sim-core/protocols/flowkit/index.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { answersAtOnce, flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const SAYS: Readonly<Record<string, 'caller' | 'job'>> = {
+  'when-it-starts': 'job',
+  queued: 'caller',
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant) => build(variant, ['Q1', 'Q2', 'Q3', 'Q4']),
+  smallest(variant) {
+    const config = {
+      ...build(variant, ['Q1', 'Q2']),
+      ...smallest(['A'], ['colleague'], answersAtOnce(['A'])),
+    };
+    return variant === 'queued' ? config : looksOnce(config);
+  },
+};
+
+/** @param names one more than there are threads */
+function build(variant: string, names: readonly string[]): Built {
+  const queues = SAYS[variant];
+  assert(queues !== undefined, `a way to build ${variant}`);
+  const queries = Object.fromEntries(names.map((name) => [name, query(forSeconds(1, 4))]));
+  const users = {
+    analyst: names.map((name) => step('store', name, 10, 20)),
+    colleague: [step('get', names.at(-1) ?? '', 100, 4000)],
+  };
+  return {
+    nodes: flowKit({ A: { queries, users, queues, threads: names.length - 1, isAlone: true } }),
+    network: ROOM,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      paidTwice(),
+      returnedWithoutResult(),
+      isAccepted(),
+      aResultIsThere(),
+    ]),
+    ends: seconds(20),
+  };
+}

@@ -1,0 +1,72 @@
+/** The result of Q is there. A client asks for it, and FlowMachine restarts. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import { at } from '../../../sim-core/kernel/script.ts';
+import { crash, restart } from '../../../sim-core/network/faults.ts';
+import {
+  aResultIsThere,
+  paidTwice,
+  waitsForEver,
+} from '../../../sim-core/protocols/flowkit/claims.ts';
+import { clientHasTheResult } from '../../../sim-core/protocols/flowkit/http-claims.ts';
+import { flowApi, flowBroker, query } from '../../../sim-core/protocols/flowkit/index.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, prose, within } from '../../vocabulary.ts';
+import { flowKit, forSeconds, ROOM, step } from '../flowkit.ts';
+import { API, client } from '../http.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  /** When FlowMachine goes down, in milliseconds: the client asks at 2000. */
+  readonly down: number;
+  readonly asksAgain: 'no' | 'FlowAPI' | 'a broker';
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'before-taking-it': { down: 1900, asksAgain: 'no' },
+  'after-taking-it': { down: 2020, asksAgain: 'no' },
+  'time-out': { down: 2020, asksAgain: 'FlowAPI' },
+  broker: { down: 2020, asksAgain: 'a broker' },
+};
+
+const BROKER = 'Broker';
+const PATIENCE = forSeconds(2);
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  whyNoSmallest: prose`It rests on a script: FlowMachine dies when the result is there, just before
+    it takes the request or just after.`,
+};
+
+function build(variant: string): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { down, asksAgain } = way;
+  const hasBroker = asksAgain === 'a broker';
+  const patience = asksAgain === 'FlowAPI' ? { patience: PATIENCE } : {};
+  const machine = {
+    queries: { Q: query(within(300, 500)) },
+    users: { analyst: [step('store', 'Q', 0, 100)] },
+    serves: true,
+  };
+  return {
+    nodes: [
+      client('C', within(2000, 2010)),
+      flowApi(API, { flowmachines: [hasBroker ? BROKER : 'A'], ...patience }),
+      ...(hasBroker ? [flowBroker(BROKER, 'A', PATIENCE)] : []),
+      ...flowKit({ A: machine }),
+    ],
+    network: ROOM,
+    script: [at(ms(down), crash('A')), at(ms(down + 1000), restart('A'))],
+    claims: claimsOf(lesson, variant, [
+      waitsForEver(['run', 'get']),
+      paidTwice(),
+      clientHasTheResult(),
+      aResultIsThere(),
+    ]),
+    ends: seconds(20),
+  };
+}

@@ -1,0 +1,90 @@
+/** Two want one result; the variants differ in what keeps them from paying for it twice. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { seconds } from '../../../sim-core/base/time.ts';
+import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
+import {
+  aResultIsThere,
+  paidTwice,
+  waitsForEver,
+} from '../../../sim-core/protocols/flowkit/claims.ts';
+import {
+  flowMachineOf2018,
+  query,
+  type ClaimantsOptions,
+  type Step,
+} from '../../../sim-core/protocols/flowkit/index.ts';
+import { postgres } from '../../../sim-core/protocols/postgres/index.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, inStates, within } from '../../vocabulary.ts';
+import { answersAtOnce, DATABASE, flowKit, forSeconds, ROOM, smallest, step } from '../flowkit.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+type Way = Pick<ClaimantsOptions, 'by' | 'looksAgain'> & { readonly processes: 1 | 2 };
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'no-lock': { by: null, looksAgain: false, processes: 1 },
+  rlock: { by: 'an RLock', looksAgain: true, processes: 1 },
+  'no-second-look': { by: 'an RLock', looksAgain: false, processes: 1 },
+  'two-processes': { by: 'an RLock', looksAgain: true, processes: 2 },
+};
+
+const TAKES = forSeconds(2, 3);
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest: (variant) =>
+    variant === 'state-machine'
+      ? {
+          ...{ ...build(variant), nodes: withList([]) },
+          ...smallest(['A', 'B'], ['analyst', 'colleague'], answersAtOnce(['A', 'B'])),
+        }
+      : variant === 'rlock'
+        ? { ...build(variant), endless: [], prompt: ['A>FlowDB', 'FlowDB>A'] }
+        : inStates(build(variant)),
+};
+
+function build(variant: string): Built {
+  return {
+    nodes: variant === 'state-machine' ? withList() : withLocks(variant),
+    network: ROOM,
+    script: [],
+    claims: claimsOf(lesson, variant, [paidTwice(), waitsForEver(), aResultIsThere()]),
+    ends: seconds(12),
+  };
+}
+
+/** When the one asks, and the other. */
+const FIRST = within(0, 100);
+const SECOND = within(200, 4000);
+
+function withLocks(variant: string): readonly NodeSpec[] {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { processes, ...claiming } = way;
+  const how = { ...claiming, query: 'Q', takes: query(TAKES).takes, database: DATABASE };
+  const machines: readonly NodeSpec[] =
+    processes === 1
+      ? [flowMachineOf2018('A', { ...how, users: { analyst: FIRST, colleague: SECOND } })]
+      : [
+          flowMachineOf2018('A', { ...how, users: { analyst: FIRST } }),
+          flowMachineOf2018('B', { ...how, users: { colleague: SECOND } }),
+        ];
+  return [...machines, postgres(DATABASE)];
+}
+
+/**
+ * Two processes, and a list in Redis.
+ *
+ * @param then what the first to ask does afterwards
+ */
+function withList(then: readonly Step[] = [step('get', 'Q', 5)]): readonly NodeSpec[] {
+  const queries = { Q: query(TAKES) };
+  const [first, second] = [step('store', 'Q', 0, 100), step('store', 'Q', 200, 4000)];
+  return flowKit({
+    A: { queries, users: { analyst: [first, ...then] } },
+    B: { queries, users: { colleague: [second, step('get', 'Q', 5)] } },
+  });
+}

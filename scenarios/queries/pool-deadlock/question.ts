@@ -1,0 +1,66 @@
+/** All threads may be taken by queries that need another one. */
+import { count } from '../../../sim-core/base/numbers-in-words.ts';
+import { saidIn, type Played } from '../../../sim-core/run/played.ts';
+import type { Answer, Question } from '../../../sim-core/run/question.ts';
+import { prose } from '../../vocabulary.ts';
+
+const THREAD = { resource: 'a thread of A' };
+
+export const question: Question = {
+  stop: { kind: 'begin', type: 'store' },
+
+  ask(run) {
+    const isMore = run.variant === 'one-more-thread';
+    const threads = (run.parameters['threads'] ?? 0) + (isMore ? 1 : 0);
+    return {
+      text: prose`A pool has ${count(threads, 'thread')}, each for one query at a time.
+        ${isMore ? 'Q1, Q2 and Q3' : 'Q1 and Q2'} need the result of D: when does D run?`,
+      choices: [
+        { text: 'Before the others are done', because: 'They have to wait for it.' },
+        { text: 'When one of the others is done', because: 'Then a thread is free.' },
+        { text: 'Never', because: 'The others may have taken all threads.' },
+      ],
+    };
+  },
+
+  tell(run) {
+    const begins = run.first({ kind: 'fact', type: 'holds', data: { ...THREAD, by: 'D' } });
+    if (!begins) return stuck(run);
+    const free = run.first({ kind: 'fact', type: 'releases', data: THREAD });
+    const isLate = free !== null && free.index < begins.index;
+    const by = saidIn(free, 'by');
+    return {
+      right: isLate ? 1 : 0,
+      happened: isLate ? `D ran when ${by} was done.` : 'D ran before the others were done.',
+      because: isLate
+        ? prose`${by} needed D before D had been handed in, so it worked out D itself. When it was
+          done, D ran again in its thread.`
+        : run.variant === 'dependencies-first'
+          ? prose`Here a query hands in what it needs before itself. So D was ahead of the others in
+            the queue.`
+          : 'D was handed in before the others had taken all threads. So it got one.',
+      decides: isLate ? free : begins,
+      label: isLate ? `${by} is done, and D gets its thread` : 'D gets a thread',
+      shows: begins,
+    };
+  },
+
+  often: {
+    ask: 'In how many of 100 runs does D never run?',
+    counts: [2],
+    yes: 'got stuck',
+    no: 'ran D',
+  },
+};
+
+function stuck(run: Played): Answer {
+  return {
+    right: 2,
+    happened: 'D never ran, and the others never finished.',
+    because: prose`Queries that need D had taken all threads when D was handed in. They keep them
+      while they wait for D, and D waits for a thread.`,
+    decides: run.first({ kind: 'fact', type: 'wants', data: { ...THREAD, by: 'D' } }),
+    label: 'No thread is left for D',
+    shows: run.last({ kind: 'fact', type: 'awaits' }),
+  };
+}

@@ -1,0 +1,62 @@
+/** Queries that need one other, and a pool with few threads. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { seconds } from '../../../sim-core/base/time.ts';
+import {
+  aResultIsThere,
+  deadlock,
+  isAccepted,
+  paidTwice,
+} from '../../../sim-core/protocols/flowkit/claims.ts';
+import { query, type Queries } from '../../../sim-core/protocols/flowkit/index.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  /** Beyond the pool’s usual size, of threads and of queries. */
+  readonly more: number;
+  readonly stores: 'dependencies first' | 'the query alone';
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'any-order': { more: 0, stores: 'the query alone' },
+  'one-more-thread': { more: 1, stores: 'the query alone' },
+  'dependencies-first': { more: 0, stores: 'dependencies first' },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant, { threads = 2 }: Parameters) => build(variant, threads, ['Q1', 'Q2', 'Q3']),
+  smallest(variant) {
+    // Its deadlock takes one more query.
+    if (variant === 'one-more-thread') return null;
+    const config = { ...build(variant, 1, ['Q1']), ...smallest(['A']) };
+    return variant === 'dependencies-first' ? config : looksOnce(config);
+  },
+};
+
+/** @param names of queries that need D; the last of them is for one more thread */
+function build(variant: string, threads: number, all: readonly string[]): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { more, stores } = way;
+  const names = all.slice(0, 2 + more);
+  const needing = names.map((name) => [name, query(forSeconds(1, 2), 'D')] as const);
+  const queries: Queries = { D: query(forSeconds(1, 2)), ...Object.fromEntries(needing) };
+  const users = {
+    ...Object.fromEntries(
+      names.map((name) => [`analyst${name.slice(1)}`, [step('store', name, 0, 60)]]),
+    ),
+    analyst: [step('store', 'D', 15, 75)],
+  };
+  return {
+    nodes: flowKit({ A: { queries, users, stores, threads: threads + more, isAlone: true } }),
+    network: ROOM,
+    script: [],
+    claims: claimsOf(lesson, variant, [deadlock(), paidTwice(), isAccepted(), aResultIsThere()]),
+    ends: seconds(15),
+  };
+}

@@ -1,0 +1,95 @@
+/** A works on Q when Redis loses what it had; B wants Q as well. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
+import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import { crash, heal, isolate, restart } from '../../../sim-core/network/faults.ts';
+import {
+  aResultIsThere,
+  errorForAResult,
+  paidTwice,
+} from '../../../sim-core/protocols/flowkit/claims.ts';
+import { flowRedis, query, type Step } from '../../../sim-core/protocols/flowkit/index.ts';
+import { twoOwners } from '../../../sim-core/protocols/flowkit/state-claims.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, prose } from '../../vocabulary.ts';
+import { flowKit, forSeconds, REDIS, ROOM, step } from '../flowkit.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const COPY = 'copy';
+
+interface Way {
+  readonly script: readonly ScriptedFault[];
+  /** How long Q takes, in seconds. */
+  readonly takes: readonly [number, number];
+  readonly colleague: readonly Step[];
+  readonly operator?: readonly Step[];
+  readonly hasCopy?: boolean;
+}
+
+const LONG = [3, 4] as const;
+const EMPTIED = [at(ms(1500), crash(REDIS)), at(ms(1550), restart(REDIS))];
+/** B wants Q: it stores it, and waits for the result. */
+const STORES = [step('store', 'Q', 1600, 5000), step('get', 'Q', 10, 50)];
+const GETS = [step('get', 'Q', 2000, 4000)];
+
+const WAYS: Readonly<Record<string, Way>> = {
+  flushed: { script: EMPTIED, takes: LONG, colleague: STORES },
+  'failed-over': {
+    // The copy hears of no write from the beginning on.
+    script: [at(0, isolate(COPY)), at(ms(1500), crash(REDIS)), at(ms(1501), heal())],
+    ...{ takes: LONG, hasCopy: true },
+    // It has a connection from before: its client hears of the change.
+    colleague: [step('store', 'R', 100, 200), ...STORES],
+  },
+  down: { script: [at(ms(1500), crash(REDIS))], takes: LONG, colleague: GETS },
+  forgotten: { script: EMPTIED, takes: [1, 1.2], colleague: GETS },
+  resync: {
+    ...{ script: EMPTIED, takes: [1, 1.2], colleague: GETS },
+    operator: [step('resync', '', 1600, 1700)],
+  },
+  'resync-too-early': {
+    ...{ script: EMPTIED, takes: LONG, colleague: STORES },
+    operator: [step('resync', '', 1600, 1700)],
+  },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  whyNoSmallest: prose`It rests on a script: whether Redis fails while the query runs or after it is
+    what the variants differ in.`,
+};
+
+function build(variant: string): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { script, takes, colleague, operator, hasCopy = false } = way;
+  const queries = { Q: query(forSeconds(...takes)), R: query(forSeconds(0.2)) };
+  const servers = hasCopy ? { redisCopy: COPY } : {};
+  const copy: readonly NodeSpec[] = hasCopy ? [flowRedis(COPY, { master: REDIS })] : [];
+  const redis = flowRedis(REDIS, hasCopy ? { copies: [COPY] } : {});
+  return {
+    nodes: [
+      ...flowKit(
+        {
+          A: { queries, ...servers, users: { analyst: [step('store', 'Q', 0, 50)] } },
+          B: { queries, ...servers, users: { colleague, ...(operator ? { operator } : {}) } },
+        },
+        redis,
+      ),
+      ...copy,
+    ],
+    network: ROOM,
+    script,
+    claims: claimsOf(lesson, variant, [
+      twoOwners(),
+      paidTwice(),
+      errorForAResult(),
+      aResultIsThere(),
+    ]),
+    ends: seconds(16),
+  };
+}

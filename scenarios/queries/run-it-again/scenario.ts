@@ -1,0 +1,69 @@
+/** Five people want one result, of two processes; what it costs the database. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { seconds } from '../../../sim-core/base/time.ts';
+import {
+  aResultIsThere,
+  databaseSeconds,
+  paidTwice,
+  waitsForEver,
+} from '../../../sim-core/protocols/flowkit/claims.ts';
+import { flowMachineOf2018, query } from '../../../sim-core/protocols/flowkit/index.ts';
+import { postgres } from '../../../sim-core/protocols/postgres/index.ts';
+import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, inStates, within } from '../../vocabulary.ts';
+import { DATABASE, flowKit, forSeconds, ROOM, step } from '../flowkit.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+/** By process. */
+type People = Readonly<Record<string, readonly string[]>>;
+
+const PEOPLE: People = { A: ['user1', 'user2', 'user3'], B: ['user4', 'user5'] };
+const TAKES = forSeconds(5);
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant) => built(variant, PEOPLE),
+  smallest,
+};
+
+function built(variant: string, all: People): Built {
+  return {
+    nodes: variant === 'state-machine' ? withList(all) : withLocks(variant, all),
+    network: ROOM,
+    script: [],
+    claims: claimsOf(lesson, variant, [paidTwice(), waitsForEver(), aResultIsThere()]),
+    measures: [databaseSeconds(DATABASE)],
+    ends: seconds(30),
+  };
+}
+
+/** One at each process, who looks again only when nothing else happens. */
+function smallest(variant: string): Smallest {
+  return inStates(built(variant, { A: ['user1'], B: ['user4'] }), {
+    patient: ['user1/poll', 'user4/poll', 'job/poll', 'job/poll2'],
+  });
+}
+
+function withLocks(variant: string, all: People) {
+  assert(variant === 'no-lock' || variant === 'rlock', `a way to build ${variant}`);
+  const by = variant === 'rlock' ? ('an RLock' as const) : null;
+  const how = { by, looksAgain: true, query: 'Q', takes: query(TAKES).takes, database: DATABASE };
+  const machines = Object.entries(all).map(([name, people]) =>
+    flowMachineOf2018(name, {
+      ...how,
+      users: Object.fromEntries(people.map((who) => [who, within(0, 3000)])),
+    }),
+  );
+  return [...machines, postgres(DATABASE)];
+}
+
+function withList(all: People) {
+  const queries = { Q: query(TAKES) };
+  const machines = Object.entries(all).map(([name, people]) => {
+    const users = people.map((who) => [who, [step('store', 'Q', 0, 3000), step('get', 'Q', 5)]]);
+    return [name, { queries, users: Object.fromEntries(users) }] as const;
+  });
+  return flowKit(Object.fromEntries(machines));
+}

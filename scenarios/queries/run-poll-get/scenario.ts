@@ -1,0 +1,65 @@
+/** A query over HTTP, from `run` to `get`, with one process behind FlowAPI or two. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { seconds } from '../../../sim-core/base/time.ts';
+import { isAccepted, paidTwice } from '../../../sim-core/protocols/flowkit/claims.ts';
+import {
+  clientHasTheResult,
+  unknownToTheOtherBackend,
+  twoJobs,
+} from '../../../sim-core/protocols/flowkit/http-claims.ts';
+import { flowApi, query } from '../../../sim-core/protocols/flowkit/index.ts';
+import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, inStates, within } from '../../vocabulary.ts';
+import { flowKit, forSeconds, LOOKS_ONCE, ROOM } from '../flowkit.ts';
+import { API, client } from '../http.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  readonly clients: readonly string[];
+  readonly machines: readonly string[];
+  readonly isKeptInProcess: boolean;
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'one-backend': { clients: ['C'], machines: ['A'], isKeptInProcess: false },
+  'equal-requests': { clients: ['C', 'D'], machines: ['A'], isKeptInProcess: false },
+  'in-the-process': { clients: ['C'], machines: ['A', 'B'], isKeptInProcess: true },
+  'in-redis': { clients: ['C'], machines: ['A', 'B'], isKeptInProcess: false },
+};
+
+export const scenario: Scenario = { lesson, question, build, smallest };
+
+function build(variant: string): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { clients, machines, isKeptInProcess } = way;
+  const machine = {
+    ...{ queries: { Q: query(forSeconds(2, 3)) }, users: {}, serves: true, isKeptInProcess },
+  };
+  return {
+    nodes: [
+      ...clients.map((name) => client(name, within(0, 50))),
+      flowApi(API, { flowmachines: machines }),
+      ...flowKit(Object.fromEntries(machines.map((name) => [name, machine]))),
+    ],
+    network: ROOM,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      unknownToTheOtherBackend(),
+      twoJobs(),
+      paidTwice(),
+      isAccepted('run'),
+      clientHasTheResult(),
+    ]),
+    ends: seconds(12),
+  };
+}
+
+/** As it is, but a client polls three times at most; of two clients, each polls once. */
+function smallest(variant: string): Smallest {
+  const polls = variant === 'equal-requests' ? 0 : 2;
+  return inStates(build(variant), {
+    budgets: { timeouts: { ...LOOKS_ONCE, 'program/poll': polls } },
+  });
+}

@@ -1,3 +1,0 @@
-import { holdToQuestions } from './testing/questions.ts';
-
-holdToQuestions({ part: 1, of: 2 });

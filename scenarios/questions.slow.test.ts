@@ -1,0 +1,120 @@
+/** What lessons ask: exactly one choice is right in every run, and the run itself says which. */
+import { describe, expect, it } from 'vitest';
+import { questionOf, seedPlayer } from '../sim-core/explore/often.ts';
+import { askedSpec, poseQuestion, type PosedQuestion } from '../sim-core/run/question.ts';
+import type { Scenario } from '../sim-core/run/scenario.ts';
+import { SCENARIOS } from './all.ts';
+import { FAMILIES } from './families.ts';
+
+const SEEDS = 200;
+/** So many of the runs have the moment at which they stop, of a hundred. */
+const MOST_RUNS = 80;
+/** Where luck decides, no choice is right more often than this. */
+const TOO_EASY = 0.85;
+/** A race that is seldom lost. With fewer of the runs that go well, too few would be left. */
+const SELDOM_LOST: Readonly<Record<string, number>> = { 'ring/job-under-lock': 0.86 };
+
+/** In letters: a question is read from the back row, a choice and its reason at a glance. */
+const LONGEST = { text: 190, choice: 70, because: 70, happened: 90, label: 48 } as const;
+
+describe.each(SCENARIOS)('$lesson.id', (scenario) => {
+  const { question, lesson } = scenario;
+  const posed = questionOf(scenario, firstRun(scenario))!;
+
+  it('asks before it shows', () => {
+    expect(posed, 'the first run has the moment that is asked about').not.toBeNull();
+    const { text, choices, stop, answer } = posed;
+    expect(text).toMatch(/\?$/);
+    expect(choices.length).toBeGreaterThan(1);
+    expect(choices.length).toBeLessThan(6);
+    expect(new Set(choices.map((choice) => choice.text)).size).toBe(choices.length);
+    expect(answer.shows).toBeGreaterThanOrEqual(stop);
+    expect(answer.decides ?? stop).toBeGreaterThanOrEqual(stop);
+    const said = [answer.happened, answer.because, ...choices.map(({ because }) => because)];
+    expect(said.filter((words) => words === '')).toEqual([]);
+    expect(said.join(' ')).not.toMatch(/undefined|null|NaN|\[object/);
+  });
+
+  it('says it in few words', () => {
+    const { choices, answer } = posed;
+    expect(posed.text.length).toBeLessThanOrEqual(LONGEST.text);
+    expect(answer.happened.length).toBeLessThanOrEqual(LONGEST.happened);
+    expect((answer.label ?? '').length).toBeLessThanOrEqual(LONGEST.label);
+    for (const { text, because } of choices) {
+      expect(text.length, text).toBeLessThanOrEqual(LONGEST.choice);
+      expect(because.length, because).toBeLessThanOrEqual(LONGEST.because);
+    }
+  });
+
+  it('has one right choice in every run, not seen before, and not the same in all', () => {
+    const found = askedIn(scenario, SEEDS);
+    expect(found.length).toBeGreaterThanOrEqual((SEEDS * MOST_RUNS) / 100);
+    expect(found.filter((run) => run.isGivenAway).map(({ seed }) => seed)).toEqual([]);
+    // Where every run ends in the same way, the question is about a rule: no hundred runs are made.
+    if (!posed.often) return;
+    const times = posed.choices.map((_, choice) => {
+      return found.filter(({ right }) => right === choice).length / found.length;
+    });
+    expect(Math.max(...times)).toBeLessThan(SELDOM_LOST[lesson.id] ?? TOO_EASY);
+    expect(posed.often.counts.every((choice) => posed.choices[choice])).toBe(true);
+    const counted = posed.often.counts.reduce((sum, choice) => sum + (times[choice] ?? 0), 0);
+    expect(counted).toBeGreaterThan(0.02);
+    expect(counted).toBeLessThan(0.98);
+  });
+
+  it('asks of variants that it has, the first among them', () => {
+    const known = lesson.variants.map(({ id }) => id);
+    const asked = question?.variants ?? known;
+    expect(known).toEqual(expect.arrayContaining([...asked]));
+    expect(asked).toContain(known[0]);
+    for (const variant of asked.slice(1)) {
+      const other = questionOf(scenario, { ...firstRun(scenario), variant });
+      expect(other, variant).not.toBeNull();
+      expect(other && isGivenAway(other), variant).toBe(false);
+    }
+  });
+
+  it('ends otherwise after the change that it names', () => {
+    const change = question?.next?.change;
+    if (!change) return;
+    const spec = firstRun(scenario);
+    const changed = questionOf(scenario, { ...spec, interventions: [change] })?.answer.right;
+    expect(changed).toBeDefined();
+    expect(changed).not.toBe(posed.answer.right);
+  });
+});
+
+it.each(FAMILIES)('$title asks a question of its own in each lesson', ({ id }) => {
+  const asked = SCENARIOS.filter(({ lesson }) => lesson.id.startsWith(`${id}/`)).map(
+    (scenario) => questionOf(scenario, firstRun(scenario))?.text ?? scenario.lesson.id,
+  );
+  expect(new Set(asked).size).toBe(asked.length);
+});
+
+function firstRun({ lesson, question }: Scenario) {
+  const variant = lesson.variants[0]?.id ?? '';
+  const plain = { scenario: lesson.id, variant, parameters: {}, interventions: [] };
+  return askedSpec(question, { ...plain, seed: lesson.seed });
+}
+
+interface Outcome {
+  readonly seed: number;
+  readonly right: number;
+  readonly isGivenAway: boolean;
+}
+
+/** How the first variant's runs end, of those that are asked about. */
+function askedIn(scenario: Scenario, seeds: number): readonly Outcome[] {
+  const { question } = scenario;
+  const play = seedPlayer(scenario, firstRun(scenario));
+  return Array.from({ length: seeds }, (_, place) => place + 1).flatMap((seed) => {
+    const run = play(seed);
+    const posed = question && run ? poseQuestion(question, run) : null;
+    return posed ? [{ seed, right: posed.answer.right, isGivenAway: isGivenAway(posed) }] : [];
+  });
+}
+
+/** Whether the answer, or what decides it, is on the screen when the question is asked. */
+function isGivenAway({ stop, answer }: PosedQuestion): boolean {
+  return Math.min(answer.shows, answer.decides ?? stop) < stop;
+}

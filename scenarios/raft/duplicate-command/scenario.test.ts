@@ -1,0 +1,16 @@
+/** A client that asks again as late as a visitor can choose still has its commands carried out. */
+import { expect, it } from 'vitest';
+import { run } from '../../../sim-core/run/run.ts';
+import { scenario as duplicateCommand } from './scenario.ts';
+
+const { id, variants, parameters = [] } = duplicateCommand.lesson;
+
+it.each(variants)('a command commits however patient A is: $id', ({ id: variant }) => {
+  const patience = parameters.find(({ name }) => name === 'patience')?.most ?? 0;
+  const outcomes = [18, 19, 20].map((seed) => {
+    const spec = { scenario: id, variant, parameters: { patience }, seed, interventions: [] };
+    const { verdicts } = run(duplicateCommand, spec);
+    return verdicts.find(({ claim }) => claim === 'a-command-commits')?.outcome;
+  });
+  expect(outcomes).toEqual(['holds', 'holds', 'holds']);
+});

@@ -1,0 +1,67 @@
+/** A client takes a lock and gives it back, over a network that loses some of what it is told. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
+import {
+  appliedTwice,
+  refusedByOwnLock,
+} from '../../../sim-core/protocols/raft/claims/client-claims.ts';
+import { aCommandCommits } from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
+import { lock, raftClient, raftServer } from '../../../sim-core/protocols/raft/index.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { datagrams, losses, serversNamed, USUAL_TIMES } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { asksOnce, IN_A_ROW, smallCluster } from '../small-cluster.ts';
+
+const SESSIONS: Readonly<Record<string, boolean>> = { 'no-session': false, session: true };
+
+const ACQUIRE = { op: 'acquire', owner: 'A' };
+const RELEASE = { op: 'release', owner: 'A' };
+
+/** How long A usually waits for an answer, in milliseconds. */
+const USUAL = 100;
+
+/** Of so many of its messages one is usually lost. */
+const ONE_IN = 10;
+
+export const scenario: Scenario = { lesson, question, build, smallest };
+
+function build(variant: string, parameters: Parameters): Built {
+  const sessions = SESSIONS[variant];
+  assert(sessions !== undefined, `a way to build ${variant}`);
+  const servers = serversNamed(3);
+  const options = { ...USUAL_TIMES, servers, machine: lock(), sessions };
+  const { patience = USUAL, lost = ONE_IN } = parameters;
+  const client = {
+    servers,
+    commands: [ACQUIRE, RELEASE, ACQUIRE, RELEASE, ACQUIRE, RELEASE],
+    think: { low: ms(20), high: ms(100) },
+    patience: ms(patience),
+    key: 'lock',
+  };
+  return {
+    nodes: [raftClient('A', client), ...servers.map((name) => raftServer(name, options))],
+    network: datagrams(losses('A', ratio(1, lost))),
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      refusedByOwnLock(),
+      appliedTwice(),
+      aCommandCommits(),
+      ...safety(),
+    ]),
+    // A request may be lost several times before one is carried out.
+    ends: ms(2000 + 10 * Math.max(0, patience - USUAL) + 500 * Math.max(0, ONE_IN - lost)),
+  };
+}
+
+/** A takes the lock, and may lose its patience once: it asks the old leader again, or a new one. */
+function smallest(variant: string): Smallest {
+  return smallCluster(build(variant, {}), {
+    ...IN_A_ROW,
+    clients: [asksOnce('A', ['S1', 'S2'], ACQUIRE, { key: 'lock', patience: ms(100) })],
+    timeouts: { 'client/patience': 1 },
+  });
+}

@@ -1,0 +1,87 @@
+/** Servers and nothing else: how long it takes until one of them leads, if ever. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import type { Range } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { electionSafety, safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
+import {
+  electionsAreHeld,
+  noLeader,
+  oneLeader,
+  splitVote,
+} from '../../../sim-core/protocols/raft/claims/election-claims.ts';
+import { raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, prose } from '../../vocabulary.ts';
+import { datagrams, serversNamed } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { smallCluster } from '../small-cluster.ts';
+
+interface Cluster {
+  readonly servers: number;
+  /** In milliseconds. */
+  readonly timeouts: Range;
+}
+
+const CLUSTERS: Readonly<Record<string, Cluster>> = {
+  'nearly-equal': { servers: 5, timeouts: { low: 150, high: 160 } },
+  equal: { servers: 5, timeouts: { low: 150, high: 150 } },
+  three: { servers: 3, timeouts: { low: 150, high: 300 } },
+  four: { servers: 4, timeouts: { low: 150, high: 300 } },
+  five: { servers: 5, timeouts: { low: 150, high: 300 } },
+};
+
+export const scenario: Scenario = { lesson, question, build, smallest, whyNoSmallest };
+
+function build(variant: string, parameters: Parameters): Built {
+  const cluster = CLUSTERS[variant];
+  assert(cluster !== undefined, `a way to build ${variant}`);
+  const { travel = 20, spread = 0, longer = 0 } = parameters;
+  const low = cluster.timeouts.low + longer;
+  const high = cluster.timeouts.high + longer + spread;
+  const servers = serversNamed(cluster.servers);
+  const options = {
+    servers,
+    electionTimeout: { low: ms(low), high: ms(high) },
+    heartbeat: ms(100),
+    machine: register(),
+  };
+  return {
+    nodes: servers.map((name) => raftServer(name, options)),
+    network: datagrams([], { low: ms(1), high: ms(travel) }),
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      splitVote(),
+      oneLeader(),
+      noLeader(),
+      electionsAreHeld(),
+      ...safety(),
+    ]),
+    // Ten time-outs, however long they are.
+    ends: ms(1500 + 10 * longer),
+  };
+}
+
+/**
+ * Two candidates, once each. Of more than three servers only the votes: no entry arrives, so
+ * nothing is asked of logs.
+ */
+function smallest(variant: string): Smallest | null {
+  if (variant === 'equal') return null;
+  const built = build(variant, {});
+  const names = built.nodes.map(({ name }) => name);
+  const little = { stands: { S1: 1, S2: 1 }, alike: [names.slice(0, 2), names.slice(2)] };
+  if (names.length === 3) return smallCluster(built, { ...little, but: ['split-vote'] });
+  return {
+    ...smallCluster(built, { ...little, endless: ['>:AppendEntries'] }),
+    claims: [electionSafety()],
+  };
+}
+
+function whyNoSmallest(variant: string): string {
+  if (variant === 'equal') {
+    return 'It rests on time: none wins only because all time-outs run out at the same moment.';
+  }
+  return prose`More than three servers have too many states once entries arrive: only their votes
+    are searched.`;
+}

@@ -1,0 +1,102 @@
+/**
+ * Five servers under a nemesis: each new leader reaches only some of the others, and dies. That is
+ * what makes the leaders of Figure 8, one after the other, without a script that lists them.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import { when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import { crash, heal, restart, THAT_NODE, type Fault } from '../../../sim-core/network/faults.ts';
+import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
+import {
+  aCommandCommits,
+  committedEntryOverwritten,
+} from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
+import {
+  raftClient,
+  raftServer,
+  register,
+  type RaftOptions,
+} from '../../../sim-core/protocols/raft/index.ts';
+import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, drop } from '../../vocabulary.ts';
+import { datagrams, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { apart, smallCluster, threeServers, writesOnce } from '../small-cluster.ts';
+
+const RULES: Readonly<Record<string, Pick<RaftOptions, 'commitsOldTerms' | 'appendsNoOp'>>> = {
+  'counts-old-terms': { commitsOldTerms: true, appendsNoOp: false },
+  'counts-its-own-term': { commitsOldTerms: false, appendsNoOp: false },
+  'counts-old-terms-behind-a-no-op': { commitsOldTerms: true, appendsNoOp: true },
+};
+
+/** So many leaders die, and then no more. */
+const DEATHS = 12;
+
+/** More than it can send before the run ends. */
+const COMMANDS = 'abcdefghijklmnopqrstuvwxyz';
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: { seed: 930, change: drop('S2', 'S4', 'RequestVoteReply') },
+  build,
+  smallest,
+};
+
+function build(variant: string): Built {
+  const rules = RULES[variant];
+  assert(rules !== undefined, `a way to build ${variant}`);
+  const servers = serversNamed(5);
+  const options = { ...USUAL_TIMES, servers, machine: register(), ...rules };
+  const client = {
+    servers,
+    commands: writes([...COMMANDS]),
+    think: { low: ms(0), high: ms(300) },
+    patience: ms(30),
+    // Each server once. It sends another command to the next leader, so that entries can be told
+    // apart by what they write.
+    attempts: servers.length,
+  };
+  return {
+    nodes: [raftClient('A', client), ...servers.map((name) => raftServer(name, options))],
+    network: datagrams(),
+    script: nemesis(servers),
+    claims: claimsOf(lesson, variant, [
+      committedEntryOverwritten(),
+      aCommandCommits(),
+      ...safety(),
+    ]),
+    ends: ms(5000),
+  };
+}
+
+/**
+ * Three servers are enough: S1 and S3 lead in turn, by the vote of S2, and each has an entry of its
+ * own at one index. They do not hear each other, so S3 stands in vain before it is ahead.
+ */
+function smallest(variant: string): Smallest {
+  return smallCluster(build(variant), {
+    servers: threeServers(RULES[variant] ?? {}),
+    clients: [writesOnce('A', 'S1'), writesOnce('B', 'S3')],
+    stands: { S1: 2, S3: 3 },
+    // What clients are told is not asked.
+    endless: [...apart('S1', 'S3'), '>:ClientReply'],
+  });
+}
+
+function nemesis(servers: readonly string[]): readonly ScriptedFault[] {
+  const wins: Pattern = { kind: 'fact', type: 'leads' };
+  const dies: Pattern = { kind: 'crash' };
+  const wall: Fault = {
+    type: 'partition',
+    wall: { type: 'drawn', shape: 'reaches', of: servers, node: THAT_NODE },
+  };
+  return [
+    when(wins, wall, { times: DEATHS }),
+    when(wins, crash(THAT_NODE), { after: ms(120), times: DEATHS }),
+    when(dies, heal(), { times: DEATHS }),
+    when(dies, restart(THAT_NODE), { after: ms(80), times: DEATHS }),
+  ];
+}

@@ -1,0 +1,65 @@
+/** A server votes, dies, and is back at once. Does its vote still count? */
+import { saidIn } from '../../../sim-core/run/played.ts';
+import type { Question } from '../../../sim-core/run/question.ts';
+import { prose } from '../../vocabulary.ts';
+
+const VOTE = { kind: 'send', type: 'RequestVoteReply', data: { voteGranted: true } } as const;
+
+export const question: Question = {
+  stop: VOTE,
+
+  ask(run) {
+    const asked = run.last({ kind: 'deliver', type: 'RequestVote' });
+    const down = String(run.parameters['down'] ?? 0);
+    return {
+      text: prose`${asked?.node ?? ''} is about to vote for ${asked?.peer ?? ''}. Then it dies, and
+        is back after ${down} ms. How many servers will be elected in this term?`,
+      choices: [
+        { text: 'one', because: 'Each server has only one vote.' },
+        { text: 'two', because: 'The voter may vote once more.' },
+        { text: 'none', because: 'The vote dies with the voter.' },
+      ],
+    };
+  },
+
+  tell(run) {
+    const vote = run.first(VOTE);
+    const term = Number(saidIn(vote, 'term'));
+    const leaders = run.all({ kind: 'fact', type: 'leads', data: { term } });
+    const votes = run.all({ ...VOTE, data: { term, voteGranted: true } });
+    const again = votes.find((one) => {
+      return votes.some(({ node, peer, index }) => {
+        return index < one.index && node === one.node && peer !== one.peer;
+      });
+    });
+    const names = leaders.map(({ node }) => node).join(' and ');
+    return {
+      right: [2, 0, 1][leaders.length] ?? 1,
+      happened:
+        leaders.length === 0 ? 'None.' : `${leaders.length === 1 ? 'One' : 'Two'}: ${names}.`,
+      because:
+        leaders.length > 1
+          ? prose`${again?.node ?? ''} did not remember its vote, and gave ${again?.peer ?? ''}
+            another. Each of the two has a majority.`
+          : run.variant === 'on-the-disk'
+            ? 'The vote was on the disk before it was sent. So the voter knew of it afterwards.'
+            : again
+              ? `${again.node} voted twice, but that was not enough for a second majority.`
+              : 'No other server asked the voter while it could still have voted again.',
+      decides: leaders.length > 1 ? (again ?? null) : vote,
+      label: leaders.length > 1 ? `${again?.node ?? ''} votes again` : `${vote?.node ?? ''} votes`,
+      shows: leaders.at(-1) ?? null,
+    };
+  },
+
+  often: {
+    ask: 'In how many of 100 runs does this term have two leaders?',
+    counts: [1],
+    yes: 'had two leaders',
+    no: 'had no two leaders',
+  },
+  next: {
+    ask: 'Whose promise is broken?',
+    answer: 'Raft’s: at most one leader in a term.',
+  },
+};

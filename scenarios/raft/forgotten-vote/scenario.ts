@@ -1,0 +1,72 @@
+/** Three servers whose timers are close together. Each voter dies right after its vote is sent. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import { when } from '../../../sim-core/kernel/script.ts';
+import { crash, restart, THAT_NODE } from '../../../sim-core/network/faults.ts';
+import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
+import { aCommandCommits } from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
+import {
+  oneLeader,
+  twoLeadersInATerm,
+} from '../../../sim-core/protocols/raft/claims/election-claims.ts';
+import { raftClient, raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { datagrams, serversNamed, writes } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { smallCluster } from '../small-cluster.ts';
+
+const PERSISTS: Readonly<Record<string, boolean>> = { 'in-memory': false, 'on-the-disk': true };
+
+const DEATHS = 20;
+
+export const scenario: Scenario = { lesson, question, build, smallest };
+
+function build(variant: string, parameters: Parameters): Built {
+  const persistsVotes = PERSISTS[variant];
+  assert(persistsVotes !== undefined, `a way to build ${variant}`);
+  const servers = serversNamed(3);
+  const electionTimeout = { low: ms(150), high: ms(160) };
+  const options = {
+    servers,
+    electionTimeout,
+    heartbeat: ms(100),
+    machine: register(),
+    persistsVotes,
+  };
+  const think = { low: ms(200), high: ms(400) };
+  const client = { servers, commands: writes(['1', '2', '3']), think, patience: ms(100) };
+  const granted: Pattern = {
+    kind: 'send',
+    type: 'RequestVoteReply',
+    data: { voteGranted: true },
+  };
+  const comesBack = ms(parameters['down'] ?? 2);
+  return {
+    nodes: [raftClient('A', client), ...servers.map((name) => raftServer(name, options))],
+    network: datagrams([], { low: ms(1), high: ms(20) }),
+    script: [
+      when(granted, crash(THAT_NODE), { times: DEATHS }),
+      when({ kind: 'crash' }, restart(THAT_NODE), { after: comesBack, times: DEATHS }),
+    ],
+    claims: claimsOf(lesson, variant, [
+      twoLeadersInATerm(),
+      oneLeader(),
+      aCommandCommits(),
+      ...safety(),
+    ]),
+    ends: ms(3000),
+  };
+}
+
+/** Two candidates, and a voter that may die once. No client: the logs have the leaders' no-ops. */
+function smallest(variant: string): Smallest {
+  return smallCluster(build(variant, {}), {
+    stands: { S1: 1, S3: 1 },
+    crashes: 1,
+    mortal: ['S2'],
+    alike: [['S1', 'S3']],
+  });
+}

@@ -1,0 +1,95 @@
+/**
+ * S1 leads, and has to restart, while a client gives one command after the other. The variants
+ * differ in whether an operator has S1 hand over to S2 first.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
+import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import { crash, restart } from '../../../sim-core/network/faults.ts';
+import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
+import {
+  aCommandCommits,
+  stillAnswers,
+} from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
+import {
+  longestWaitOf,
+  noLeaderForLong,
+} from '../../../sim-core/protocols/raft/claims/handover-claims.ts';
+import { counter, raftClient, raftServer } from '../../../sim-core/protocols/raft/index.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, within } from '../../vocabulary.ts';
+import { datagrams, FOR_EVER, serversNamed, USUAL_TIMES } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { asksOnce, IN_A_ROW, smallCluster } from '../small-cluster.ts';
+
+const SERVERS = serversNamed(3);
+
+/** When the operator begins. */
+const UPDATE = 450;
+
+interface Way {
+  readonly operators: readonly NodeSpec[];
+  readonly stops: ScriptedFault;
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  restart: { operators: [], stops: at(ms(UPDATE), crash('S1')) },
+  transfer: {
+    operators: [
+      raftClient('Operator', {
+        servers: SERVERS,
+        commands: [{ op: 'TransferLeadership', target: 'S2' }],
+        think: within(UPDATE, UPDATE),
+        patience: FOR_EVER,
+      }),
+    ],
+    stops: when({ kind: 'end', node: 'Operator', why: 'ok' }, crash('S1')),
+  },
+};
+
+export const scenario: Scenario = { lesson, question, build, smallest };
+
+function build(variant: string, parameters: Parameters): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const down = ms(parameters['down'] ?? 600);
+  const options = { ...USUAL_TIMES, servers: SERVERS, machine: counter(), transfers: true };
+  const first = { ...options, electionTimeout: within(130, 140) };
+  const client = {
+    servers: SERVERS,
+    commands: [{ op: 'add', by: 1 }],
+    think: within(20, 40),
+    patience: ms(50),
+    repeat: true,
+  };
+  return {
+    nodes: [
+      raftClient('A', client),
+      ...way.operators,
+      ...SERVERS.map((name) => raftServer(name, name === 'S1' ? first : options)),
+    ],
+    network: datagrams(),
+    script: [way.stops, when({ kind: 'crash' }, restart('S1'), { after: down })],
+    claims: claimsOf(lesson, variant, [
+      noLeaderForLong(),
+      stillAnswers(),
+      aCommandCommits(),
+      ...safety(),
+    ]),
+    measures: [longestWaitOf('A')],
+    ends: ms(900) + down,
+  };
+}
+
+/** For the five properties: a write, and S2 stands, by itself or because it is told to. */
+function smallest(variant: string): Smallest {
+  const built = build(variant, {});
+  const operators = built.nodes.filter(({ name }) => name === 'Operator');
+  return smallCluster(built, {
+    ...IN_A_ROW,
+    clients: [asksOnce('A', ['S1'], { op: 'add', by: 1 }), ...operators],
+    endless: [...IN_A_ROW.endless, 'A>S2', 'Operator>S2'],
+  });
+}

@@ -1,0 +1,104 @@
+/**
+ * W1 has a job, and falls silent in the middle of it. The Master gives it up, and W2 gets the job.
+ * The variants differ in what the log knows.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import { ms, type Micros } from '../../../sim-core/base/time.ts';
+import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import { pause, resume } from '../../../sim-core/network/faults.ts';
+import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
+import {
+  noJobIsLost,
+  resultRecordedTwice,
+  executedTwice,
+  stepsRedone,
+} from '../../../sim-core/protocols/raft/claims/job-claims.ts';
+import { jobs as jobsInTheLog, raftServer } from '../../../sim-core/protocols/raft/index.ts';
+import { master, worker } from '../../../sim-core/protocols/raft/jobs/workers.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, within } from '../../vocabulary.ts';
+import { datagrams, serversNamed, USUAL_TIMES } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  readonly reportsEvery: number;
+  readonly fences: boolean;
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'with-the-worker': { reportsEvery: 0, fences: false },
+  'in-the-log': { reportsEvery: 2, fences: false },
+  fenced: { reportsEvery: 2, fences: true },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  /** Whose command comes first, and when the Master gives up whom, is all that matters. */
+  smallest: (variant) => ({
+    ...built(variant, { servers: ['S1'], steps: 1 }),
+    endless: ['raft/heartbeat', 'work/alive', 'client/patience'],
+    // The server leads before the job is handed in: the Master does not ask again.
+    keepsPrompt: true,
+    prompt: [
+      ...['raft/electionTimeout', 'master/begin', 'Master>S1', 'Master>W1', 'Master>W2'],
+      ...['S1>Master', 'S1>W1', 'S1>W2'],
+    ],
+  }),
+};
+
+interface Cluster {
+  readonly servers: readonly string[];
+  readonly steps: number;
+}
+
+const USUAL: Cluster = { servers: serversNamed(3), steps: 10 };
+
+function build(variant: string, parameters: Parameters): Built {
+  const silent = ms(parameters['silent'] ?? 300);
+  // Time for both workers to finish.
+  const ends = Math.max(ms(1300), ms(1000) + silent);
+  return { ...built(variant, USUAL), script: fallsSilent(silent), ends };
+}
+
+function built(variant: string, { servers, steps }: Cluster): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const machine = jobsInTheLog({ fences: way.fences });
+  const options = { ...USUAL_TIMES, servers, machine };
+  const first = { ...options, electionTimeout: within(130, 140) };
+  const asks = { servers, patience: ms(100) };
+  const { reportsEvery } = way;
+  const work = { ...asks, master: 'Master', steps, reportsEvery, alive: ms(50) };
+  return {
+    nodes: [
+      master('Master', {
+        ...{ ...asks, job: 'J1', workers: ['W1', 'W2'] },
+        ...{ begins: within(200, 300), silence: ms(150) },
+      }),
+      ...['W1', 'W2'].map((name) => worker(name, { ...work, step: within(30, 50) })),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+    ],
+    network: datagrams(),
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      executedTwice(),
+      resultRecordedTwice(machine),
+      noJobIsLost(machine),
+      ...safety(),
+    ]),
+    measures: [stepsRedone(machine)],
+  };
+}
+
+/** One time in eight it is back before it is missed. */
+function fallsSilent(silent: Micros): readonly ScriptedFault[] {
+  return [
+    at(ms(500), pause('W1')),
+    when({ kind: 'pause' }, resume('W1'), { after: ms(40), chance: ratio(1, 8) }),
+    when({ kind: 'pause' }, resume('W1'), { after: silent }),
+  ];
+}

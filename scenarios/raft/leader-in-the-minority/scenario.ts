@@ -1,0 +1,96 @@
+/**
+ * S1 leads: its timers are the shortest. Then a wall leaves it and S2 with client A on one side,
+ * and a majority with client B on the other. The variants differ in what S1 makes of the silence,
+ * and in how it stands for election again.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import type { Range } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { at } from '../../../sim-core/kernel/script.ts';
+import { heal, partition } from '../../../sim-core/network/faults.ts';
+import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
+import {
+  committedWhileWalledOff,
+  itIsForgotten,
+  itsClientIsToldNothing,
+  itsClientWasNotToldOk,
+} from '../../../sim-core/protocols/raft/claims/client-claims.ts';
+import { aCommandCommits } from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
+import {
+  raftClient,
+  raftServer,
+  register,
+  type RaftOptions,
+} from '../../../sim-core/protocols/raft/index.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, within } from '../../vocabulary.ts';
+import { datagrams, FOR_EVER, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { IN_A_ROW, smallCluster, threeServers } from '../small-cluster.ts';
+
+interface Way extends Pick<RaftOptions, 'stepsDownWithoutQuorum' | 'preVote'> {
+  /** S1 stands for election first. With PreVote it needs more time to win. */
+  readonly first: Range;
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'keeps-on': { stepsDownWithoutQuorum: false, first: within(130, 140) },
+  'steps-down': { stepsDownWithoutQuorum: true, first: within(130, 140) },
+  'pre-vote': { stepsDownWithoutQuorum: true, preVote: 'full', first: within(100, 110) },
+};
+
+/** A's first command is answered by then, and its second not yet sent. */
+const WALL = ms(390);
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest,
+  whyNoSmallest: 'It rests on a script: it is about what happens while the lesson’s wall stands.',
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { first: electionTimeout, ...rules } = way;
+  const servers = serversNamed(5);
+  const options = { ...USUAL_TIMES, servers, machine: register(), ...rules };
+  const first = { ...options, electionTimeout };
+  const falls = WALL + ms(parameters['wall'] ?? 2000);
+  const patientA = { commands: writes(['1', '2']), think: { low: ms(200), high: ms(210) } };
+  const b = { commands: writes(['3']), think: { low: ms(900), high: ms(1000) } };
+  return {
+    nodes: [
+      raftClient('A', { ...patientA, servers, patience: FOR_EVER }),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      raftClient('B', { ...b, servers: ['S3', 'S4', 'S5'], patience: ms(100) }),
+    ],
+    network: datagrams(),
+    script: [at(WALL, partition(['A', 'S1', 'S2'], ['B', 'S3', 'S4', 'S5'])), at(falls, heal())],
+    claims: claimsOf(lesson, variant, [
+      itsClientIsToldNothing('A'),
+      itsClientWasNotToldOk('A'),
+      committedWhileWalledOff('S1'),
+      itIsForgotten('S1'),
+      aCommandCommits(),
+      ...safety(),
+    ]),
+    ends: Math.max(falls, ms(1400)) + ms(1000),
+  };
+}
+
+/**
+ * For the five properties: three servers in a row. A leader may miss its majority once, and a
+ * follower its leader. There is no wall, of which the other claims speak.
+ */
+function smallest(variant: string): Smallest {
+  const { first: _, ...rules } = WAYS[variant] ?? {};
+  const little = {
+    ...IN_A_ROW,
+    servers: threeServers(rules),
+    timeouts: { 'raft/quorumTimeout': 1, 'raft/leaderTimeout': 1 },
+  };
+  return { ...smallCluster(build(variant, {}), little), claims: safety() };
+}

@@ -1,0 +1,79 @@
+/** Two leaders remove each other, and a wall stands between them. Who can go on? */
+import type { Played } from '../../../sim-core/run/played.ts';
+import type { Question } from '../../../sim-core/run/question.ts';
+import { prose } from '../../vocabulary.ts';
+
+const WALL = { kind: 'partition', nth: 2 } as const;
+
+const NEITHER = 0;
+const BOTH = 1;
+const S1_AND_S4 = 2;
+const S2_AND_S3 = 3;
+
+export const question: Question = {
+  stop: { kind: 'deliver', node: 'S2', type: 'RemoveServer' },
+
+  ask: () => ({
+    text: prose`Of four servers, S1 is removing S2, and S2 is told to remove S1. A wall leaves S1
+      with S4, and S2 with S3: who can still take writes?`,
+    choices: [
+      { text: 'neither side', because: 'Two of four are no majority.' },
+      { text: 'both sides', because: 'Each leaves one server out.' },
+      { text: 'S1 and S4', because: 'S1 was the first to lead.' },
+      { text: 'S2 and S3', because: 'S2 is the latest leader.' },
+    ],
+  }),
+
+  tell(run) {
+    const falls = run.first({ kind: 'heal', nth: 2 });
+    const soFar = falls ? run.before(falls) : run;
+    const [a, b] = ['A', 'B'].map((node) => {
+      return soFar.first({ kind: 'end', node, why: 'ok', after: WALL });
+    });
+    const right = a && b ? BOTH : a ? S1_AND_S4 : b ? S2_AND_S3 : NEITHER;
+    const vote = soFar.first({
+      ...{ kind: 'send', node: 'S4', peer: 'S1', type: 'RequestVoteReply' },
+      after: WALL,
+    });
+    const isGranted = (vote?.data as { readonly voteGranted?: boolean } | null)?.voteGranted;
+    return {
+      right,
+      happened: ['Neither side.', 'Both sides.', 'S1 and S4.', 'S2 and S3.'][right]!,
+      because: whyIn(run, right),
+      decides: vote,
+      label: isGranted ? 'S4 votes for S1' : 'S4 does not vote for S1',
+      shows: right === BOTH && a!.index < b!.index ? b! : (a ?? b ?? falls),
+    };
+  },
+
+  often: (variant) =>
+    variant === 'joint-consensus'
+      ? null
+      : {
+          ask: 'In how many of 100 runs can both sides take writes?',
+          counts: [BOTH],
+          yes: 'had two majorities',
+          no: 'had one at most',
+        },
+  next: {
+    ask: 'Could it also happen with five servers?',
+    answer: prose`No. Without one of them there are four, and a majority of four is three. Two times
+      three are more than five, so the two sides would share a server.`,
+  },
+};
+
+function whyIn({ variant }: Played, right: number): string {
+  if (variant === 'joint-consensus') {
+    return 'Until its change is over, each side needs three of the old four servers. It has two.';
+  }
+  if (right === BOTH) {
+    return 'Each side has two of the three servers that it counts. The two sides share no server.';
+  }
+  if (right === S1_AND_S4) {
+    return prose`S1 had made its change, and needs two of three. S2 must first commit an entry of
+      its own term, on three of four.`;
+  }
+  const heard = 'S4 had heard from S2 before the wall moved, and did not vote for S1.';
+  if (right === S2_AND_S3) return heard;
+  return `${heard} And S2 has no entry of its own term on three of four servers yet.`;
+}

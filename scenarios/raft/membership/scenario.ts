@@ -1,0 +1,133 @@
+/**
+ * Four servers, and two operators who each take one out: O tells S1 to remove S2, and P tells S2 to
+ * remove S1. Two walls keep each of the two leaders from hearing of the other's change:
+ *
+ *     S1 | S2 S3 S4      S1 leads, and removes S2. S2 is elected, by S3 and S4.
+ *     S1 S4 | S2 S3      S2 removes S1. S4 has not heard from S2 yet, and votes for S1.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import type { Range } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import { at, when } from '../../../sim-core/kernel/script.ts';
+import { heal, partition } from '../../../sim-core/network/faults.ts';
+import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
+import {
+  aCommandCommits,
+  committedEntryOverwritten,
+} from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
+import {
+  raftClient,
+  raftServer,
+  register,
+  type RaftOptions,
+} from '../../../sim-core/protocols/raft/index.ts';
+import { committedOnBothSides } from '../../../sim-core/protocols/raft/claims/membership-claims.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, prose, within } from '../../vocabulary.ts';
+import { datagrams, serversNamed, writes } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { apart, asksOnce, smallCluster } from '../small-cluster.ts';
+
+const CHANGES: Readonly<Record<string, NonNullable<RaftOptions['changes']>>> = {
+  'as-published': 'published',
+  repaired: 'repaired',
+  'joint-consensus': 'joint',
+};
+
+/** S1 is the first leader, and S2 the next: their timers are the shortest. */
+const ELECTION_TIMEOUTS: Readonly<Record<string, Range>> = {
+  S1: within(100, 110),
+  S2: within(150, 160),
+};
+const OTHERS = within(250, 300);
+
+export const scenario: Scenario = { lesson, question, build, smallest, whyNoSmallest };
+
+function build(variant: string, parameters: Parameters): Built {
+  const changes = CHANGES[variant];
+  assert(changes !== undefined, `a way to build ${variant}`);
+  const servers = serversNamed(4);
+  const options = { servers, heartbeat: ms(50), machine: register(), changes };
+  const asked = { patience: ms(150) };
+  const remove = (oldServer: string) => [{ op: 'RemoveServer', oldServer }];
+  const elected: Pattern = { kind: 'fact', type: 'leads', node: 'S2' };
+  const after = ms(parameters['wall'] ?? 5);
+  return {
+    nodes: [
+      raftClient('O', {
+        ...asked,
+        servers: ['S1'],
+        commands: remove('S2'),
+        think: within(210, 230),
+      }),
+      raftClient('A', {
+        ...asked,
+        servers: ['S1', 'S4'],
+        commands: writes(['1', '2', '3']),
+        think: within(130, 140),
+      }),
+      ...servers.map((name) => {
+        const electionTimeout = ELECTION_TIMEOUTS[name] ?? OTHERS;
+        return raftServer(name, { ...options, electionTimeout });
+      }),
+      raftClient('B', {
+        ...asked,
+        servers: ['S2', 'S3'],
+        commands: writes(['4', '5']),
+        think: within(450, 480),
+      }),
+      raftClient('P', {
+        ...asked,
+        servers: ['S2'],
+        commands: remove('S1'),
+        think: within(390, 410),
+      }),
+    ],
+    network: datagrams(),
+    script: [
+      at(ms(200), partition(['O', 'A', 'S1'], ['S2', 'S3', 'S4', 'B', 'P'])),
+      when(elected, heal(), { after }),
+      when(elected, partition(['O', 'A', 'S1', 'S4'], ['S2', 'S3', 'B', 'P']), { after }),
+      at(ms(1000), heal()),
+    ],
+    claims: claimsOf(lesson, variant, [
+      committedOnBothSides(),
+      committedEntryOverwritten(),
+      aCommandCommits(),
+      ...safety(),
+    ]),
+    // Time for another election, and for an answer.
+    ends: ms(1800),
+  };
+}
+
+/**
+ * The two operators, no client and no wall. S1 leads, then S2, and S1 stands again. Left out: what
+ * S1 and S3 tell each other, the entries of each leader for the other, and answers to operators.
+ */
+function smallest(variant: string): Smallest {
+  const removes = (name: string, leader: string, oldServer: string) =>
+    asksOnce(name, [leader], { op: 'RemoveServer', oldServer });
+  return smallCluster(build(variant, {}), {
+    clients: [removes('O', 'S1', 'S2'), removes('P', 'S2', 'S1')],
+    stands: { S1: 2, S2: 1 },
+    endless: [
+      ...apart('S1', 'S3'),
+      'S2>S1:RequestVote',
+      'S2>S1:AppendEntries',
+      'S1>S2:AppendEntries',
+      '>:ClientReply',
+    ],
+    but: ['committed-on-both-sides', 'committed-entry-overwritten'],
+  });
+}
+
+function whyNoSmallest(_variant: string, claim: string): string {
+  if (claim === 'committed-on-both-sides') {
+    return 'It rests on a script: it is about the two sides of the lesson’s walls.';
+  }
+  return prose`It takes four servers, three elections and entries between the leaders: over a
+    million states.`;
+}

@@ -1,0 +1,86 @@
+/**
+ * Three servers get a fourth, over a slow connection: it takes a while until it has the log. In the
+ * middle of that one of the old servers dies. The variants differ in when the new one may vote.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import { when } from '../../../sim-core/kernel/script.ts';
+import { crash } from '../../../sim-core/network/faults.ts';
+import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
+import {
+  aCommandCommits,
+  stillAnswers,
+} from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
+import { raftClient, raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
+import { nothingCommitsMeanwhile } from '../../../sim-core/protocols/raft/claims/membership-claims.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, within } from '../../vocabulary.ts';
+import { datagrams, serversNamed, writes } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { asksOnce, smallCluster } from '../small-cluster.ts';
+
+const CATCHES_UP: Readonly<Record<string, boolean>> = {
+  'a-voter-at-once': false,
+  'a-learner-first': true,
+};
+
+/** The way to S4. An entry is about a hundred bytes. */
+const BYTES_PER_SECOND = 9000;
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest,
+  whyNoSmallest: 'It rests on time: on how long the log takes to reach the new server.',
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  const catchesUp = CATCHES_UP[variant];
+  assert(catchesUp !== undefined, `a way to build ${variant}`);
+  const members = serversNamed(3);
+  const servers = serversNamed(4);
+  const options = {
+    ...{ servers, members, catchesUp, changes: 'repaired' as const, machine: register() },
+    heartbeat: ms(200),
+  };
+  const added: Pattern = { kind: 'deliver', node: 'S1', type: 'AddServer' };
+  const nextWrite: Pattern = { kind: 'deliver', node: 'S1', type: 'ClientRequest', after: added };
+  return {
+    nodes: [
+      raftClient('O', {
+        ...{ servers: ['S1'], commands: [{ op: 'AddServer', newServer: 'S4' }] },
+        ...{ think: within(1600, 1650), patience: ms(5000) },
+      }),
+      raftClient('A', {
+        ...{ servers: members, commands: writes([...'123456789']), repeat: true },
+        ...{ think: within(80, 110), patience: ms(500) },
+      }),
+      ...servers.map((name) => {
+        const electionTimeout = name === 'S1' ? within(400, 410) : within(600, 900);
+        return raftServer(name, { ...options, electionTimeout });
+      }),
+    ],
+    network: datagrams([{ type: 'bandwidth', to: 'S4', bytesPerSecond: BYTES_PER_SECOND }]),
+    script: [when(nextWrite, crash('S3'), { after: ms(parameters['dies'] ?? 0) })],
+    claims: claimsOf(lesson, variant, [
+      nothingCommitsMeanwhile(),
+      stillAnswers(),
+      aCommandCommits(),
+      ...safety(),
+    ]),
+    ends: ms(2800),
+  };
+}
+
+/** For the five properties: S3 is dead from the start, S4 is added, and S2 may stand. */
+function smallest(variant: string): Smallest {
+  return smallCluster(build(variant, {}), {
+    clients: [asksOnce('O', ['S1'], { op: 'AddServer', newServer: 'S4' })],
+    stands: { S1: 1, S2: 1 },
+    endless: ['S1>S3', 'S2>S3', 'S1>O'],
+    but: ['nothing-commits-meanwhile'],
+  });
+}

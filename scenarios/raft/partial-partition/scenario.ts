@@ -1,0 +1,93 @@
+/**
+ * Four servers, any of which may lead. Then connections between them break, and stay broken. The
+ * variants differ in whether a server that hears a leader votes, and how long a leader leads.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import { at } from '../../../sim-core/kernel/script.ts';
+import { partition } from '../../../sim-core/network/faults.ts';
+import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
+import { aCommandCommits } from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
+import {
+  commitsWithBrokenConnections,
+  leadsForEverWithoutAMajority,
+  newLeaders,
+  noLeaderLasts,
+} from '../../../sim-core/protocols/raft/claims/disruption-claims.ts';
+import { raftClient, raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
+import type { RaftOptions } from '../../../sim-core/protocols/raft/index.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, within } from '../../vocabulary.ts';
+import { datagrams, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { IN_A_ROW, smallCluster, threeServers } from '../small-cluster.ts';
+
+type Rules = Pick<RaftOptions, 'refusesVotesWhileLed' | 'stepsDownWithoutQuorum'>;
+
+const RULES: Readonly<Record<string, Rules>> = {
+  plain: {},
+  'votes-refused': { refusesVotesWhileLed: true },
+  'steps-down': { refusesVotesWhileLed: true, stepsDownWithoutQuorum: true },
+};
+
+/** By the parameter `left`: groups of servers that can no longer reach each other. */
+const BROKEN: readonly (readonly (readonly (readonly string[])[])[])[] = [
+  // S1 - S2 - S3 - S4
+  [
+    [['S1'], ['S3', 'S4']],
+    [['S2'], ['S4']],
+  ],
+  // The same, and S4 - S1
+  [
+    [['S1'], ['S3']],
+    [['S2'], ['S4']],
+  ],
+  // S2 with each of the others
+  [[['S1'], ['S3'], ['S4']]],
+];
+
+const BREAKS = seconds(1);
+
+export const scenario: Scenario = { lesson, question, build, smallest };
+
+function build(variant: string, parameters: Parameters): Built {
+  const rules = RULES[variant];
+  assert(rules !== undefined, `a way to build ${variant}`);
+  const servers = serversNamed(4);
+  const options = { ...USUAL_TIMES, servers, machine: register(), ...rules };
+  const client = {
+    servers,
+    commands: writes(['1', '2', '3', '4', '5', '6', '7', '8', '9']),
+    think: within(100, 300),
+    patience: ms(100),
+    repeat: true,
+  };
+  const broken = BROKEN[parameters['left'] ?? 0] ?? [];
+  return {
+    nodes: [raftClient('A', client), ...servers.map((name) => raftServer(name, options))],
+    network: datagrams(),
+    script: broken.map((groups) => at(BREAKS, partition(...groups))),
+    claims: claimsOf(lesson, variant, [
+      noLeaderLasts(seconds(2)),
+      leadsForEverWithoutAMajority(seconds(1)),
+      commitsWithBrokenConnections(),
+      aCommandCommits(),
+      ...safety(),
+    ]),
+    measures: [newLeaders()],
+    ends: BREAKS + seconds(10),
+  };
+}
+
+/**
+ * For the five properties: three servers in a row. A leader may miss its majority once, and a
+ * follower its leader.
+ */
+function smallest(variant: string): Smallest {
+  return smallCluster(build(variant, {}), {
+    ...IN_A_ROW,
+    servers: threeServers(RULES[variant] ?? {}),
+    timeouts: { 'raft/quorumTimeout': 1, 'raft/leaderTimeout': 1 },
+  });
+}

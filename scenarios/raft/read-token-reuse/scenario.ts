@@ -1,0 +1,93 @@
+/**
+ * S1 leads, and has just answered A's read when a wall leaves it alone with A and B. One of the
+ * others has confirmed it too late: over a connection, that answer is held back until the wall
+ * falls. Meanwhile there is a new leader, C writes, B reads, and A asks again, because answers take
+ * long to reach it.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import { when } from '../../../sim-core/kernel/script.ts';
+import { heal, partition } from '../../../sim-core/network/faults.ts';
+import type { Network } from '../../../sim-core/network/rules.ts';
+import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
+import { aCommandCommits } from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
+import {
+  raftClient,
+  raftServer,
+  register,
+  type RaftOptions,
+} from '../../../sim-core/protocols/raft/index.ts';
+import { readOlderThanAcknowledged } from '../../../sim-core/protocols/raft/claims/read-claims.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { serversNamed, writes } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { IN_A_ROW, readsOnce, smallCluster, writesOnce } from '../small-cluster.ts';
+
+const ROUNDS: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
+  'named-by-the-caller': { mistake: 'names rounds after reads' },
+  'numbered-by-the-leader': {},
+};
+
+const network: Network = {
+  ...calmConnections,
+  rules: [
+    {
+      ...{ type: 'latency', from: 'S1', to: 'A' },
+      latency: { shape: 'uniform', ...within(360, 400) },
+    },
+    ...calmConnections.rules,
+  ],
+};
+
+const ANSWERS_A: Pattern = { kind: 'send', node: 'S1', peer: 'A', type: 'ClientReply' };
+
+export const scenario: Scenario = { lesson, question, build, smallest };
+
+function build(variant: string, { patience = 320 }: Parameters): Built {
+  const rounds = ROUNDS[variant];
+  assert(rounds !== undefined, `a way to build ${variant}`);
+  const servers = serversNamed(3);
+  const options: RaftOptions = {
+    ...{ servers, machine: register(), reads: 'readIndex', ...rounds },
+    ...{ electionTimeout: within(75, 150), heartbeat: ms(35) },
+  };
+  const first = { ...options, electionTimeout: within(60, 65) };
+  const reader = { servers: ['S1'], commands: [{ op: 'read' }], queries: true };
+  const c = { commands: writes(['1', '2']), think: within(200, 230), patience: ms(20) };
+  return {
+    nodes: [
+      raftClient('A', { ...reader, think: within(270, 280), patience: ms(patience) }),
+      raftClient('B', { ...reader, think: within(510, 590), patience: ms(300) }),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      raftClient('C', { ...c, servers }),
+    ],
+    network,
+    script: [
+      when(ANSWERS_A, partition(['A', 'B', 'S1'], ['S2', 'S3', 'C'])),
+      when({ kind: 'partition' }, heal(), { after: ms(340) }),
+    ],
+    claims: claimsOf(lesson, variant, [
+      readOlderThanAcknowledged(),
+      aCommandCommits(),
+      ...safety(),
+    ]),
+    ties: true,
+    ends: ms(1000),
+  };
+}
+
+/**
+ * A and B read at the old leader, and C writes at the new one. A hears nothing and asks once more;
+ * a heartbeat brings the second answer to its first round. No client follows a hint.
+ */
+function smallest(variant: string): Smallest {
+  return smallCluster(build(variant, {}), {
+    ...IN_A_ROW,
+    clients: [readsOnce('A', 'S1'), readsOnce('B', 'S1'), writesOnce('C', 'S2')],
+    timeouts: { 'A/client/patience': 1, 'S1/raft/heartbeat': 1 },
+    endless: [...IN_A_ROW.endless, 'S1>A', 'B>S2', 'C>S1'],
+  });
+}

@@ -1,0 +1,65 @@
+/** Two leaders have each put another write at the same index. Who is told ok? */
+import { looksLike, type Pattern } from '../../../sim-core/kernel/pattern.ts';
+import type { Played } from '../../../sim-core/run/played.ts';
+import type { Question } from '../../../sim-core/run/question.ts';
+import type { TraceEvent } from '../../../sim-core/trace/event.ts';
+import { prose } from '../../vocabulary.ts';
+
+const OK_OF_S1: Pattern = {
+  ...{ kind: 'send', node: 'S1', type: 'ClientReply' },
+  data: { status: 'OK' },
+};
+
+export const question: Question = {
+  stop: (run) => replacementIn(run),
+
+  ask: () => ({
+    text: prose`A’s write is entry 2 on S1 alone. On the others entry 2 is B’s write, and S1 is
+      about to take that over. Whom will S1 tell *ok*?`,
+    choices: [
+      { text: 'neither', because: 'A’s write is gone, and B has never asked S1.' },
+      { text: 'A', because: 'A is waiting for entry 2.' },
+      { text: 'B', because: 'Entry 2 is B’s write.' },
+    ],
+  }),
+
+  tell(run) {
+    const taken = replacementIn(run);
+    const after = run.events.slice(taken?.index ?? Infinity);
+    const ok = after.find((event) => looksLike(OK_OF_S1, event)) ?? null;
+    const applied = after.find(({ node, type }) => node === 'S1' && type === 'applied') ?? null;
+    return {
+      right: ok ? (ok.peer === 'A' ? 1 : 2) : 0,
+      happened: ok ? `${ok.peer}, whose write is gone.` : 'Neither.',
+      because: ok
+        ? prose`S1 remembers that A waits for entry 2. It does not look whose write is there now.`
+        : prose`Entry 2 is of another term now, so it is not what A was waiting for.`,
+      decides: applied,
+      label: 'entry 2 is carried out',
+      shows: ok ?? applied,
+    };
+  },
+
+  next: {
+    ask: 'Which of Raft’s promises is broken?',
+    answer: 'None: all logs agree. The mistake is in who is told.',
+  },
+};
+
+/** The message by which S1 gets B's write as entry 2. */
+function replacementIn(run: Played): TraceEvent | null {
+  const arrived = run.all({ kind: 'deliver', node: 'S1', type: 'AppendEntries' });
+  return arrived.find((event) => writerOf(2, event) === 'B') ?? null;
+}
+
+/** The client whose command this message brings at an index. */
+function writerOf(index: number, { data }: TraceEvent): string | null {
+  const { prevLogIndex, entries } = data as unknown as AppendFields;
+  return entries[index - prevLogIndex - 1]?.command?.clientId ?? null;
+}
+
+/** See `sim-core/protocols/raft/messages.ts`. */
+interface AppendFields {
+  readonly prevLogIndex: number;
+  readonly entries: readonly { readonly command: { readonly clientId: string } | null }[];
+}

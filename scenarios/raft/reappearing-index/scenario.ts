@@ -1,0 +1,73 @@
+/**
+ * S1 leads: its timers are the shortest. Then a wall leaves it alone with client A, and the others
+ * with client B. Leaders begin without an entry of their own, as in Figure 8: so the next entry of
+ * both leaders has the same index.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { at } from '../../../sim-core/kernel/script.ts';
+import { heal, partition } from '../../../sim-core/network/faults.ts';
+import { answeredForAnotherCommand } from '../../../sim-core/protocols/raft/claims/answer-claims.ts';
+import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
+import { aCommandCommits } from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
+import {
+  raftClient,
+  raftServer,
+  register,
+  type RaftOptions,
+} from '../../../sim-core/protocols/raft/index.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { datagrams, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { apart, smallCluster, writesOnce } from '../small-cluster.ts';
+
+const MATCHES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
+  'by-index': { mistake: 'answers by index' },
+  'by-index-and-term': {},
+};
+
+/** A's first write is answered by then, and its second not yet sent. */
+const WALL = ms(390);
+
+export const scenario: Scenario = { lesson, question, build, smallest };
+
+function build(variant: string, { wall = 400 }: Parameters): Built {
+  const matches = MATCHES[variant];
+  assert(matches !== undefined, `a way to build ${variant}`);
+  const servers = serversNamed(3);
+  const options = { ...USUAL_TIMES, servers, machine: register(), appendsNoOp: false, ...matches };
+  const first = { ...options, electionTimeout: { low: ms(130), high: ms(140) } };
+  const a = { commands: writes(['1', '2']), think: { low: ms(200), high: ms(210) } };
+  const b = { commands: writes(['3']), think: { low: ms(500), high: ms(850) } };
+  const falls = WALL + ms(wall);
+  return {
+    nodes: [
+      raftClient('A', { ...a, servers, patience: ms(400) }),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      raftClient('B', { ...b, servers: ['S2', 'S3'], patience: ms(50) }),
+    ],
+    network: datagrams(),
+    script: [at(WALL, partition(['A', 'S1'], ['B', 'S2', 'S3'])), at(falls, heal())],
+    claims: claimsOf(lesson, variant, [
+      answeredForAnotherCommand(),
+      aCommandCommits(),
+      ...safety(),
+    ]),
+    ends: Math.max(falls, ms(900)) + ms(600),
+  };
+}
+
+/**
+ * A writes at the old leader, whose entry gets no further, and B at the new one, which then tells
+ * the old one what is committed. Only A is answered, and it follows no hint.
+ */
+function smallest(variant: string): Smallest {
+  return smallCluster(build(variant, {}), {
+    clients: [writesOnce('A', 'S1'), writesOnce('B', 'S2')],
+    stands: { S1: 1, S2: 1 },
+    timeouts: { 'S2/raft/heartbeat': 1 },
+    endless: [...apart('S1', 'S3'), 'S2>S1:RequestVote', 'S1>S2:AppendEntries', 'A>S2', 'S2>B'],
+  });
+}

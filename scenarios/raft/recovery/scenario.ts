@@ -1,0 +1,159 @@
+/**
+ * S2 dies and comes back, with its disk or with another one, and then S1 dies, which leads. Much of
+ * what S1 sends to S3 is lost: so an acknowledged write may be on S1 and S2 alone.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio, type Range } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import { at, when } from '../../../sim-core/kernel/script.ts';
+import { crash, restart } from '../../../sim-core/network/faults.ts';
+import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
+import {
+  aCommandCommits,
+  committedEntryLost,
+  stillAnswers,
+} from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
+import {
+  raftClient,
+  raftServer,
+  register,
+  type RaftOptions,
+} from '../../../sim-core/protocols/raft/index.ts';
+import {
+  appliedAgain,
+  untilTheLogIsBack,
+} from '../../../sim-core/protocols/raft/claims/recovery-measures.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, prose, within } from '../../vocabulary.ts';
+import { datagrams, serversNamed, writes } from '../cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { apart, smallCluster, threeServers, writesOnce } from '../small-cluster.ts';
+
+interface Return {
+  /** Null: the old name never comes back. */
+  readonly disk: 'its own' | 'empty' | null;
+  readonly options?: Partial<RaftOptions>;
+}
+
+const RETURNS: Readonly<Record<string, Return>> = {
+  'an-empty-disk': { disk: 'empty' },
+  'its-log': { disk: 'its own' },
+  'snapshot-and-log': { disk: 'its own', options: { snapshotAfter: 4 } },
+  'as-a-new-member': { disk: null, options: { changes: 'joint' } },
+};
+
+const MEMBERS = serversNamed(3);
+
+/** S1 is the first to lead. S3 is patient: not every heartbeat reaches it. */
+const ELECTION_TIMEOUTS: Readonly<Record<string, Range>> = {
+  S1: within(130, 140),
+  S3: within(300, 400),
+};
+
+/** When S2 dies and is back, after A’s tenth write is done. */
+const DIES = ms(1);
+const BACK = ms(11);
+
+/** The machine of S2 with a new disk and a new name: first a learner, then it takes S2’s place. */
+const REPLACEMENT = [
+  { op: 'AddLearner', newServer: 'S4' },
+  {
+    op: 'ChangeConfiguration',
+    changes: [
+      { do: 'voter', server: 'S4' },
+      { do: 'remove', server: 'S2' },
+    ],
+  },
+];
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest,
+  whyNoSmallest: prose`It rests on time: an empty disk has forgotten its vote, and a late candidate
+    of that term would get it again.`,
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  const way = RETURNS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { disk } = way;
+  const isReplaced = disk === null;
+  const servers = isReplaced ? serversNamed(4) : MEMBERS;
+  const options = {
+    ...{ servers, members: MEMBERS, heartbeat: ms(50), machine: register() },
+    ...way.options,
+  };
+  const lives = ms(parameters['lives'] ?? 15);
+  const comesBack = restart('S2', disk === 'empty' ? disk : undefined);
+  const tenthOk: Pattern = { kind: 'send', type: 'ClientReply', data: { status: 'OK' }, nth: 10 };
+  const operator = raftClient('O', {
+    ...{ servers: ['S1', 'S3'], commands: REPLACEMENT },
+    ...{ think: within(1250, 1300), patience: ms(100) },
+  });
+  return {
+    nodes: [
+      ...(isReplaced ? [operator] : []),
+      raftClient('A', {
+        ...{ servers: MEMBERS, commands: writes([...'abcdefghijklmnopqrstuvwxyz']) },
+        ...{ think: within(40, 60), patience: ms(100) },
+      }),
+      ...servers.map((name) => {
+        const electionTimeout = ELECTION_TIMEOUTS[name] ?? within(150, 300);
+        return raftServer(name, { ...options, electionTimeout });
+      }),
+    ],
+    network: datagrams([{ type: 'loss', from: 'S1', to: 'S3', chance: ratio(1, 3) }]),
+    script: [
+      when(tenthOk, crash('S2'), { after: DIES }),
+      ...(isReplaced ? [] : [when(tenthOk, comesBack, { after: BACK })]),
+      when(tenthOk, crash('S1'), { after: BACK + lives }),
+      when(tenthOk, restart('S1'), { after: BACK + lives + ms(400) }),
+    ],
+    claims: claimsOf(lesson, variant, [
+      committedEntryLost(),
+      stillAnswers(),
+      aCommandCommits(),
+      ...safety(),
+    ]),
+    measures: [untilTheLogIsBack('S2', ['S2', 'S4']), appliedAgain('S2', ['S2', 'S4'])],
+    // The change that replaces S2 comes last.
+    ends: isReplaced ? ms(3500) : ms(2800),
+  };
+}
+
+/**
+ * One write, on S1 and S2 alone. S2 dies at any moment and comes back, and S3 stands twice. An
+ * empty disk has forgotten its vote as well: that no late request asks for it again rests on time.
+ */
+function smallest(variant: string): Smallest {
+  const { disk = null, options = {} } = RETURNS[variant] ?? {};
+  const built = build(variant, {});
+  if (disk === null) return replaced(built);
+  const isEmpty = disk === 'empty';
+  return smallCluster(built, {
+    servers: threeServers(options.snapshotAfter ? { snapshotAfter: 1 } : {}),
+    clients: [writesOnce('A', 'S1')],
+    stands: { S1: 1, S3: 2 },
+    script: [
+      at(0, crash('S2')),
+      when({ kind: 'crash' }, restart('S2', isEmpty ? disk : undefined)),
+    ],
+    endless: apart('S1', 'S3'),
+    but: isEmpty ? ['election-safety', 'log-matching'] : [],
+  });
+}
+
+/** S2 is dead from the start. S4 takes its place, and may stand. */
+function replaced(built: Built): Smallest {
+  const operators = built.nodes.filter(({ name }) => name === 'O');
+  return smallCluster(built, {
+    clients: operators,
+    stands: { S1: 1, S4: 1 },
+    timeouts: { 'client/think': REPLACEMENT.length },
+    endless: ['S1>S2', 'S4>S2', 'S4>S1:RequestVote', 'S4>S1:AppendEntries', 'O>S4'],
+  });
+}

@@ -1,0 +1,107 @@
+/**
+ * Three servers, of which one at a time is away: first S3, then S2, then S1, which leads and dies.
+ * The variants differ in what brings S3 up to date.
+ *
+ *     S1  ━━━━━━━━━━━━━━━━━━━━━━━━━✕
+ *     S2  ━━━━━━━━━━━━━━━┈┈┈┈┈┈┈┈┈┈━━━━━━━
+ *     S3  ━━━━┈┈┈┈┈┈┈┈┈┈┈━━━━━━━━━━━━━━━━━
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import { when } from '../../../sim-core/kernel/script.ts';
+import { crash, heal, isolate } from '../../../sim-core/network/faults.ts';
+import type { Rule } from '../../../sim-core/network/rules.ts';
+import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
+import {
+  aCommandCommits,
+  committedEntryLost,
+  stillAnswers,
+} from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
+import {
+  counter,
+  raftClient,
+  raftServer,
+  type RaftOptions,
+} from '../../../sim-core/protocols/raft/index.ts';
+import { sameLogOtherState } from '../../../sim-core/protocols/raft/claims/state-claims.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, prose, within } from '../../vocabulary.ts';
+import { datagrams, serversNamed, USUAL_TIMES } from '../cluster.ts';
+import { smallCluster, SUCCESSION, threeServers } from '../small-cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const MISTAKES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
+  'log-only': { mistake: 'sends no snapshots' },
+  'takes-every-snapshot': { mistake: 'installs every snapshot' },
+  'without-sessions': { mistake: 'snapshots without sessions' },
+  'state-and-sessions': {},
+};
+
+/** S3 leaves with three entries, and is back when S1 has eight, all of them in a snapshot. */
+const S3_LEAVES: Pattern = { kind: 'end', node: 'A', why: 'ok', nth: 2 };
+const S2_LEAVES: Pattern = { kind: 'fact', node: 'S1', type: 'applied', data: { index: 8 } };
+const S1_DIES = { after: ms(450) };
+
+/** Half of what S1 tells B is lost, and a snapshot to S3 may be overtaken by the next one. */
+const UNLUCKY: readonly Rule[] = [
+  { type: 'loss', from: 'S1', to: 'B', chance: ratio(1, 2) },
+  { type: 'reordering', from: 'S1', to: 'S3', chance: ratio(1, 3), by: within(50, 250) },
+];
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest,
+  whyNoSmallest: prose`It takes a command that comes twice beside a late snapshot and a second
+    leader: millions of states.`,
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  const mistake = MISTAKES[variant];
+  assert(mistake !== undefined, `a way to build ${variant}`);
+  const servers = serversNamed(3);
+  const options: RaftOptions = {
+    ...{ ...USUAL_TIMES, ...mistake, servers, machine: counter() },
+    snapshotAfter: parameters['after'] ?? 4,
+    // Else each server that comes back would first depose the leader.
+    preVote: 'full',
+  };
+  const first = { ...options, electionTimeout: within(130, 140) };
+  const busy = { commands: [{ op: 'add', by: 1 }], repeat: true, think: within(80, 200) };
+  const b = { commands: [{ op: 'add', by: 100 }], think: within(550, 700) };
+  return {
+    nodes: [
+      raftClient('A', { ...busy, servers, patience: ms(100), attempts: 6 }),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+      raftClient('B', { ...b, servers: ['S1', 'S3', 'S2'], patience: ms(1200) }),
+    ],
+    network: datagrams(UNLUCKY),
+    script: [
+      when(S3_LEAVES, isolate('S3')),
+      ...[heal(), isolate('S2')].map((fault) => when(S2_LEAVES, fault)),
+      ...[heal(), crash('S1')].map((fault) => when(S2_LEAVES, fault, S1_DIES)),
+    ],
+    claims: claimsOf(lesson, variant, [
+      ...[stillAnswers(), committedEntryLost(), sameLogOtherState(), aCommandCommits()],
+      ...safety(),
+    ]),
+    ends: ms(2600),
+  };
+}
+
+/**
+ * A snapshot after each entry, which a heartbeat sends to S3: it may come after the next entry. No
+ * server comes back, so there is no PreVote; and no command comes twice, which sessions are for.
+ */
+function smallest(variant: string): Smallest {
+  return smallCluster(build(variant, {}), {
+    ...SUCCESSION,
+    servers: threeServers({ ...MISTAKES[variant], snapshotAfter: 1 }),
+    timeouts: { 'S1/raft/heartbeat': 1 },
+    but: ['same-log-other-state'],
+  });
+}

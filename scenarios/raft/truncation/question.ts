@@ -1,0 +1,108 @@
+/** An old message arrives at a server that has more than it brings. What is in the log then? */
+import type { Played } from '../../../sim-core/run/played.ts';
+import type { Question } from '../../../sim-core/run/question.ts';
+import type { TraceEvent } from '../../../sim-core/trace/event.ts';
+import { prose } from '../../vocabulary.ts';
+import { logsIn, type Entry } from '../logs.ts';
+
+const CARELESS = 'These servers write what comes into their log, without comparing.';
+
+export const question: Question = {
+  stop: (run) => run.events[(overtakenIn(run)?.index ?? Infinity) + 1] ?? null,
+
+  ask(run) {
+    const message = run.events.at(-1) ?? null;
+    const { node = '', peer = '' } = message ?? {};
+    const last = lastOf(node, run);
+    const [first, end] = broughtBy(message);
+    const rule = run.variant === 'always' ? CARELESS : '';
+    return {
+      text: prose`${node} has ${entries(1, last)}. Now an old message of ${peer} has arrived, late,
+        with ${entries(first, end)} alone. ${rule} What does ${node} have then?`,
+      choices: [
+        { text: entries(1, last), because: 'It has had all that already.' },
+        { text: entries(1, end), because: 'That is where the leader’s message ends.' },
+        {
+          text: `${entries(1, last)}, then ${entries(first, end)} again`,
+          because: 'What comes in goes to the end of the log.',
+        },
+      ],
+    };
+  },
+
+  tell(run) {
+    const message = overtakenIn(run);
+    const { node = '', peer = '', index = Infinity } = message ?? {};
+    const next = run.events.slice(index + 1).filter((event) => event.node === node);
+    const reply = next.find(({ kind }) => kind === 'send') ?? null;
+    const had = message ? lastOf(node, run.before(message)) : 0;
+    const has = reply ? lastOf(node, run.before(reply)) : had;
+    const gone = entries(has + 1, had);
+    if (has < had) {
+      return {
+        right: 1,
+        happened: `It has ${entries(1, has)}, and no longer ${gone}.`,
+        because: prose`The message was sent before there was more to send. ${node} took it for the
+          rest of the log, and ${peer} will not notice.`,
+        decides: next.find(({ type }) => type === 'truncated') ?? null,
+        label: `${gone} deleted`,
+        shows: reply,
+      };
+    }
+    return {
+      right: has === had ? 0 : 2,
+      happened: `It has ${entries(1, has)}, as before.`,
+      because: prose`Nothing in the message conflicts with the log, and so nothing is deleted. What
+        follows is only newer.`,
+      decides: reply,
+      label: 'nothing deleted',
+      shows: reply,
+    };
+  },
+
+  next: {
+    ask: 'Who still believes that this server has all of it?',
+    answer: 'The leader. The server had told it so, and the leader counts on it.',
+  },
+};
+
+/** "entry 3", "entries 3 and 4", "entries 3 to 5". */
+function entries(first: number, last: number): string {
+  if (first === last) return `entry ${first}`;
+  return `entries ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
+}
+
+/** The first of a leader's messages that brings only what is there, and less than is there. */
+function overtakenIn(run: Played): TraceEvent | null {
+  const arrived = run.all({ kind: 'deliver', type: 'AppendEntries' });
+  return arrived.find((event) => isOvertaken(event, run)) ?? null;
+}
+
+function isOvertaken(event: TraceEvent, run: Played): boolean {
+  const { prevLogIndex, entries } = fieldsOf(event);
+  if (entries.length === 0) return false;
+  const log = logsIn(run.before(event)).get(event.node);
+  const isThere = entries.every(
+    ({ term }, place) => log?.get(prevLogIndex + 1 + place)?.term === term,
+  );
+  return isThere && log !== undefined && prevLogIndex + entries.length < log.size;
+}
+
+function broughtBy(event: TraceEvent | null): readonly [number, number] {
+  const { prevLogIndex, entries } = event ? fieldsOf(event) : { prevLogIndex: 0, entries: [] };
+  return [prevLogIndex + 1, prevLogIndex + entries.length];
+}
+
+function lastOf(server: string, run: Played): number {
+  return logsIn(run).get(server)?.size ?? 0;
+}
+
+interface AppendFields {
+  readonly prevLogIndex: number;
+  readonly entries: readonly Entry[];
+}
+
+/** See `sim-core/protocols/raft/messages.ts`. */
+function fieldsOf(event: TraceEvent): AppendFields {
+  return event.data as unknown as AppendFields;
+}

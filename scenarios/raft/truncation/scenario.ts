@@ -1,0 +1,75 @@
+/**
+ * One client writes as fast as it is answered, over a network on which a message is late now and
+ * then, and is overtaken. S1 leads first: its timers are the shortest. It dies in the middle of it.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { when } from '../../../sim-core/kernel/script.ts';
+import { crash, THAT_NODE } from '../../../sim-core/network/faults.ts';
+import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
+import {
+  aCommandCommits,
+  committedEntryLost,
+} from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
+import {
+  raftClient,
+  raftServer,
+  register,
+  type RaftOptions,
+} from '../../../sim-core/protocols/raft/index.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf } from '../../vocabulary.ts';
+import { datagrams, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
+import { smallCluster, SUCCESSION } from '../small-cluster.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const RULES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
+  always: { mistake: 'truncates without a conflict' },
+  'on-conflict': {},
+};
+
+/** More than it can write before the run ends. */
+const COMMANDS = 'abcdefghijklmnopqrstuvwxyz';
+
+/** An `AppendEntries` that is overtaken by the next one, which brings an entry more. */
+const LATE = { do: 'drop', from: 'S1', to: 'S3', type: 'AppendEntries', n: 8, copy: 0 } as const;
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: { seed: 24, change: LATE },
+  build,
+  smallest,
+};
+
+function build(variant: string, { late = 200 }: Parameters): Built {
+  const rules = RULES[variant];
+  assert(rules !== undefined, `a way to build ${variant}`);
+  const servers = serversNamed(3);
+  const options = { ...USUAL_TIMES, servers, machine: register(), ...rules };
+  const first = { ...options, electionTimeout: { low: ms(130), high: ms(140) } };
+  const client = {
+    servers,
+    commands: writes([...COMMANDS]),
+    think: { low: ms(0), high: ms(40) },
+    patience: ms(200),
+  };
+  const overtaken = { low: ms(20), high: ms(late) };
+  return {
+    nodes: [
+      raftClient('A', client),
+      ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),
+    ],
+    network: datagrams([{ type: 'reordering', chance: ratio(1, 5), by: overtaken }]),
+    script: [when({ kind: 'fact', type: 'leads' }, crash(THAT_NODE), { after: ms(600) })],
+    claims: claimsOf(lesson, variant, [committedEntryLost(), aCommandCommits(), ...safety()]),
+    ends: ms(1400),
+  };
+}
+
+/** One write, whose AppendEntries may overtake that of the leader's no-op, and a second leader. */
+function smallest(variant: string): Smallest {
+  return smallCluster(build(variant, {}), SUCCESSION);
+}

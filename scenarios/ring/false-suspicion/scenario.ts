@@ -1,0 +1,65 @@
+/**
+ * A wall between the Master and A, and none between A and its work. The variants differ in what a
+ * member that was dropped may still do.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { at } from '../../../sim-core/kernel/script.ts';
+import { heal, partition } from '../../../sim-core/network/faults.ts';
+import { twoMemberListsAtWork } from '../../../sim-core/protocols/ring/claims.ts';
+import {
+  livingMemberDropped,
+  resultRecordedTwice,
+} from '../../../sim-core/protocols/ring/fault-claims.ts';
+import { MASTER, ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
+import { executedTwice, theRingResumes } from '../../../sim-core/protocols/ring/progress-claims.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, inStates, prose, within } from '../../vocabulary.ts';
+import { CONNECTIONS, D_JOINS, dropsD } from '../four-members.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WAYS: Readonly<Record<string, RingOptions['repairs']>> = {
+  drop: { refuses: false, lease: null },
+  'refuse-results': { lease: null },
+  lease: {},
+};
+
+/** More than in other lessons: A is to have enough to do behind the wall. */
+const JOBS = 48;
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest,
+  whyNoSmallest: prose`It rests on time: a member that is dropped has to stop before the others go
+    on without it.`,
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  const repairs = WAYS[variant];
+  assert(repairs !== undefined, `a way to build ${variant}`);
+  const falls = 450 + (parameters['wall'] ?? 2500);
+  return {
+    nodes: ring({ ...D_JOINS, jobs: JOBS, repairs, resize: within(300, 700) }),
+    network: CONNECTIONS,
+    script: [at(ms(450), partition([MASTER], ['A'])), at(ms(falls), heal())],
+    claims: claimsOf(lesson, variant, [
+      livingMemberDropped(),
+      twoMemberListsAtWork(),
+      resultRecordedTwice(null),
+      executedTwice(),
+      theRingResumes(JOBS),
+    ]),
+    ends: ms(falls + 10_000),
+  };
+}
+
+/** For the record of results. When a member that was dropped stops working is a matter of time. */
+function smallest(variant: string): Smallest {
+  return {
+    ...inStates(build(variant, {}), dropsD(WAYS[variant])),
+    claims: [resultRecordedTwice(null)],
+  };
+}

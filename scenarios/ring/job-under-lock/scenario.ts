@@ -1,0 +1,55 @@
+/** D joins A, B and C. B has one thread for SYNC and one for jobs, and a lock around its list. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { deadlock, resizeWaits } from '../../../sim-core/protocols/ring/lock-claims.ts';
+import { ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
+import {
+  ringStoppedForEver,
+  theResizeBegins,
+  theRingResumes,
+} from '../../../sim-core/protocols/ring/progress-claims.ts';
+import type { Threaded } from '../../../sim-core/protocols/ring/threaded.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, within } from '../../vocabulary.ts';
+import { CONNECTIONS, D_JOINS } from '../four-members.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WAYS: Readonly<Record<string, Threaded>> = {
+  'reads-again': { lock: 'RWLock', readsAgain: true },
+  'reads-once': { lock: 'RWLock', readsAgain: false },
+  'reentrant-reads': { lock: 'reentrant reads', readsAgain: true },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant) => build(variant, { ...D_JOINS, resize: within(300, 900) }),
+  /** B alone, and D joins. */
+  smallest: (variant) => ({
+    ...build(variant, {
+      ...{ ...D_JOINS, jobs: 2, members: ['B'], to: ['B', 'D'], resize: within(0, 0) },
+      work: { B: within(4, 4), D: within(0, 0) },
+    }),
+    endless: [],
+    prompt: ['Master>D', 'D>Master', 'B>Master', 'list/wakes', 'call B'],
+  }),
+};
+
+function build(variant: string, options: RingOptions): Built {
+  const threads = WAYS[variant];
+  assert(threads !== undefined, `a way to build ${variant}`);
+  return {
+    nodes: ring({ ...options, cut: 'least', threaded: { B: threads } }),
+    network: CONNECTIONS,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      deadlock(),
+      ringStoppedForEver(),
+      theResizeBegins(),
+      theRingResumes(options.jobs),
+    ]),
+    measures: [resizeWaits()],
+    ends: ms(6000),
+  };
+}

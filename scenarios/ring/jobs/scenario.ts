@@ -1,0 +1,113 @@
+/**
+ * D leaves the ring while there is work. The variants differ in where the Master cuts the jobs, in
+ * how it takes new ones, and in what the record knows.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
+import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import { heal, isolate } from '../../../sim-core/network/faults.ts';
+import { TWELVE_HOURS } from '../../../sim-core/protocols/ring/clock.ts';
+import {
+  handedInOnceRunTwice,
+  resultRecordedTwice,
+} from '../../../sim-core/protocols/ring/fault-claims.ts';
+import {
+  handIn,
+  MASTER,
+  ring,
+  ringClient,
+  ringRecord,
+  type RingOptions,
+} from '../../../sim-core/protocols/ring/index.ts';
+import {
+  executedTwice,
+  stoodStill,
+  theRingResumes,
+} from '../../../sim-core/protocols/ring/progress-claims.ts';
+import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, inStates, prose, within } from '../../vocabulary.ts';
+import { CONNECTIONS, D_JOINS, D_JOINS_A, FOUR, JOBS, THREE } from '../four-members.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+/** Long jobs: a round takes longer than a client is patient. */
+const D_LEAVES: Omit<RingOptions, 'resize'> = {
+  ...D_JOINS,
+  members: FOUR,
+  to: THREE,
+  work: { A: within(480, 520), B: within(730, 770), C: within(600, 650), D: within(480, 520) },
+};
+
+const RECORD = ['R1', 'R2', 'R3'];
+
+interface Way {
+  readonly options: Partial<RingOptions>;
+  readonly clients?: readonly NodeSpec[];
+  readonly script?: readonly ScriptedFault[];
+}
+
+const client = ringClient('Client', {
+  program: handIn({ jobs: 1, think: within(0, 4000), pause: within(400, 500) }),
+});
+
+/** A has just run a job: its result is underway, and does not arrive. */
+const cutOff = when({ kind: 'fact', node: 'A', type: 'executed', nth: 2 }, isolate('A'), {
+  chance: ratio(1, 2),
+});
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'at-the-least': { options: { cut: 'least' } },
+  'at-the-most': { options: { cut: 'most' } },
+  'handed-in-twice': { options: { hasOneThread: true, keys: false }, clients: [client] },
+  'with-a-key': { options: { hasOneThread: true }, clients: [client] },
+  'on-raft': {
+    options: { repairs: { record: RECORD } },
+    script: [cutOff, at(ms(6000), heal())],
+  },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest,
+  whyNoSmallest: prose`A ring that drops a member beside three Raft servers has too many states;
+    ring/false-suspicion searches it with one.`,
+};
+
+function build(variant: string): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { options, clients = [], script = [] } = way;
+  const clock = { ...TWELVE_HOURS, jobs: JOBS };
+  const record = options.repairs ? ringRecord({ clock, members: FOUR, master: MASTER }) : null;
+  return {
+    nodes: [...clients, ...ring({ ...D_LEAVES, ...options, resize: within(600, 1400) })],
+    network: CONNECTIONS,
+    script,
+    claims: claimsOf(lesson, variant, [
+      executedTwice(),
+      handedInOnceRunTwice(),
+      resultRecordedTwice(record),
+      theRingResumes(JOBS),
+    ]),
+    measures: [stoodStill()],
+    ends: ms(16_000),
+  };
+}
+
+/**
+ * D leaves A with three jobs; or with the one of a client that loses its patience once, and asks
+ * once for its result.
+ */
+function smallest(variant: string): Smallest | null {
+  const { options, clients } = WAYS[variant] ?? {};
+  if (options?.repairs) return null;
+  const leaves = { ...D_JOINS_A, members: ['A', 'D'], to: ['A'], jobs: clients ? 0 : 3 };
+  return inStates(build(variant), {
+    nodes: [...(clients ?? []), ...ring({ ...leaves, ...options })],
+    ...(clients ? { budgets: { timeouts: { 'client/patience': 1, 'program/pause': 0 } } } : {}),
+  });
+}

@@ -1,0 +1,107 @@
+/**
+ * The Master dies while D joins. The variants differ in who takes over, and in whether the Master
+ * is dead at all: behind a wall it looks the same.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import { crash, heal, partition } from '../../../sim-core/network/faults.ts';
+import { stoppedBeforePhase2, syncToBelowDone } from '../../../sim-core/protocols/ring/claims.ts';
+import { twoMasters } from '../../../sim-core/protocols/ring/fault-claims.ts';
+import { MASTER, ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
+import {
+  executedTwice,
+  ringStoppedForEver,
+  theResizeBegins,
+  theRingResumes,
+} from '../../../sim-core/protocols/ring/progress-claims.ts';
+import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, inStates, prose, within } from '../../vocabulary.ts';
+import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS, NO_SUSPICION } from '../four-members.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const DEPUTY = 'Deputy';
+
+const dies: readonly ScriptedFault[] = [at(ms(1200), crash(MASTER))];
+
+/** Only these two do not hear each other. */
+const wall: readonly ScriptedFault[] = [
+  at(ms(700), partition([MASTER], [DEPUTY])),
+  at(ms(2500), heal()),
+];
+
+const STANDBY: Partial<RingOptions> = { standby: DEPUTY };
+const ON_RAFT: Partial<RingOptions> = {
+  repairs: { deputies: [DEPUTY], record: ['R1', 'R2', 'R3'] },
+};
+
+interface Way {
+  readonly options: Partial<RingOptions>;
+  readonly script: readonly ScriptedFault[];
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'as-written': { options: {}, script: dies },
+  standby: { options: STANDBY, script: dies },
+  'standby-behind-a-wall': { options: STANDBY, script: wall },
+  'on-raft': { options: ON_RAFT, script: dies },
+  'on-raft-behind-a-wall': { options: ON_RAFT, script: wall },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: { seed: 4, change: { do: 'fault', at: ms(1500), fault: crash('R1') } },
+  build,
+  smallest,
+  whyNoSmallest: prose`It rests on time: the Deputy takes over after a silence, and the Master’s
+    signs of life never end.`,
+};
+
+function build(variant: string): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  return {
+    nodes: ring({ ...D_JOINS, ...way.options, resize: within(400, 900) }),
+    network: CONNECTIONS,
+    script: way.script,
+    claims: claimsOf(lesson, variant, [
+      ringStoppedForEver(),
+      twoMasters(),
+      stoppedBeforePhase2(),
+      syncToBelowDone(),
+      executedTwice(),
+      theRingResumes(JOBS),
+      theResizeBegins(),
+    ]),
+    ends: ms(8000),
+  };
+}
+
+/**
+ * One job. The Deputy does not hear the Master, which is as if that were dead, and takes over at
+ * any moment. One server keeps the record: to the ring, Raft's three are like one.
+ */
+function smallest(variant: string): Smallest | null {
+  const options = WAYS[variant]?.options;
+  if (variant === 'as-written') return inStates(build(variant), { nodes: ring(D_JOINS_A) });
+  if (variant === 'standby') return null;
+  return inStates(build(variant), {
+    nodes: ring({
+      ...D_JOINS_A,
+      jobs: 1,
+      ...(options === ON_RAFT ? { repairs: { deputies: [DEPUTY] } } : options),
+    }),
+    script: [],
+    endless: [
+      ...NO_SUSPICION,
+      'master/alive',
+      'master/again',
+      `${MASTER}>${DEPUTY}`,
+      `${DEPUTY}>${MASTER}`,
+    ],
+    budgets: { timeouts: { [`${DEPUTY}/master/silence`]: 1, 'master/silence': 0 } },
+    but: ['ring-stopped-for-ever'],
+  });
+}

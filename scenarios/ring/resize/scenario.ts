@@ -1,0 +1,93 @@
+/**
+ * D joins A, B and C. The variants differ in the phases in which the Master waits for all answers,
+ * or in who has to stand still; and in whether a connection breaks under a SYNC.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { when } from '../../../sim-core/kernel/script.ts';
+import {
+  resumedMeetsUnsynchronised,
+  stoppedBeforePhase2,
+  twoMemberListsAtWork,
+} from '../../../sim-core/protocols/ring/claims.ts';
+import { MASTER, ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
+import {
+  executedTwice,
+  jobNeverRun,
+  masterBelievesAllIsWell,
+  memberStandsForEver,
+  stoodStill,
+  theResizeBegins,
+} from '../../../sim-core/protocols/ring/progress-claims.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, inStates, within } from '../../vocabulary.ts';
+import { CONNECTIONS, D_JOINS, D_JOINS_A, NO_SUSPICION, syncToA } from '../four-members.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
+  'as-written': { waitsIn: [1, 2, 3] },
+  'the-advice': { waitsIn: [1, 2] },
+  // It does not wait for answers: it gives the members some time.
+  'first-only': { waitsIn: [1], pause: within(50, 550) },
+  'what-moves': { stops: 'those concerned' },
+  repaired: { repairs: {} },
+};
+
+const LOSSY = '-lossy';
+
+/** In each phase, when the Master sends A its SYNC: whether it is lost is luck. */
+const breaks = ([1, 2, 3] as const).map((phase) =>
+  when(syncToA(phase), { type: 'reset', between: [MASTER, 'A'] }, { chance: ratio(1, 4) }),
+);
+
+/** The same without luck: each strikes. */
+const BREAKS = breaks.map(({ chance: _, ...always }) => always);
+
+/** SYNC 2: A's connection breaks with it, and stands again before SYNC 3. */
+const loseTheList = { do: 'drop', from: MASTER, to: 'A', type: 'SYNC', n: 1, copy: 0 } as const;
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: { seed: 1, change: loseTheList },
+  build: (variant) => build(variant, { ...D_JOINS, resize: within(300, 700) }),
+  /** The repaired Master says things again, when nothing else happens: its orders have no end. */
+  smallest: (variant) =>
+    variant.startsWith('repaired')
+      ? inStates(build(variant, D_JOINS_A), {
+          endless: NO_SUSPICION,
+          patient: ['master/again'],
+          ...(variant.endsWith(LOSSY) ? { script: BREAKS } : {}),
+        })
+      : {
+          ...build(variant, { ...D_JOINS_A, jobs: variant.endsWith(LOSSY) ? 2 : 3 }),
+          endless: [],
+          // No fault strikes D, and what it says changes nothing for A.
+          prompt: ['Master>D', 'D>Master'],
+        },
+};
+
+function build(variant: string, options: RingOptions): Built {
+  const isLossy = variant.endsWith(LOSSY);
+  const way = WAYS[isLossy ? variant.slice(0, -LOSSY.length) : variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  return {
+    nodes: ring({ ...options, ...way }),
+    network: CONNECTIONS,
+    script: isLossy ? breaks : [],
+    claims: claimsOf(lesson, variant, [
+      stoppedBeforePhase2(),
+      resumedMeetsUnsynchronised(),
+      twoMemberListsAtWork(),
+      memberStandsForEver(),
+      masterBelievesAllIsWell(),
+      jobNeverRun(options.jobs),
+      executedTwice(),
+      theResizeBegins(),
+    ]),
+    measures: [stoodStill()],
+    ends: ms(6000),
+  };
+}

@@ -1,0 +1,57 @@
+/** D is counted as a member and may not listen yet. The variants differ in how long it is given. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
+import {
+  ringStoppedForEver,
+  theResizeBegins,
+  theRingResumes,
+} from '../../../sim-core/protocols/ring/progress-claims.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, within } from '../../vocabulary.ts';
+import { CONNECTIONS, D_JOINS } from '../four-members.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
+  sleep: {},
+  handshake: { gathers: true },
+};
+
+const SUBSCRIPTION = { node: 'D', part: 'member', timer: 'subscribe', key: '', n: 0 };
+const soon = { do: 'hurry', at: ms(200), ...SUBSCRIPTION } as const;
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: { seed: 5, change: soon },
+  build: (variant) =>
+    build(variant, { ...D_JOINS, listens: { D: within(100, 600) }, resize: within(500, 500) }),
+  /** A is alone, and D joins it, whenever it likes. */
+  smallest: (variant) => ({
+    ...build(variant, {
+      ...D_JOINS,
+      ...{ jobs: 1, members: ['A'], to: ['A', 'D'], resize: within(0, 0) },
+      ...{ work: { A: within(0, 0), D: within(0, 0) }, listens: { D: within(0, 0) } },
+    }),
+    endless: [],
+    // What A does, and when, changes nothing for D.
+    prompt: ['Master>A', 'A>Master:RESULT'],
+  }),
+};
+
+function build(variant: string, options: RingOptions): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  return {
+    nodes: ring({ ...options, ...way }),
+    network: CONNECTIONS,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      ringStoppedForEver(),
+      theRingResumes(options.jobs),
+      theResizeBegins(),
+    ]),
+    ends: ms(7000),
+  };
+}

@@ -1,0 +1,98 @@
+/**
+ * What A answers may come late, or twice. The variants differ in how the Master tells an answer of
+ * this round from an old one.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import { heal, oneWay } from '../../../sim-core/network/faults.ts';
+import type { Network } from '../../../sim-core/network/rules.ts';
+import {
+  resumedMeetsUnsynchronised,
+  stoppedBeforePhase2,
+  syncToBelowDone,
+  twoMemberListsAtWork,
+} from '../../../sim-core/protocols/ring/claims.ts';
+import { MASTER, ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
+import {
+  executedTwice,
+  theResizeBegins,
+  theRingResumes,
+} from '../../../sim-core/protocols/ring/progress-claims.ts';
+import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, inStates, prose, within } from '../../vocabulary.ts';
+import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS, NO_SUSPICION, syncToA } from '../four-members.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const givesUp = { after: ms(1000), again: ms(200) };
+
+const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
+  'no-number': { givesUp },
+  'any-answer': { counts: 'anything' },
+  'number-alone': { givesUp, numbersRounds: true },
+  epoch: { repairs: {} },
+};
+
+/** SYNC 2 may be lost on its way to A. A Master that never gives up would wait for ever then. */
+const WALL: readonly ScriptedFault[] = [
+  when(syncToA(2), oneWay([MASTER], ['A']), { chance: ratio(1, 4) }),
+  when({ kind: 'partition' }, heal(), { after: ms(20) }),
+];
+
+/** Each answer takes a way of its own: an old one may come after a new one, and one twice. */
+const ANSWERS: Network = {
+  links: 'unordered',
+  rules: [
+    { type: 'latency', latency: { shape: 'uniform', ...within(1, 10) } },
+    ...[{ from: 'A', to: MASTER }].flatMap((between) => [
+      { type: 'reordering', chance: ratio(1, 3), by: within(900, 1400), ...between } as const,
+      { type: 'duplication', chance: ratio(1, 3), ...between } as const,
+    ]),
+  ],
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest,
+  whyNoSmallest: prose`It rests on time: only A’s answers come twice, and every other message
+    arrives within 10 ms.`,
+};
+
+function build(variant: string): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  return {
+    nodes: ring({ ...D_JOINS, ...way, resize: within(300, 700) }),
+    network: ANSWERS,
+    script: way.counts === 'anything' ? [] : WALL,
+    claims: claimsOf(lesson, variant, [
+      stoppedBeforePhase2(),
+      syncToBelowDone(),
+      resumedMeetsUnsynchronised(),
+      twoMemberListsAtWork(),
+      executedTwice(),
+      theRingResumes(JOBS),
+      theResizeBegins(),
+    ]),
+    ends: ms(10_000),
+  };
+}
+
+/**
+ * The Master gives up once, at any moment, and A's connection may break with SYNC 2. Over
+ * connections an answer comes late, but not twice: the mistake of `any-answer` would not show.
+ */
+function smallest(variant: string): Smallest | null {
+  if (variant === 'any-answer') return null;
+  return inStates(build(variant), {
+    nodes: ring({ ...D_JOINS_A, ...WAYS[variant] }),
+    network: CONNECTIONS,
+    script: [when(syncToA(2), { type: 'reset', between: [MASTER, 'A'] })],
+    endless: NO_SUSPICION,
+    budgets: { timeouts: { 'master/patience': 1, 'master/again': 1 } },
+  });
+}

@@ -1,0 +1,79 @@
+/** C asks a server that dies once; D asks when it is back. The variants are how C waits. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import { at, when } from '../../../sim-core/kernel/script.ts';
+import { crash, restart } from '../../../sim-core/network/faults.ts';
+import {
+  anotherIsServed,
+  answeredOrGivenUp,
+  threeSendsAtMost,
+  waitsForEver,
+} from '../../../sim-core/protocols/rpc/claims.ts';
+import {
+  BACKOFF,
+  LAZY_PIRATE,
+  rpcClient,
+  rpcServer,
+  type ClientOptions,
+} from '../../../sim-core/protocols/rpc/index.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { connectAtOnce } from '../orders.ts';
+
+const WAYS: Readonly<Record<string, Pick<ClientOptions, 'patience' | 'speaks'>>> = {
+  'no-time-out': { patience: [] },
+  'missing-frame': { patience: [], speaks: 'DEALER' },
+  'lazy-pirate': { patience: LAZY_PIRATE },
+  backoff: { patience: BACKOFF },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant, parameters) => build(variant, parameters),
+  /** The server may die at any moment, and is back at any later one. */
+  smallest: (variant) => {
+    const dies = [at(0, crash('S')), when({ kind: 'crash' }, restart('S'))];
+    return {
+      ...build(variant, { away: 300 }, LAZY_PIRATE),
+      script: variant === 'missing-frame' ? [] : dies,
+      endless: [],
+      patient: ['client/patience'],
+      prompt: [...connectAtOnce('C', 'S'), ...connectAtOnce('D', 'S'), 'D>S', 'S>D'],
+    };
+  },
+};
+
+/** @param patience D's; left out: it waits as long as it takes */
+function build(
+  variant: string,
+  parameters: Parameters,
+  patience: ClientOptions['patience'] = [],
+): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const away = ms(parameters['away'] ?? 300);
+  const servers = ['S'];
+  return {
+    nodes: [
+      rpcClient('C', { servers, think: { low: 0, high: ms(200) }, ...way }),
+      rpcServer('S', { work: { takes: [{ low: ms(50), high: ms(100) }] } }),
+      rpcClient('D', { servers, think: { low: ms(350), high: ms(450) }, patience }),
+    ],
+    network: calmConnections,
+    script:
+      variant === 'missing-frame'
+        ? []
+        : [at(ms(120), crash('S')), when({ kind: 'crash' }, restart('S'), { after: away })],
+    claims: claimsOf(lesson, variant, [
+      waitsForEver(),
+      // The longest of the two: 2.5, 5 and 10 s, and a quarter more.
+      answeredOrGivenUp(seconds(22)),
+      anotherIsServed('D'),
+      threeSendsAtMost(),
+    ]),
+    ends: seconds(25),
+  };
+}

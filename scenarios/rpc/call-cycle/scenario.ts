@@ -1,0 +1,57 @@
+/** Two services, each with one thread and an `f` that needs the other’s `g`. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import { bothAsk, deadlock } from '../../../sim-core/protocols/rpc/cycle-claims.ts';
+import {
+  clientGivesUp,
+  givesUpAgain,
+  waitsForEver,
+} from '../../../sim-core/protocols/rpc/claims.ts';
+import { rpcPeer, type PeerOptions } from '../../../sim-core/protocols/rpc/index.ts';
+import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { connectAtOnce } from '../orders.ts';
+
+const WAYS: Readonly<Record<string, PeerOptions['waiting']>> = {
+  crossed: 'blocks',
+  'time-outs': 'gives up',
+  'serves-meanwhile': 'serves meanwhile',
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  // With time-outs both try again.
+  build: (variant) => build(variant, variant === 'time-outs' ? 2 : 1),
+  smallest: (variant) => ({
+    ...build(variant, 1),
+    endless: [],
+    patient: ['peer/patience'],
+    prompt: connectAtOnce('A', 'B'),
+  }),
+};
+
+function build(variant: string, turns: number): Built {
+  const waiting = WAYS[variant];
+  assert(waiting !== undefined, `a way to build ${variant}`);
+  const pace = { turns, rest: { low: 0, high: ms(500) }, work: { low: ms(100), high: ms(200) } };
+  const both = ['A', 'B'];
+  return {
+    nodes: [
+      rpcPeer('A', { asks: 'B', waiting, ...pace }),
+      rpcPeer('B', { asks: 'A', waiting, ...pace }),
+    ],
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      deadlock(),
+      clientGivesUp(),
+      givesUpAgain(),
+      bothAsk(both),
+      waitsForEver(),
+    ]),
+    ends: seconds(40),
+  };
+}

@@ -1,0 +1,99 @@
+/** C asks for an effect, and again where it hears nothing. The variants are what S remembers. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import { crash, restart } from '../../../sim-core/network/faults.ts';
+import { answeredOrGivenUp, waitsForEver } from '../../../sim-core/protocols/rpc/claims.ts';
+import {
+  rpcClient,
+  rpcServer,
+  rpcThreads,
+  type ServerOptions,
+} from '../../../sim-core/protocols/rpc/index.ts';
+import {
+  executedIfAcknowledged,
+  neverExecuted,
+  noneExecutedTwice,
+} from '../../../sim-core/protocols/rpc/retry-claims.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+import { connectAtOnce } from '../orders.ts';
+
+const WAYS: Readonly<Record<string, NonNullable<ServerOptions['remembers']> | 'threads'>> = {
+  'at-least-once': 'nothing',
+  'key-in-memory': 'in memory',
+  'key-with-the-effect': 'with the effect',
+  'at-most-once': 'before the work',
+  'two-at-a-time': 'threads',
+};
+
+const begins: Pattern = { kind: 'step', node: 'S', enters: 'busy' };
+const ends: Pattern = { kind: 'fact', node: 'S', type: 'executed' };
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant, parameters) => build(variant, parameters, 3),
+  smallest: (variant) => ({
+    ...build(variant, { slow: 0 }, variant === 'two-at-a-time' ? 1 : 2),
+    ...(variant === 'two-at-a-time' ? patienceRunsOut : serverDies),
+    endless: [],
+    prompt: connectAtOnce('C', 'S'),
+  }),
+};
+
+/** Two threads race only if the work may take longer than C waits. */
+const patienceRunsOut = { script: [] };
+
+/** It may die twice, at any moments, and come back at any later ones, but before C gives up. */
+const serverDies = {
+  script: [
+    ...[at(0, crash('S')), at(0, crash('S'))],
+    when({ kind: 'crash' }, restart('S'), { times: 2 }),
+  ],
+  patient: ['client/patience'],
+};
+
+function build(variant: string, parameters: Parameters, requests: number): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const slow = {
+    chance: ratio(parameters['slow'] ?? 10, 100),
+    takes: { low: seconds(3), high: seconds(4) },
+  };
+  const work = { takes: [{ low: ms(200), high: ms(400) }], slow };
+  const [server, at] =
+    way === 'threads'
+      ? [rpcThreads('S', { work, remembers: true }), 'S/router']
+      : [rpcServer('S', { work, remembers: way }), 'S/rep'];
+  return {
+    nodes: [rpcClient('C', { servers: [at], requests, think: { low: 0, high: ms(200) } }), server],
+    network: calmConnections,
+    script: way === 'threads' ? [] : crashes(),
+    claims: claimsOf(lesson, variant, [
+      noneExecutedTwice(),
+      neverExecuted(),
+      executedIfAcknowledged(),
+      answeredOrGivenUp(ms(7500)),
+      waitsForEver(),
+    ]),
+    ends: seconds(30),
+  };
+}
+
+/**
+ * One time in ten the server dies just after its work, and one in ten in the middle of it: that
+ * twice at most, so that the third send is served.
+ */
+function crashes(): readonly ScriptedFault[] {
+  const chance = ratio(1, 10);
+  return [
+    when(begins, crash('S'), { chance, after: ms(100), times: 2 }),
+    when(ends, crash('S'), { chance, times: 9 }),
+    when({ kind: 'crash' }, restart('S'), { after: ms(300), times: 9 }),
+  ];
+}

@@ -1,0 +1,117 @@
+/** A asks for something long, B for something short; the variants are how they are served. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import type { Range } from '../../../sim-core/base/integers.ts';
+import { ms, seconds, type Micros } from '../../../sim-core/base/time.ts';
+import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
+import { pirateQueue, pirateWorker } from '../../../sim-core/protocols/pirate/index.ts';
+import {
+  answerForAnother,
+  longestWaitOf,
+  shortRequestsWait,
+} from '../../../sim-core/protocols/rpc/busy-claims.ts';
+import { answeredOrGivenUp, threeSendsAtMost } from '../../../sim-core/protocols/rpc/claims.ts';
+import {
+  rpcClient,
+  rpcServer,
+  rpcThreads,
+  type Work,
+} from '../../../sim-core/protocols/rpc/index.ts';
+import { proxy } from '../../../sim-core/protocols/zeromq/proxy.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, inStates } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  /** The socket of S that clients ask. */
+  readonly at: string;
+  /** S, and its workers if it has some. */
+  readonly server: (work: Work, workers: readonly string[]) => readonly NodeSpec[];
+}
+
+const SIMPLE = { pattern: 'simple' } as const;
+
+const WAYS: Readonly<Record<string, Way>> = {
+  rep: { at: 'S/rep', server: (work) => [rpcServer('S', { work })] },
+  'round-robin': {
+    at: 'S/frontend',
+    server: (work, workers) => {
+      const socket = { connects: ['S/backend'] };
+      return [proxy('S'), ...workers.map((name) => rpcServer(name, { work, socket }))];
+    },
+  },
+  'ready-list': {
+    at: 'S/frontend',
+    server: (work, workers) => [
+      pirateQueue('S', SIMPLE),
+      ...workers.map((name) => pirateWorker(name, { queue: 'S', work, ...SIMPLE })),
+    ],
+  },
+  threads: { at: 'S/router', server: (work) => [rpcThreads('S', { work })] },
+  'shared-socket': {
+    at: 'S/router',
+    server: (work) => [rpcThreads('S', { work, shareSocket: true })],
+  },
+};
+
+const SHORT = exactly(ms(20));
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  /**
+   * Only for what can go wrong in an order of events: threads that mix their answers. The rest is
+   * about how long some wait, and where orders are tried no time passes.
+   */
+  smallest: (variant) => {
+    if (wayOf(variant).at !== 'S/router')
+      return inStates(built(variant, USUAL, 1), {
+        endless: ['queue/poll', 'socket/rcvtimeo'],
+        patient: ORDERS.patient,
+      });
+    return { ...built(variant, USUAL, 1), endless: [], ...ORDERS };
+  },
+};
+
+const ORDERS = { patient: ['client/patience'], prompt: ['S>A', 'S>B'] };
+
+const USUAL = { work: 1000, workers: 2 };
+
+function build(variant: string, parameters: Parameters): Built {
+  return built(variant, { ...USUAL, ...parameters }, 4);
+}
+
+function wayOf(variant: string): Way {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  return way;
+}
+
+/** @param requests how many B makes */
+function built(variant: string, parameters: typeof USUAL, requests: number): Built {
+  const { at, server } = wayOf(variant);
+  const work = { takes: [SHORT], for: { A: exactly(ms(parameters.work)) } };
+  const workers = Array.from({ length: parameters.workers }, (_, place) => `W${place + 1}`);
+  return {
+    nodes: [
+      rpcClient('A', { servers: [at], think: { low: 0, high: ms(1800) } }),
+      rpcClient('B', { servers: [at], requests, think: { low: 0, high: ms(400) } }),
+      ...server(work, workers),
+    ],
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      shortRequestsWait('B', ms(150)),
+      answerForAnother(),
+      threeSendsAtMost(),
+      // Three sends, and after each as long again if a wrong answer came.
+      answeredOrGivenUp(seconds(15)),
+    ]),
+    measures: [longestWaitOf('B')],
+  };
+}
+
+function exactly(micros: Micros): Range {
+  return { low: micros, high: micros };
+}

@@ -1,0 +1,84 @@
+/** FlowAPI asks FlowMachine, and so does another. The variants are the keys on both sides. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import { waitsForEver } from '../../../sim-core/protocols/rpc/claims.ts';
+import {
+  flowApiIsAnswered,
+  refusedInSilence,
+  strangerIsServed,
+} from '../../../sim-core/protocols/rpc/door-claims.ts';
+import { rpcClient, rpcServer } from '../../../sim-core/protocols/rpc/index.ts';
+import type { SocketOptions } from '../../../sim-core/protocols/zeromq/index.ts';
+import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, inStates } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+type Keys = NonNullable<SocketOptions['keys']>;
+
+interface Way {
+  readonly server: Partial<Keys>;
+  readonly api: Partial<Keys>;
+  readonly other: { readonly name: string; readonly keys: Partial<Keys> };
+}
+
+const SERVER: Partial<Keys> = { own: 'FlowMachine’s' };
+const API: Partial<Keys> = { own: 'FlowAPI’s', server: 'FlowMachine’s' };
+
+/** It has made a key of its own. The server’s public key is no secret. */
+const STRANGER = 'Stranger';
+const withAnyKey = { name: STRANGER, keys: { own: 'any', server: 'FlowMachine’s' } };
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'no-keys': { server: {}, api: {}, other: { name: STRANGER, keys: {} } },
+  keys: { server: SERVER, api: API, other: withAnyKey },
+  'allow-list': { server: { ...SERVER, allowed: ['FlowAPI’s'] }, api: API, other: withAnyKey },
+  'wrong-key': {
+    server: { ...SERVER, allowed: ['FlowAPI’s'] },
+    api: API,
+    // The same program, set up once more: one letter of the server’s key is wrong.
+    other: { name: 'FlowAPI 2', keys: { own: 'FlowAPI’s', server: 'FlowNachine’s' } },
+  },
+};
+
+export const scenario: Scenario = { lesson, question, build, smallest };
+
+function build(variant: string): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { server, api, other } = way;
+  const asks = (keys: Partial<Keys>) => {
+    return {
+      ...{ servers: ['FlowMachine'], think: { low: 0, high: ms(200) }, patience: [] },
+      socket: { keys: keysOf(keys) },
+    };
+  };
+  return {
+    nodes: [
+      rpcClient('FlowAPI', asks(api)),
+      rpcServer('FlowMachine', {
+        work: { takes: [{ low: ms(50), high: ms(100) }] },
+        socket: { keys: keysOf(server) },
+      }),
+      rpcClient(other.name, asks(other.keys)),
+    ],
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      strangerIsServed(STRANGER),
+      refusedInSilence(),
+      waitsForEver(),
+      flowApiIsAnswered('FlowAPI'),
+    ]),
+    ends: seconds(2),
+  };
+}
+
+/** As it is. A client with the wrong key would connect again for ever, and is promised nothing. */
+function smallest(variant: string): Smallest | null {
+  return variant === 'wrong-key' ? null : inStates(build(variant));
+}
+
+function keysOf(keys: Partial<Keys>): Keys {
+  return { own: '', server: '', allowed: null, ...keys };
+}

@@ -1,0 +1,185 @@
+/**
+ * Clients, a queue and two workers. What befalls them depends on the story: the queue restarts, a
+ * worker is slow, or nothing does.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio, type Range } from '../../../sim-core/base/integers.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
+import { when } from '../../../sim-core/kernel/script.ts';
+import { crash, restart } from '../../../sim-core/network/faults.ts';
+import {
+  executedTwice,
+  jobGivenToABusyWorker,
+  jobGivenToAGhost,
+  workersWaitForEver,
+} from '../../../sim-core/protocols/pirate/claims.ts';
+import {
+  pirateQueue,
+  pirateWorker,
+  type QueueOptions,
+  type WorkerOptions,
+} from '../../../sim-core/protocols/pirate/index.ts';
+import { answeredOrGivenUp } from '../../../sim-core/protocols/rpc/claims.ts';
+import { rpcClient, type ClientOptions, type Work } from '../../../sim-core/protocols/rpc/index.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, prose } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  /** What happens, whatever is done about it. */
+  readonly mishap: 'none' | 'the queue restarts' | 'a worker is slow';
+  readonly queue?: QueueOptions;
+  readonly worker?: Pick<WorkerOptions, 'pattern' | 'afterSilence'>;
+}
+
+const SIMPLE = { pattern: 'simple' } as const;
+
+/** Where heartbeats list no worker, a busy one gets no second job, and the story is another. */
+const RENEW = { heartbeatsList: false };
+
+const WAYS: Readonly<Record<string, Way>> = {
+  simple: { mishap: 'the queue restarts', queue: SIMPLE, worker: SIMPLE },
+  ghost: { mishap: 'the queue restarts' },
+  'next-worker': { mishap: 'the queue restarts', queue: { mandatory: true } },
+  'same-socket': { mishap: 'the queue restarts', worker: { afterSilence: 'same socket' } },
+  'heartbeats-list': { mishap: 'none' },
+  'heartbeats-renew': { mishap: 'none', queue: RENEW },
+  slow: { mishap: 'a worker is slow', queue: RENEW },
+  keys: { mishap: 'a worker is slow', queue: { ...RENEW, keys: true } },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest,
+  whyNoSmallest: prose`It rests on time: a worker gives the queue up after a silence, and their
+    heartbeats never end.`,
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  const way = wayOf(variant);
+  const isRestarted = way.mishap === 'the queue restarts';
+  const away = ms(parameters['away'] ?? 3500);
+  return {
+    nodes: [...(isRestarted ? BEFORE_AND_AFTER : BUSY), ...poolOf(way, POOL.workers)],
+    network: calmConnections,
+    script: isRestarted ? restartAfterA(away) : [],
+    claims: claimsFor(variant),
+    ends: way.mishap === 'none' ? seconds(8) : seconds(19),
+  };
+}
+
+function wayOf(variant: string): Way {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  return way;
+}
+
+const POOL = { queue: 'Q', workers: ['W1', 'W2'] };
+
+const BUSY = ['A', 'B', 'C'].map((name) => client(name, { requests: 4, think: upTo(1000) }));
+
+/** The queue dies when A has been served. It is back, or soon will be, when B asks. */
+const BEFORE_AND_AFTER = [
+  client('A', { think: upTo(1000) }),
+  client('B', { think: { low: ms(4000), high: ms(11_000) } }),
+];
+
+function client(name: string, options: Omit<ClientOptions, 'servers'>): NodeSpec {
+  return rpcClient(name, { servers: ['Q/frontend'], ...options });
+}
+
+function restartAfterA(away: number) {
+  return [
+    when({ kind: 'end', node: 'A' }, crash('Q')),
+    when({ kind: 'crash' }, restart('Q'), { after: away }),
+  ];
+}
+
+const WORK = { takes: [{ low: ms(200), high: ms(400) }] };
+
+/** `ppworker.py` calls it a CPU overload. */
+const SLOW: Work = {
+  ...WORK,
+  slow: { chance: ratio(1, 30), takes: { low: seconds(3), high: seconds(3) } },
+};
+
+function poolOf({ mishap, queue, worker }: Way, workers: readonly string[]): readonly NodeSpec[] {
+  const work = mishap === 'a worker is slow' ? SLOW : WORK;
+  return [
+    pirateQueue('Q', queue),
+    ...workers.map((name) => pirateWorker(name, { queue: 'Q', work, ...worker })),
+  ];
+}
+
+function claimsFor(variant: string) {
+  return claimsOf(lesson, variant, [
+    workersWaitForEver(POOL),
+    jobGivenToAGhost(POOL),
+    jobGivenToABusyWorker(POOL),
+    executedTwice(),
+    answeredOrGivenUp(ms(7500)),
+  ]);
+}
+
+function upTo(millis: number): Range {
+  return { low: 0, high: ms(millis) };
+}
+
+/**
+ * Null where a worker has to give the queue up: only time can make it, and where orders are tried
+ * none passes. So no side is silent for too long there, either.
+ */
+function smallest(variant: string): Smallest | null {
+  const way = wayOf(variant);
+  const usual = {
+    network: calmConnections,
+    claims: claimsFor(variant),
+    endless: ['socket/rcvtimeo', 'queue/poll'],
+  };
+  if (way.queue === SIMPLE) return { ...usual, ...oneAsksLater(way) };
+  if (way.mishap === 'the queue restarts') return null;
+  return { ...usual, ...(way.mishap === 'none' ? threeJobs(way) : oneJobAskedTwice(way)) };
+}
+
+type Small = Omit<Smallest, 'network' | 'claims' | 'endless'>;
+
+/** The queue restarts when one client has been served, and then the other one asks. */
+function oneAsksLater(way: Way): Small {
+  const clients = ['A', 'B'].map((name) => client(name, { think: upTo(100) }));
+  return {
+    nodes: [...clients, ...poolOf(way, ['W1'])],
+    script: [when({ kind: 'end' }, crash('Q')), when({ kind: 'crash' }, restart('Q'))],
+    patient: ['client/patience', 'client/think'],
+    prompt: ['Q>A', 'Q>B', 'A>Q', 'B>Q'],
+  };
+}
+
+/** One worker, whose heartbeat is due when it has done the first of them. */
+function threeJobs(way: Way): Small {
+  const heartbeatIsDue = { type: 'clockStep', node: 'W1', by: seconds(1) } as const;
+  return {
+    nodes: [
+      client('A', { requests: 2, think: upTo(100) }),
+      client('B', { think: upTo(100) }),
+      ...poolOf(way, ['W1']),
+    ],
+    script: [when({ kind: 'step', node: 'W1', enters: 'busy' }, heartbeatIsDue)],
+    patient: ['client/patience'],
+    prompt: ['Q>A', 'Q>B', 'A>Q', 'B>Q', 'Q>W1'],
+  };
+}
+
+/** A may lose its patience at any moment, and once. */
+function oneJobAskedTwice(way: Way): Small {
+  const patience = [upTo(100), upTo(100)];
+  return {
+    nodes: [client('A', { think: upTo(100), patience }), ...poolOf(way, POOL.workers)],
+    script: [],
+    patient: ['client/think'],
+    prompt: ['Q>A', 'A>Q'],
+  };
+}

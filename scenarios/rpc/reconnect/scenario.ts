@@ -1,0 +1,72 @@
+/** C asks one question after the other, and the server is away for a while. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import { at, when } from '../../../sim-core/kernel/script.ts';
+import { crash, restart } from '../../../sim-core/network/faults.ts';
+import { waitsForEver } from '../../../sim-core/protocols/rpc/claims.ts';
+import { LAZY_PIRATE, rpcClient, rpcServer } from '../../../sim-core/protocols/rpc/index.ts';
+import type { ClientOptions } from '../../../sim-core/protocols/rpc/index.ts';
+import {
+  lateReplyTaken,
+  responseAfterReconnect,
+  sentAfterGivingUp,
+} from '../../../sim-core/protocols/rpc/retry-claims.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { connectAtOnce } from '../orders.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WAYS: Readonly<Record<string, Pick<ClientOptions, 'renews' | 'socket'>>> = {
+  relaxed: { renews: false, socket: { relaxed: true } },
+  correlated: { renews: false, socket: { relaxed: true, correlate: true } },
+  'fresh-socket': { renews: true },
+  'fresh-and-lingering': { renews: true, socket: { linger: -1 } },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant, parameters) => build(variant, parameters, 5),
+  /** The server may die at any moment and come back at any later one; C asks twice. */
+  smallest: (variant) => {
+    const built = build(variant, { away: 3000 }, 2);
+    return {
+      ...built,
+      script: [at(0, crash('S')), when({ kind: 'crash' }, restart('S'))],
+      // It may come back when C has no question left.
+      claims: built.claims.filter(({ kind }) => kind !== 'eventually'),
+      endless: [],
+      prompt: [...connectAtOnce('C', 'S'), 'client/think'],
+    };
+  },
+};
+
+function build(variant: string, parameters: Parameters, requests: number): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const [once = { low: 0, high: 0 }] = LAZY_PIRATE;
+  return {
+    nodes: [
+      rpcClient('C', {
+        ...{ servers: ['S'], requests, think: { low: 0, high: seconds(1) } },
+        // It does not ask again: after 2.5 s it has another question. Nor does it look at numbers.
+        ...{ patience: [once], compares: false },
+        ...way,
+      }),
+      rpcServer('S', { work: { takes: [{ low: ms(200), high: ms(600) }] } }),
+    ],
+    network: calmConnections,
+    script: [
+      at(seconds(1), crash('S')),
+      when({ kind: 'crash' }, restart('S'), { after: ms(parameters['away'] ?? 3000) }),
+    ],
+    claims: claimsOf(lesson, variant, [
+      lateReplyTaken(),
+      sentAfterGivingUp(),
+      responseAfterReconnect(),
+      waitsForEver(),
+    ]),
+    ends: seconds(20),
+  };
+}

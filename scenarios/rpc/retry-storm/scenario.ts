@@ -1,0 +1,74 @@
+/** Many clients ask a slow server at once, and ask again. The variants are how long they wait. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import {
+  clientGivesUp,
+  someAreAnswered,
+  waitsForEver,
+} from '../../../sim-core/protocols/rpc/claims.ts';
+import {
+  BACKOFF,
+  LAZY_PIRATE,
+  rpcClient,
+  rpcServer,
+  DOUBLED,
+} from '../../../sim-core/protocols/rpc/index.ts';
+import type { ClientOptions } from '../../../sim-core/protocols/rpc/index.ts';
+import { longestCall, timesWorked } from '../../../sim-core/protocols/rpc/measures.ts';
+import {
+  doneTooLate,
+  executedIfAcknowledged,
+} from '../../../sim-core/protocols/rpc/retry-claims.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, inStates, prose } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WAYS: Readonly<Record<string, Pick<ClientOptions, 'patience' | 'saysUntil'>>> = {
+  fixed: { patience: LAZY_PIRATE },
+  backoff: { patience: DOUBLED },
+  jitter: { patience: BACKOFF },
+  deadline: { patience: LAZY_PIRATE, saysUntil: true },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest,
+  whyNoSmallest: prose`It rests on time: on how long clients wait, compared with how long the server
+    works for all of them.`,
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const clients = Array.from({ length: parameters['clients'] ?? 6 }, (_, n) => `C${n + 1}`);
+  return {
+    nodes: [
+      rpcServer('S', { work: { takes: [{ low: ms(910), high: ms(950) }] } }),
+      ...clients.map((name) =>
+        rpcClient(name, { servers: ['S'], think: { low: 0, high: ms(50) }, ...way }),
+      ),
+    ],
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      clientGivesUp(),
+      doneTooLate(),
+      executedIfAcknowledged(),
+      waitsForEver(),
+      someAreAnswered(),
+    ]),
+    measures: [timesWorked(), longestCall()],
+    ends: seconds(60),
+  };
+}
+
+/**
+ * One client, which loses its patience at any moment. Whether it has to is a matter of
+ * time.
+ */
+function smallest(variant: string): Smallest {
+  return inStates(build(variant, { clients: 1 }), { but: ['client-gives-up', 'done-too-late'] });
+}

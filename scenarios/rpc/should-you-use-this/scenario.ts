@@ -1,0 +1,150 @@
+/** Ten clients with one job each, the same faults, and four ways to build it. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import { ms, seconds } from '../../../sim-core/base/time.ts';
+import { leftOut } from '../../../sim-core/checkers/measure.ts';
+import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
+import { crash, restart } from '../../../sim-core/network/faults.ts';
+import { counter, raftClient, raftServer } from '../../../sim-core/protocols/raft/index.ts';
+import {
+  answeredOrGivenUp,
+  someAreAnswered,
+  waitsForEver,
+} from '../../../sim-core/protocols/rpc/claims.ts';
+import {
+  httpClient,
+  httpServer,
+  LAZY_PIRATE,
+  rpcClient,
+  rpcServer,
+} from '../../../sim-core/protocols/rpc/index.ts';
+import {
+  doneTwice,
+  longestCall,
+  neverAnswered,
+  neverDone,
+} from '../../../sim-core/protocols/rpc/measures.ts';
+import { noneExecutedTwice } from '../../../sim-core/protocols/rpc/retry-claims.ts';
+import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, inStates, prose } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const CLIENTS = Array.from({ length: 10 }, (_, n) => `C${n + 1}`);
+
+/** The last one comes when the server is back in any case. */
+function thinks(client: string) {
+  return client === 'C10' ? { low: ms(1800), high: ms(1900) } : { low: 0, high: ms(1500) };
+}
+
+/** 0.2 s, and one in ten 3 s. */
+const WORK = {
+  takes: [{ low: ms(200), high: ms(200) }],
+  slow: { chance: ratio(1, 10), takes: { low: seconds(3), high: seconds(3) } },
+};
+
+const RAFT = ['S', 'S2', 'S3'];
+
+const BUILDS: Readonly<Record<string, () => readonly NodeSpec[]>> = {
+  'req-and-rep': () => [
+    rpcServer('S', { work: WORK }),
+    ...CLIENTS.map((name) =>
+      rpcClient(name, { servers: ['S'], think: thinks(name), patience: [] }),
+    ),
+  ],
+  'lazy-pirate': () => [
+    rpcServer('S', { work: WORK }),
+    ...CLIENTS.map((name) =>
+      rpcClient(name, { servers: ['S'], think: thinks(name), patience: LAZY_PIRATE }),
+    ),
+  ],
+  'thread-per-request': () => [
+    httpServer('S', WORK),
+    ...CLIENTS.map((name) => httpClient(name, 'S', thinks(name))),
+  ],
+  'raft-with-sessions': () => [
+    ...RAFT.map((name) =>
+      raftServer(name, {
+        ...{ servers: RAFT, machine: counter(), heartbeat: ms(50) },
+        electionTimeout: { low: ms(150), high: ms(300) },
+      }),
+    ),
+    ...CLIENTS.map((name) =>
+      raftClient(name, {
+        ...{ servers: RAFT, commands: [{ op: 'add', by: 1 }], key: 'jobs' },
+        ...{ think: thinks(name), patience: ms(500) },
+      }),
+    ),
+  ],
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest,
+  whyNoSmallest: prose`It rests on time: Raft answers once an election is not disturbed, and its
+    timers never come to rest.`,
+};
+
+function build(variant: string): Built {
+  const nodes = BUILDS[variant];
+  assert(nodes !== undefined, `a way to build ${variant}`);
+  const isRaft = variant === 'raft-with-sessions';
+  const where = isRaft ? 'in one server’s life' : 'anywhere';
+  // There the work is left out.
+  const wait = isRaft ? leftOut(longestCall(), 'not compared') : longestCall();
+  return {
+    nodes: nodes(),
+    network: calmConnections,
+    script: faults(),
+    claims: claimsOf(lesson, variant, [
+      waitsForEver(),
+      noneExecutedTwice(where),
+      someAreAnswered(),
+      answeredOrGivenUp(ms(7500)),
+    ]),
+    measures: [neverAnswered(), neverDone(), doneTwice(where), wait],
+    ends: seconds(12),
+  };
+}
+
+/** One client, and S may die once. Raft elects two leaders at most, and its client asks twice. */
+function smallest(variant: string): Smallest {
+  const built = build(variant);
+  const nodes = built.nodes.filter(({ name }) => name === 'C1' || !CLIENTS.includes(name));
+  if (variant !== 'raft-with-sessions')
+    return inStates(built, {
+      nodes,
+      script: [at(0, crash('S')), when({ kind: 'crash' }, restart('S'))],
+    });
+  const elections = { 'S/raft/electionTimeout': 1, 'S2/raft/electionTimeout': 1 };
+  return inStates(built, {
+    nodes,
+    script: [],
+    endless: ['S>S3', 'S3>S'],
+    budgets: { timeouts: { ...elections, 'client/think': 1, 'client/patience': 1, '*': 0 } },
+    but: ['waits-for-ever'],
+  });
+}
+
+/** The server dies under its sixth request, and a connection under one in fifty messages. */
+function faults(): readonly ScriptedFault[] {
+  const breaks = CLIENTS.flatMap((client) => {
+    const reset = { type: 'reset', between: [client, 'S'] } as const;
+    return [
+      ...REQUESTS.map((type) => when({ kind: 'send', node: client, type }, reset, ODDS)),
+      ...REPLIES.map((type) => when({ kind: 'send', node: 'S', peer: client, type }, reset, ODDS)),
+    ];
+  });
+  const dies = REQUESTS.map((type) =>
+    when({ kind: 'deliver', node: 'S', type, nth: 6 }, crash('S'), { after: ms(50) }),
+  );
+  return [...dies, when({ kind: 'crash' }, restart('S'), { after: ms(300) }), ...breaks];
+}
+
+const REQUESTS = ['request', 'ClientRequest'];
+const REPLIES = ['reply', 'ClientReply'];
+
+const ODDS = { chance: ratio(1, 50), times: 99, after: 500 };

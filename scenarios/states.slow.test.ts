@@ -1,0 +1,71 @@
+/** The search through states, held against real runs of every lesson. */
+import { describe, expect, it } from 'vitest';
+import { coverageOf } from '../sim-core/explore/states/coverage.ts';
+import { searchAll } from '../sim-core/explore/states/search.ts';
+import { builtOf, run } from '../sim-core/run/run.ts';
+import { stepsRun } from '../sim-core/run/steps.ts';
+import { countOrders, countPaths, walksBesideRuns } from '../sim-core/testing/paths.ts';
+import { SCENARIOS } from './all.ts';
+
+const scenario = (id: string) => SCENARIOS.find(({ lesson }) => lesson.id === id)!;
+
+describe('paths through states are as many as orders, and as many of them are violated', () => {
+  it.each([
+    ['a crash of the server', { crashes: 1, mortal: ['server'] }],
+    ['a loss, which breaks its connection', { losses: 1 }],
+  ])('with %s', (_, budgets) => {
+    const whole = scenario('store/put-versus-update').smallest!('both-update')!;
+    const config = { ...whole, nodes: whole.nodes.filter(({ name }) => name !== 'B'), budgets };
+    const paths = countPaths(config);
+    expect(paths.runs).toBeGreaterThan(countPaths({ ...config, budgets: {} }).runs);
+    expect(countOrders(config, 3000)).toEqual(paths);
+  });
+
+  it('924 orders of two clients are 94 states', () => {
+    const config = scenario('store/put-versus-update').smallest!('both-update')!;
+    expect(countPaths(config).runs).toBe(924);
+    const coverage = coverageOf(scenario('store/put-versus-update'), {
+      variant: 'both-update',
+      parameters: {},
+    });
+    expect(coverage.report().known?.states).toBe(94);
+  });
+});
+
+describe('what a search finds of a smallest configuration', () => {
+  const all = SCENARIOS.flatMap((one) =>
+    one.lesson.variants.flatMap(({ id }) => (one.smallest?.(id) ? [[one.lesson.id, id, one]] : [])),
+  );
+  const lengths = ({ findings }) => findings.map(({ outcome, steps }) => steps?.length ?? outcome);
+
+  it.each(all)('%s, %s', (id, variant, one) => {
+    const config = one.smallest(variant);
+    const options = { seed: 1, endsAtViolation: true, depth: 12 };
+    const report = searchAll(config, { ...options, symmetry: true });
+    for (const { claim, steps } of report.findings.filter((found) => found.steps)) {
+      const plain = { scenario: id, variant, parameters: {}, seed: 1, interventions: [] };
+      // Each shortest path, followed by the real kernel and with time, ends in violated; so it
+      // does loosely, as a test that was kept follows it.
+      for (const isLoose of [false, true]) {
+        const spec = stepsRun(plain, steps, { smallest: true });
+        const { verdicts, notApplied } = run(one, spec, { isLoose });
+        expect(notApplied).toEqual([]);
+        expect(verdicts.find((its) => its.claim === claim)).toMatchObject({
+          outcome: 'violated',
+        });
+      }
+    }
+    // Symmetry changes no answer.
+    if (report.isSymmetric) expect(lengths(searchAll(config, options))).toEqual(lengths(report));
+  });
+});
+
+describe('a walk through states, with faults, ends where a real run along it does', () => {
+  it.each(SCENARIOS)('$lesson.id', (one) => {
+    const built = builtOf(one, { variant: one.lesson.variants[0]!.id, parameters: {} });
+    const config = { ...built, endless: [], budgets: { crashes: 2, losses: 1, duplicates: 1 } };
+    for (const { searched, real } of walksBesideRuns(config, 8, 80)) {
+      expect(searched).toEqual(real);
+    }
+  });
+});

@@ -1,0 +1,64 @@
+/** A looks at a car and buys it later; meanwhile B takes it away, and C brings another one. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { conflictRefused, storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
+import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
+import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
+import { lookAndTake } from '../../../sim-core/protocols/store/programs/look-and-take.ts';
+import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
+import { fooled } from '../../../sim-core/protocols/store/taking-claims.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+/** What the entry holds: at first, after B’s swap, after C’s. */
+const CARS: Readonly<Record<string, readonly [string, string, string]>> = {
+  'value-only': ['roadster', 'sedan', 'roadster'],
+  versioned: ['roadster 1', 'sedan 2', 'roadster 3'],
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest: (variant) => ({
+    ...build(variant, { think: 0 }),
+    endless: ['store/timeout'],
+    prompt: ['server>A', 'server>B', 'server>C'],
+  }),
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  const cars = CARS[variant];
+  assert(cars !== undefined, `a way to build ${variant}`);
+  const [first, second, third] = cars;
+  const contents = { car: first };
+  const buy = {
+    alias: 'car',
+    wanted: first,
+    content: 'sold to A',
+    how: 'compare_and_swap',
+  } as const;
+  const think = ms(parameters['think'] ?? 0);
+  const swap = (comparand: string, content: string) => {
+    const request = { type: 'compare_and_swap', alias: 'car', content, comparand } as const;
+    return errands([{ after: { low: 0, high: ms(60) }, request }]);
+  };
+  return {
+    nodes: [
+      storeClient('A', 'server', [lookAndTake(buy, { start: ms(20), think })]),
+      storeServer('server', contents),
+      storeClient('B', 'server', [swap(first, second)]),
+      storeClient('C', 'server', [swap(second, third)]),
+    ],
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      fooled(),
+      conflictRefused(),
+      everybodyIsAnswered(['A', 'B', 'C']),
+      storeIsLinearizable(contents),
+    ]),
+  };
+}

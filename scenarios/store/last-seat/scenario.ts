@@ -1,0 +1,78 @@
+/** One seat is left, and two want it; the variants are how they take it. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import { when } from '../../../sim-core/kernel/script.ts';
+import type { Fault } from '../../../sim-core/network/faults.ts';
+import { conflictRefused, storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
+import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
+import {
+  lookAndTake,
+  type LookAndTake,
+} from '../../../sim-core/protocols/store/programs/look-and-take.ts';
+import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
+import {
+  bookedTwice,
+  refusedByOwnBooking,
+} from '../../../sim-core/protocols/store/taking-claims.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { connectionBreaks } from '../broken-connections.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const SEAT = 'seat 14c';
+
+/** Where a seat is put, there is no entry for a free one. */
+const WAYS: Readonly<Record<string, Pick<LookAndTake, 'how' | 'wanted'>>> = {
+  'look-think-update': { how: 'update', wanted: 'free' },
+  'put-per-seat': { how: 'put', wanted: null },
+  'compare-and-swap': { how: 'compare_and_swap', wanted: 'free' },
+  'put-answer-lost': { how: 'put', wanted: null },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  /** Where answers are lost, that to A’s first booking is, or it arrives just before. */
+  smallest: (variant) => ({
+    ...build(variant, { think: 0 }),
+    script: isLossy(variant) ? [when(SECOND_ANSWER, RESET)] : [],
+    endless: isLossy(variant) ? [] : ['store/timeout'],
+    patient: ['store/timeout'],
+    prompt: isLossy(variant) ? ['server>B'] : [],
+  }),
+};
+
+const SECOND_ANSWER: Pattern = { kind: 'send', node: 'server', peer: 'A', nth: 2 };
+const RESET: Fault = { type: 'reset', between: ['A', 'server'] };
+
+function isLossy(variant: string): boolean {
+  return variant === 'put-answer-lost';
+}
+
+function build(variant: string, parameters: Parameters): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const contents = way.wanted === null ? {} : { [SEAT]: way.wanted };
+  const times = { start: ms(200), think: ms(parameters['think'] ?? 0) };
+  const client = (name: string) => {
+    const program = lookAndTake({ ...way, alias: SEAT, content: name }, times);
+    return storeClient(name, 'server', [program], ms(100));
+  };
+  const often = { answers: ratio(1, 5) };
+  return {
+    nodes: [client('A'), storeServer('server', contents), client('B')],
+    network: calmConnections,
+    script: isLossy(variant) ? ['A', 'B'].flatMap((who) => connectionBreaks(who, often)) : [],
+    claims: claimsOf(lesson, variant, [
+      bookedTwice(),
+      refusedByOwnBooking(),
+      conflictRefused(),
+      everybodyIsAnswered(['A', 'B']),
+      storeIsLinearizable(contents),
+    ]),
+  };
+}

@@ -1,0 +1,66 @@
+/** A wants an entry, and its connection breaks now and then; the variants are what it does then. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { at } from '../../../sim-core/kernel/script.ts';
+import { storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
+import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
+import { insist, type Insistence } from '../../../sim-core/protocols/store/programs/insist.ts';
+import {
+  clientKnowsInTheEnd,
+  everybodyIsAnswered,
+  noReplyIsNoFailure,
+  refusedByOwnPut,
+  retryUndoesAnother,
+} from '../../../sim-core/protocols/store/reply-claims.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { connectionBreaks } from '../broken-connections.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WAYS: Readonly<Record<string, Pick<Insistence, 'write' | 'onSilence'>>> = {
+  'retry-put': { write: 'put', onSilence: 'write again' },
+  'token-and-get': { write: 'put', onSilence: 'look' },
+  'retry-update': { write: 'update', onSilence: 'write again' },
+};
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  /** A’s connection breaks twice, at any moments; A gives up waiting when all else is quiet. */
+  smallest: (variant) => ({
+    ...build(variant, { patience: 100 }),
+    script: [1, 2].map(() => at(0, { type: 'reset', between: ['A', 'server'] })),
+    endless: [],
+    patient: ['store/timeout'],
+    prompt: ['server>B'],
+  }),
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const patience = ms(parameters['patience'] ?? 100);
+  const a = insist({ ...way, alias: 'car', content: 'roadster', think: ms(20) });
+  const b = insist({ ...way, alias: 'car', content: 'sedan', think: ms(100) });
+  const often = ratio(1, parameters['breaks'] ?? 5);
+  return {
+    nodes: [
+      storeClient('A', 'server', [a], patience),
+      storeServer('server', {}),
+      storeClient('B', 'server', [b], patience),
+    ],
+    network: calmConnections,
+    script: connectionBreaks('A', { requests: often, answers: often }),
+    claims: claimsOf(lesson, variant, [
+      refusedByOwnPut(),
+      clientKnowsInTheEnd(),
+      retryUndoesAnother(),
+      noReplyIsNoFailure(),
+      everybodyIsAnswered(['A', 'B']),
+      storeIsLinearizable({}),
+    ]),
+  };
+}

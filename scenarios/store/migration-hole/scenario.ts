@@ -1,0 +1,75 @@
+/**
+ * A node joins a hive while A updates one of the entries that it is to have, and B puts it. The
+ * variants differ in what the newcomer does first: join, or get its entries.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { crash } from '../../../sim-core/network/faults.ts';
+import {
+  acknowledgedUpdateLost,
+  everyoneIsAnswered,
+  neverTwoSuccessfulPuts,
+  presentEntryNotFound,
+} from '../../../sim-core/protocols/store/hive-claims.ts';
+import { hiveClient, hiveNode, type Migration } from '../../../sim-core/protocols/store/index.ts';
+import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, inStates } from '../../vocabulary.ts';
+import { CHECKS, NO_SUSPICION, RESTS_ONCE, within } from '../hive.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const MIGRATIONS: Readonly<Record<string, Migration>> = {
+  'join-first': 'join, then pull',
+  'copy-then-join': 'copy, then join',
+  'copy-hand-over-join': 'copy, hand over, join',
+  'try-again': 'join, refuse, pull',
+};
+
+/** In the order in which they move. */
+const contents = { bike: 'tandem', boat: 'canoe', bus: 'coach', car: 'roadster' };
+
+/** All entries are N1's, until N3 joins. */
+const ids = { N1: 5_000, N2: 15_000, N3: 65_000 };
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: { seed: 1, change: { do: 'fault', at: 66_000, fault: crash('N1') } },
+  build,
+  smallest,
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  const migration = MIGRATIONS[variant];
+  assert(migration !== undefined, `a way to build ${variant}`);
+  const hive = { founders: ['N1', 'N2'], ids, contents, stabilization: CHECKS, migration };
+  const think = within(0, parameters['think'] ?? 100);
+  const get = { after: within(0, 30), request: { type: 'get', alias: 'car' } } as const;
+  const update = { type: 'update', alias: 'car', content: 'sedan' } as const;
+  const put = { type: 'put', alias: 'car', content: 'coupe' } as const;
+  // No client should fail because it gave up too soon: that is another lesson.
+  const client = { nodes: ['N2'], attempts: 20, backoff: within(5, 10) };
+  return {
+    nodes: [
+      hiveClient('A', errands([{ after: think, request: update }, get]), client),
+      ...hive.founders.map((name) => hiveNode(name, hive)),
+      hiveNode('N3', hive, { contact: 'N2', joins: within(20, 20) }),
+      hiveClient('B', errands([{ after: think, request: put }, get]), client),
+    ],
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      presentEntryNotFound(contents),
+      acknowledgedUpdateLost(contents),
+      neverTwoSuccessfulPuts(contents),
+      everyoneIsAnswered({ A: 2, B: 2 }),
+    ]),
+    ends: ms(300),
+  };
+}
+
+/** As it is, without the nodes' checks of each other. */
+function smallest(variant: string): Smallest {
+  return inStates(build(variant, {}), { endless: NO_SUSPICION, budgets: RESTS_ONCE });
+}

@@ -1,0 +1,97 @@
+/**
+ * A updates an entry. Then its node dies, and a little later the next one: where a replica would be
+ * if there is one. The variants differ in how many nodes have the entry; in the last one only the
+ * node with the replica dies, just before the update.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import type { Range } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import { crash } from '../../../sim-core/network/faults.ts';
+import {
+  acknowledgedUpdateLost,
+  everyoneIsAnswered,
+  presentEntryNotFound,
+  writesDoNotWait,
+} from '../../../sim-core/protocols/store/hive-claims.ts';
+import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
+import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, prose } from '../../vocabulary.ts';
+import { within } from '../hive.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  readonly replication: number;
+  /** When A updates, and how long after the answer it reads. */
+  readonly writes: Range;
+  readonly reads: (gap: number) => Range;
+  readonly deaths: (gap: number) => readonly ScriptedFault[];
+  /** From the first death to the end, in milliseconds. */
+  readonly lasts: (gap: number) => number;
+}
+
+const FIRST = 100;
+
+const bothDie: Omit<Way, 'replication'> = {
+  writes: within(0, 30),
+  reads: (gap) => within(gap + 400, gap + 400),
+  deaths: (gap) => [at(ms(FIRST), crash('N1')), at(ms(FIRST + gap), crash('N2'))],
+  lasts: (gap) => gap + 500,
+};
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'two-copies': { replication: 2, ...bothDie },
+  'one-copy': { replication: 1, ...bothDie },
+  'four-copies': { replication: 4, ...bothDie },
+  'replica-down': {
+    replication: 2,
+    writes: within(FIRST + 5, FIRST + 15),
+    reads: () => within(20, 20),
+    deaths: () => [at(ms(FIRST), crash('N2'))],
+    lasts: () => 400,
+  },
+};
+
+const contents = { car: 'roadster' };
+
+/** `car` is at 63 993, and so N1’s; its replicas are on N2, on N3, on N4. */
+const ids = { N1: 10_000, N2: 25_000, N3: 40_000, N4: 55_000 };
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  whyNoSmallest: prose`It rests on a script and on time: two nodes die, and the others’ checks
+    notice the first before the second.`,
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const gap = parameters['gap'] ?? 200;
+  const stabilization = { least: ms(50), most: ms(50) };
+  const { replication } = way;
+  const hive = { founders: ['N1', 'N2', 'N3', 'N4'], ids, contents, stabilization, replication };
+  const program = errands([
+    { after: way.writes, request: { type: 'update', alias: 'car', content: 'sedan' } },
+    { after: way.reads(gap), request: { type: 'get', alias: 'car' } },
+  ]);
+  const patience = { timeout: ms(500), attempts: 20, backoff: within(20, 40) };
+  return {
+    nodes: [
+      hiveClient('A', program, { nodes: ['N4', 'N3'], ...patience }),
+      ...hive.founders.map((name) => hiveNode(name, hive)),
+    ],
+    network: calmConnections,
+    script: way.deaths(gap),
+    claims: claimsOf(lesson, variant, [
+      presentEntryNotFound(contents),
+      acknowledgedUpdateLost(contents),
+      writesDoNotWait(),
+      everyoneIsAnswered({ A: 2 }),
+    ]),
+    ends: ms(FIRST + way.lasts(gap)),
+  };
+}

@@ -1,0 +1,69 @@
+/** Each client changes a price of its own. Do both changes survive? */
+import { ms } from '../../../sim-core/base/time.ts';
+import { beforeOrAfter, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
+import type { HowOften, Question } from '../../../sim-core/run/question.ts';
+import { drop, prose } from '../../vocabulary.ts';
+import { arrival, otherOf } from '../arrivals.ts';
+
+const often: HowOften = {
+  ask: 'In how many of 100 runs is one of the new prices missing?',
+  counts: [1, 2],
+  yes: 'lost a new price',
+  no: 'had both new prices',
+};
+
+export const question: Question = {
+  stop: { kind: 'deliver', node: 'server' },
+
+  ask: () => ({
+    text: prose`A changes the price of tea, and B changes the price of milk. The till reads both a
+      little later. How many new prices will it find?`,
+    choices: [
+      { text: 'both', because: 'They change different things.' },
+      { text: 'one', because: 'One may write over what the other wrote.' },
+      { text: 'none', because: 'Two changes at once are refused.' },
+    ],
+  }),
+
+  tell(run) {
+    const read = run.all({ kind: 'end', node: 'till' });
+    const found = read.map((event) => saidIn(event, 'value')).join(', ');
+    const prices = ['tea 3', 'milk 2'].filter((price) => found.includes(price));
+    const first = run.first({ kind: 'fact', type: 'committed' });
+    const writer = arrival(run, 'A', 'update')?.at === first?.at ? 'A' : 'B';
+    const other = otherOf(writer);
+    const look = arrival(run, other, 'get');
+    const looked = beforeOrAfter(look, first);
+    const isOwn = run.variant !== 'everybody';
+    return {
+      right: 2 - prices.length,
+      happened:
+        prices.length === 2
+          ? 'It found both new prices.'
+          : `It found only one: *${prices.join('')}*.`,
+      because: isOwn
+        ? 'Each price has an entry of its own, and only one client writes it.'
+        : prices.length === 2
+          ? `${other} read the list ${looked} ${writer}’s new one had arrived.`
+          : prose`${other} had read the list ${looked} ${writer}’s arrived, and wrote the old
+            price of ${writer === 'A' ? 'tea' : 'milk'} back.`,
+      decides: look ?? first,
+      label: isOwn ? 'an entry of its own' : `${other} reads the list`,
+      shows: read.at(-1) ?? null,
+      measure: timeFrom(first, look),
+    };
+  },
+
+  often: (variant) =>
+    variant === 'everybody'
+      ? {
+          ...often,
+          by: { title: 'When the second client read the list, from the first write', unit: 'ms' },
+        }
+      : often,
+  next: {
+    ask: 'Which one message, moved, would save both prices?',
+    answer: 'A’s `get`, 10 ms later. Then it finds B’s new price in the list.',
+    change: { ...drop('A', 'server', 'get'), do: 'delay', by: ms(10) },
+  },
+};

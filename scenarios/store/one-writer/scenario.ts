@@ -1,0 +1,109 @@
+/** Two set a price each, and a till reads them; the variants are who writes which entry. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Part } from '../../../sim-core/kernel/part.ts';
+import { at } from '../../../sim-core/kernel/script.ts';
+import type { Fault } from '../../../sim-core/network/faults.ts';
+import { storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
+import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
+import { amend } from '../../../sim-core/protocols/store/programs/amend.ts';
+import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
+import { insist } from '../../../sim-core/protocols/store/programs/insist.ts';
+import { everyChangeArrives } from '../../../sim-core/protocols/store/purpose-claims.ts';
+import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
+import { lostSilently, updateLost } from '../../../sim-core/protocols/store/update-claims.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { connectionBreaks } from '../broken-connections.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  /** One list that all clients write, or an entry for each price. */
+  readonly entries: 'list' | 'each its own';
+  readonly answersGetLost?: true;
+  /** What keeps the number of orders small, where all are tried. */
+  readonly orders: Pick<Smallest, 'endless' | 'patient' | 'prompt'>;
+}
+
+const PATIENT_TILL = ['program/pause'];
+
+const WAYS: Readonly<Record<string, Way>> = {
+  everybody: {
+    entries: 'list',
+    orders: { endless: ['store/timeout'], patient: PATIENT_TILL },
+  },
+  'one-producer': {
+    entries: 'each its own',
+    orders: { endless: ['store/timeout'], prompt: ['server>A', 'server>B', 'server>till'] },
+  },
+  'answers-lost': {
+    entries: 'each its own',
+    answersGetLost: true,
+    orders: {
+      endless: [],
+      patient: ['store/timeout', ...PATIENT_TILL],
+      prompt: ['server>B', 'server>till'],
+    },
+  },
+};
+
+const LIST = { prices: 'tea 2, milk 1' };
+const OWN = { tea: 'tea 2', milk: 'milk 1' };
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  /** Where answers are lost, A’s connection breaks twice, at any moments. */
+  smallest: (variant) => ({
+    ...build(variant, {}),
+    script: wayOf(variant).answersGetLost ? [1, 2].map(() => at(0, BREAK)) : [],
+    ...wayOf(variant).orders,
+  }),
+};
+
+const BREAK: Fault = { type: 'reset', between: ['A', 'server'] };
+
+function build(variant: string, parameters: Parameters): Built {
+  const way = wayOf(variant);
+  const think = ms(parameters['think'] ?? 0);
+  const start = ms(60);
+  const setting = (alias: keyof typeof OWN, to: string): Part =>
+    way.entries === 'list'
+      ? amend({ alias: 'prices', from: OWN[alias], to, start, think })
+      : insist({ alias, content: to, write: 'update', onSilence: 'write again', think: start });
+  const contents = way.entries === 'list' ? LIST : OWN;
+  // The till looks when both lists are written: 110 ms and the time that a change takes.
+  const changed = way.entries === 'list' ? think + ms(110) : 0;
+  const later = { low: Math.max(ms(130), changed), high: Math.max(ms(130), changed) };
+  const looks = Object.keys(contents).map((alias, n) => ({
+    after: n === 0 ? later : { low: 0, high: 0 },
+    request: { type: 'get', alias } as const,
+  }));
+  const often = { answers: ratio(1, 3) };
+  return {
+    nodes: [
+      storeClient('A', 'server', [setting('tea', 'tea 3')], ms(50)),
+      storeServer('server', contents),
+      storeClient('B', 'server', [setting('milk', 'milk 2')], ms(50)),
+      storeClient('till', 'server', [errands(looks)]),
+    ],
+    network: calmConnections,
+    script: way.answersGetLost ? ['A', 'B'].flatMap((who) => connectionBreaks(who, often)) : [],
+    claims: claimsOf(lesson, variant, [
+      lostSilently(),
+      updateLost(),
+      everyChangeArrives('till', ['tea 3', 'milk 2']),
+      everybodyIsAnswered(['A', 'B']),
+      storeIsLinearizable(contents),
+    ]),
+  };
+}
+
+function wayOf(variant: string): Way {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  return way;
+}

@@ -1,0 +1,142 @@
+/** Two clients, and an entry that is their lock; the variants are what befalls them. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import { when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import { crash, THAT_NODE, type Fault } from '../../../sim-core/network/faults.ts';
+import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
+import {
+  lockNeverFree,
+  refusedByOwnLock,
+  removedAnothersLock,
+  twoHolders,
+} from '../../../sim-core/protocols/store/lock-claims.ts';
+import { lock, type Locking } from '../../../sim-core/protocols/store/programs/lock.ts';
+import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { connectionBreaks } from '../broken-connections.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way extends Pick<Locking, 'release' | 'onSilence'> {
+  /** What befalls them: the first who has the lock may die, or connections break. */
+  readonly trouble: 'none' | 'a death' | 'breaks';
+  readonly expires: boolean;
+}
+
+const plain: Way = { release: 'remove', onSilence: 'put again', trouble: 'none', expires: false };
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'owner-dies': { ...plain, trouble: 'a death' },
+  'put-and-remove': plain,
+  'expiry-and-remove': { ...plain, trouble: 'a death', expires: true },
+  'expiry-and-remove-if': { ...plain, trouble: 'a death', expires: true, release: 'remove_if' },
+  'put-again': { ...plain, trouble: 'breaks' },
+  'look-and-remove-if': {
+    ...{ release: 'remove_if', onSilence: 'look' },
+    ...{ trouble: 'breaks', expires: false },
+  },
+};
+
+/** How often each takes the lock, how often it asks in vain, and what befalls them. */
+interface Course extends Pick<Locking, 'turns' | 'tries'> {
+  readonly script: readonly ScriptedFault[];
+}
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant, parameters) => build(variant, parameters, usual),
+  smallest: (variant) => ({
+    ...build(variant, { work: 80, expiry: 50 }, smallest),
+    endless: [],
+    ...leastChoice(variant),
+  }),
+};
+
+const hasIt: Pattern = { kind: 'fact', type: 'holds' };
+
+function usual({ trouble, expires }: Way, expiry: number): Course {
+  switch (trouble) {
+    case 'none':
+      return { turns: 1, tries: 8, script: [] };
+    case 'a death': {
+      const dies = when(hasIt, crash(THAT_NODE), { chance: ratio(1, 3), after: ms(2) });
+      const tries = expires ? Math.max(8, triesUntil(expiry)) : 8;
+      return { turns: 1, tries, script: [dies] };
+    }
+    case 'breaks': {
+      const often = { answers: ratio(1, 10) };
+      const script = ['A', 'B'].flatMap((client) => connectionBreaks(client, often));
+      return { turns: 2, tries: 12, script };
+    }
+  }
+}
+
+/**
+ * A may die at any moment while it has the lock; up to two answers to A are lost. Where the lock
+ * expires no client dies: it is enough that work may take longer than the lock lasts.
+ */
+function smallest({ trouble, expires }: Way): Course {
+  if (expires) return { turns: 1, tries: 2, script: [] };
+  if (trouble === 'none') return { turns: 2, tries: 4, script: [] };
+  if (trouble === 'a death') {
+    return { turns: 1, tries: 2, script: [when({ ...hasIt, node: 'A' }, crash('A'))] };
+  }
+  const answer: Pattern = { kind: 'send', node: 'server', peer: 'A' };
+  const breaks: Fault = { type: 'reset', between: ['A', 'server'] };
+  return { turns: 2, tries: 2, script: [when(answer, breaks, { times: 2 })] };
+}
+
+/** What keeps the orders few; answers are prompt where it makes no difference to anybody else. */
+function leastChoice(variant: string): Pick<Smallest, 'patient' | 'prompt'> {
+  const { trouble, expires } = WAYS[variant] ?? plain;
+  const patient = ['program/again', 'store/timeout'];
+  if (expires || trouble === 'none') return { patient, prompt: ['server>A', 'server>B'] };
+  if (trouble === 'a death') return { patient, prompt: ['server>B'] };
+  // Work may last longer than anybody waits for an answer.
+  return { patient: [...patient, 'program/work'], prompt: ['server>B'] };
+}
+
+/** @param expiry how long a lock lasts that expires, in milliseconds */
+type CourseOf = (way: Way, expiry: number) => Course;
+
+/** A client that was refused asks again after at least so many milliseconds. */
+const SOONEST = 20;
+
+/** So many that a client is still asking when a lock of so many milliseconds has expired. */
+function triesUntil(expiry: number): number {
+  return Math.ceil(expiry / SOONEST) + 2;
+}
+
+function build(variant: string, parameters: Parameters, courseOf: CourseOf): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { release, onSilence, expires } = way;
+  const expiry = parameters['expiry'] ?? 50;
+  const { turns, tries, script } = courseOf(way, expiry);
+  const lasts = expires ? { expires: ms(expiry) } : {};
+  const pace = {
+    rest: { low: 0, high: ms(40) },
+    work: { low: 0, high: ms(parameters['work'] ?? 120) },
+    again: { low: ms(SOONEST), high: ms(40) },
+  };
+  const client = (name: string) => {
+    const locking = { alias: 'lock', token: name, release, onSilence, turns, tries, ...lasts };
+    return storeClient(name, 'server', [lock(locking, pace)], ms(50));
+  };
+  return {
+    nodes: [client('A'), storeServer('server', {}, { expiry: expires }), client('B')],
+    network: calmConnections,
+    script,
+    claims: claimsOf(lesson, variant, [
+      twoHolders(),
+      removedAnothersLock(),
+      lockNeverFree(),
+      refusedByOwnLock(),
+      everybodyIsAnswered(['A', 'B']),
+    ]),
+  };
+}

@@ -1,0 +1,78 @@
+/**
+ * The node with the replica of an entry was away while A updated it. It comes back with what its
+ * disk had, and B reads, from either node in turn. The variants differ in when a replica may be
+ * read.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { at } from '../../../sim-core/kernel/script.ts';
+import { crash, restart } from '../../../sim-core/network/faults.ts';
+import { readsTheNewest } from '../../../sim-core/protocols/store/claims.ts';
+import { everyoneIsAnswered, found } from '../../../sim-core/protocols/store/hive-claims.ts';
+import {
+  hiveClient,
+  hiveNode,
+  type ReadsReplicas,
+} from '../../../sim-core/protocols/store/index.ts';
+import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, drop, prose } from '../../vocabulary.ts';
+import { within } from '../hive.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const READS: Readonly<Record<string, ReadsReplicas>> = {
+  balanced: 'always',
+  'after-restabilisation': 'once restabilised',
+};
+
+const contents = { car: 'roadster' };
+
+/** `car` is at 63 993, and so N1’s; its replica is on N2. */
+const ids = { N1: 10_000, N2: 30_000, N3: 50_000 };
+
+const AWAY = ms(10);
+const BACK = ms(260);
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: {
+    seed: 4,
+    change: { ...drop('B', 'N1', 'find_successor'), do: 'deliver', at: 280_308 },
+  },
+  build,
+  whyNoSmallest: prose`It rests on a script: a node is away until the others have given it up,
+    misses an update, and comes back.`,
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  const readsReplicas = READS[variant];
+  assert(readsReplicas !== undefined, `a way to build ${variant}`);
+  const pause = parameters['pause'] ?? 60;
+  const hive = {
+    ...{ founders: ['N1', 'N2', 'N3'], ids, contents, replication: 2, readsReplicas },
+    stabilization: { least: ms(50), most: ms(50) },
+  };
+  const update = { type: 'update', alias: 'car', content: 'sedan' } as const;
+  const get = { type: 'get', alias: 'car' } as const;
+  const client = { nodes: ['N1'], attempts: 20, backoff: within(10, 20) };
+  const again = { after: within(0, pause), request: get };
+  const first = { after: within(250, 350), request: get };
+  return {
+    nodes: [
+      hiveClient('A', errands([{ after: within(150, 160), request: update }]), client),
+      ...hive.founders.map((name) => hiveNode(name, hive)),
+      hiveClient('B', errands([first, again, again]), { ...client, replicas: 2 }),
+    ],
+    network: calmConnections,
+    script: [at(AWAY, crash('N2')), at(BACK, restart('N2'))],
+    claims: claimsOf(lesson, variant, [
+      readsTheNewest(),
+      found(['B']),
+      everyoneIsAnswered({ A: 1, B: 3 }),
+    ]),
+    // B's last read may begin two pauses after its first, and is to be answered.
+    ends: ms(Math.max(650, 530 + 2 * pause)),
+  };
+}

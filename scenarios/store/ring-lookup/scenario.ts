@@ -1,0 +1,86 @@
+/**
+ * A client reads an entry of a hive while nodes join it. Each newcomer stands between the entry and
+ * the node that had it: every join is about this entry. The variants differ in how many there are,
+ * and in the client's patience.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import {
+  everyoneIsAnswered,
+  found,
+  rightNodeOrError,
+  threeStrikes,
+} from '../../../sim-core/protocols/store/hive-claims.ts';
+import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
+import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { claimsOf, inStates, prose } from '../../vocabulary.ts';
+import { around, CHECKS, NO_SUSPICION, RESTS_ONCE, within } from '../hive.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  readonly newcomers: readonly string[];
+  readonly isPatient: boolean;
+}
+
+const NEWCOMERS = ['N3', 'N4', 'N5'];
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'joins-in-a-row': { newcomers: NEWCOMERS, isPatient: false },
+  'retry-with-backoff': { newcomers: NEWCOMERS, isPatient: true },
+  'one-join': { newcomers: ['N3'], isPatient: false },
+  stable: { newcomers: [], isPatient: false },
+};
+
+const contents = { car: 'roadster' };
+
+/** `car` is at 63 993: first it belongs to N1, then to N3, to N4, to N5. */
+const ids = { N1: 20_000, N2: 42_000, N3: 13_000, N4: 6_000, N5: 65_000 };
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest,
+  whyNoSmallest: prose`It rests on time: the ring has to settle while the client rests, or between
+    two of its tries.`,
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const gap = parameters['gap'] ?? 20;
+  const hive = {
+    ...{ founders: ['N1', 'N2'], ids, contents, stabilization: CHECKS },
+    migration: 'join, refuse, pull',
+  } as const;
+  const get = { after: within(0, 40), request: { type: 'get', alias: 'car' } } as const;
+  const patience = way.isPatient ? { attempts: 20, backoff: within(10, 30) } : {};
+  return {
+    nodes: [
+      hiveClient('A', errands([get, get, get]), { nodes: ['N2'], ...patience }),
+      ...hive.founders.map((name) => hiveNode(name, hive)),
+      ...way.newcomers.map((name, place) => {
+        const joins = within(20 + gap * place, 30 + gap * place);
+        return hiveNode(name, hive, { contact: 'N1', joins });
+      }),
+    ],
+    network: around(['A']),
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      threeStrikes(contents),
+      rightNodeOrError(contents),
+      found(['A']),
+      everyoneIsAnswered({ A: 3 }),
+    ]),
+    ends: ms(400),
+  };
+}
+
+/** One read, two newcomers at most, and no checks. How often a newcomer is in its way is time. */
+function smallest(variant: string): Smallest {
+  const timeouts = { ...RESTS_ONCE.timeouts, 'program/pause': 1, 'N5/ring/join': 0 };
+  const but = variant === 'stable' ? [] : ['three-strikes'];
+  return inStates(build(variant, {}), { endless: NO_SUSPICION, budgets: { timeouts }, but });
+}

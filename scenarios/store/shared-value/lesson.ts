@@ -1,0 +1,124 @@
+/** "stock3": the same run as *both update*, read with another claim. */
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
+import {
+  BOTH_READ_BACK,
+  READS_THE_NEWEST,
+  SILENT_CONFLICT,
+  STORE_IS_LINEARIZABLE,
+  SESSIONS_ARE_KEPT,
+  EXACTLY_ONCE,
+} from '../../../sim-core/protocols/store/claim-words.ts';
+import { holds, prose, sometimes } from '../../vocabulary.ts';
+
+const story: readonly Beat[] = [
+  {
+    when: { kind: 'end', type: 'update', why: 'ok' },
+    text: 'A client has written the price of `stock3` that it knows, and is told ok.',
+  },
+  {
+    when: { ...lands('504.5'), after: lands('503.5') },
+    text: 'B overwrites it: 504.5 replaces 503.5. `update` always succeeds.',
+  },
+  {
+    when: { ...lands('503.5'), after: lands('504.5') },
+    text: 'A overwrites it: 503.5 replaces 504.5. `update` always succeeds.',
+  },
+];
+
+function lands(value: string): Pattern {
+  return { kind: 'fact', type: 'committed', data: { value } };
+}
+
+/** A client reads what the other wrote, after its own write was answered. */
+function readsOther(node: string, value: string): Pattern {
+  const own: Pattern = { kind: 'end', node, type: 'update', why: 'ok' };
+  return { kind: 'end', node, type: 'get', data: { value }, after: own };
+}
+
+export const lesson: Lesson = {
+  id: 'store/shared-value',
+  title: 'A shared value',
+  alsoCalled: ['last write wins', 'race condition'],
+  theme: 'conflicts',
+  question: 'The same run again. Is it a conflict?',
+  source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Conflicts resolution, L80–86' },
+  text: [
+    prose`A and B both \`update\` the price of \`stock3\`, and each reads it later. With the same
+      seed, every message is the same as in *both update* of “Put versus update”.`,
+    prose`The run alone does not say whether this is a conflict. A client that expects its *own*
+      price back gets the wrong one. A client that wants the *newest* price always gets the right
+      one. **It is a conflict only if a client expects its own price.**`,
+  ],
+  advice:
+    'As you can see, what was previously considered a conflict is now the expected behaviour.',
+  challenge: prose`Find a seed with no silent conflict. What had the first client done before the
+    other wrote?`,
+  goal: {
+    variant: 'mine',
+    by: 'seed',
+    keeps: ['silent-conflict', 'store-is-linearizable'],
+    why: 'The first client had read its price back before the other one wrote.',
+  },
+  seed: 19,
+  parameters: [
+    { name: 'think', title: 'Each starts within', unit: 'ms', least: 0, most: 1000, usual: 60 },
+    { name: 'pause', title: 'Then reads back within', unit: 'ms', least: 0, most: 1000, usual: 60 },
+  ],
+  picture: { holds: [{ name: 'stock3', part: 'store', path: ['entries', 'stock3', 'content'] }] },
+  claims: [
+    SILENT_CONFLICT,
+    READS_THE_NEWEST,
+    STORE_IS_LINEARIZABLE,
+    SESSIONS_ARE_KEPT,
+    EXACTLY_ONCE,
+    BOTH_READ_BACK,
+  ],
+  variants: [
+    {
+      id: 'mine',
+      title: 'read as “mine”',
+      ends: 'silent conflict',
+      expect: {
+        'silent-conflict': sometimes(81),
+        'store-is-linearizable': holds,
+        'sessions-are-kept': holds,
+        'exactly-once': holds,
+        'both-clients-read-back': holds,
+      },
+      story: [
+        ...story,
+        {
+          when: readsOther('A', '504.5'),
+          text: prose`A reads 504.5, though it was told ok for 503.5. If it expected its own
+            price, this is a conflict.`,
+        },
+        {
+          when: readsOther('B', '503.5'),
+          text: prose`B reads 503.5, though it was told ok for 504.5. If it expected its own
+            price, this is a conflict.`,
+        },
+      ],
+      otherwise: 'No client that was told ok read another’s price this time.',
+    },
+    {
+      id: 'newest',
+      title: 'read as “the newest”',
+      ends: 'as expected',
+      expect: {
+        'reads-the-newest': holds,
+        'store-is-linearizable': holds,
+        'sessions-are-kept': holds,
+        'exactly-once': holds,
+        'both-clients-read-back': holds,
+      },
+      story: [
+        ...story,
+        {
+          when: { kind: 'end', type: 'get', why: 'ok' },
+          text: 'A client reads the newest price, its own or the other’s. That is what it wanted.',
+        },
+      ],
+    },
+  ],
+};

@@ -1,0 +1,28 @@
+/** The longest wall that a visitor can choose: clients wait for as long as it stands. */
+import { expect, it } from 'vitest';
+import { run } from '../../../sim-core/run/run.ts';
+import { scenario as splitRing } from './scenario.ts';
+
+it.each([
+  ['rejoin', [59, 69]],
+  ['quorum', [13, 16, 25, 59]],
+])('both puts are answered where the wall stands for a second: %s', (variant, seeds) => {
+  const { id, parameters = [] } = splitRing.lesson;
+  const wall = parameters.find(({ name }) => name === 'wall')?.most ?? 0;
+  const answers = seeds.map((seed) => {
+    const ends: string[] = [];
+    run(
+      splitRing,
+      { scenario: id, variant, parameters: { wall }, seed, interventions: [] },
+      {
+        recorder: {
+          event({ kind, type, why }) {
+            if (kind === 'end' && type === 'put') ends.push(why);
+          },
+        },
+      },
+    );
+    return ends.toSorted();
+  });
+  expect(answers).toEqual(seeds.map(() => ['fail', 'ok']));
+});

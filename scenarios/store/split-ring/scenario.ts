@@ -1,0 +1,98 @@
+/**
+ * A wall leaves a hive in two halves, with a client in each, and both clients put one lock. Then it
+ * falls. The variants differ in how many nodes must have a write.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { at } from '../../../sim-core/kernel/script.ts';
+import { heal, partition } from '../../../sim-core/network/faults.ts';
+import {
+  conflictRefused,
+  oneSuccessfulPutPerAlias,
+  waitForPut,
+} from '../../../sim-core/protocols/store/claims.ts';
+import {
+  acknowledgedPutOverwritten,
+  aPutSucceeds,
+} from '../../../sim-core/protocols/store/hive-claims.ts';
+import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
+import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, inStates, prose } from '../../vocabulary.ts';
+import { within } from '../hive.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const BY_MAJORITY: Readonly<Record<string, boolean>> = { rejoin: false, quorum: true };
+
+/** `lock` is at 57 400: N3 has it, and in a ring without N3 it would be N1. */
+const ids = { N1: 10_000, N2: 30_000, N3: 60_000 };
+
+const WALL = ms(100);
+
+/** How long it usually stands, in milliseconds. */
+const USUAL = 400;
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: { seed: 1, change: { do: 'fault', at: 0, fault: partition(['N1'], ['N2'], ['N3']) } },
+  build,
+  smallest,
+  whyNoSmallest: prose`It takes a wall that falls again and two rings that become one: that has too
+    many states.`,
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  const byMajority = BY_MAJORITY[variant];
+  assert(byMajority !== undefined, `a way to build ${variant}`);
+  const stands = parameters['wall'] ?? USUAL;
+  const falls = WALL + ms(stands);
+  // A put that the wall has caught is answered once it has fallen, so clients wait longer, too.
+  const longer = Math.max(0, stands - USUAL);
+  const hive = {
+    ...{ founders: ['N1', 'N2', 'N3'], ids, contents: {}, byMajority },
+    stabilization: { least: ms(50), most: ms(100) },
+  };
+  const client = (name: string, node: string) => {
+    const put = { type: 'put', alias: 'lock', content: name } as const;
+    const get = { type: 'get', alias: 'lock' } as const;
+    const program = errands([
+      { after: within(0, 500), request: put },
+      { after: within(400, 400), request: get },
+    ]);
+    // It waits until the wall has fallen, if need be, and asks as often.
+    const patience = { timeout: ms(1000 + longer), attempts: 30, backoff: within(20, 40) };
+    return hiveClient(name, program, { nodes: [node], ...patience });
+  };
+  return {
+    nodes: [
+      client('A', 'N1'),
+      ...hive.founders.map((name) => hiveNode(name, hive)),
+      client('B', 'N3'),
+    ],
+    network: calmConnections,
+    script: [at(WALL, partition(['A', 'N1', 'N2'], ['N3', 'B'])), at(falls, heal())],
+    claims: claimsOf(lesson, variant, [
+      oneSuccessfulPutPerAlias(),
+      acknowledgedPutOverwritten(),
+      conflictRefused(),
+      aPutSucceeds(),
+    ]),
+    measures: [waitForPut()],
+    ends: Math.max(falls, ms(500)) + ms(700 + longer),
+  };
+}
+
+/**
+ * The wall stands from the start and never falls. Each node checks twice; each client puts once.
+ */
+function smallest(variant: string): Smallest {
+  const wall = ['N1', 'N2'].flatMap((name) => [`${name}>N3`, `N3>${name}`]);
+  return inStates(build(variant, {}), {
+    script: [],
+    endless: [...wall, 'ring/search', 'store/timeout'],
+    budgets: { timeouts: { 'ring/check': 2, 'store/backoff': 0, 'program/pause': 1 } },
+    but: ['acknowledged-put-overwritten'],
+  });
+}

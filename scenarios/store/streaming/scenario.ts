@@ -1,0 +1,74 @@
+/** A player streams a film; while it does, another client may replace it with another cut. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import {
+  callsAreExactlyOnce,
+  sessionsAreKept,
+  storeIsLinearizable,
+} from '../../../sim-core/protocols/store/claims.ts';
+import {
+  playingClient,
+  storeClient,
+  storeServer,
+  type AfterConflict,
+} from '../../../sim-core/protocols/store/index.ts';
+import { invoke } from '../../../sim-core/protocols/store/programs/asking.ts';
+import { oneByOne } from '../../../sim-core/protocols/store/programs/one-by-one.ts';
+import {
+  conflictIsReported,
+  mixedContentAccepted,
+  mixedContentWouldBeSeen,
+  reopenCompletes,
+  streamEnds,
+} from '../../../sim-core/protocols/store/stream-claims.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const PLAYERS: Readonly<Record<string, AfterConflict>> = {
+  'goes-on': 'goes on where it was',
+  stops: 'stops',
+  'starts-over': 'starts over',
+};
+
+/** Three scenes of eleven characters each; a call brings one. */
+const film = 'They meet. They kiss. They stay. ';
+const otherCut = 'They hide. They flee. They weep. ';
+const SCENE = 11;
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest: (variant) => ({ ...build(variant, {}), endless: ['store/timeout'] }),
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  const afterConflict = PLAYERS[variant];
+  assert(afterConflict !== undefined, `a way to build ${variant}`);
+  const show = ms(parameters['scene'] ?? 0);
+  const player = { alias: 'film', afterConflict, think: ms(10), show, bufferSize: SCENE };
+  const update = invoke({ type: 'update', alias: 'film', content: otherCut });
+  return {
+    nodes: [
+      playingClient('A', 'server', player),
+      storeServer('server', { film }),
+      storeClient('B', 'server', [
+        oneByOne([update], { think: ms(parameters['cut'] ?? 0), onSilence: 'go on' }),
+      ]),
+    ],
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      mixedContentAccepted({ film }),
+      mixedContentWouldBeSeen(),
+      conflictIsReported(),
+      reopenCompletes(),
+      streamEnds(),
+      storeIsLinearizable({ film }),
+      sessionsAreKept(),
+      callsAreExactlyOnce(),
+    ]),
+  };
+}

@@ -1,0 +1,86 @@
+/** A empties its mailbox while B and C write; the variants are how it does that. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ratio } from '../../../sim-core/base/integers.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import { when } from '../../../sim-core/kernel/script.ts';
+import type { Fault } from '../../../sim-core/network/faults.ts';
+import { storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
+import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
+import {
+  everyLetterArrives,
+  letterLost,
+} from '../../../sim-core/protocols/store/mailbox-claims.ts';
+import { empty, post, type Emptying } from '../../../sim-core/protocols/store/programs/mailbox.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, drop } from '../../vocabulary.ts';
+import { connectionBreaks } from '../broken-connections.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  readonly how: Emptying;
+  /** Whether answers to A are lost now and then. */
+  readonly lossy?: boolean;
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'get-and-update': { how: 'get, update' },
+  'get-update': { how: 'get_update' },
+  'get-remove': { how: 'get_remove' },
+  'get-remove-answer-lost': { how: 'get_remove', lossy: true },
+  'get-and-remove-if': { how: 'get, remove_if', lossy: true },
+};
+
+/** In the smallest configuration the first answer to A is lost, or arrives just before. */
+const FIRST_ANSWER: Pattern = { kind: 'send', node: 'server', peer: 'A' };
+const RESET: Fault = { type: 'reset', between: ['A', 'server'] };
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  solution: { seed: 3, change: drop('A', 'server', 'remove_if') },
+  build: (variant, parameters) => build(variant, parameters, ['B', 'C']),
+  smallest: (variant) => ({
+    ...build(variant, { read: 0 }, isOneCall(variant) ? ['B', 'C'] : ['B']),
+    script: WAYS[variant]?.lossy ? [when(FIRST_ANSWER, RESET)] : [],
+    endless: [],
+    patient: ['store/timeout'],
+    prompt: leastChoice(variant),
+  }),
+};
+
+/** Where A makes one call only, two others write: else there would be hardly an order to choose. */
+function isOneCall(variant: string): boolean {
+  return variant === 'get-update' || variant === 'get-remove';
+}
+
+/** Whose answers are prompt: it makes no difference to anybody else, and the orders are few. */
+function leastChoice(variant: string): readonly string[] {
+  if (isOneCall(variant)) return ['server>A', 'server>B', 'server>C'];
+  return variant === 'get-and-remove-if' ? ['server>B'] : [];
+}
+
+function build(variant: string, parameters: Parameters, writers: readonly string[]): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const contents = { mailbox: 'from D' };
+  const owner = empty('mailbox', way.how, { start: ms(60), read: ms(parameters['read'] ?? 0) });
+  const patience = ms(100);
+  return {
+    nodes: [
+      storeClient('A', 'server', [owner], patience),
+      storeServer('server', contents),
+      ...writers.map((writer) =>
+        storeClient(writer, 'server', [post('mailbox', `from ${writer}`, ms(100))], patience),
+      ),
+    ],
+    network: calmConnections,
+    script: way.lossy ? connectionBreaks('A', { answers: ratio(1, 5) }) : [],
+    claims: claimsOf(lesson, variant, [
+      letterLost('A', ['from D']),
+      everyLetterArrives(writers),
+      storeIsLinearizable(contents),
+    ]),
+  };
+}

@@ -1,0 +1,83 @@
+/** Threads that share a handle add one each to a counter that holds 10. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms, type Micros } from '../../../sim-core/base/time.ts';
+import {
+  callsAreExactlyOnce,
+  conflictRefused,
+  storeIsLinearizable,
+} from '../../../sim-core/protocols/store/claims.ts';
+import {
+  countingThreads,
+  storeServer,
+  type Increment,
+} from '../../../sim-core/protocols/store/index.ts';
+import {
+  everyThreadAddsOne,
+  incrementLost,
+} from '../../../sim-core/protocols/store/thread-claims.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  readonly how: Increment;
+  readonly mutex: boolean;
+  /** Processes that run the program, on a machine each. */
+  readonly processes: readonly string[];
+}
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'two-calls': { how: 'update', mutex: false, processes: ['A'] },
+  mutex: { how: 'update', mutex: true, processes: ['A'] },
+  'second-process': { how: 'update', mutex: true, processes: ['A', 'B'] },
+  'compare-and-swap': { how: 'compare_and_swap', mutex: false, processes: ['A', 'B'] },
+};
+
+const contents = { counter: '10' };
+
+export const scenario: Scenario = { lesson, question, build, smallest };
+
+function build(variant: string, { think = 0 }: Parameters): Built {
+  return built(variant, ['T1', 'T2'], ms(think));
+}
+
+/** Of two processes a thread each: more have too many orders. */
+function smallest(variant: string): Smallest {
+  const { mutex, processes } = wayOf(variant);
+  const isAlone = processes.length === 1;
+  return {
+    ...built(variant, isAlone ? ['T1', 'T2'] : ['T1'], 0),
+    endless: ['handle/timeout'],
+    // Where threads share a mutex, the order in which they ask for it makes a difference.
+    ...(isAlone && mutex ? {} : { prompt: ['call A', 'call B'] }),
+  };
+}
+
+function built(variant: string, threads: readonly string[], think: Micros): Built {
+  const { processes, ...counting } = wayOf(variant);
+  const program = { ...counting, threads, think, alias: 'counter' };
+  const [a = '', ...others] = processes;
+  return {
+    nodes: [
+      countingThreads(a, 'server', program),
+      storeServer('server', contents),
+      ...others.map((name) => countingThreads(name, 'server', program)),
+    ],
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      incrementLost(Number(contents.counter)),
+      conflictRefused(),
+      everyThreadAddsOne(threads.length * processes.length),
+      storeIsLinearizable(contents),
+      callsAreExactlyOnce(),
+    ]),
+  };
+}
+
+function wayOf(variant: string): Way {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  return way;
+}

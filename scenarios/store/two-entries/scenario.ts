@@ -1,0 +1,88 @@
+/** A writes two entries that belong together, B reads both; the variants are what they agree on. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { tell, word } from '../../../sim-core/protocols/program/index.ts';
+import { storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
+import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
+import {
+  mismatchNoticed,
+  readerGetsAPair,
+  readings,
+  tornPairAccepted,
+} from '../../../sim-core/protocols/store/pair-claims.ts';
+import { invoke } from '../../../sim-core/protocols/store/programs/asking.ts';
+import { oneByOne } from '../../../sim-core/protocols/store/programs/one-by-one.ts';
+import * as pairs from '../../../sim-core/protocols/store/programs/pairs.ts';
+import { readPair } from '../../../sim-core/protocols/store/programs/read-pair.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WAYS: Readonly<Record<string, pairs.PairWay>> = {
+  naive: pairs.naive,
+  'until-they-match': pairs.untilTheyMatch,
+  'version-last': pairs.versionLast,
+  'version-before-and-after': pairs.versionBeforeAndAfter,
+  'aliases-then-pointer': pairs.aliasesThenPointer,
+  'one-entry': pairs.oneEntry,
+  'once-told-so': pairs.onceToldSo,
+};
+
+/** What both halves are: at first, and after each round. */
+const CONTENTS = ['tourer', 'roadster', 'racer', 'cruiser'] as const;
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build: (variant, parameters) => build(variant, parameters, ['B']),
+  smallest: (variant) => ({
+    ...build(variant, { think: 0, rounds: 1 }, readersOfSmallest(variant)),
+    endless: ['store/timeout'],
+    patient: ['program/again'],
+    prompt: TWO_CALLS.includes(variant) ? [] : ['server>B'],
+  }),
+};
+
+/** The reader makes two calls, and there is so little to choose that its answers may be late. */
+const TWO_CALLS: readonly string[] = ['naive', 'until-they-match', 'once-told-so'];
+
+/** Where one reader leaves hardly an order to choose, there are two. */
+function readersOfSmallest(variant: string): readonly string[] {
+  return variant === 'one-entry' || variant === 'once-told-so' ? ['B', 'C'] : ['B'];
+}
+
+function build(variant: string, parameters: Parameters, readers: readonly string[]): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const think = ms(parameters['think'] ?? 0);
+  const [first, ...later] = CONTENTS;
+  const contents = way.contents(first);
+  const rounds = later.slice(0, parameters['rounds'] ?? 1);
+  const calls = rounds.flatMap((content, n) => [
+    ...way.writes(content, n + 1).map(invoke),
+    ...(way.told ? [tell(readers)] : []),
+  ]);
+  // What has no answer may not have been written: until it is, nothing that follows may be.
+  const manner = { think, onSilence: 'call again' } as const;
+  const writer = [oneByOne(calls, manner), ...(way.told ? [word()] : [])];
+  const times = { think, again: ms(20) };
+  // A reader that asks until the halves match would ask for a minute, if the writer waited so long.
+  const patience = ms(200);
+  return {
+    nodes: [
+      storeClient('A', 'server', writer, patience),
+      storeServer('server', contents),
+      ...readers.map((reader) => storeClient(reader, 'server', [readPair(way, times)], patience)),
+    ],
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      tornPairAccepted(),
+      mismatchNoticed(),
+      readerGetsAPair(readers),
+      storeIsLinearizable(contents),
+    ]),
+    measures: [readings()],
+  };
+}

@@ -1,0 +1,89 @@
+/**
+ * A changes several entries by one call, while B looks at the first and the last of them in turn.
+ * The variants differ in the call.
+ */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import { crash, restart } from '../../../sim-core/network/faults.ts';
+import {
+  everyoneIsAnswered,
+  halfDone,
+  okAndNotDone,
+} from '../../../sim-core/protocols/store/hive-claims.ts';
+import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
+import { errands, type Errand } from '../../../sim-core/protocols/store/programs/errands.ts';
+import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf, inStates } from '../../vocabulary.ts';
+import { CHECKS, NO_SUSPICION, RESTS_ONCE, within } from '../hive.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+interface Way {
+  readonly call: Errand['request'];
+  readonly contents: Readonly<Record<string, string>>;
+  readonly looksAt: readonly string[];
+  readonly script: readonly ScriptedFault[];
+}
+
+/** `car` is N1’s, at 63 993, and `bike` N3’s, at 36 202. */
+const ids = { N1: 10_000, N2: 30_000, N3: 50_000 };
+const fleet = { car: 'red', bus: 'red', boat: 'red', bike: 'red' };
+const ends = ['car', 'bike'];
+
+const WAYS: Readonly<Record<string, Way>> = {
+  'remove-all': {
+    call: { type: 'remove_all' },
+    ...{ contents: fleet, looksAt: ends },
+    // A node is started anew while all entries are removed.
+    script: [at(ms(40), crash('N3')), at(ms(80), restart('N3'))],
+  },
+  batch: {
+    call: {
+      type: 'run_batch',
+      operations: Object.keys(fleet).map((alias) => ({ type: 'update', alias, content: 'blue' })),
+    },
+    ...{ contents: fleet, looksAt: ends, script: [] },
+  },
+  'one-entry': {
+    call: { type: 'compare_and_swap', alias: 'fleet', comparand: 'all red', content: 'all blue' },
+    ...{ contents: { fleet: 'all red' }, looksAt: ['fleet'], script: [] },
+  },
+};
+
+export const scenario: Scenario = { lesson, question, build, smallest };
+
+function build(variant: string, parameters: Parameters): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const { call, contents, looksAt, script } = way;
+  const hive = { founders: ['N1', 'N2', 'N3'], ids, contents, stabilization: CHECKS };
+  const client = { nodes: ['N1', 'N2'], timeout: ms(100), attempts: 20, backoff: within(5, 10) };
+  const think = within(0, parameters['think'] ?? 100);
+  const looks = [0, 1, 2, 3].map((n): Errand => {
+    const alias = looksAt[n % looksAt.length] ?? '';
+    return { after: n === 0 ? think : within(0, 5), request: { type: 'get', alias } };
+  });
+  return {
+    nodes: [
+      hiveClient('A', errands([{ after: think, request: call }]), client),
+      ...hive.founders.map((name) => hiveNode(name, hive)),
+      hiveClient('B', errands(looks), client),
+    ],
+    network: calmConnections,
+    script,
+    claims: claimsOf(lesson, variant, [
+      halfDone(contents),
+      okAndNotDone(contents, call.type),
+      everyoneIsAnswered({ A: 1 }),
+    ]),
+    ends: ms(600),
+  };
+}
+
+/** B looks twice, and the nodes do not check each other: so none may die, as in `remove-all`. */
+function smallest(variant: string): Smallest | null {
+  if (variant === 'remove-all') return null;
+  const budgets = { timeouts: { ...RESTS_ONCE.timeouts, 'B/program/pause': 2 } };
+  return inStates(build(variant, {}), { endless: NO_SUSPICION, budgets });
+}

@@ -1,0 +1,70 @@
+/** B offers one price after the other; A watches, and buys at the price that it knows. */
+import { assert } from '../../../sim-core/base/assert.ts';
+import { ms } from '../../../sim-core/base/time.ts';
+import { conflictRefused, storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
+import {
+  actedOnAnOldPrice,
+  ageAtUse,
+  looks,
+} from '../../../sim-core/protocols/store/delay-claims.ts';
+import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
+import { buy, type Purchase } from '../../../sim-core/protocols/store/programs/buy.ts';
+import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
+import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
+import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
+import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { lesson } from './lesson.ts';
+import { question } from './question.ts';
+
+const WAYS: Readonly<Record<string, Pick<Purchase, 'how' | 'poll'>>> = {
+  poll: { how: 'as last seen', poll: ms(50) },
+  'poll-faster': { how: 'as last seen', poll: ms(10) },
+  'read-again': { how: 'after another look', poll: ms(50) },
+  'compare-and-swap': { how: 'compare_and_swap', poll: ms(50) },
+};
+
+const FIRST = { offer: '501' };
+const OTHERS = ['502', '503', '504', '505'];
+
+/** As many as it takes to act on an old price, where every order is tried. */
+const FEW = OTHERS.slice(0, 2);
+
+export const scenario: Scenario = {
+  lesson,
+  question,
+  build,
+  smallest: (variant) => ({
+    ...built(variant, {}, FEW),
+    endless: ['store/timeout', 'program/poll'],
+    prompt: ['server>B'],
+  }),
+};
+
+function build(variant: string, parameters: Parameters): Built {
+  return built(variant, parameters, OTHERS);
+}
+
+function built(variant: string, parameters: Parameters, prices: readonly string[]): Built {
+  const way = WAYS[variant];
+  assert(way !== undefined, `a way to build ${variant}`);
+  const after = { low: 0, high: ms(parameters['gap'] ?? 0) };
+  const offers = prices.map((content) => {
+    return { after, request: { type: 'update', alias: 'offer', content } as const };
+  });
+  return {
+    nodes: [
+      storeClient('A', 'server', [buy({ ...way, alias: 'offer', decide: ms(200) })]),
+      storeServer('server', FIRST),
+      storeClient('B', 'server', [errands(offers)]),
+    ],
+    network: calmConnections,
+    script: [],
+    claims: claimsOf(lesson, variant, [
+      actedOnAnOldPrice(),
+      conflictRefused(),
+      everybodyIsAnswered(['A', 'B']),
+      storeIsLinearizable(FIRST),
+    ]),
+    measures: [ageAtUse('A'), looks()],
+  };
+}

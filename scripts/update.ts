@@ -1,0 +1,56 @@
+/**
+ * `npm run update`: rewrites everything that is derived from a lesson. Exits with 1 if a search
+ * contradicts the lesson, and with 2 on bad input.
+ *
+ *     npm run update -- locks/lease    one lesson, also a new or a deleted one
+ *     npm run update -- locks raft     every lesson of these families
+ *     npm run update                   every lesson
+ *     npm run update -- --lists        only the lists of lessons and families
+ */
+import { nearest } from '../sim-core/base/nearest.ts';
+import { readFingerprints } from './engines/golden.ts';
+import { readText, writeFiles } from './update/files.ts';
+import { findFamilies, findLessons } from './update/lists.ts';
+import { generateFamilyLists, generateLessonLists } from './update/lists.ts';
+
+const args = process.argv.slice(2);
+// A shell completes a lesson's name as the path of its folder.
+const names = args
+  .filter((arg) => arg !== '--lists')
+  .map((arg) => arg.replaceAll('\\', '/').replaceAll(/^(?:\.\/)?scenarios\/|\/$/g, ''));
+
+const families = findFamilies();
+const folders = families.flatMap(findLessons);
+const stored = [...readFingerprints().keys()].map((name) => name.replace(/ .*/, ''));
+const known = [...families, ...folders, ...stored];
+stopOn(names.filter((name) => !known.includes(name)).map(describeUnknown));
+stopOn(
+  folders
+    .filter((id) => readText(`scenarios/${id}/scenario.ts`) === null)
+    .map((id) => `scenarios/${id} has a lesson.ts but no scenario.ts.`),
+);
+
+writeFiles(await generateLessonLists());
+writeFiles(await generateFamilyLists());
+if (!args.includes('--lists')) {
+  // This module imports the lists, so it can only be loaded now.
+  const { findMistakes, updateLessons } = await import('./update/lessons.ts');
+  stopOn(findMistakes());
+  process.exitCode = (await updateLessons(names)) ? 0 : 1;
+  // A `searched.json` may have been added or removed.
+  writeFiles(await generateLessonLists());
+}
+
+function describeUnknown(name: string): string {
+  const guess = nearest(name, known);
+  const hint = guess ? `Did you mean ${guess}?` : `There is no scenarios/${name}/lesson.ts.`;
+  return name.startsWith('-')
+    ? `Unknown option “${name}”. The only option is --lists.`
+    : `Unknown lesson or family “${name}”. ${hint}`;
+}
+
+function stopOn(errors: readonly string[]): void {
+  if (errors.length === 0) return;
+  process.stderr.write(`${errors.join('\n')}\n`);
+  process.exit(2);
+}

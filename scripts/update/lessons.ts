@@ -1,0 +1,52 @@
+/** Rewrites the files that come from running a lesson: goldens, fingerprints and search results. */
+import { SCENARIOS } from '../../scenarios/all.ts';
+import { FAMILIES } from '../../scenarios/families.ts';
+import { mistakesIn } from '../../sim-core/run/check-family.ts';
+import { isNamed } from '../../sim-core/run/named-lessons.ts';
+import {
+  computeFingerprints,
+  describeChanges,
+  printFingerprints,
+  readFingerprints,
+} from '../engines/golden.ts';
+import { claimWordingPath, printClaimWording } from './claim-wording.ts';
+import { writeFiles } from './files.ts';
+import { goldenPath, printGolden } from './golden.ts';
+import { findLessons } from './lists.ts';
+import { searchLessons } from './searches.ts';
+
+/** Mistakes in manifests and lessons, each with its file. */
+export function findMistakes(): string[] {
+  return FAMILIES.flatMap((family, index) => {
+    const misnamed = findLessons(family.id).flatMap((id, position) => {
+      const actual = family.lessons[position]?.id;
+      return actual === id ? [] : [`scenarios/${id}/lesson.ts: its id should be “${id}”.`];
+    });
+    if (misnamed.length > 0) return misnamed;
+    const own = SCENARIOS.filter((scenario) => scenario.family === family);
+    return mistakesIn(family, own, FAMILIES.slice(0, index));
+  });
+}
+
+/**
+ * Returns false if a search contradicts its lesson.
+ * @param names lessons or families; none means all
+ */
+export async function updateLessons(names: readonly string[]): Promise<boolean> {
+  const isChosen = (id: string): boolean =>
+    names.length === 0 || names.some((name) => isNamed(name)({ id }));
+  const scenarios = SCENARIOS.filter(({ lesson }) => isChosen(lesson.id));
+  const families = FAMILIES.filter(({ id }) => {
+    return names.length === 0 || names.some((name) => name.split('/')[0] === id);
+  });
+  writeFiles(new Map(scenarios.map((scenario) => [goldenPath(scenario), printGolden(scenario)])));
+  writeFiles(new Map(families.map((one) => [claimWordingPath(one), printClaimWording(one)])));
+
+  const before = readFingerprints();
+  const others = [...before].filter(([name]) => !isChosen(name.replace(/ .*/, '')));
+  const after = new Map([...others, ...scenarios.flatMap((one) => [...computeFingerprints(one)])]);
+  writeFiles(printFingerprints(after));
+  for (const change of describeChanges(before, after)) process.stdout.write(`  ${change}\n`);
+
+  return scenarios.length === 0 || searchLessons(scenarios, 'write');
+}

@@ -1,0 +1,83 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { canonical, type Json } from '../base/json.ts';
+import type { Instant } from '../base/time.ts';
+import { anyHistory, SMALL } from '../testing/any-history.ts';
+import { MemoryTrial } from '../testing/memory-laws.ts';
+import type { TraceEvent } from '../trace/event.ts';
+import type { HistoryOperation } from './history.ts';
+import { checkLinearizability } from './linearizability.ts';
+import { linearizableMemory } from './linearizable-memory.ts';
+import { linearizable } from './linearizable.ts';
+import { recall } from './memory.ts';
+import { anyModel, MODELS } from './models/all.ts';
+import { register } from './models/register.ts';
+
+const WORDS = { name: 'linearizable', kind: 'always', sentence: '', source: '' } as const;
+
+describe.each(MODELS)('the memory of a $name', (model) => {
+  it.each([
+    ['many calls of unknown outcome', { ...SMALL, losses: 20 }],
+    ['one key', SMALL],
+    ['three keys', { ...SMALL, keys: 3, operations: { least: 6, most: 9 } }],
+  ] as const)('judges a history as the search for an order does: %s', (_, style) => {
+    const outcomes = new Set<string>();
+    const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
+      const claim = linearizable(WORDS, model, { initial });
+      const memory = linearizableMemory(model, { initial });
+      const events = eventsOf(history);
+      const { outcome } = recall(claim, memory, events, false);
+      const { answer } = checkLinearizability(model, history, { initial });
+      expect(outcome).toBe(answer === 'linearizable' ? 'holds' : 'violated');
+      expect(new MemoryTrial(claim, memory).problemIn(events, false)).toBeNull();
+      outcomes.add(outcome);
+    });
+    fc.assert(property, { numRuns: 200 });
+    expect(outcomes).toEqual(new Set(['holds', 'violated']));
+  });
+});
+
+describe('what is kept of a register', () => {
+  const model = anyModel(register);
+  const keptOf = (...history: readonly Call[]) => {
+    const claim = linearizable(WORDS, model);
+    return recall(claim, linearizableMemory(model, {}), eventsOf(history), true).kept;
+  };
+  const write = (node: string, value: number, begun: number, ended: number): Call => {
+    const told = { outcome: 'ok', value: null, error: '' } as const;
+    return { node, name: 'write', key: 'x', args: { value }, begun, ended, ...told };
+  };
+
+  it('is not what has been written over', () => {
+    expect(keptOf(write('A', 1, 0, 1), write('B', 2, 2, 3))).toEqual(keptOf(write('A', 2, 0, 1)));
+  });
+
+  it('tells what an open read can have met from what it cannot', () => {
+    const read: Call = { ...write('B', 0, 0, Infinity), name: 'read', args: {}, outcome: 'info' };
+    const after = (value: number) => keptOf(read, write('A', value, 1, 2), write('A', 3, 3, 4));
+    expect(after(1)).not.toEqual(after(2));
+  });
+
+  it('is both values of two writes that overlap, whichever began or ended first', () => {
+    const kept = keptOf(write('A', 1, 0, 2), write('B', 2, 1, 3));
+    expect(keptOf(write('A', 1, 1, 3), write('B', 2, 0, 2))).toEqual(kept);
+    expect(keptOf(write('A', 1, 0, 1), write('B', 2, 2, 3))).not.toEqual(kept);
+  });
+});
+
+type Call = Omit<HistoryOperation, 'process' | 'request' | 'point'>;
+
+/** Every other call of unknown outcome is told to be so at once; the others stay open. */
+function eventsOf(history: readonly Call[]): TraceEvent[] {
+  const events = history.flatMap((call, n) => {
+    const { node, name, key, args, begun, ended, outcome, value, error } = call;
+    const told = (kind: 'begin' | 'end', index: number, why: string, data: Json): TraceEvent => ({
+      ...{ index, at: 0 as Instant, kind, node, part: '', peer: '', peerPart: '', type: name },
+      ...{ cause: -1, n, copy: 0, request: '', why, data, text: canonical(data) },
+    });
+    const begin = told('begin', begun, '', { process: 0, key, args });
+    if (outcome === 'info' && n % 2 === 0) return [begin];
+    return [begin, told('end', outcome === 'info' ? begun : ended, outcome, { value, error })];
+  });
+  return events.sort((a, b) => a.index - b.index).map((event, index) => ({ ...event, index }));
+}
