@@ -1,71 +1,116 @@
 /**
- * Stories in which every command has a second to itself, and is followed by what happened in it.
- * These commands are the same in all of them:
- *
- *     crash rank1, restart rank1, reset rank0 rank1
- *     crash rank1 @2 & restart rank1 @3    so many milliseconds later
- *     drop rank1>rank3 tick 1              an intervention; on a connection the rest is lost, too
+ * The story format of the protocol tests. A story is a list of chapters, separated by blank lines.
+ * A chapter has comments, one command and, after `----`, the output of that command.
  */
 import { ms, seconds, type Micros } from '../base/time.ts';
 import type { TraceEvent } from '../kernel/event.ts';
-import type { Intervention } from '../kernel/interventions.ts';
-import { at, type ScriptedFault } from '../kernel/script.ts';
-import { crash, restart, type Fault } from '../network/faults.ts';
+import type { Network, Rule } from '../network/rules.ts';
+import type { Trace } from '../trace/trace.ts';
+import { parseFaults, parseInterventions } from './story-faults.ts';
+import { watch, type Tiny, type Watched } from './tiny.ts';
 
-export const SLOT = seconds(1);
-
-export interface Telling {
-  /** Does what all commands say, each in its own second. */
-  readonly play: (commands: readonly string[]) => readonly TraceEvent[];
-  /** @param since when the event's chapter began */
-  readonly lineOf: (event: TraceEvent, since: Micros) => readonly string[];
+export interface Chapter {
+  readonly remarks: readonly string[];
+  readonly command: string;
+  /** The chapter's span of simulated time. `until` is exclusive. */
+  readonly from: Micros;
+  readonly until: Micros;
 }
 
-/** A story with what happens in it: the text that its file should have. */
-export function retold(story: string, { play, lineOf }: Telling): string {
-  const chapters = story.trim().split(/\n\n+/).map(chapterOf);
-  const events = play(chapters.map(({ command }) => command));
-  return chapters
-    .map(({ remarks, command }, slot) => {
-      if (command === '') return remarks.join('\n');
-      const lines = events
-        .filter((event) => Math.floor(event.at / SLOT) === slot)
-        .flatMap((event) => lineOf(event, SLOT * slot));
-      return [...remarks, command, '----', ...(lines.length === 0 ? ['ok'] : lines)].join('\n');
-    })
-    .join('\n\n')
-    .concat('\n');
+export interface StoryWorld extends Pick<Tiny, 'nodes' | 'bounds' | 'ends'> {
+  readonly links: Network['links'];
+  /** These take precedence over the default latency of one millisecond. */
+  readonly rules?: readonly Rule[];
+  /** The unit of the `delay` command. The default is a millisecond. */
+  readonly delayUnit?: Micros;
 }
 
-function chapterOf(chapter: string) {
-  const lines = chapter.split('\n');
-  const remarks = lines.filter((line) => line.startsWith('#'));
-  return { remarks, command: lines.find((line) => line !== '' && !line.startsWith('#')) ?? '' };
+/** Gives every command one second, and lists the events of that second after it. */
+export function tellBySecond(
+  story: string,
+  build: (chapters: readonly Chapter[]) => StoryWorld,
+  formatEvent: (event: TraceEvent, since: Micros) => readonly string[],
+): string {
+  const chapters = parseChapters(story, () => seconds(1));
+  const { events } = playChapters(chapters, build(chapters));
+  return formatChapters(chapters, (chapter) => {
+    const lines = eventsIn(chapter, events).flatMap((event) => formatEvent(event, chapter.from));
+    return lines.length === 0 ? ['ok'] : lines;
+  });
 }
 
-export function faultsOf(command: string, slot: number): ScriptedFault[] {
-  return command.split(' & ').flatMap((one) => faultOf(one, SLOT * slot));
+/**
+ * Advances time only on two commands:
+ *
+ *     run 200     lists the events of the next 200 ms, and then the state of every node
+ *     skip 200    lists only the states
+ */
+export function tellByRun(
+  story: string,
+  build: (chapters: readonly Chapter[]) => StoryWorld,
+  formatEvent: (event: TraceEvent) => readonly string[],
+  formatStates: (trace: Trace, index: number) => readonly string[],
+): string {
+  const chapters = parseChapters(story, (command) => {
+    const [verb, millis] = command.split(' ');
+    return verb === 'run' || verb === 'skip' ? ms(Number(millis)) : 0;
+  });
+  const ends = chapters.at(-1)?.until ?? 0;
+  const { trace, events } = playChapters(chapters, { ...build(chapters), ends });
+  return formatChapters(chapters, (chapter) => {
+    if (chapter.until === chapter.from) return ['ok'];
+    // Skipped events are formatted too, because a formatter may track which lines repeat.
+    const lines = eventsIn(chapter, events).flatMap(formatEvent);
+    const last = events.findLastIndex((event) => event.at < chapter.until);
+    return [...(chapter.command.startsWith('skip') ? [] : lines), ...formatStates(trace, last)];
+  });
 }
 
-/** What `@2` says at the end of a command. */
-export function laterBy(command: string): Micros {
-  return ms(Number(/ @(\d+)$/.exec(command)?.[1] ?? 0));
+/** Prints the time in milliseconds, the node and its peer, and then `words`. */
+export function formatEventLine({ at, kind, node, peer }: TraceEvent, words: string): string {
+  const who = peer === '' ? node : `${node} ${kind === 'send' ? '->' : '<-'} ${peer}`;
+  return `${(at / 1000).toFixed(1).padStart(7)}  ${who.padEnd(9)} ${words}`.trimEnd();
 }
 
-export function handOf(command: string): Intervention[] {
-  const found = /^drop (\w+)>(\w+) (.+) (\d+)$/.exec(command);
-  if (!found) return [];
-  const [, from = '', to = '', type = '', number] = found;
-  return [{ do: 'drop', from, to, type, n: Number(number) - 1, copy: 0 }];
+export function parseChapters(story: string, duration: (command: string) => Micros): Chapter[] {
+  let now = 0;
+  return story
+    .trim()
+    .split(/\n\n+/)
+    .map((chapter) => {
+      const lines = chapter.split('\n');
+      const remarks = lines.filter((line) => line.startsWith('#'));
+      const command = lines.find((line) => line !== '' && !line.startsWith('#')) ?? '';
+      const from = now;
+      now += duration(command);
+      return { remarks, command, from, until: now };
+    });
 }
 
-function faultOf(command: string, since: Micros): ScriptedFault[] {
-  const [verb, node = '', other = ''] = command.split(' ');
-  const faults: Readonly<Record<string, Fault>> = {
-    crash: crash(node),
-    restart: restart(node),
-    reset: { type: 'reset', between: [node, other] },
-  };
-  const fault = verb === undefined ? undefined : faults[verb];
-  return fault ? [at(since + laterBy(command), fault)] : [];
+/** Runs the world with the faults and interventions that the chapters name. */
+export function playChapters(chapters: readonly Chapter[], world: StoryWorld): Watched {
+  const { links, rules = [], delayUnit = ms(1), ...rest } = world;
+  const latency: Rule = { type: 'latency', latency: { shape: 'fixed', micros: ms(1) } };
+  return watch({
+    ...rest,
+    network: { links, rules: [...rules, latency] },
+    script: chapters.flatMap(({ command, from }) => parseFaults(command, from)),
+    interventions: chapters.flatMap(({ command }) => parseInterventions(command, delayUnit)),
+  });
+}
+
+export function formatChapters(
+  chapters: readonly Chapter[],
+  output: (chapter: Chapter) => readonly string[],
+): string {
+  const texts = chapters.map((chapter) => {
+    const { remarks, command } = chapter;
+    const body = command === '' ? [] : [command, '----', ...output(chapter)];
+    return [...remarks, ...body].join('\n');
+  });
+  return `${texts.join('\n\n')}\n`;
+}
+
+function eventsIn({ from, until }: Chapter, events: readonly TraceEvent[]): TraceEvent[] {
+  return events.filter(({ at }) => at >= from && at < until);
 }

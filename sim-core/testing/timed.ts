@@ -1,21 +1,28 @@
 /** A program that asks for things at given moments, whatever it is told meanwhile. */
 import type { Micros } from '../base/time.ts';
-import { call, chartOf } from '../kernel/chart.ts';
+import { call, chartOf, note, when } from '../kernel/chart.ts';
 import type { PartCall } from '../kernel/effects.ts';
 import { definePart, type Part } from '../kernel/part.ts';
+import type { Input } from '../kernel/stepper.ts';
 
 export interface TimedCall {
   readonly at: Micros;
   readonly call: PartCall;
 }
 
-export function timedProgram(all: readonly TimedCall[]): Part {
+/** @param describe returns the note to log for a call's result, or '' for none */
+export function timedProgram(
+  all: readonly TimedCall[],
+  describe: (result: Input) => string = () => '',
+): Part {
   const moments = all.map((asked, n) => ({ ...asked, timer: `at${n}` }));
   const names = moments.map(({ timer }) => timer);
-  const chart = chartOf<Record<never, never>, { readonly type: string }>()(...names);
+  const chart = chartOf<Record<never, never>, Input>()(...names);
+  const text = (_: unknown, result: Input): string => describe(result);
   const machine = chart.createMachine({
     id: 'program',
     context: {},
+    on: { result: { guard: when((_, result) => describe(result) !== ''), actions: note(text) } },
     type: 'parallel',
     states: Object.fromEntries(
       moments.map(({ timer, call: asked }) => [

@@ -13,16 +13,14 @@
  *     A reconnect                         when its broker was gone
  *     A listen ti | A publish tick        events
  *
- * and those of `chapters.ts`.
+ * and those of `story-faults.ts`.
  */
 import type { Json } from '../../../base/json.ts';
-import { ms } from '../../../base/time.ts';
+import { seconds } from '../../../base/time.ts';
 import type { PartCall, Payload } from '../../../kernel/effects.ts';
-import type { TraceEvent } from '../../../kernel/event.ts';
 import type { NodeSpec, Part } from '../../../kernel/part.ts';
-import { faultsOf, handOf, retold, SLOT } from '../../../testing/chapters.ts';
+import { tellBySecond, type Chapter, type StoryWorld } from '../../../testing/chapters.ts';
 import { timedProgram } from '../../../testing/timed.ts';
-import { watch } from '../../../testing/tiny.ts';
 import {
   askingService,
   fluxClient,
@@ -37,23 +35,16 @@ import { lineOf } from './telling.ts';
 
 /** A story with what happens in it: the text that its file should have. */
 export function tell(story: string): string {
-  return retold(story, { play, lineOf });
+  return tellBySecond(story, buildWorld, lineOf);
 }
 
-function play(commands: readonly string[]): readonly TraceEvent[] {
-  return watch({
-    nodes: nodesOf(commands),
-    network: {
-      links: 'ordered',
-      rules: [{ type: 'latency', latency: { shape: 'fixed', micros: ms(1) } }],
-    },
-    script: commands.flatMap(faultsOf),
-    interventions: commands.flatMap(handOf),
-    bounds: { time: SLOT * (commands.length + 1) },
-  }).events;
+function buildWorld(chapters: readonly Chapter[]): StoryWorld {
+  const bounds = { time: seconds(chapters.length + 1) };
+  return { nodes: nodesOf(chapters), links: 'ordered', bounds };
 }
 
-function nodesOf(commands: readonly string[]): readonly NodeSpec[] {
+function nodesOf(chapters: readonly Chapter[]): readonly NodeSpec[] {
+  const commands = chapters.map(({ command }) => command);
   const [, size = '1', ...words] = first(commands, 'brokers')?.split(' ') ?? [];
   const clients = commands.filter((command) => command.startsWith('client '));
   return [
@@ -64,7 +55,7 @@ function nodesOf(commands: readonly string[]): readonly NodeSpec[] {
     }),
     ...clients.map((command) => {
       const [, name = '', rank] = command.split(' ');
-      return fluxClient(name, { rank: Number(rank), program: scripted(name, commands) });
+      return fluxClient(name, { rank: Number(rank), program: scripted(name, chapters) });
     }),
   ];
 }
@@ -110,11 +101,11 @@ function nodesService(nodeid: number): AskingService {
 }
 
 /** Does what its commands say, each in its own second. */
-function scripted(name: string, commands: readonly string[]): Part {
+function scripted(name: string, chapters: readonly Chapter[]): Part {
   return timedProgram(
-    commands.flatMap((command, slot) => {
+    chapters.flatMap(({ command, from }) => {
       const own = command.split(' & ').filter((one) => one.startsWith(`${name} `));
-      return own.map((one) => ({ at: SLOT * slot, call: callOf(one) }));
+      return own.map((one) => ({ at: from, call: callOf(one) }));
     }),
   );
 }

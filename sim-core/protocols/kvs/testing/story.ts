@@ -19,15 +19,14 @@
  *     A put a 1 & B put a 2 @4  two in one second, the second 4 ms later
  *     A start one test          a lookup for which it does not wait, under a name
  *
- * and those of `chapters.ts`.
+ * and those of `story-faults.ts`.
  */
 import { assert } from '../../../base/assert.ts';
 import { ms } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
-import type { TraceEvent } from '../../../kernel/event.ts';
-import { faultsOf, handOf, laterBy, retold, SLOT } from '../../../testing/chapters.ts';
+import { tellBySecond, type Chapter, type StoryWorld } from '../../../testing/chapters.ts';
+import { parseOffset } from '../../../testing/story-faults.ts';
 import { timedProgram } from '../../../testing/timed.ts';
-import { watch } from '../../../testing/tiny.ts';
 import {
   cancel,
   fluxClient,
@@ -46,17 +45,18 @@ import { lineOf } from './telling.ts';
 
 /** A story with what happens in it: the text that its file should have. */
 export function tell(story: string): string {
-  return retold(story, { play, lineOf });
+  return tellBySecond(story, buildWorld, lineOf);
 }
 
-function play(commands: readonly string[]): readonly TraceEvent[] {
+function buildWorld(chapters: readonly Chapter[]): StoryWorld {
+  const commands = chapters.map(({ command }) => command);
   const instance = commands.find((command) => command.startsWith('ranks ')) ?? 'ranks 1';
   const clients = commands.filter((command) => command.startsWith('client '));
   const [, size, ...settings] = instance.split(' ');
   const options = optionsOf(settings.filter((one) => one !== UNNOTICED));
   const noticesBreaks = !settings.includes(UNNOTICED);
   const names = clients.map((command) => command.split(' ')[1] ?? '');
-  const { events } = watch({
+  return {
     nodes: [
       ...fluxInstance({
         size: Number(size),
@@ -65,21 +65,13 @@ function play(commands: readonly string[]): readonly TraceEvent[] {
       }),
       ...clients.map((command) => {
         const [, name = '', rank] = command.split(' ');
-        const program = timedProgram(commands.flatMap((one, slot) => callsOf(name, one, slot)));
+        const program = timedProgram(chapters.flatMap((chapter) => callsOf(name, chapter)));
         return fluxClient(name, { rank: Number(rank), program });
       }),
     ],
-    network: {
-      links: 'ordered',
-      rules: [
-        ...names.flatMap((name) => [instant({ from: name }), instant({ to: name })]),
-        { type: 'latency', latency: { shape: 'fixed', micros: ms(1) } },
-      ],
-    },
-    script: commands.flatMap(faultsOf),
-    interventions: commands.flatMap(handOf),
-  });
-  return events;
+    links: 'ordered',
+    rules: names.flatMap((name) => [instant({ from: name }), instant({ to: name })]),
+  };
 }
 
 const UNNOTICED = 'breaks=unnoticed';
@@ -100,11 +92,11 @@ function optionsOf(settings: readonly string[]): KvsOptions {
   };
 }
 
-function callsOf(client: string, command: string, slot: number) {
+function callsOf(client: string, { command, from }: Chapter) {
   return command.split(' & ').flatMap((one) => {
     const [name, how = '', ...words] = one.split(' ').filter((word) => !word.startsWith('@'));
     if (name !== client) return [];
-    return [{ at: SLOT * slot + laterBy(one), call: callFor(how, words) }];
+    return [{ at: from + parseOffset(one), call: callFor(how, words) }];
   });
 }
 

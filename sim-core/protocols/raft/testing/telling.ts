@@ -4,6 +4,7 @@
  */
 import type { Json } from '../../../base/json.ts';
 import type { EventKind, TraceEvent } from '../../../kernel/event.ts';
+import { formatEventLine } from '../../../testing/chapters.ts';
 import type { Trace } from '../../../trace/trace.ts';
 import type { Configuration } from '../configuration.ts';
 import type {
@@ -28,9 +29,7 @@ export function teller(): (event: TraceEvent) => string[] {
   return (event) => {
     if (isRepeated(said, event) || event.type === 'think') return [];
     const words = TOLD[event.kind]?.(event);
-    return words === undefined
-      ? []
-      : [`${time(event)}  ${who(event).padEnd(9)} ${words}`.trimEnd()];
+    return words === undefined ? [] : [formatEventLine(event, words)];
   };
 }
 
@@ -65,15 +64,6 @@ function isRepeated(said: Map<string, string>, event: TraceEvent): boolean {
   const isSame = said.get(key) === text;
   said.set(key, text);
   return isSame;
-}
-
-function time({ at }: TraceEvent): string {
-  return (at / 1000).toFixed(1).padStart(7);
-}
-
-function who({ kind, node, peer }: TraceEvent): string {
-  if (peer === '') return node;
-  return `${node} ${kind === 'send' ? '->' : '<-'} ${peer}`;
 }
 
 type Words = (event: TraceEvent) => string;

@@ -1,6 +1,7 @@
 /** How stories tell what happens in a hive: a message a line, in as few words as it needs. */
 import type { Json } from '../../../base/json.ts';
 import type { EventKind, TraceEvent } from '../../../kernel/event.ts';
+import { formatEventLine } from '../../../testing/chapters.ts';
 import type { Trace } from '../../../trace/trace.ts';
 import type { Peer } from '../../../base/circle.ts';
 import type { Ring } from '../ring-rules.ts';
@@ -8,14 +9,7 @@ import type { Shard } from '../shard.ts';
 
 export function lineOf(event: TraceEvent): string[] {
   const words = TOLD[event.kind]?.(event);
-  if (words === undefined) return [];
-  const time = (event.at / 1000).toFixed(1).padStart(7);
-  return [`${time}  ${whoIn(event).padEnd(9)} ${words}`.trimEnd()];
-}
-
-function whoIn({ kind, node, peer }: TraceEvent): string {
-  if (peer === '') return node;
-  return `${node} ${kind === 'send' ? '->' : '<-'} ${peer}`;
+  return words === undefined ? [] : [formatEventLine(event, words)];
 }
 
 /** How each node stands after an event: its place, and what it has. */

@@ -5,48 +5,33 @@
  *     server car=free             what the entries hold when the daemon starts
  *     A put car roadster          a call; several at one moment are joined by `&`
  *     A open_stream film          a call of a stream, whose pieces have six characters
- *     drop A>server put 1         an intervention: drop, duplicate, or delay by seconds
- *     delay 70 server>A reply 1
+ *
+ * `story-faults.ts` has the interventions. Here `delay` counts in seconds.
  */
 import { seconds } from '../../../base/time.ts';
-import { call, chartOf, note, when } from '../../../kernel/chart.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
-import { defineNode, definePart, type NodeSpec, type Part } from '../../../kernel/part.ts';
-import type { Intervention } from '../../../kernel/interventions.ts';
-import { watch } from '../../../testing/tiny.ts';
+import { defineNode, type NodeSpec, type Part } from '../../../kernel/part.ts';
+import type { Input } from '../../../kernel/stepper.ts';
+import {
+  formatChapters,
+  parseChapters,
+  playChapters,
+  type Chapter,
+} from '../../../testing/chapters.ts';
+import { timedProgram, type TimedCall } from '../../../testing/timed.ts';
 import { transcript } from '../../../trace/transcript.ts';
-import type { OperationName, StoreRequest, StoreResult } from '../messages.ts';
+import type { OperationName, StoreRequest } from '../messages.ts';
 import { playingClient, storeServer } from '../index.ts';
 import { invoke } from '../programs/asking.ts';
 import type { StreamResult } from '../stream.machine.ts';
 
 /** A story with what happens in it: the text that its file should have. */
 export function tell(story: string): string {
-  const chapters = chaptersOf(story);
-  const lines = happenings(chapters.map(({ command }) => command));
-  return chapters
-    .map(({ remarks, command }, index) => {
-      const happened = command === '' ? [] : [command, '----', ...(lines[index] ?? ['ok'])];
-      return [...remarks, ...happened].join('\n');
-    })
-    .join('\n\n')
-    .concat('\n');
-}
-
-interface Chapter {
-  readonly remarks: readonly string[];
-  readonly command: string;
-}
-
-function chaptersOf(story: string): Chapter[] {
-  return story
-    .trim()
-    .split(/\n\n+/)
-    .map((chapter) => {
-      const lines = chapter.split('\n');
-      const remarks = lines.filter((line) => line.startsWith('#'));
-      return { remarks, command: lines.find((line) => line !== '' && !line.startsWith('#')) ?? '' };
-    });
+  const chapters = parseChapters(story, () => SLOT);
+  const lines = happenings(chapters);
+  return formatChapters(chapters, (chapter) =>
+    askedIn(chapter).length === 0 ? ['ok'] : lines.flatMap((line) => within(line, chapter)),
+  );
 }
 
 const SLOT = seconds(120);
@@ -54,43 +39,31 @@ const SLOT = seconds(120);
 /** What the program and the library note for themselves: the messages and the operation say it. */
 const NOISE = / program: | store: \w+ store=/;
 
-/** What happens after each command, as lines; nothing for those that only prepare. */
-function happenings(commands: readonly string[]): (readonly string[] | null)[] {
-  const contents = commands.flatMap((command) =>
+/** Runs the story and returns the lines of its transcript. */
+function happenings(chapters: readonly Chapter[]): string[] {
+  const contents = chapters.flatMap(({ command }) =>
     command.startsWith('server') ? contentsOf(command) : [],
   );
-  const asked = commands.map((command) => command.split(' & ').flatMap(askedBy));
-  const clients = [...new Set(asked.flat().map(({ client }) => client))];
-  const { trace } = watch({
+  const asked = chapters.flatMap(askedIn);
+  const clients = [...new Set(asked.map(({ client }) => client))];
+  const { trace } = playChapters(chapters, {
     nodes: [
       storeServer('server', Object.fromEntries(contents)),
-      ...clients.map((client) =>
-        scripted(
-          client,
-          asked.map((all) => all.filter((one) => one.client === client)),
-        ),
-      ),
+      ...clients.map((client) => scripted(client, asked)),
     ],
-    network: {
-      links: 'unordered',
-      rules: [{ type: 'latency', latency: { shape: 'fixed', micros: 1000 } }],
-    },
-    interventions: commands.flatMap(handOf),
-    bounds: { time: SLOT * (commands.length + 1) },
+    links: 'unordered',
+    delayUnit: seconds(1),
+    bounds: { time: SLOT * (chapters.length + 1) },
   });
-  const lines = transcript(trace)
+  return transcript(trace)
     .split('\n')
     .filter((line) => !NOISE.test(line));
-  return commands.map((_, slot) => {
-    if (asked[slot]?.length === 0) return null;
-    return lines.flatMap((line) => within(line, slot));
-  });
 }
 
 /** The line, in the time of its slot; none if it belongs to another one. */
-function within(line: string, slot: number): string[] {
+function within(line: string, { from }: Chapter): string[] {
   const [time = ''] = line.trimStart().split(' ');
-  const since = Math.round(Number(time) * 1000) - SLOT * slot;
+  const since = Math.round(Number(time) * 1000) - from;
   if (since < 0 || since >= SLOT || time === '0.000') return [];
   return [(since / 1000).toFixed(3).padStart(10) + line.trimStart().slice(time.length)];
 }
@@ -102,15 +75,17 @@ function contentsOf(command: string): [string, string][] {
     .map((entry) => entry.split('=') as [string, string]);
 }
 
-interface Asked {
+interface Asked extends TimedCall {
   readonly client: string;
-  readonly call: PartCall;
 }
 
-function askedBy(command: string): Asked[] {
-  const [client = '', type = '', ...words] = command.split(' ');
-  if (!/^[A-Z]$/.test(client)) return [];
-  return [{ client, call: type.includes('stream') ? ofStream(type, words) : ofStore(type, words) }];
+function askedIn({ command, from }: Chapter): Asked[] {
+  return command.split(' & ').flatMap((one) => {
+    const [client = '', type = '', ...words] = one.split(' ');
+    if (!/^[A-Z]$/.test(client)) return [];
+    const call = type.includes('stream') ? ofStream(type, words) : ofStore(type, words);
+    return [{ client, at: from, call }];
+  });
 }
 
 function ofStore(type: string, [alias, content, comparand]: readonly string[]): PartCall {
@@ -129,59 +104,21 @@ function ofStream(type: string, [word]: readonly string[]): PartCall {
   };
 }
 
-function handOf(command: string): Intervention[] {
-  const found = /^(drop|duplicate|delay) (?:(\d+) )?(\w+)>(\w+) (\w+) (\d+)$/.exec(command);
-  if (!found) return [];
-  const [, hand, by = '', from = '', to = '', type = '', number = '1'] = found;
-  const name = { from, to, type, n: Number(number) - 1, copy: 0 };
-  if (hand === 'delay') return [{ do: 'delay', by: seconds(Number(by)), ...name }];
-  return [{ do: hand === 'drop' ? 'drop' : 'duplicate', ...name }];
-}
-
 /** A client that calls at the given moments, over the real client library. */
-function scripted(name: string, slots: readonly (readonly Asked[])[]): NodeSpec {
-  const moments = slots.flatMap((all, slot) =>
-    all.map(({ call: made }, place) => ({ made, timer: `at${slot}-${place}`, at: SLOT * slot })),
-  );
-  const chart = chartOf<Record<never, never>, StoreResult | StreamResult>()(
-    ...moments.map(({ timer }) => timer),
-  );
-  const machine = chart.createMachine({
-    id: 'program',
-    context: {},
-    on: { result: { guard: when(isOfStream), actions: note(told) } },
-    type: 'parallel',
-    states: Object.fromEntries(
-      moments.map(({ made, timer }) => [
-        timer,
-        {
-          initial: 'waiting',
-          states: {
-            waiting: { after: { [timer]: 'asked' } },
-            asked: { entry: call(() => made) },
-          },
-        },
-      ]),
-    ),
-  });
-  const timers = Object.fromEntries(moments.map(({ timer, at }) => [timer, { low: at, high: at }]));
-  const program = definePart({ name: 'program', machine, timers, durable: [] });
-  const streams = moments.some(({ made }) => made.part === 'stream');
+function scripted(name: string, asked: readonly Asked[]): NodeSpec {
+  const calls = asked.filter(({ client }) => client === name);
+  const streams = calls.some(({ call }) => call.part === 'stream');
   return defineNode(name, 'clients', [
-    program,
+    timedProgram(calls, describeStreamResult),
     ...(streams ? ['stream', 'store'] : ['store']).map(partCalled),
   ]);
 }
 
 /** A stream answers some calls by itself, and no message says so. */
-function isOfStream(_context: unknown, result: StoreResult | StreamResult): boolean {
-  return 'current_offset' in result;
-}
-
-function told(_context: unknown, result: StoreResult | StreamResult): string {
-  const place =
-    'current_offset' in result ? `${result.current_offset} of ${result.entry_size}` : '';
-  return `${result.operation}: ${result.error ?? 'ok'}, at ${place}`;
+function describeStreamResult(result: Input): string {
+  if (!('current_offset' in result)) return '';
+  const { operation, error, current_offset, entry_size } = result as unknown as StreamResult;
+  return `${operation}: ${error ?? 'ok'}, at ${current_offset} of ${entry_size}`;
 }
 
 /** A part of a client as the protocol builds it: its library, or its handle on a stream. */
