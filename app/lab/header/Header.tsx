@@ -3,11 +3,11 @@ import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson } from '../../../sim-core/run/lesson.ts';
 import { stepsOf } from '../../../sim-core/run/steps.ts';
+import { Breadcrumb } from '../../controls/Breadcrumb.tsx';
 import { themeTitle } from '../../session/themes.ts';
 import { current } from '../../session/current.ts';
 import type { OpenRun } from '../../run/open-run.ts';
 import { Share } from '../../share/Share.tsx';
-import { Logo } from '../../controls/icons.tsx';
 import { ThemeSwitch } from '../../controls/ThemeSwitch.tsx';
 import { AfterPicture } from '../../controls/AfterPicture.tsx';
 import { ChangesChip } from './ChangesChip.tsx';
@@ -33,13 +33,9 @@ export function Header({ run }: { readonly run: OpenRun }) {
   const [tight, folded] = [useMedia(room.inOneRow), useMedia(room.sideBySide)];
   return (
     <header className={styles['header']} data-tight={tight || undefined}>
-      <a href="#/" className={styles['brand']} aria-label="Lightcone: all scenarios">
-        <Logo /> <span>Lightcone</span>
-      </a>
-      <p className={styles['place']}>
+      <Breadcrumb>
         <a href="#/">{themeTitle(lesson.theme)}</a>
-        <span aria-hidden="true">/</span>
-      </p>
+      </Breadcrumb>
       <h1>{lesson.title}</h1>
       <div className={styles['turns']}>
         <AfterPicture>

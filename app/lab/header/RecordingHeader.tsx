@@ -1,5 +1,5 @@
 /** The lab's head over a recording from elsewhere: it has no variants, no seed and no link. */
-import { Logo } from '../../controls/icons.tsx';
+import { Breadcrumb } from '../../controls/Breadcrumb.tsx';
 import { ThemeSwitch } from '../../controls/ThemeSwitch.tsx';
 import { VerdictChip } from '../../panels/verdicts/VerdictChip.tsx';
 import type { OpenRecording } from '../../run/open-run.ts';
@@ -11,13 +11,9 @@ import styles from './header.module.css';
 export function RecordingHeader({ recording }: { readonly recording: OpenRecording }) {
   return (
     <header className={styles['header']}>
-      <a href="#/" className={styles['brand']} aria-label="Lightcone: all scenarios">
-        <Logo /> <span>Lightcone</span>
-      </a>
-      <p className={styles['place']}>
+      <Breadcrumb>
         <span>Recording</span>
-        <span aria-hidden="true">/</span>
-      </p>
+      </Breadcrumb>
       <h1>{recording.title}</h1>
       <span className={styles['space']} />
       <div className={styles['came']}>
