@@ -28,6 +28,15 @@ export function line(x0: number, y0: number, x1: number, y1: number): Polyline {
   ];
 }
 
+export function diamond({ x, y }: Point, radius: number): Polyline {
+  return [
+    { x, y: y - radius },
+    { x: x + radius, y },
+    { x, y: y + radius },
+    { x: x - radius, y },
+  ];
+}
+
 export function distance(a: Point, b: Point): number {
   return Math.hypot(b.x - a.x, b.y - a.y);
 }

@@ -2,7 +2,7 @@
 import { once } from '../../page/once.ts';
 import { fillDisc, fillPath, strokePath, type Brush } from '../../canvas/brush.ts';
 import { weightOf, type Drawing } from '../sheet/drawing.ts';
-import { boxAbout, distance, type Box, type Polyline, type Point } from '../../canvas/geometry.ts';
+import { boxAbout, diamond, distance, type Box, type Point } from '../../canvas/geometry.ts';
 import { paintSign, type DotShape } from './dot-signs.ts';
 import { INK, type Weight } from '../../canvas/ink.ts';
 import { before } from '../../axis/intervals.ts';
@@ -248,23 +248,14 @@ function paintIdle(brush: Brush, { x, y }: DotMark, radius: number, palette: Pal
 
 /** What only this run has is a diamond; a sign that it has besides stands in it. */
 function paintDiffers(brush: Brush, dot: DotMark, radius: number, palette: Palette): void {
-  const { x, y, shape } = dot;
+  const { shape } = dot;
   const isPlain = shape === 'event' || shape === 'start' || shape === 'timer';
   const size = radius * (isPlain ? 1.9 : 3.2);
-  fillPath(brush, diamond(x, y, size + 1.5), palette.paper);
-  if (isPlain) return fillPath(brush, diamond(x, y, size), palette.accent);
-  const outline = diamond(x, y, size);
+  fillPath(brush, diamond(dot, size + 1.5), palette.paper);
+  if (isPlain) return fillPath(brush, diamond(dot, size), palette.accent);
+  const outline = diamond(dot, size);
   strokePath(brush, [...outline, ...outline.slice(0, 2)], { color: palette.accent, width: 1.6 });
   paintSign(brush, dot, radius, palette);
-}
-
-function diamond(x: number, y: number, radius: number): Polyline {
-  return [
-    { x, y: y - radius },
-    { x: x + radius, y },
-    { x, y: y + radius },
-    { x: x - radius, y },
-  ];
 }
 
 /** In the whole run. */

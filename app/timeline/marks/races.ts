@@ -7,7 +7,7 @@
  *                 └─────(b)─────┘
  */
 import { fillDisc, fillPath, strokePath, write, type Brush } from '../../canvas/brush.ts';
-import { boxAbout, distance, type Label, type Point } from '../../canvas/geometry.ts';
+import { boxAbout, diamond, distance, type Label, type Point } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 import type { Drawing, ShownRace } from '../sheet/drawing.ts';
 import type { LegendEntry } from '../sheet/legend-entry.ts';
@@ -47,8 +47,8 @@ export const races = {
   paint(brush: Brush, { races: { diamonds, brackets } }: Races, palette: Palette): void {
     for (const { path } of brackets) strokePath(brush, path, { color: palette.bad, width: 1.6 });
     for (const spot of diamonds) {
-      fillPath(brush, diamondAt(spot, DIAMOND + 2), palette.paper);
-      fillPath(brush, diamondAt(spot, DIAMOND), palette.bad);
+      fillPath(brush, diamond(spot, DIAMOND + 2), palette.paper);
+      fillPath(brush, diamond(spot, DIAMOND), palette.bad);
     }
   },
 
@@ -119,13 +119,4 @@ function storeysOf({ plot, rows }: Sheet, { y, half, row, bars }: Row): readonly
   return [1, 2, 3, 4]
     .flatMap((storey) => [side, -side].map((way) => y + way * (half + storey * STOREY)))
     .filter((storey) => BADGE <= storey && storey <= plot.bottom + BADGE);
-}
-
-function diamondAt({ x, y }: Point, radius: number): readonly Point[] {
-  return [
-    { x, y: y - radius },
-    { x: x + radius, y },
-    { x, y: y + radius },
-    { x: x - radius, y },
-  ];
 }
