@@ -2,6 +2,7 @@
  * Words on the diagram. Each function gives its text from the longest to the shortest, so that a
  * mark can take the first that has room.
  */
+import { isObject, type Fields } from '../../sim-core/base/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
 import { count } from '../../sim-core/base/numbers-in-words.ts';
 import type { Operation } from '../../sim-core/trace/spans.ts';
@@ -34,7 +35,7 @@ export function messageWords(type: string, data: Json, short?: string): string[]
   if (short !== undefined) return [cut(short, LONGEST_SHORT)];
   if (type === 'reply') return [replyWords(data)];
   if (isResponse(type)) return responseWords(type, data);
-  const fields = isRecord(data) ? data : {};
+  const fields = isObject(data) ? data : {};
   return consensusWords(type, fields) ?? [...new Set(callWords(type, fields))];
 }
 
@@ -45,7 +46,7 @@ function isResponse(type: string): boolean {
 
 /** The answer alone is enough where the request's arrow is near. */
 function responseWords(type: string, said: Json): string[] {
-  const answer = isRecord(said) ? (given(said['error']) ?? valuesOf(said)) : '';
+  const answer = isObject(said) ? (given(said['error']) ?? valuesOf(said)) : '';
   return answer === '' ? [type, 'ok'] : [`${type} ${answer}`, answer];
 }
 
@@ -62,7 +63,7 @@ function consensusWords(type: string, fields: Fields): string[] | null {
     term === undefined ? '' : `term ${valueWords(term)}`,
     carried.length > 0 ? entriesWords(carried.length) : '',
     consentWords(fields['voteGranted'] ?? fields['success']),
-    isRecord(command ?? null) ? commandWords(command as Fields) : '',
+    isObject(command ?? null) ? commandWords(command as Fields) : '',
     given(status) ?? '',
     given(response) ?? '',
   ].filter((words) => words !== '');
@@ -85,7 +86,7 @@ const NAMED = 3;
 /** Null where there are none, or they are no commands. */
 function namesOf(entries: readonly Json[]): string | null {
   const names = entries.slice(0, NAMED).flatMap((entry) => {
-    const fields = isRecord(entry) ? entry : {};
+    const fields = isObject(entry) ? entry : {};
     const { command } = fields;
     return command === undefined ? [] : [changeName(fields) ?? entryName(command)];
   });
@@ -101,7 +102,7 @@ function consentWords(yes: Json | undefined): string {
 /** Whether a message brings bad news. */
 export function isRefusal(type: string, data: Json): boolean {
   const said = isResponse(type) || type === 'reply' ? data : null;
-  const error = isRecord(said) ? (said['error'] ?? null) : null;
+  const error = isObject(said) ? (said['error'] ?? null) : null;
   // A stream that is over ends with one, and all is well.
   return error !== null && error !== 'ENODATA';
 }
@@ -143,8 +144,6 @@ export function delayWords(why: string): string {
       return 'kept back';
   }
 }
-
-type Fields = Readonly<Record<string, Json>>;
 
 /** A call with all it bears, without its key, and by its name alone. */
 function callWords(name: string, fields: Fields): string[] {
@@ -197,7 +196,7 @@ function outcomeWords({ outcome, error, value, args, ended }: Operation): string
   if (outcome === 'fail') return error === '' ? 'failed' : error;
   if (value === null || isSwap(args)) return 'ok';
   // Where requests are numbered, what matters of an answer is which of them it is for.
-  const answers = isRecord(value) && 'number' in args ? given(value['number']) : null;
+  const answers = isObject(value) && 'number' in args ? given(value['number']) : null;
   if (answers !== null) return `→ answer ${answers}`;
   if (isOfRecords(value)) return `→ ${count(value.length, 'answer')}`;
   const writes = given(args['content']) !== null;
@@ -206,12 +205,12 @@ function outcomeWords({ outcome, error, value, args, ended }: Operation): string
 
 /** What it answers; where requests are numbered, which of them. */
 function replyWords(data: Json): string {
-  const number = isRecord(data) ? given(data['number']) : null;
+  const number = isObject(data) ? given(data['number']) : null;
   return number === null ? answerWords(data) : `reply ${number}`;
 }
 
 function answerWords(data: Json): string {
-  if (!isRecord(data)) return data === null ? 'ok' : valueWords(data);
+  if (!isObject(data)) return data === null ? 'ok' : valueWords(data);
   const { error, content, value } = data;
   if (error !== undefined && error !== null) return valueWords(error);
   const answer = content ?? value;
@@ -219,7 +218,7 @@ function answerWords(data: Json): string {
 }
 
 function valueWords(value: Json): string {
-  const text = isRecord(value)
+  const text = isObject(value)
     ? recordWords(value)
     : typeof value === 'string'
       ? value
@@ -258,11 +257,7 @@ function fieldIn(field: string, held: Json): string[] {
 
 /** What is in them has no room on the diagram: they are counted. */
 function isOfRecords(value: Json): value is readonly Json[] {
-  return Array.isArray(value) && isRecord((value as readonly Json[])[0] ?? null);
-}
-
-function isRecord(data: Json): data is { readonly [field: string]: Json } {
-  return typeof data === 'object' && data !== null && !Array.isArray(data);
+  return Array.isArray(value) && isObject((value as readonly Json[])[0] ?? null);
 }
 
 /** To three figures: how long, and not when exactly. */

@@ -9,6 +9,11 @@ export function isObject(value: Json | undefined): value is Fields {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
+/** Returns the fields of an object. Any other value has none. */
+export function fieldsOf(value: Json): Fields {
+  return isObject(value) ? value : {};
+}
+
 /** "1" is 1 where only a whole number can be meant; anything else stays as it is. */
 export function asWhole<Value>(value: Value): Value | number {
   const isWritten = typeof value === 'string' && /^\s*-?\d+\s*$/.test(value);

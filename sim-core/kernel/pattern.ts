@@ -2,6 +2,7 @@
  * A moment, as data: the n-th event that looks like this, after another one. Stories point to
  * moments with it, faults wait for it, and searches use it.
  */
+import { fieldsOf } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
 import type { EventKind, TraceEvent } from './event.ts';
 
@@ -91,10 +92,4 @@ function hasFields(data: Json, wanted: { readonly [field: string]: Json }): bool
   const fields = fieldsOf(data);
   const args = fieldsOf(fields['args'] ?? null);
   return Object.entries(wanted).every(([name, value]) => (fields[name] ?? args[name]) === value);
-}
-
-function fieldsOf(data: Json): { readonly [field: string]: Json } {
-  return typeof data === 'object' && data !== null && !Array.isArray(data)
-    ? (data as { readonly [field: string]: Json })
-    : {};
 }

@@ -2,7 +2,7 @@
  * A run as a question reads it: its events from the first on, in order, and the moments among them
  * that it asks about.
  */
-import type { Json } from '../base/json.ts';
+import { fieldsOf } from '../base/fields.ts';
 import type { Verdict } from '../checkers/claim.ts';
 import type { Measured } from '../checkers/measure.ts';
 import { looksLike, watcherFor, type Pattern } from '../kernel/pattern.ts';
@@ -89,12 +89,6 @@ export function saidIn(event: TraceEvent | null, field: string): string {
   const data = fieldsOf(event?.data ?? null);
   const value = data[field] ?? fieldsOf(data['args'] ?? null)[field] ?? null;
   return value === null ? '' : typeof value === 'object' ? JSON.stringify(value) : String(value);
-}
-
-function fieldsOf(data: Json): { readonly [field: string]: Json } {
-  return typeof data === 'object' && data !== null && !Array.isArray(data)
-    ? (data as { readonly [field: string]: Json })
-    : {};
 }
 
 /**

@@ -3,6 +3,7 @@
  * has is refused with a sentence that says what would be right.
  */
 import { nearest } from '../base/nearest.ts';
+import { allOf } from '../base/numbers-in-words.ts';
 import { ok, wrong, type Result } from '../base/result.ts';
 import { choiceWords, type LessonCard, type Parameter } from './lesson.ts';
 import type { Link, ParsedLink } from './link.ts';
@@ -59,8 +60,7 @@ export function resolveSpec(spec: LooseSpec, lesson: LessonCard): Result<RunSpec
 
 /** "a, b and c" */
 export function listed(names: readonly string[]): string {
-  const last = names.at(-1) ?? 'none';
-  return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`;
+  return names.length === 0 ? 'none' : allOf(names);
 }
 
 function resolveParameters(parameters: Settings, lesson: LessonCard): Result<Settings> {

@@ -7,7 +7,7 @@
  *     server gets update from A: it holds car = roadster
  */
 import { assert } from '../base/assert.ts';
-import { isObject, type Fields } from '../base/fields.ts';
+import { fieldsOf, isObject, type Fields } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
 import { allOf } from '../base/numbers-in-words.ts';
 import type { Names } from '../trace/guide.ts';
@@ -211,8 +211,4 @@ function said(value: Json | undefined): string {
 function fieldWords(fields: Fields): string {
   const held = Object.entries(fields).filter(([, value]) => said(value) !== '');
   return held.map(([field, value]) => `${field} ${said(value)}`).join(', ');
-}
-
-function fieldsOf(data: Json): Fields {
-  return isObject(data) ? data : {};
 }

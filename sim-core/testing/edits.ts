@@ -3,6 +3,7 @@
  * it unchanged. Logs that grow by one and by many, are cut back and overwritten, lists in lists.
  */
 import fc from 'fast-check';
+import { isObject } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
 
 export interface EditedData {
@@ -83,12 +84,8 @@ function changed(value: Json, edit: Exclude<FieldEdit, { readonly do: 'drop' }>)
     case 'nest':
       return [...list, list.slice(0, 50)];
     case 'name':
-      return { ...(isFields(value) ? value : {}), [edit.key]: edit.item };
+      return { ...(isObject(value) ? value : {}), [edit.key]: edit.item };
     case 'set':
       return edit.item;
   }
-}
-
-function isFields(value: Json): value is EditedData {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

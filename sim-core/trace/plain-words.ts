@@ -6,6 +6,7 @@
  *     what it says         { key: 'car', value: 'sedan' }
  */
 import { errorName } from '../base/errno.ts';
+import { isObject, type Fields } from '../base/fields.ts';
 import { timeWords } from '../base/time.ts';
 import type { Json } from '../base/json.ts';
 import type { Names, PlainWords } from './guide.ts';
@@ -20,13 +21,13 @@ export interface Said {
 
 export function saidOf({ type, data }: Said, words: PlainWords): Said {
   const { messages = {}, phase = '' } = words;
-  if (isRecord(data) && Object.hasOwn(data, phase)) {
+  if (isObject(data) && Object.hasOwn(data, phase)) {
     const { [phase]: step, ...others } = data;
     return saidOf({ type: `${type} ${String(step)}`, data: others }, words);
   }
   const name = nameIn(messages, type) ?? type;
   const template = nameIn(words.says ?? {}, type);
-  if (template === undefined || !isRecord(data)) return { type: name, data: saidIn(data, words) };
+  if (template === undefined || !isObject(data)) return { type: name, data: saidIn(data, words) };
   const told = new Set<string>();
   const short = template.replace(/\{([\w.]+)\}/g, (_, path: string) => {
     const [field = '', ...rest] = path.split('.');
@@ -42,7 +43,7 @@ function nameIn(names: Names, name: string): string | undefined {
 }
 
 function fieldOf(value: Json | undefined, field: string): Json | undefined {
-  return isRecord(value) ? value[field] : undefined;
+  return isObject(value) ? value[field] : undefined;
 }
 
 /** `write 3` for a command, the names of what a record holds, `yes` or `no`. */
@@ -50,7 +51,7 @@ export function inShort(value: Json | undefined): string {
   if (value === undefined || value === null) return '';
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
   if (Array.isArray(value)) return value.map((one) => inShort(one as Json)).join(' ');
-  if (!isRecord(value)) return String(value);
+  if (!isObject(value)) return String(value);
   const { op, ...others } = value;
   return op === undefined ? Object.keys(value).join(', ') : inShort([op, ...Object.values(others)]);
 }
@@ -58,7 +59,7 @@ export function inShort(value: Json | undefined): string {
 /** The same data, where there is nothing to say otherwise. What it is about stands first. */
 function saidIn(data: Json, words: PlainWords): Json {
   const { of, fields = {}, reads = {}, moments = [], nothing } = words;
-  if (!isRecord(data)) return data;
+  if (!isObject(data)) return data;
   if (of && !of.some((field) => Object.hasOwn(data, field))) return data;
   const read = Object.entries(reads).map(([name, path]) => {
     return [name, valueAt(data, path.split('.'))] as const;
@@ -78,17 +79,11 @@ function saidIn(data: Json, words: PlainWords): Json {
   return Object.fromEntries(inOrder.filter(([, held]) => held !== '')) as Fields;
 }
 
-type Fields = { readonly [field: string]: Json };
-
-function isRecord(value: Json | undefined): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
 /** Undefined where the path leads nowhere, and for an `errnum` of 0: no error. */
 function valueAt(value: Json, [step = '', ...rest]: readonly string[]): Json | undefined {
   if (step === '') return plain(value);
   const [, field = step, which, isOptional] = /^(\w+)(?:\[(\w*)\])?(\??)$/.exec(step) ?? [];
-  if (!isRecord(value) || !Object.hasOwn(value, field)) return undefined;
+  if (!isObject(value) || !Object.hasOwn(value, field)) return undefined;
   const held = value[field] ?? null;
   if (isOptional && isNothing(held)) return undefined;
   if (field === 'errnum')
@@ -100,7 +95,7 @@ function valueAt(value: Json, [step = '', ...rest]: readonly string[]): Json | u
 }
 
 function isNothing(value: Json): boolean {
-  return value === null || (isRecord(value) && Object.keys(value).length === 0);
+  return value === null || (isObject(value) && Object.keys(value).length === 0);
 }
 
 /** An object of a tree by its text or its names, a list in a line, a hash by its beginning. */
@@ -111,10 +106,10 @@ function plain(value: Json): Json {
     return words.join(words.every(isConstant) ? ' ' : ', ');
   }
   if (typeof value === 'string') return shortHash(value);
-  if (!isRecord(value)) return value;
+  if (!isObject(value)) return value;
   const { type, data = null } = value;
   if (type === 'val') return data;
-  if (type === 'dir') return Object.keys(isRecord(data) ? data : {}).join(', ');
+  if (type === 'dir') return Object.keys(isObject(data) ? data : {}).join(', ');
   return type === 'valref' || type === 'dirref' ? plain(data) : value;
 }
 

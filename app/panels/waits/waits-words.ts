@@ -1,4 +1,5 @@
 /** Who waits for whom, in sentences. */
+import { allOf } from '../../../sim-core/base/numbers-in-words.ts';
 import type { ResourceRequest } from '../../../sim-core/checkers/waiting/wait-for.ts';
 import type { WaitsAt } from './waits-at.ts';
 
@@ -8,9 +9,9 @@ export function findingOf({ stuck, graph }: WaitsAt): string {
   const [one = '', ...others] = stuck;
   if (stuck.length === 1) return `${one} waits for itself`;
   if (others.length === 1) return `${one} and ${others[0]} wait for each other`;
-  if (others.length > 1) return `${listed(stuck)} wait in a circle`;
+  if (others.length > 1) return `${allOf(stuck)} wait in a circle`;
   if (waiting.size === 0) return 'None of them waits';
-  return waiting.size === 1 ? `${[...waiting][0]} waits` : `${listed([...waiting])} wait`;
+  return waiting.size === 1 ? `${[...waiting][0]} waits` : `${allOf([...waiting])} wait`;
 }
 
 /** One for each wait, those of the circle first, with the fact that began it. */
@@ -37,24 +38,19 @@ function callsIn(graph: WaitsAt['graph']) {
 function requestWords({ graph }: WaitsAt, { by, resource, again }: ResourceRequest): string {
   const own = graph.standingHolds.filter((hold) => hold.by === by);
   const others = own.filter((hold) => hold.resource !== resource).map((hold) => hold.resource);
-  const has = others.length > 0 ? `has ${listed(others)} and ` : '';
+  const has = others.length > 0 ? `has ${allOf(others)} and ` : '';
   const wants = `${by} ${has}waits for ${resource}${again ? ' again' : ''}`;
   const edges = graph.edgesFrom(by).filter(({ wait }) => 'resource' in wait);
   const mine = edges.filter(({ wait }) => 'resource' in wait && wait.resource === resource);
   const holders = mine.filter(({ held }) => held && 'asked' in held).map(({ to }) => to);
   const first = mine.filter(({ held }) => held && !('asked' in held)).map(({ to }) => to);
   if (holders.length > 0) {
-    const who = holders.includes(by) ? 'it has itself' : `${listed(holders)} ${verb(holders)}`;
+    const who = holders.includes(by) ? 'it has itself' : `${allOf(holders)} ${verb(holders)}`;
     return `${wants}, which ${who}.`;
   }
-  return first.length > 0 ? `${wants}, behind ${listed(first)}.` : `${wants}.`;
+  return first.length > 0 ? `${wants}, behind ${allOf(first)}.` : `${wants}.`;
 }
 
 function verb(holders: readonly string[]): string {
   return holders.length === 1 ? 'has' : 'have';
-}
-
-function listed(names: readonly string[]): string {
-  const last = names.at(-1) ?? '';
-  return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`;
 }

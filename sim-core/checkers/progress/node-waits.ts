@@ -5,6 +5,7 @@
  */
 import { canonical, type Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
+import { allOf } from '../../base/numbers-in-words.ts';
 import { timeWords, type Instant } from '../../base/time.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { stated } from '../stated.ts';
@@ -67,7 +68,7 @@ export class NodeWaits {
     const out = this.out.get(node);
     if (out) return `${node} was ${out.words} from ${timeWords(out.at)} on`;
     const all = ORDER.flatMap((name) => this.listWords(node, name));
-    return `${node} waited for ${joined(all.length === 0 ? ['nothing'] : all)}`;
+    return `${node} waited for ${allOf(all.length === 0 ? ['nothing'] : all)}`;
   }
 
   private listWords(node: NodeId, name: List): string[] {
@@ -242,9 +243,4 @@ function heldWords({ why, peer, data }: TraceEvent): string {
   if (why === 'full') return `room on its link to ${peer}`;
   const { state } = data as { readonly state: Json };
   return `what ends its state ${typeof state === 'string' ? state : canonical(state)}`;
-}
-
-function joined(words: readonly string[]): string {
-  const last = words.at(-1) ?? '';
-  return words.length < 2 ? last : `${words.slice(0, -1).join(', ')} and ${last}`;
 }
