@@ -1,5 +1,8 @@
 /** What a viewer does, by button and by key alike. */
+import type { ComponentProps } from 'react';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
+import type { Trace } from '../../sim-core/trace/trace.ts';
+import { leaveFocus } from '../page/leave-focus.ts';
 import { spanNow } from './span.ts';
 import {
   currentEvent,
@@ -79,6 +82,22 @@ export function followMessage(by: Direction): void {
     const other = alongMessage(trace, spans.journeys, from, by);
     if (other !== null) player.setState(goTo(other, trace));
   });
+}
+
+type JumpProps = Pick<ComponentProps<'button'>, 'onMouseDown' | 'onClick'>;
+
+/**
+ * Returns the props of a button that moves the playhead to an event without taking the focus.
+ * @param target an event, or a search that runs on the click and may find none
+ */
+export function jumpTo(trace: Trace, target: number | (() => number | null)): JumpProps {
+  return {
+    onMouseDown: leaveFocus,
+    onClick: () => {
+      const event = typeof target === 'number' ? target : target();
+      if (event !== null) player.setState(goTo(event, trace));
+    },
+  };
 }
 
 /** A window half or twice as long, about the playhead. */

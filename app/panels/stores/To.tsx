@@ -1,7 +1,6 @@
 /** Words that lead to an event in the timeline; without one, just words. */
 import type { ReactNode } from 'react';
-import { leaveFocus } from '../../page/leave-focus.ts';
-import { goTo, player } from '../../session/player.ts';
+import { jumpTo } from '../../session/navigate.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import styles from './stores.module.css';
 
@@ -16,13 +15,7 @@ export interface ToProps {
 export function To({ run, event, title, children }: ToProps) {
   if (event === null) return <span>{children}</span>;
   return (
-    <button
-      type="button"
-      className={styles['to']}
-      title={title}
-      onMouseDown={leaveFocus}
-      onClick={() => player.setState(goTo(event, run.trace))}
-    >
+    <button type="button" className={styles['to']} title={title} {...jumpTo(run.trace, event)}>
       {children}
     </button>
   );

@@ -2,9 +2,9 @@
 import { useMemo, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
-import { leaveFocus } from '../../page/leave-focus.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
-import { currentEvent, goTo, player } from '../../session/player.ts';
+import { jumpTo } from '../../session/navigate.ts';
+import { currentEvent, player } from '../../session/player.ts';
 import { handlingOf } from '../../survey/changes.ts';
 import { lengthWords } from '../../words/wording.ts';
 import { boxFor, pathOf, spotsOf, TALL, WIDE, type Box, type Spot } from './lay-out.ts';
@@ -25,7 +25,7 @@ export default function WaitsPanel({ run: { trace } }: { readonly run: OpenRecor
         <ol>
           {sentencesOf(waits).map(({ event: began, text }) => (
             <li key={`${began} ${text}`}>
-              <button type="button" {...leadsTo(trace, began)}>
+              <button type="button" {...jumpTo(trace, began)}>
                 {text}
               </button>
             </li>
@@ -51,7 +51,7 @@ function Past({ trace, until }: { readonly trace: Trace; readonly until: number 
       <ol>
         {waits.map(({ event, by, of, took }) => (
           <li key={event}>
-            <button type="button" {...leadsTo(trace, event)}>
+            <button type="button" {...jumpTo(trace, event)}>
               {by} for {of}, {lengthWords(took)}
             </button>
           </li>
@@ -93,7 +93,7 @@ function Picture({ trace, waits: { things, arrows, stuck } }: PictureProps) {
           data-stuck={isStuck(thing) || undefined}
           style={placeAt(spots.get(thing.id), boxFor(spots.size))}
           title={thing.name}
-          {...leadsTo(trace, lastAbout(thing, arrows))}
+          {...jumpTo(trace, lastAbout(thing, arrows))}
         >
           <b>{thing.name}</b>
           {thing.system && <span>{thing.system}</span>}
@@ -155,11 +155,4 @@ function placeAt(spot: Spot | undefined, box: Box): CSSProperties {
   const { x, y } = spot ?? { x: 0, y: 0 };
   const [width, height] = [`${(100 * box.width) / WIDE}cqw`, `${(100 * box.height) / WIDE}cqw`];
   return { left: `${(100 * x) / WIDE}%`, top: `${(100 * y) / TALL}%`, width, height };
-}
-
-function leadsTo(trace: Trace, event: number) {
-  return {
-    onMouseDown: leaveFocus,
-    onClick: () => player.setState(goTo(event, trace)),
-  };
 }

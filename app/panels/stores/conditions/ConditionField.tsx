@@ -5,10 +5,10 @@
 import { useId, useMemo, useState } from 'react';
 import { wouldFire } from '../../../../sim-core/conditions/would-fire.ts';
 import { hasRecipe, type OpenRecording } from '../../../run/open-run.ts';
+import { jumpTo } from '../../../session/navigate.ts';
 import { setText } from '../../../session/visit.ts';
 import type { Pushed, TableNow } from './conditions-at.ts';
 import { sendersWords, silenceWords } from './conditions-words.ts';
-import { leadsTo } from './Tokens.tsx';
 import controls from '../../../style/controls.module.css';
 import styles from './conditions.module.css';
 
@@ -173,7 +173,7 @@ interface WayProps {
 /** "message 3" leads to when the table got it. */
 function Way({ run: { trace }, pushed, number }: WayProps) {
   return (
-    <button type="button" {...leadsTo(trace, pushed?.event ?? 0)}>
+    <button type="button" {...jumpTo(trace, pushed?.event ?? 0)}>
       message {number}
     </button>
   );

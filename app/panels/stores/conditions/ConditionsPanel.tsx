@@ -5,12 +5,13 @@
 import { useMemo } from 'react';
 import type { Kept } from '../../../../sim-core/trace/guide.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
+import { jumpTo } from '../../../session/navigate.ts';
 import { handlingOf } from '../../../survey/changes.ts';
 import { ConditionField } from './ConditionField.tsx';
 import { tablesAt, type EventNow, type TableNow } from './conditions-at.ts';
 import type { TreeNow, UnitNow } from './conditions-at.ts';
 import { cutWords, findingOf, timesWords } from './conditions-words.ts';
-import { leadsTo, Tokens, type Senders } from './Tokens.tsx';
+import { Tokens, type Senders } from './Tokens.tsx';
 import beside from '../../../style/beside.module.css';
 import styles from './conditions.module.css';
 
@@ -67,7 +68,7 @@ function Event({ now, event: { name, text, tree, fires }, senders }: EventProps)
       <h3>
         <code>{name}</code>
         {last && (
-          <button type="button" {...leadsTo(senders.trace, last.event)}>
+          <button type="button" {...jumpTo(senders.trace, last.event)}>
             {fires ? 'called with these' : `called ${timesWords(calls.length)}`}
           </button>
         )}

@@ -2,8 +2,7 @@
 import type { CSSProperties } from 'react';
 import { timeWords } from '../../../../sim-core/base/time.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { leaveFocus } from '../../../page/leave-focus.ts';
-import { goTo, player } from '../../../session/player.ts';
+import { jumpTo } from '../../../session/navigate.ts';
 import type { Pushed } from './conditions-at.ts';
 import styles from './conditions.module.css';
 
@@ -35,7 +34,7 @@ export function Tokens(props: TokensProps) {
             type="button"
             style={lookOf(senders.names.indexOf(source))}
             title={`${String(tag)} from ${source}, ${timeWords(senders.trace.at(arrived))}`}
-            {...leadsTo(senders.trace, arrived)}
+            {...jumpTo(senders.trace, arrived)}
           >
             {withTags ? `${source} ${String(tag)}` : source}
           </button>
@@ -56,11 +55,4 @@ function lookOf(place: number): CSSProperties {
   if (place < 0) return {};
   const look = `--term-${place % LOOKS}`;
   return { color: `var(${look})`, background: `var(${look}-soft)` };
-}
-
-export function leadsTo(trace: Trace, event: number) {
-  return {
-    onMouseDown: leaveFocus,
-    onClick: () => player.setState(goTo(event, trace)),
-  };
 }

@@ -4,9 +4,8 @@
  */
 import { useMemo, type CSSProperties } from 'react';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { leaveFocus } from '../../../page/leave-focus.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
-import { goTo, player } from '../../../session/player.ts';
+import { jumpTo } from '../../../session/navigate.ts';
 import { handlingOf } from '../../../survey/changes.ts';
 import { lastChange } from '../../../survey/field-steps.ts';
 import type { CirclePoint } from '../circle/circle.ts';
@@ -66,7 +65,7 @@ function Clock({ at, dial }: { readonly at: Place; readonly dial: Dial }) {
           data-state={stateOf(job)}
           aria-label={jobSentence(job)}
           disabled={job.event < 0 && job.runs === ''}
-          {...leadsTo(at.trace, () => lastOfJob(at, job.number))}
+          {...jumpTo(at.trace, () => lastOfJob(at, job.number))}
         >
           {job.number}
         </button>
@@ -81,7 +80,7 @@ function Clock({ at, dial }: { readonly at: Place; readonly dial: Dial }) {
           data-dot={!dial.isNamed || undefined}
           title={dial.isNamed ? undefined : member.name}
           aria-label={memberSentence(member, ring)}
-          {...leadsTo(at.trace, () => lastOfMember(at, member))}
+          {...jumpTo(at.trace, () => lastOfMember(at, member))}
         >
           {dial.isNamed && member.name}
         </button>
@@ -128,7 +127,7 @@ function Master({ at }: { readonly at: Place }) {
     <button
       type="button"
       className={styles['master']}
-      {...leadsTo(trace, () => lastChange(trace, place, 'phase', until))}
+      {...jumpTo(trace, () => lastChange(trace, place, 'phase', until))}
     >
       <b>{master.name}</b>
       <span>{masterWords(master)}</span>
@@ -200,16 +199,6 @@ const WORDS: Readonly<Record<JobState, string>> = {
 /** As shares of the picture, which is as large as there is room. */
 function placeAt({ x, y }: CirclePoint): CSSProperties {
   return { left: `${(100 * x) / DIAL.width}%`, top: `${(100 * y) / DIAL.height}%` };
-}
-
-function leadsTo(trace: Trace, find: () => number | null) {
-  return {
-    onMouseDown: leaveFocus,
-    onClick: () => {
-      const event = find();
-      if (event !== null) player.setState(goTo(event, trace));
-    },
-  };
 }
 
 /** Where it was run last, or taken up. */

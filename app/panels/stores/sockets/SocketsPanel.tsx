@@ -4,9 +4,8 @@
  */
 import { useMemo, type CSSProperties } from 'react';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
-import { leaveFocus } from '../../../page/leave-focus.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
-import { goTo, player } from '../../../session/player.ts';
+import { jumpTo } from '../../../session/navigate.ts';
 import { handlingOf } from '../../../survey/changes.ts';
 import { lastChange } from '../../../survey/field-steps.ts';
 import { lastOfQueue } from '../../../survey/socket-steps.ts';
@@ -100,7 +99,7 @@ function Box({ at, socket, rows = 0 }: BoxProps) {
       style={look}
       data-state={state}
       aria-label={socketSentence(socket, dropped.length)}
-      {...leadsTo(trace, () => dropped.at(-1)?.event ?? lastChange(trace, socket, '', until))}
+      {...jumpTo(trace, () => dropped.at(-1)?.event ?? lastChange(trace, socket, '', until))}
     >
       <span>
         <b>{node}</b> <span>{isAlone ? '' : breakable(part)}</span>
@@ -134,7 +133,7 @@ function Way({ at: { trace, until }, link, queue }: WayProps) {
       data-back={queue.from === link.to || undefined}
       data-tone={queue.dropped.length > 0 ? 'bad' : isFilled(queue) ? 'full' : undefined}
       aria-label={queueSentence(queue, link)}
-      {...leadsTo(trace, () => lastOfQueue(trace, queue, until))}
+      {...jumpTo(trace, () => lastOfQueue(trace, queue, until))}
     >
       <span className={styles['strip']}>
         {runsOf(cellsOf(queue)).map(([cell, length]) => (
@@ -155,16 +154,6 @@ function runsOf(cells: readonly Cell[]): readonly (readonly [Cell, number])[] {
   const runs = new Map<Cell, number>();
   for (const cell of cells) runs.set(cell, (runs.get(cell) ?? 0) + 1);
   return [...runs];
-}
-
-function leadsTo(trace: Trace, find: () => number | null) {
-  return {
-    onMouseDown: leaveFocus,
-    onClick: () => {
-      const event = find();
-      if (event !== null) player.setState(goTo(event, trace));
-    },
-  };
 }
 
 /** What the signs in the queues mean: only of those that are there. */

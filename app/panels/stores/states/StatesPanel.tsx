@@ -3,9 +3,8 @@ import { useMemo, type CSSProperties } from 'react';
 import type { StatesKept } from '../../../../sim-core/trace/guide.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { timeWords } from '../../../../sim-core/base/time.ts';
-import { leaveFocus } from '../../../page/leave-focus.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
-import { goTo, player } from '../../../session/player.ts';
+import { jumpTo } from '../../../session/navigate.ts';
 import { handlingOf } from '../../../survey/changes.ts';
 import { lengthWords } from '../../../words/wording.ts';
 import { boxesOf, linesOf, TALL, WIDE, type Box } from './lay-out.ts';
@@ -107,7 +106,7 @@ function State({ trace, box, things }: StateProps) {
             key={name}
             type="button"
             title={`${name}: ${box.state}, says ${by}`}
-            {...leadsTo(trace, event)}
+            {...jumpTo(trace, event)}
           >
             {name}
           </button>
@@ -169,7 +168,7 @@ function Movers({ trace, kept, things }: MoversProps) {
             <td>{state}</td>
             <td>{by}</td>
             <td>
-              <button type="button" {...leadsTo(trace, event)}>
+              <button type="button" {...jumpTo(trace, event)}>
                 {timeWords(at)}
               </button>
             </td>
@@ -184,11 +183,4 @@ function Movers({ trace, kept, things }: MoversProps) {
 function placeOf({ x, y, width, height }: Box): CSSProperties {
   const [left, top] = [`${(100 * x) / WIDE}%`, `${(100 * y) / TALL}%`];
   return { left, top, width: `${(100 * width) / WIDE}%`, height: `${(100 * height) / TALL}%` };
-}
-
-function leadsTo(trace: Trace, event: number) {
-  return {
-    onMouseDown: leaveFocus,
-    onClick: () => player.setState(goTo(event, trace)),
-  };
 }
