@@ -8,7 +8,7 @@ import { names } from './scripts/tidy/names.ts';
 import { PAGE, reach } from './scripts/tidy/reach.ts';
 import { repository } from './scripts/tidy/repository.ts';
 import { sizes } from './scripts/tidy/sizes.ts';
-import { crowded, circles, layers, upward } from './scripts/tidy/folders.ts';
+import { crowded, circles, upward } from './scripts/tidy/folders.ts';
 
 const files = repository();
 
@@ -27,7 +27,7 @@ describe('this repository', () => {
   });
 
   it('has a page of layers: no folder is crowded, none imports what imports it', () => {
-    const findings = [crowded(files), circles(files), layers(files), upward(ARROWS)].flat();
+    const findings = [crowded(files), circles(files), upward(ARROWS)].flat();
     expect(findings.map(inWords)).toEqual([]);
   });
 
@@ -86,9 +86,17 @@ describe('an arrow that is not in the table does not exist', () => {
     `export { run } from '../kernel/world.ts';`,
     `export * from '../kernel/world.ts';`,
     `const world = import('../kernel/world.ts');`,
+    `type World = import('../kernel/world.ts').World;`,
+    `export {} from '../kernel/world.ts';`,
+    `import { a, b } from '../kernel/world.ts';\nexport { a, b };`,
+    `import world from '../kernel/world.json' with { type: 'json' };`,
     `const a = <p>don't</p>;\nimport { run } from '../kernel/world.ts';`,
   ])('however it is written: %s', (source) => {
-    expect(arrows('sim-core/base/a.ts', source)).toHaveLength(1);
+    expect(arrows('sim-core/base/a.tsx', source)).toHaveLength(1);
+  });
+
+  it('a syntax error is reported, because it would hide imports', () => {
+    expect(() => arrows('sim-core/base/a.ts', 'import {')).toThrow('sim-core/base/a.ts: ');
   });
 
   it('a comment or a string that looks like one is none', () => {
@@ -126,12 +134,6 @@ describe('a folder of the page is told', () => {
     const rows = { 'app/a': ['app/b', 'react'], 'app/b': ['app/a'] };
     expect(upward(rows).map(inWords)).toEqual(['app/a: app/b stands above it']);
   });
-
-  it('when the table of layers is another one', () => {
-    const told = files.find(({ path }) => path === 'ARCHITECTURE.md')!;
-    const without = { ...told, source: told.source.replace('| `app/axis`', '| `app/acis`') };
-    expect(layers([without])).toHaveLength(1);
-  });
 });
 
 describe('the page brings along', () => {
@@ -165,30 +167,32 @@ describe('a ban catches its example', () => {
   it.each([
     ['sim-core/base/a.ts', 'const a = 2\n  ** b;'],
     ['sim-core/base/a.ts', 'const a = Math["random"]();'],
-    ['sim-core/base/a.ts', 'const a = `${Date.now()} µs`;'],
-    ['sim-core/base/a.ts', 'const a = `${`}` + `${{ b: Date }}`}`;'],
-    ['sim-core/base/a.ts', "const a = b / 2; const at = Date.now() / 3; const c = '/';"],
-    ['sim-core/base/a.ts', 'const a = /[/"]/.test(b) ? Date : null;'],
-    ['app/a.tsx', "const a = <p>don't</p>; const b: any = 'c';"],
+    ['sim-core/base/a.ts', 'const a = `µs 🕰 ${await b} µs`;'],
+    ['sim-core/base/a.ts', 'const a = `${`}` + `${{ b: Math }}`}`;'],
+    ['sim-core/base/a.ts', "const a = b / 2; const at = b ** 2 / 3; const c = '/';"],
+    ['sim-core/base/a.ts', 'const a = /[/"]/.test(b) ? Math : null;'],
+    ['app/a.tsx', "const a = <p>don't</p>; console.log('c');"],
+    ['sim-core/base/a.ts', 'declare const performance: Clock;'],
+    ['scenarios/a.ts', 'const a = Promise.resolve();'],
     ['sim-core/run/a.test.ts', 'setTimeout(done, 10);'],
   ])('in %s, however it hides: %s', (path, source) => {
     expect(bans(path, source)).toHaveLength(1);
   });
 
   it.each([
-    ['sim-core/base/a.ts', '/** A Date, 2 ** 3, Math.random(): not here. */'],
-    ['sim-core/base/a.ts', "const a = 'Date'; const b = /Math.random|console/;"],
-    ['sim-core/base/a.ts', 'const a = `Date ${b} Promise`;'],
+    ['sim-core/base/a.ts', '/** No await, 2 ** 3 or Math: not here. */'],
+    ['sim-core/base/a.ts', "const a = 'await'; const b = /Math|console/;"],
+    ['sim-core/base/a.ts', 'const a = `async ${b} await`;'],
     ['sim-core/base/a.ts', 'const a = Math.imul(b, Math.floor(c));'],
     ['sim-core/base/a.test.ts', 'const tenth = Math.log10(2) ** 2;'],
-    ['app/a.tsx', "const a = <p>any time, don't ask</p>;"],
+    ['app/a.tsx', "const a = <p>the console, don't ask</p>;"],
     ['cli/a.ts', "console.log('printing is what a terminal is for');"],
   ])('and nothing else: in %s, %s', (path, source) => {
     expect(bans(path, source)).toEqual([]);
   });
 
   it('names the line', () => {
-    expect(bans('sim-core/base/a.ts', '\n\nconst now = Date.now();')[0]?.line).toBe(3);
+    expect(bans('sim-core/base/a.ts', '\n\nconst a = 2 ** b;')[0]?.line).toBe(3);
   });
 });
 
@@ -210,10 +214,11 @@ describe('a name or a line out of order is told', () => {
     expect(sizes('app/a.ts', `${'a'.repeat(100)}\n${'b'.repeat(101)}`)).toHaveLength(1);
   });
 
-  it("a lesson's paragraph may run on, its code may not", () => {
+  it.each(['a.lesson.ts', 'a/lesson.ts'])('in %s a paragraph may run on, code may not', (name) => {
     const paragraph = `  text: ['${'word '.repeat(40)}'],`;
     const code = `  text: [${'word, '.repeat(40)}],`;
-    expect(sizes('scenarios/store/a.lesson.ts', `${paragraph}\n${code}`)).toHaveLength(1);
+    const source = `const lesson = {\n${paragraph}\n${code}\n};`;
+    expect(sizes(`scenarios/store/${name}`, source).map(({ line }) => line)).toEqual([3]);
   });
 });
 

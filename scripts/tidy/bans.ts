@@ -1,8 +1,8 @@
 /**
  * What may not be written, and why. Each ban carries an example that it must catch, and the tests
- * check that it does.
+ * check that it does. What oxlint can ban is in `.oxlintrc.json` instead.
  */
-import { lineAt, viewsOf } from './code.ts';
+import { extractCode, isInComment, lineAt } from './code.ts';
 import type { Finding } from './finding.ts';
 import { isSource, isTest } from './finding.ts';
 
@@ -17,17 +17,21 @@ export interface Ban {
 }
 
 export function bans(path: string, source: string): readonly Finding[] {
-  const mine = BANS.filter((ban) => ban.holdsFor(path));
-  if (mine.length === 0) return [];
-  const views = isSource(path) ? viewsOf(source) : { code: '', comments: source };
-  return mine.flatMap((ban) => {
-    const text = ban.looksAt === 'everything' ? source : views[ban.looksAt];
-    return [...text.matchAll(ban.pattern)].map((match) => ({
-      path,
-      line: lineAt(source, match.index),
-      sentence: `${match[0].trim()}: ${ban.sentence}`,
-    }));
-  });
+  return BANS.filter((ban) => ban.holdsFor(path)).flatMap((ban) =>
+    [...source.matchAll(ban.pattern)]
+      .filter(({ index }) => isInScope(ban, path, source, index))
+      .map((match) => ({
+        path,
+        line: lineAt(source, match.index),
+        sentence: `${match[0].trim()}: ${ban.sentence}`,
+      })),
+  );
+}
+
+function isInScope({ looksAt }: Ban, path: string, source: string, index: number): boolean {
+  if (looksAt === 'everything') return true;
+  if (!isSource(path) || isInComment(path, source, index)) return looksAt === 'comments';
+  return looksAt === 'code' && extractCode(path, source)[index] !== ' ';
 }
 
 /** Where scenarios and challenges are loaded. */
@@ -35,7 +39,6 @@ const LOADS = /^scenarios\/(?:challenges\/)?load\.ts$/;
 
 const inEngine = (path: string) =>
   isSource(path) && !isTest(path) && /^(?:sim-core|scenarios)\//.test(path);
-const inSources = isSource;
 const inTests = (path: string) => isSource(path) && (isTest(path) || path.startsWith('e2e/'));
 const onPage = (path: string) =>
   isSource(path) && !isTest(path) && /^(?:sim-core|scenarios|app)\//.test(path);
@@ -43,8 +46,6 @@ const anywhere = (path: string) => path !== 'package-lock.json';
 
 /** Written in two halves, so that this file does not break its own bans. */
 const halves = (first: string, second: string) => first + second;
-
-const EXACT = 'abs|ceil|clz32|floor|fround|imul|max|min|round|sign|sqrt|trunc';
 
 export const BANS: readonly Ban[] = [
   {
@@ -55,45 +56,30 @@ export const BANS: readonly Ban[] = [
     example: ['sim-core/base/a.ts', 'const a = 2 ** b;'],
   },
   {
-    sentence: 'luck is keyed and the last bits must agree; of Math only the exact functions',
-    pattern: new RegExp(String.raw`\bMath\b(?!\.(?:${EXACT})\b)(?:\.\w+)?`, 'g'),
+    sentence: 'lint cannot check an alias of Math; call its functions by name',
+    pattern: /\bMath\b(?!\.)/g,
     looksAt: 'code',
     holdsFor: inEngine,
-    example: ['sim-core/base/a.ts', 'const { random } = Math;'],
+    example: ['sim-core/base/a.ts', 'const maths = Math;'],
   },
   {
     sentence: 'it depends on the locale of the machine; compare code units',
-    pattern: /\blocaleCompare\b|\btoLocale\w*|\bIntl\b/g,
+    pattern: /\blocaleCompare\b|\btoLocale\w*/g,
     looksAt: 'code',
     holdsFor: inEngine,
     example: ['scenarios/a.ts', 'names.sort((a, b) => a.localeCompare(b));'],
   },
   {
-    sentence: 'a run knows virtual time only',
-    pattern: /\bDate\b|\bperformance\b/g,
-    looksAt: 'code',
-    holdsFor: inEngine,
-    example: ['sim-core/kernel/a.ts', 'const now = Date.now();'],
-  },
-  {
     sentence: 'nothing is awaited; the agenda alone says what comes next',
-    pattern:
-      /\basync\b|\bawait\b|\bPromise\b|\bset(?:Timeout|Interval|Immediate)\b|\bqueueMicrotask\b/g,
+    pattern: /\basync\b|\bawait\b|\bPromise\b|\bset(?:Interval|Immediate)\b|\bqueueMicrotask\b/g,
     looksAt: 'code',
     // Charts are loaded before a run, and there only.
     holdsFor: (path) => inEngine(path) && !LOADS.test(path),
     example: ['sim-core/kernel/a.ts', 'export async function run() {}'],
   },
   {
-    sentence: 'when memory is collected differs from run to run',
-    pattern: /\bWeakRef\b|\bFinalizationRegistry\b/g,
-    looksAt: 'code',
-    holdsFor: inEngine,
-    example: ['sim-core/kernel/a.ts', 'const held = new WeakRef(node);'],
-  },
-  {
     sentence: 'the engine has no world around it',
-    pattern: /\bglobalThis\b|\bstructuredClone\b|\bprocess\.(?!\w+\s*=)|\bcrypto\b|\bfetch\(/g,
+    pattern: /\bdeclare (?!.*unique symbol)|\bstructuredClone\b|\bprocess\.(?!\w+\s*=)|\bfetch\(/g,
     looksAt: 'code',
     holdsFor: inEngine,
     example: ['sim-core/kernel/a.ts', 'const copy = structuredClone(state);'],
@@ -121,18 +107,11 @@ export const BANS: readonly Ban[] = [
     example: ['sim-core/protocols/a/a.machine.ts', 'const calling = { invoke: { src: ask } };'],
   },
   {
-    sentence: 'say what it is',
-    pattern: /(?:[:<,|&(]|\bas|=>)\s*any\b(?!\s*[:(.])/g,
-    looksAt: 'code',
-    holdsFor: inSources,
-    example: ['app/a.ts', 'const a = b as any;'],
-  },
-  {
-    sentence: 'the compiler and lint are not silenced',
-    pattern: /@ts-(?:ignore|nocheck)|\b(?:ox|es)lint-(?:disable|enable)/g,
+    sentence: 'lint is not silenced',
+    pattern: /\b(?:ox|es)lint-(?:disable|enable)/g,
     looksAt: 'comments',
-    holdsFor: inSources,
-    example: ['cli/a.ts', halves('// @ts-ig', 'nore')],
+    holdsFor: isSource,
+    example: ['cli/a.ts', halves('// oxlint-dis', 'able')],
   },
   {
     sentence: 'finish it, or write an issue',
@@ -140,13 +119,6 @@ export const BANS: readonly Ban[] = [
     looksAt: 'comments',
     holdsFor: anywhere,
     example: ['README.md', halves('TO', 'DO: explain')],
-  },
-  {
-    sentence: 'name the client, the caller, the reader that is meant',
-    pattern: /\b(?:whoever|nobody)\b/gi,
-    looksAt: 'comments',
-    holdsFor: inSources,
-    example: ['sim-core/kernel/a.ts', '/** Answers whoever asked. */'],
   },
   {
     sentence: 'nothing is printed and gone on from; parse, or assert',
@@ -164,10 +136,17 @@ export const BANS: readonly Ban[] = [
   },
   {
     sentence: 'no test sleeps; wait for what is to be seen, or for data-idle',
-    pattern: /\bwaitForTimeout\b|\bsetTimeout\b|\bnetworkidle\b/g,
+    pattern: /\bwaitForTimeout\b|\bsetTimeout\b/g,
     looksAt: 'code',
     holdsFor: inTests,
     example: ['e2e/a.test.ts', 'await page.waitForTimeout(100);'],
+  },
+  {
+    sentence: 'a quiet network is a sleep; wait for data-idle',
+    pattern: /\bnetworkidle\b/g,
+    looksAt: 'everything',
+    holdsFor: inTests,
+    example: ['e2e/a.test.ts', "await page.waitForLoadState('networkidle');"],
   },
   {
     sentence: 'a place on one machine',

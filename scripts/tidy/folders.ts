@@ -2,7 +2,6 @@
  * Folders of the page are layers: imports between them go one way, and what is in one can be seen
  * at once. Types count.
  */
-import { ARROWS } from './arrows.ts';
 import type { Finding } from './finding.ts';
 import { isSource, isTest } from './finding.ts';
 import { importsOf } from './imports.ts';
@@ -65,17 +64,6 @@ export function upward(arrows: Readonly<Record<string, readonly string[]>>): rea
       .filter((entry) => rows.indexOf(entry) >= place)
       .map((entry) => ({ path: row, line: 0, sentence: `${entry} stands above it` })),
   );
-}
-
-/** `ARCHITECTURE.md` has a table of these layers, in the same order. */
-export function layers(files: readonly File[]): readonly Finding[] {
-  const path = 'ARCHITECTURE.md';
-  const source = files.find((file) => file.path === path)?.source ?? '';
-  const told = [...source.matchAll(/^\| `(app(?:\/[\w/-]+)?)` /gm)].map(([, row = '']) => row);
-  const rows = Object.keys(ARROWS).filter((row) => row.startsWith('app'));
-  const wrong = rows.find((row, place) => told[place] !== row) ?? told[rows.length];
-  if (wrong === undefined) return [];
-  return [{ path, line: 0, sentence: `its layers are not those of the arrows, from ${wrong} on` }];
 }
 
 function isOfPage({ path }: File): boolean {

@@ -1,5 +1,6 @@
-/** The imports of a source file, read from its text: static, dynamic, and those it passes on. */
-import { lineAt, viewsOf } from './code.ts';
+/** The imports of a source file: static, dynamic, and re-exports. */
+import { posix } from 'node:path';
+import { lineAt, parseFile, visit } from './code.ts';
 
 export interface Import {
   /** As it is written: `../base/time.ts`, `react`. */
@@ -13,51 +14,43 @@ export interface Import {
 }
 
 export function importsOf(path: string, source: string): readonly Import[] {
-  const { statements, code } = viewsOf(source);
-  const found: Import[] = [];
-  for (const match of statements.matchAll(STATEMENT)) {
-    // Its first letter is code: so it is not a string that happens to hold an import.
-    if (code[match.index] !== statements[match.index]) continue;
-    const { clause = '', specifier = '' } = match.groups ?? {};
-    found.push({
-      specifier,
-      ...resolve(path, specifier),
-      typesOnly: isTypesOnly(clause),
-      line: lineAt(source, match.index),
+  // Keyed by position: the parser lists a specifier again for each name that is re-exported.
+  const found = new Map<number, Import>();
+  const add = ({ value, start }: { value: string; start: number }, isType: boolean): void => {
+    const typesOnly = isType && (found.get(start)?.typesOnly ?? true);
+    const line = lineAt(source, start);
+    found.set(start, { specifier: value, ...resolve(path, value), typesOnly, line });
+  };
+  const { staticImports, staticExports } = parseFile(path, source).module;
+  for (const { moduleRequest, entries } of staticImports) {
+    add(moduleRequest, entries.length > 0 && entries.every(({ isType }) => isType));
+  }
+  for (const { moduleRequest, isType } of staticExports.flatMap(({ entries }) => entries)) {
+    if (moduleRequest) add(moduleRequest, isType);
+  }
+  if (NEEDS_SYNTAX_TREE.test(source)) {
+    visit(path, source, {
+      ImportExpression: ({ source: node }) => {
+        if (node.type === 'Literal') add({ value: String(node.value), start: node.start }, false);
+      },
+      TSImportType: (node) => add(node.source, true),
+      ExportNamedDeclaration: (node) => {
+        if (node.source && node.specifiers.length === 0) add(node.source, false);
+      },
     });
   }
-  return found;
+  return [...found.values()];
 }
 
-/** `import … from`, `export … from`, `import(` and the bare `import`, before a quoted specifier. */
-const FROM = String.raw`(?:import|export)\s+(?<clause>[\w\s{},*$]*?)\s*from\s*`;
-const STATEMENT = new RegExp(
-  String.raw`\b(?:${FROM}|import\s*\(\s*|import\s+)(['"])(?<specifier>[^'"\n]+)\2`,
-  'g',
-);
-
-/** `type { A }`, or `{ type A, type B }`. */
-function isTypesOnly(clause: string): boolean {
-  const trimmed = clause.trim();
-  if (/^type\b/.test(trimmed)) return true;
-  const names = /^\{(?<inner>[^}]*)\}$/.exec(trimmed)?.groups?.['inner']?.split(',') ?? [];
-  const written = names.map((name) => name.trim()).filter((name) => name !== '');
-  return written.length > 0 && written.every((name) => name.startsWith('type '));
-}
+/** The module record has no specifier for `import('a')` or for `export {} from 'a'`. */
+const NEEDS_SYNTAX_TREE = /\bimport\s*\(|\{\s*\}\s*from\b/;
 
 function resolve(path: string, specifier: string): { target: string; isPackage: boolean } {
-  if (specifier.startsWith('.')) return { target: joined(path, specifier), isPackage: false };
+  if (specifier.startsWith('.')) {
+    return { target: posix.join(posix.dirname(path), specifier), isPackage: false };
+  }
   if (specifier.startsWith('node:')) return { target: 'node:', isPackage: true };
   const parts = specifier.split('/');
   const target = specifier.startsWith('@') ? parts.slice(0, 2).join('/') : (parts[0] ?? '');
   return { target, isPackage: true };
-}
-
-function joined(path: string, specifier: string): string {
-  const folders = path.split('/').slice(0, -1);
-  for (const part of specifier.split('/')) {
-    if (part === '..') folders.pop();
-    else if (part !== '.') folders.push(part);
-  }
-  return folders.join('/');
 }

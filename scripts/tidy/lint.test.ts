@@ -7,11 +7,6 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ROOT, runCommand, tool } from '../command.ts';
 
-const TRANSCENDENTAL =
-  'log log2 log10 log1p exp expm1 pow cbrt hypot sin cos tan asin acos atan atan2'
-    .split(' ')
-    .concat('sinh cosh tanh asinh acosh atanh'.split(' '));
-
 /** A repository of mistakes, under our configuration. */
 let broken = '';
 
@@ -27,17 +22,23 @@ describe('lint', () => {
   const MISTAKES: readonly (readonly [path: string, source: string, said: string])[] = [
     ['sim-core/a.ts', 'export const a = Date.now();', 'Virtual time only'],
     ['sim-core/b.ts', 'export const a = performance.now();', 'Virtual time only'],
-    ['sim-core/c.ts', 'export const a = Promise.resolve();', 'Nothing is awaited'],
+    ['sim-core/c.ts', 'setTimeout(() => {});', 'Nothing is awaited'],
     ['sim-core/d.ts', 'export const a = new WeakRef({});', 'When memory is collected'],
     ['sim-core/e.ts', 'new FinalizationRegistry(() => {});', 'When memory is collected'],
     ['sim-core/f.ts', 'export const a = new Intl.Collator();', 'No locale'],
-    ['scenarios/g.ts', 'export const a = Math.random();', 'Seeded luck only: ask choices.'],
+    ['scenarios/g.ts', 'export const a = Math.random();', 'Only exact functions'],
+    ['sim-core/l.ts', 'export const a = Math.log(2);', 'Only exact functions'],
+    ['sim-core/m.ts', 'export const { pow } = Math;', 'Only exact functions'],
+    ['sim-core/n.ts', 'export const a = globalThis.a;', 'No back door'],
+    ['sim-core/o.ts', 'export const a = crypto.randomUUID();', 'Seeded luck only'],
+    ['scenarios/load.ts', 'export const a = Date.now();', 'Virtual time only'],
     ['scenarios/h.ts', "export { a } from '../app/a.ts';", 'The engine knows no page'],
     ['sim-core/i.ts', "import 'react';", 'The engine knows no page'],
     ['sim-core/j.ts', "import 'zustand';", 'The engine knows no page'],
     ['sim-core/k.ts', "import 'd3-array';", 'The engine knows no page'],
     ['app/a.ts', 'export const a = (b: any) => b;', 'no-explicit-any'],
-    ['app/b.ts', ['// @ts-ig', 'nore\nexport const a = 1;'].join(''), 'ban-ts-comment'],
+    ['app/b.ts', '// @ts-ignore\nexport const a = 1;', 'ban-ts-comment'],
+    ['app/l.ts', '// @ts-nocheck\nexport const a = 1;', 'ban-ts-comment'],
     ['app/c.ts', `export function a() {\n${LONG}}`, 'max-lines-per-function'],
     ['app/d.tsx', `export function A() {\n${LONG.slice(0, 65 * 7)}}`, 'max-lines-per-function'],
     ['app/e.ts', 'say();\n'.repeat(401), '(max-lines)'],
@@ -47,7 +48,6 @@ describe('lint', () => {
     ['app/i.tsx', 'export function A(p) {\n if (p.b) useState(1);\n}', 'rules-of-hooks'],
     ['app/j.ts', 'export const a = (b) => b == 1;', 'eqeqeq'],
     ['app/k.ts', 'const a = 1;', 'no-unused-vars'],
-    ...TRANSCENDENTAL.map(lastBits),
   ];
 
   const said = new Map<string, string>();
@@ -110,8 +110,4 @@ interface Report {
     readonly message: string;
     readonly help?: string;
   }[];
-}
-
-function lastBits(name: string): readonly [string, string, string] {
-  return [`sim-core/${name}.ts`, `export const a = Math.${name}(2);`, 'last bits differ'];
 }
