@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { isLong } from '../../scripts/test/long.ts';
 import { builtOf, run } from '../run/run.ts';
-import { scheduleOf } from '../run/schedule.ts';
 import type { RunSpec } from '../run/spec.ts';
+import { stepsIn } from '../run/steps-in.ts';
 import { stepsRun } from '../run/steps.ts';
 import { lightCone, relation } from '../trace/causality.ts';
 import { isInTransit } from '../trace/event.ts';
@@ -78,7 +78,14 @@ describe.each(['store/aba', 'store/split-ring', 'raft/forgotten-vote'])('in %s',
 
 describe.each([
   ['by the clock', (spec: RunSpec) => spec],
-  ['by steps', (spec: RunSpec) => stepsRun(spec, scheduleOf(traceOf('store/aba', spec)).choices)],
+  [
+    'by steps',
+    (spec: RunSpec) =>
+      stepsRun(
+        spec,
+        stepsIn(traceOf('store/aba', spec)).map(({ step }) => step),
+      ),
+  ],
 ])('a run that goes %s', (_, going) => {
   it('has, for each pair that decides, a spec that turns it round and ends as is said', () => {
     const { scenario, spec: own } = lesson('store/aba');

@@ -18,7 +18,7 @@ export interface TimerName {
 
 /**
  * One thing that happens, by its name on the agenda, or a fault; with `at`, not before then. It is
- * a choice of a schedule, written out: the package's types are to reach no chart.
+ * a `ScheduledChoice`, written out: the package's types are to reach no chart.
  */
 export type Step = { readonly at?: Micros } & (
   | { readonly take: string; readonly fate?: 'deliver' | 'lose' | 'duplicate' }

@@ -84,7 +84,7 @@ export function exit(world: World, { node, step }: StepContext, code: number): v
   });
 }
 
-/** The agenda's name for it: a schedule chooses it by that. */
+/** The agenda's name for it: a step chooses it by that. */
 export function respawnName(node: NodeId): string {
   return `respawn ${node}`;
 }

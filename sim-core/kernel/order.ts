@@ -1,10 +1,8 @@
 /**
  * The second source of decisions: which of the things that could happen next does. A run answers
- * with the soonest, a schedule with what is written in it, a search with each in turn.
+ * with the soonest, a search with each in turn.
  */
 import type { Fault } from '../network/faults.ts';
-import type { Readings } from './part.ts';
-import type { CrashAfter } from './script.ts';
 
 /**
  * What can happen, in the order in which it does at one instant: starts before deliveries, because
@@ -34,57 +32,7 @@ export interface Order {
   next(pending: readonly Pending[]): Chosen | null;
 }
 
-/** One choice of a schedule. */
+/** A choice that names its agenda entry, so that another run can repeat it. */
 export type ScheduledChoice =
   | { readonly take: string; readonly fate?: ChosenFate }
   | { readonly fault: Fault };
-
-/** What a chart read of clocks and luck with the n-th input of a type. */
-export interface RecordedReading {
-  /** `node/part` */
-  readonly part: string;
-  readonly type: string;
-  readonly n: number;
-  readonly read: Readings;
-}
-
-/**
- * A run as a list of choices, without a time in it: deliver this message, fire that timer, crash
- * this node. It also has what charts read of clock and luck, so that they do the same again.
- */
-export interface Schedule {
-  readonly choices: readonly ScheduledChoice[];
-  readonly told: readonly RecordedReading[];
-  /** Crashes in the middle of a step, which no entry of the agenda stands for. */
-  readonly boundaries: readonly CrashAfter[];
-}
-
-/**
- * The order of a schedule. It ends the run with its last choice; one that names nothing pending is
- * left out, and counted.
- */
-export function orderOf(schedule: Schedule): Order & { readonly missed: () => number } {
-  let place = 0;
-  let missed = 0;
-  return {
-    missed: () => missed,
-    next(pending) {
-      for (; place < schedule.choices.length; missed++) {
-        const choice = schedule.choices[place++];
-        if (choice === undefined) return null;
-        if ('fault' in choice) return choice;
-        const entry = pending.findIndex(({ name }) => name === choice.take);
-        if (entry >= 0) return { entry, fate: choice.fate ?? 'deliver' };
-      }
-      return null;
-    },
-  };
-}
-
-/** What a schedule lets charts read, by part, input type and number. */
-export function readingsIn({
-  told,
-}: Schedule): (part: string, type: string, n: number) => RecordedReading | null {
-  const byName = new Map(told.map((one) => [`${one.part} ${one.type} ${one.n}`, one]));
-  return (part, type, n) => byName.get(`${part} ${type} ${n}`) ?? null;
-}

@@ -95,8 +95,6 @@ function readings(world: World, { spec, node, address }: PartState, type: string
   const reads = ofType(spec.reads, type);
   if (!reads) return null;
   const n = count(node, `reads ${address} ${type}`);
-  const told = world.told?.(address, type, n);
-  if (told) return told.read;
   const { now, choices } = world;
   return {
     ...(reads.includes('clock') ? { clock: wallClock(node.clock, now) } : {}),

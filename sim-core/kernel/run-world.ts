@@ -14,7 +14,7 @@ import type { Steps } from './interventions.ts';
 import { nameOf, perform, performWithFate, type PendingAction } from './perform.ts';
 import { newTransport } from './links.ts';
 import { newNode } from './nodes.ts';
-import { CLASS, readingsIn, type Order } from './order.ts';
+import { CLASS, type Order } from './order.ts';
 import { newRepeats } from './repeats.ts';
 import { newSteering, planScript, planSwarmEnd } from './steering.ts';
 import { changeRules } from './strike.ts';
@@ -166,7 +166,6 @@ export function newWorld(spec: WorldSpec): World {
     repeats: newRepeats(),
     recorder: steering.watchedBy(spec.recorder),
     choices,
-    told: spec.schedule ? readingsIn(spec.schedule) : null,
   };
   assert(world.byName.size === nodes.length, 'nodes have names of their own');
   changeRules(world);

@@ -15,7 +15,7 @@ import type { Effect, Payload } from './effects.ts';
 import type { PendingAction, PendingService } from './perform.ts';
 import type { Intervention, Step } from './interventions.ts';
 import type { Transport } from './links.ts';
-import type { Order, readingsIn, Schedule } from './order.ts';
+import type { Order } from './order.ts';
 import type { Locks, NodeSpec, Part } from './part.ts';
 import type { Recorder } from './recorder.ts';
 import type { Repeats } from './repeats.ts';
@@ -61,8 +61,6 @@ export interface WorldSpec {
   readonly choices: Choices;
   /** Which entry is next; left out: the soonest. */
   readonly order?: Order;
-  /** What charts read of clock and luck, in place of the world's own. */
-  readonly schedule?: Schedule;
   /** Whether a step that finds nothing of its name takes the soonest of its kind. */
   readonly isLoose?: boolean;
   readonly stepper: Stepper;
@@ -112,7 +110,6 @@ export interface World {
   readonly recorder: Recorder | null;
   /** The recorder's view of the luck: every draw passes here. */
   readonly choices: Choices;
-  readonly told: ReturnType<typeof readingsIn> | null;
 }
 
 /** A place that an address names. */

@@ -7,7 +7,7 @@ import { gaugeAll, type Measured } from '../checkers/measure.ts';
 import { judge, unknown, violated, type HistoryModel, type Verdict } from '../checkers/claim.ts';
 import { isSettledOnTheWay } from '../checkers/memory.ts';
 import type { Intervention } from '../kernel/interventions.ts';
-import { orderOf, type Order, type Schedule } from '../kernel/order.ts';
+import type { Order } from '../kernel/order.ts';
 import { isNamedIn } from '../kernel/orders.ts';
 import { combined, type Recorder } from '../kernel/recorder.ts';
 import { standardStepper, type Stepper } from '../kernel/stepper.ts';
@@ -27,8 +27,6 @@ export interface RunOptions {
   readonly stepper?: Stepper;
   /** Left out: the soonest next. */
   readonly order?: Order;
-  /** Left out: by the clock. The script and the interventions are in the schedule. */
-  readonly schedule?: Schedule;
   /** Of a run that goes by steps: one that finds nothing takes the soonest of its kind. */
   readonly isLoose?: boolean;
   /** Draws that give something else than luck would. */
@@ -135,7 +133,9 @@ export function runBuilt(built: Built, spec: RunSpec, options: RunOptions = {}):
   const outcome = runWorld({
     nodes: built.nodes,
     network: built.network,
-    ...steeredBy(built, spec, options),
+    script: built.script,
+    interventions: spec.interventions,
+    ...(options.order ? { order: options.order } : {}),
     bounds,
     ...(built.ends === undefined ? {} : { ends: built.ends }),
     ...(built.lasts === undefined ? {} : { lasts: built.lasts }),
@@ -171,12 +171,6 @@ export function runBuilt(built: Built, spec: RunSpec, options: RunOptions = {}):
 }
 
 const NONE: Overrides = new Map();
-
-/** What decides what happens: the clock with script and interventions, an order, or a schedule. */
-function steeredBy({ script }: Built, { interventions }: RunSpec, { order, schedule }: RunOptions) {
-  if (!schedule) return { script, interventions, ...(order ? { order } : {}) };
-  return { script: schedule.boundaries, interventions: [], order: orderOf(schedule), schedule };
-}
 
 /** Steps have come to a quiet end where nothing is left but timers that never run out. */
 function endOf({ ended, followed }: RunOutcome, built: Built | Smallest): EndReason {

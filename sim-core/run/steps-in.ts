@@ -1,10 +1,10 @@
 /**
- * Any recorded run as the steps that it took. Other than in a schedule, what a wall or a dead
- * receiver did to a message is left to them again: only chance and hands become fates.
+ * Any recorded run as the steps that it took. What a wall or a dead receiver did to a message is
+ * left to them again: only chance and hands become fates.
  */
 import type { TraceEvent } from '../trace/event.ts';
 import type { Trace } from '../trace/trace.ts';
-import { choiceOf, messageIn } from './schedule.ts';
+import { choiceOf, messageIn } from './event-choice.ts';
 import type { Step } from './spec.ts';
 
 export interface FoundStep {

@@ -10,7 +10,7 @@ import { canonical, type Json } from '../base/json.ts';
 import type { TraceEvent } from '../kernel/event.ts';
 import { frozen, frozenEvents } from '../kernel/frozen.ts';
 import type { Intervention } from '../kernel/interventions.ts';
-import type { Order, Schedule } from '../kernel/order.ts';
+import type { Order } from '../kernel/order.ts';
 import type { NodeSpec } from '../kernel/part.ts';
 import type { ScriptedFault } from '../kernel/script.ts';
 import { combined, type NodeReading, type Recorder } from '../kernel/recorder.ts';
@@ -34,7 +34,6 @@ export interface Tiny {
   readonly disks?: Range;
   readonly ties?: boolean;
   readonly order?: Order;
-  readonly schedule?: Schedule;
   readonly stepper?: Stepper;
 }
 
@@ -85,7 +84,6 @@ export function watch(tiny: Tiny): Watched {
     ...(tiny.disks ? { disks: tiny.disks } : {}),
     ...(tiny.ties ? { ties: true } : {}),
     ...(tiny.order ? { order: tiny.order } : {}),
-    ...(tiny.schedule ? { schedule: tiny.schedule } : {}),
   });
   const { marks } = fingerprint;
   const trace = openTrace(tracer.finish(outcome.at, marks));
@@ -93,7 +91,7 @@ export function watch(tiny: Tiny): Watched {
 }
 
 /** The text that two readings share exactly if they say the same. */
-export function textOf({ parts, timers }: Pick<NodeReading, 'parts' | 'timers'>): string {
+function textOf({ parts, timers }: Pick<NodeReading, 'parts' | 'timers'>): string {
   return stateText(parts, timers());
 }
 

@@ -10,7 +10,7 @@ import type { Scenario } from '../run/scenario.ts';
 import type { RunSpec } from '../run/spec.ts';
 import { watch, type Tiny, type Watched } from './tiny.ts';
 
-/** Those that may be used for two runs: no recorder, order or schedule. */
+/** Those that may be used for two runs: no recorder or order. */
 type Options = Pick<RunOptions, 'record' | 'overrides' | 'stepper'>;
 
 /** The second time it is recorded and frozen: neither may make a difference. */

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { holds, violated } from '../../checkers/claim.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
 import { chartOf, fact, persist, send, update } from '../../kernel/chart.ts';
-import { orderOf } from '../../kernel/order.ts';
 import { defineNode, definePart } from '../../kernel/part.ts';
+import { replayOrder } from '../../testing/replay-order.ts';
 import { runBuilt } from '../../run/run.ts';
 import { stepsRun } from '../../run/steps.ts';
 import { countOrders, countPaths, walksBesideRuns } from '../../testing/paths.ts';
@@ -95,9 +95,7 @@ const SPEC = { scenario: '', variant: '', parameters: {}, seed: 0, interventions
 
 function verdictAlong(config, steps, name) {
   const starts = config.nodes.map((node) => ({ take: `start ${node.name}` }));
-  const order = orderOf({ choices: [...starts, ...steps], told: [], boundaries: [] });
-  const { verdicts } = runBuilt(config, SPEC, { order });
-  expect(order.missed()).toBe(0);
+  const { verdicts } = runBuilt(config, SPEC, { order: replayOrder([...starts, ...steps]) });
   return verdicts.find((verdict) => verdict.claim === name).outcome;
 }
 

@@ -1,33 +1,13 @@
-/**
- * A recorded run as a schedule: the same choices in the same order, without their times. Run again
- * by it, every node goes through the same states. Shrinking and search stand on this.
- */
+/** Maps a trace event to the choice that caused it: an agenda entry by its name, or a fault. */
 import type { Range } from '../base/integers.ts';
 import type { Loose } from '../base/json.ts';
 import { respawnName } from '../kernel/life.ts';
-import type { RecordedReading, Schedule, ScheduledChoice } from '../kernel/order.ts';
-import type { Readings } from '../kernel/part.ts';
-import type { CrashAfter } from '../kernel/script.ts';
+import type { ScheduledChoice } from '../kernel/order.ts';
 import type { Fault } from '../network/faults.ts';
 import { messageKey } from '../network/interventions.ts';
 import type { Wall } from '../network/walls.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Trace } from '../trace/trace.ts';
-
-export function scheduleOf(trace: Trace): Schedule {
-  const choices: ScheduledChoice[] = [];
-  const boundaries: CrashAfter[] = [];
-  const told: RecordedReading[] = [];
-  const counts = new Map<string, number>();
-  for (let index = 0; index < trace.length; index++) {
-    const event = trace.event(index);
-    const choice = choiceOf(trace, event);
-    if (choice) choices.push(choice);
-    if (event.kind === 'crash') boundaries.push(...boundaryOf(event));
-    if (event.kind === 'step' && event.data !== null) told.push(toldAt(event, counts));
-  }
-  return { choices, told, boundaries };
-}
 
 /** The choice that an event shows, if it shows one: most follow from what was chosen before. */
 export function choiceOf(trace: Trace, event: TraceEvent): ScheduledChoice | null {
@@ -126,22 +106,4 @@ function faultOf(trace: Trace, event: TraceEvent): Fault | null {
     default:
       return null;
   }
-}
-
-function boundaryOf({ node, data }: TraceEvent): CrashAfter[] {
-  const { after, unsynced } = data as unknown as {
-    readonly after?: Omit<CrashAfter['crashAfter'], 'node'>;
-    readonly unsynced: 'lost' | 'torn';
-  };
-  return after ? [{ crashAfter: { node, ...after }, unsynced }] : [];
-}
-
-function toldAt(
-  { node, part, type, data }: TraceEvent,
-  counts: Map<string, number>,
-): RecordedReading {
-  const key = `${node}/${part} ${type}`;
-  const n = counts.get(key) ?? 0;
-  counts.set(key, n + 1);
-  return { part: `${node}/${part}`, type, n, read: data as Readings };
 }

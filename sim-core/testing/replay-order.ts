@@ -1,0 +1,17 @@
+/** An order that repeats given choices and then ends the run. */
+import { assert } from '../base/assert.ts';
+import type { Order, ScheduledChoice } from '../kernel/order.ts';
+
+/** Throws if a choice names an entry that is not pending. */
+export function replayOrder(choices: readonly ScheduledChoice[]): Order {
+  const left = [...choices];
+  return {
+    next(pending) {
+      const choice = left.shift();
+      if (!choice || 'fault' in choice) return choice ?? null;
+      const entry = pending.findIndex(({ name }) => name === choice.take);
+      assert(entry >= 0, `${choice.take} is pending`);
+      return { entry, fate: choice.fate ?? 'deliver' };
+    },
+  };
+}
