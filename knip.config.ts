@@ -1,0 +1,39 @@
+/**
+ * Knip finds unused files, exports, types and dependencies. `knip --production` leaves out the
+ * tests, and so finds code that only tests reach; it uses the patterns that end in "!". The JSDoc
+ * tag `@public` keeps an export that families outside this repository may import, and `@internal`
+ * one that exists for a test.
+ */
+import type { KnipConfig } from 'knip';
+
+export default ({ production }: { readonly production?: boolean }): KnipConfig => ({
+  entry: [
+    'app/{start.ts,main.tsx}!',
+    'app/jsx/jsx-{,dev-}runtime.ts!',
+    'cli/{main,check-worker}.ts!',
+    'package/{index,playwright/fixture}.ts!',
+    'scripts/*.{js,ts}!',
+    // Scripts bundle these, or open them in a browser, by their paths.
+    'scripts/*/{page,*programme}.{ts,css}!',
+    // All of its exports are offered to outside families.
+    'scenarios/vocabulary.ts!',
+    // No lesson uses the sequential-consistency and convergence checkers yet. Planned ones will.
+    'sim-core/checkers/sequentially-consistent.ts!',
+    'sim-core/checkers/progress/converges.ts!',
+  ],
+  project: ['**/*.{js,ts,tsx,css}!', '!**/testing/**!', '!e2e/**!', '!scripts/{test,tidy}/**!'],
+  // A type, or a function that its own file calls, may be exported for a test.
+  ...(production ? { exclude: ['types'], ignoreExportsUsedInFile: true } : {}),
+  compilers: { css: importsOfStylesheet },
+  // `scripts/command.ts` starts it by its name.
+  ignoreDependencies: ['oxlint'],
+  // The compiler appends `/jsx-runtime` to this `jsxImportSource`, which knip cannot see.
+  ignoreUnresolved: ['#jsx'],
+  ignoreIssues: { 'package.json': ['subpaths'] },
+});
+
+/** Knip reads only JavaScript: this turns `@import`, `composes` and font URLs into imports. */
+function importsOfStylesheet(css: string): string {
+  const references = css.matchAll(/(?:@import |\bfrom |\burl\()('[.@][^']+')/g);
+  return [...references].map(([, specifier]) => `import ${specifier};`).join('\n');
+}
