@@ -16,7 +16,7 @@ import { entryOf, type CatalogueEntry } from './entry.ts';
 import { whenIdle } from './page-state.ts';
 import { hasRecipe } from '../run/open-run.ts';
 
-export interface Lightcone {
+interface Lightcone {
   catalogue(): readonly CatalogueEntry[];
   /** Makes a run without showing it. What the spec leaves out is the lesson's. */
   run(spec: Partial<LooseSpec> & { readonly scenario: string }): Promise<RunMade>;
@@ -27,7 +27,7 @@ export interface Lightcone {
   state(): PageState;
 }
 
-export interface RunMade {
+interface RunMade {
   readonly fingerprint: string;
   readonly events: number;
   readonly verdicts: readonly Verdict[];
@@ -35,12 +35,12 @@ export interface RunMade {
   readonly measured: readonly Measured[];
 }
 
-export interface CheckOptions {
+interface CheckOptions {
   readonly variant?: string;
   readonly seeds?: number;
 }
 
-export interface PageState {
+interface PageState {
   readonly place: PageName;
   readonly link: string;
   readonly fingerprint: string | null;

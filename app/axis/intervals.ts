@@ -20,7 +20,7 @@ export interface Intervals {
   longest(window: Window, most: number): number[];
 }
 
-export interface Window {
+interface Window {
   readonly from: number;
   readonly until: number;
   /** Shorter ones are left out. */

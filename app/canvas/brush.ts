@@ -44,7 +44,7 @@ const FONTS: Readonly<Record<Face, string>> = {
   words: `500 ${TYPE_SIZE}px "Inter Variable", sans-serif`,
 };
 
-export function trace(brush: Brush, path: Polyline): void {
+function trace(brush: Brush, path: Polyline): void {
   brush.beginPath();
   path.forEach(({ x, y }, i) => (i === 0 ? brush.moveTo(x, y) : brush.lineTo(x, y)));
 }

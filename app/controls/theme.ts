@@ -26,7 +26,7 @@ function shownTheme({ system, chosen, fixed }: ThemeState): ColourTheme {
 }
 
 /** The other one than is shown. */
-export function switched(state: ThemeState): Partial<ThemeState> {
+function switched(state: ThemeState): Partial<ThemeState> {
   return { chosen: shownTheme(state) === 'dark' ? 'light' : 'dark' };
 }
 

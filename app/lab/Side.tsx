@@ -12,7 +12,7 @@ import styles from './lab.module.css';
 import controls from '../style/controls.module.css';
 import { AfterPicture } from '../controls/AfterPicture.tsx';
 
-export type SideName = 'story' | 'inspector';
+type SideName = 'story' | 'inspector';
 
 export interface SideProps {
   readonly side: SideName;

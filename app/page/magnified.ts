@@ -21,8 +21,3 @@ export function useMagnified(): number {
     () => times,
   );
 }
-
-/** From the window's pixels to those of what is drawn larger. */
-export function magnified(): number {
-  return times;
-}

@@ -14,7 +14,7 @@ import type { ShownRun } from '../worker/messages.ts';
 import { current } from './current.ts';
 
 /** A step that can be gone to. */
-export interface Stop {
+interface Stop {
   readonly title: string;
   readonly href: string;
   /** Null: it is no lesson. */
@@ -114,7 +114,7 @@ const UNTOLD = {
 } as const;
 
 /** Where a step is that is no run: `#/teach?course=databases&step=4`. */
-export function placeInCourse(id: string, place: number): string {
+function placeInCourse(id: string, place: number): string {
   return `#/teach?course=${id}&step=${place + 1}`;
 }
 

@@ -15,7 +15,7 @@ export interface PageProblem {
   readonly ways: readonly ExitLink[];
 }
 
-export interface ExitLink {
+interface ExitLink {
   readonly title: string;
   readonly href: string;
 }

@@ -14,7 +14,7 @@ export interface Batch {
   readonly messages: readonly BatchedMessage[];
 }
 
-export interface BatchedMessage {
+interface BatchedMessage {
   readonly source: string;
   readonly tag: string;
   /** Its delivery; -1 where it did not travel. */

@@ -5,7 +5,7 @@
  */
 import { canonical, type Json } from '../../sim-core/base/json.ts';
 
-export type DifferenceKind = 'same' | 'changed' | 'added' | 'removed';
+type DifferenceKind = 'same' | 'changed' | 'added' | 'removed';
 
 export interface DifferenceBranch {
   /** The field, or the place in its list; a place counts as the list is now. */

@@ -82,7 +82,7 @@ export interface Configuration {
   readonly claims: readonly Pick<ClaimWords, 'name' | 'kind'>[];
 }
 
-export interface States {
+interface States {
   readonly report: SearchReport;
   /** Since the search began, by the worker's clock. */
   readonly milliseconds: number;

@@ -61,7 +61,7 @@ export function crowdFigures(): Figures {
   };
 }
 
-export function runners() {
+function runners() {
   return {
     // Heartbeats, and a command a second: most events change nothing.
     raft: runner(raft(1, { low: seconds(1), high: seconds(1) }), 60),

@@ -73,7 +73,7 @@ export function raftFigures(): Figures {
   };
 }
 
-/** How the steppers compare: a busy machine slows all of them alike. */
+/** @internal How the steppers compare: a busy machine slows all of them alike. */
 export function raftRatios(simulated: number, milliseconds: number) {
   const { standard, reference, reducer, fingerprinted } = inTurn(ways(simulated), milliseconds);
   return {

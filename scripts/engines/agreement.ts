@@ -35,7 +35,7 @@ export async function partingOf(spec: RunSpec, one: Engine, other: Engine): Prom
 }
 
 /** A list of events in place of a trace; it has kept no hashes to bisect. */
-export function compared(events: readonly TraceEvent[]): ComparableRun {
+function compared(events: readonly TraceEvent[]): ComparableRun {
   const event = (index: number): TraceEvent => {
     const found = events[index];
     if (!found) throw new RangeError(`There is no event ${index}.`);

@@ -27,7 +27,7 @@ export interface VariantPrints {
 /** How many are spelled out: enough to see which run changed, few enough to read. */
 const SPELLED_OUT = 3;
 
-export function goldenText(variants: readonly VariantPrints[]): string {
+function goldenText(variants: readonly VariantPrints[]): string {
   const lines = variants.map(({ scenario, variant, rows }) => ({
     name: `${scenario} ${variant}`,
     prints: [hashOf(rows), ...rows.slice(0, SPELLED_OUT).map((row) => row.fingerprint)],

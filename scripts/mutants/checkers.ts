@@ -159,17 +159,6 @@ const REQUESTS_AND_WAITING: readonly Mutant[] = [
     tests: [`${FOLDER}/waiting/deadlock.test.ts`],
   },
   {
-    name: 'a chain of calls ends at the first thread',
-    edits: [
-      edit(
-        `${FOLDER}/waiting/reactors.ts`,
-        'call = graph.callsOf(graph.partyNamed(call.of))[0];',
-        'call = graph.callsOf(call.of)[0];',
-      ),
-    ],
-    tests: [`${FOLDER}/waiting/reactors.test.ts`],
-  },
-  {
     name: 'what was given up may still be answered, in a run that was cut off',
     edits: [
       edit(

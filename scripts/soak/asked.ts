@@ -7,7 +7,7 @@ import { ok, wrong, type Result } from '../../sim-core/base/result.ts';
 import { namedLessons } from '../../sim-core/run/named-lessons.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 
-export const STAGES = ['charts', 'states', 'seeds', 'orders', 'walks', 'runs'] as const;
+const STAGES = ['charts', 'states', 'seeds', 'orders', 'walks', 'runs'] as const;
 export type StageName = (typeof STAGES)[number];
 
 export interface Asked {

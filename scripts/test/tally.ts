@@ -8,7 +8,7 @@ export interface TestCounts {
 }
 
 export const NONE: TestCounts = { passed: 0, failed: 0, skipped: 0 };
-export const ONE_PASSED: TestCounts = { ...NONE, passed: 1 };
+const ONE_PASSED: TestCounts = { ...NONE, passed: 1 };
 export const ONE_FAILED: TestCounts = { ...NONE, failed: 1 };
 
 export function add(a: TestCounts, b: TestCounts): TestCounts {

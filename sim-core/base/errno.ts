@@ -17,8 +17,6 @@ export const ERRNO = {
   ECANCELED: 125,
 } as const;
 
-export type ErrnoName = keyof typeof ERRNO;
-
 const NAMES = new Map<number, string>(
   Object.entries(ERRNO).map(([name, number]) => [number, name]),
 );

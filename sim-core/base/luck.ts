@@ -79,7 +79,7 @@ function highOf(a: number, b: number): number {
 
 type Four = readonly [number, number, number, number];
 
-/** A whole block: for the published test vectors, and for those who need 128 bits. */
+/** @internal A whole block, to compare with the published test vectors. */
 export function philoxBlock(counter: Four, key: readonly [number, number]): Four {
   const first = philox(...counter, ...key);
   const [, second = 0, third = 0, fourth = 0] = words;

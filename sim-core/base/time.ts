@@ -24,7 +24,7 @@ export function later(from: Instant, by: Micros): Instant {
   return at(from + by);
 }
 
-/** Milliseconds as microseconds. Throws if that is not a whole number. */
+/** Milliseconds as microseconds. Throws if that is not a whole number. @public */
 export function ms(millis: number): Micros {
   const micros = millis * 1000;
   assert(Number.isSafeInteger(micros), 'a length of time is a whole number of microseconds');

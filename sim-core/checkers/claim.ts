@@ -37,7 +37,7 @@ export interface HistoryModel {
   readonly initial: { readonly [key: string]: Json };
 }
 
-/** A claim without its monitor: what a catalogue shows of it. */
+/** A claim without its monitor: what a catalogue shows of it. @public */
 export type ClaimWords = Omit<Claim, 'monitor' | 'memory'>;
 
 /**
@@ -47,7 +47,7 @@ export type ClaimWords = Omit<Claim, 'monitor' | 'memory'>;
 export type ConflictOutcome = 'silent' | 'noticed' | 'refused';
 
 /** A claim's outcome that shows this outcome of a conflict, if its premise was met. */
-export interface ConflictSign {
+interface ConflictSign {
   readonly is: ConflictOutcome;
   readonly when: Judgement['outcome'];
 }
@@ -117,6 +117,7 @@ export function conflictOf(
   return worst.find((conflict) => signs.includes(conflict)) ?? null;
 }
 
+/** @public */
 export function holds(
   sentence: string,
   premises: number,
@@ -125,6 +126,7 @@ export function holds(
   return { outcome: 'holds', sentence, witness, premises };
 }
 
+/** @public */
 export function violated(sentence: string, witness: readonly number[], premises = 1): Judgement {
   return { outcome: 'violated', sentence, witness, premises };
 }

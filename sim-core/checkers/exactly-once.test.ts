@@ -12,12 +12,7 @@ import {
 } from '../testing/posted.ts';
 import { judged, type Said } from '../testing/told.ts';
 import type { Claim, ClaimWords } from './claim.ts';
-import {
-  exactlyOnce,
-  executedAtMostOnce,
-  noneAnsweredUnexecuted,
-  noneLost,
-} from './exactly-once.ts';
+import { exactlyOnce, executedAtMostOnce, noneAnsweredUnexecuted } from './exactly-once.ts';
 
 const WORDS: ClaimWords = {
   name: 'exactly-once',
@@ -78,6 +73,7 @@ describe('at most once', () => {
 });
 
 describe('a request is lost', () => {
+  const claim = exactlyOnce(WORDS, 'anywhere');
   it.each<[string, Said[], string, number[]]>([
     [
       'with its message',
@@ -106,27 +102,27 @@ describe('a request is lost', () => {
   ])('%s', (_, story, why, witness) => {
     const told = [...asked, ...story];
     const sentence = `A's request A#1 was never carried out: ${why}.`;
-    expect(judged(noneLost(WORDS), told)).toEqual({
+    expect(judged(claim, told)).toEqual({
       outcome: 'violated',
       sentence,
       witness,
       premises: 1,
     });
-    expect(judged(noneLost(WORDS), [...told, ends('A', 'A#1', 'info')]).outcome).toBe('violated');
-    expect(judged(noneLost(WORDS), told, true)).toMatchObject({ outcome: 'unknown', sentence });
+    expect(judged(claim, [...told, ends('A', 'A#1', 'info')]).outcome).toBe('violated');
+    expect(judged(claim, told, true)).toMatchObject({ outcome: 'unknown', sentence });
   });
 
   it('if its client never sent it', () => {
-    const { sentence } = judged(noneLost(WORDS), [begins('A', 'A#1')]);
+    const { sentence } = judged(claim, [begins('A', 'A#1')]);
     expect(sentence).toBe("A's request A#1 was never carried out: it was never sent.");
   });
 
   it('if one that no client waits for was never answered', () => {
     const ask = [sends('S1', 'S2', 'r'), delivers(0, 'S2')];
-    expect(judged(noneLost(WORDS), ask).outcome).toBe('violated');
-    expect(
-      judged(noneLost(WORDS), [...ask, sends('S2', 'S1', 'r'), delivers(2, 'S1')]).outcome,
-    ).toBe('holds');
+    expect(judged(claim, ask).outcome).toBe('violated');
+    expect(judged(claim, [...ask, sends('S2', 'S1', 'r'), delivers(2, 'S1')]).outcome).toBe(
+      'holds',
+    );
   });
 
   it.each<[string, Said[]]>([
@@ -134,14 +130,14 @@ describe('a request is lost', () => {
     ['recalled', [recalls('S1', 'A#1')]],
     ['refused', [ends('A', 'A#1', 'fail')]],
   ])('not if it was %s', (_, story) => {
-    expect(judged(noneLost(WORDS), [...asked, ...story])).toMatchObject({
+    expect(judged(claim, [...asked, ...story])).toMatchObject({
       outcome: 'holds',
       premises: 1,
     });
   });
 
   it('is unknown while its message is underway', () => {
-    expect(judged(noneLost(WORDS), asked)).toMatchObject({
+    expect(judged(claim, asked)).toMatchObject({
       outcome: 'unknown',
       sentence: `A's request A#1 was never carried out: ${UNDERWAY}.`,
       witness: [0, 1],
@@ -190,7 +186,6 @@ describe('exactly once', () => {
 
   it.each<Claim>([
     executedAtMostOnce(WORDS, 'anywhere'),
-    noneLost(WORDS),
     noneAnsweredUnexecuted(WORDS),
     exactlyOnce(WORDS, 'anywhere'),
   ])('says so if nothing happened', (claim) => {

@@ -1,6 +1,6 @@
 /**
  * Exactly once: a request is carried out at most once, is not lost, and is not answered before it
- * was carried out. Each of the three is a claim of its own; `exactlyOnce` is all of them.
+ * was carried out. `exactlyOnce` claims all three; the first and the last also stand alone.
  */
 import { timeWords } from '../base/time.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -14,7 +14,6 @@ import {
   type RunEnd,
 } from './claim.ts';
 import { requestsMemory, type Forbidden } from './exactly-once-memory.ts';
-import { aboutTheEnd } from './memory.ts';
 import { Requests, type Execution, type RequestCopy, type RequestRecord } from './requests.ts';
 import { inOrder } from './stated.ts';
 
@@ -27,17 +26,6 @@ export type Where = 'in one server’s life' | 'anywhere';
 
 export function executedAtMostOnce(words: ClaimWords, where: Where): Claim {
   return claimOn(words, { twice: where }, { seen: twice(where), fine: eachOnce(where) });
-}
-
-/** Every request that its client still waits for, or never learnt the outcome of. */
-export function noneLost(words: ClaimWords): Claim {
-  return aboutTheEnd(
-    claimOn(
-      words,
-      { lost: true },
-      { over: lost, fine: (requests) => askedWords(requests, 'lost') },
-    ),
-  );
 }
 
 /** A refusal is an answer as well: a server must have tried. */

@@ -61,7 +61,7 @@ export function stateWords(key: string, words: string): string {
 }
 
 /** Orders up to this length are drawn: longer ones cannot be read. */
-export const MOST_DRAWN = 5000;
+const MOST_DRAWN = 5000;
 
 /** Operations of an argument that are lit on the picture. */
 export const MOST_LIT = 12;

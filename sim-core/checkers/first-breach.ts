@@ -10,6 +10,7 @@ export type Breach = 'fine' | Judgement | null;
  * @param fine what happened each time: "A rank adopted a newer root, 3 times."; or a sentence of
  * its own for so many times
  * @param looking makes a judge for a run
+ * @public
  */
 export function firstBreach(
   words: ClaimWords,

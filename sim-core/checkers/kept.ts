@@ -40,7 +40,7 @@ export function byKey<K extends Key, Value>(
   return new Map(entries.filter(([, kept]) => kept !== undefined));
 }
 
-/** A map of which only the keys matter. */
+/** A map of which only the keys matter. @public */
 export function keysOf(map: ReadonlyMap<Key, unknown>): Keepable {
   return new Set(map.keys());
 }

@@ -204,7 +204,7 @@ export class ObjectJudge {
 }
 
 /** What is known when this one returns: what is open then may or may not be. */
-export function untilEndOf(
+function untilEndOf(
   last: HistoryOperation,
   operations: readonly HistoryOperation[],
 ): HistoryOperation[] {

@@ -36,7 +36,7 @@ export interface KeyOrder {
 }
 
 /** How an answer was found. */
-export type Method = 'the store’s own order' | 'unique values' | 'search';
+type Method = 'the store’s own order' | 'unique values' | 'search';
 
 export interface Refutation {
   readonly key: string;

@@ -23,7 +23,7 @@ export interface Measure extends MeasureWords {
   gauge(): Gauge;
 }
 
-export interface Gauge {
+interface Gauge {
   see(event: TraceEvent): void;
   /** Asked once, when the run is over. Null where there was nothing to measure. */
   value(): number | null;

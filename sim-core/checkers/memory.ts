@@ -23,7 +23,7 @@ export interface Memory {
   monitor?(): Monitor;
 }
 
-/** Of a claim about how long something takes: a search through states has no time. */
+/** Of a claim about how long something takes: a search through states has no time. @public */
 export const NEEDS_TIME = 'needs time';
 
 /** This claim, known to be about how long something takes. */

@@ -4,7 +4,7 @@ import type { Fact, FactName, TraceEvent } from '../trace/event.ts';
 /** What a fact of this name says. */
 export type Stated<Name extends FactName> = Omit<Extract<Fact, { readonly fact: Name }>, 'fact'>;
 
-/** What this event states, if it is a fact of this name; else null. */
+/** What this event states, if it is a fact of this name; else null. @public */
 export function stated<Name extends FactName>(
   { kind, type, data }: TraceEvent,
   name: Name,

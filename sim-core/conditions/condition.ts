@@ -28,7 +28,7 @@ export type Unit = Amount & {
   readonly tag: string;
 };
 
-export type Group = {
+type Group = {
   readonly operation: 'AND' | 'OR';
   readonly parts: readonly Condition[];
 };

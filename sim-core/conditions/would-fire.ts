@@ -22,7 +22,7 @@ export interface WouldFire<Message extends Sent> {
   readonly trouble: string;
 }
 
-export interface Firing<Message extends Sent> {
+interface Firing<Message extends Sent> {
   /** At which of the messages, from 0 on. */
   readonly at: number;
   readonly messages: readonly Message[];

@@ -24,7 +24,7 @@ import { drawsOf, type Draws } from './draws.ts';
 import { judgeOf, type Judge } from './judging.ts';
 import type { Spent, Stepwise } from './stepwise.ts';
 
-export interface ChancePoint {
+interface ChancePoint {
   /** The last event whose luck is kept; -1: none is. */
   readonly event: number;
   /** The next event that has luck of its own: until then the chance is the same. Null: none. */

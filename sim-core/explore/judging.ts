@@ -13,7 +13,7 @@ import type { RunSpec } from '../run/spec.ts';
 /** *Untested*: it holds, and its premise was never met. */
 export type Ending = Verdict['outcome'] | 'untested';
 
-export interface Judged {
+interface Judged {
   readonly ending: Ending;
   /** The last event that shows it; -1 for none. */
   readonly shownBy: number;

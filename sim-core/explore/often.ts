@@ -17,7 +17,7 @@ export interface SeedOutcome {
 }
 
 /** Runs a spec and reads it as a question does; null for a run that is too long for that. */
-export function playRun(scenario: Scenario, spec: RunSpec): Played | null {
+function playRun(scenario: Scenario, spec: RunSpec): Played | null {
   return seedPlayer(scenario, spec)(spec.seed);
 }
 

@@ -128,7 +128,7 @@ function carryOutAtOnce(world: World, asking: StepContext, effect: AtOnce): void
 }
 
 /** Where an address leads. Throws if there is no such node. */
-export function mailbox(world: World, to: Address): Mailbox {
+function mailbox(world: World, to: Address): Mailbox {
   const known = world.addresses.get(to);
   if (known) return known;
   const slash = to.indexOf('/');

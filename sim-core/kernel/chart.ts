@@ -48,6 +48,7 @@ export const EFFECT_ACTIONS = [
  * XState's `setup` for a chart with this context and these inputs, that waits for these timers.
  * Every delay has the placeholder length 1: XState fires a delay that it does not know at once. The
  * number is never used, the kernel draws from the part's `timers`.
+ * @public
  */
 export function chartOf<Context extends MachineContext, Input extends EventObject>() {
   return <const Timer extends string = never>(...timers: readonly Timer[]) =>
@@ -94,7 +95,7 @@ function behind<Made extends object>(made: Made, rule: AnyRule): Made {
   return Object.assign(made, { rule });
 }
 
-/** A guard: the transition is taken when the rule says yes. */
+/** A guard: the transition is taken when the rule says yes. @public */
 export function when<C, I>(rule: Rule<C, I, boolean>) {
   return behind(({ context, event }: Args<C, I>): boolean => rule(context, event), rule);
 }
@@ -102,6 +103,7 @@ export function when<C, I>(rule: Rule<C, I, boolean>) {
 /**
  * Changes the fields that the rule returns. XState's own type of an assign names the chart's whole
  * union of inputs; all that matters where it is used is which context and input the rule takes.
+ * @public
  */
 export function update<C extends MachineContext, I extends EventObject>(
   rule: Rule<C, I, Partial<C>>,
@@ -111,73 +113,86 @@ export function update<C extends MachineContext, I extends EventObject>(
   return action as unknown as (args: Args<C, I>) => void;
 }
 
-/** Sends what the rule returns: one message, several, or none. */
+/** Sends what the rule returns: one message, several, or none. @public */
 export function send<C, I>(rule: Rule<C, I, Outgoing | readonly Outgoing[]>) {
   return effect('send', (context: C, input: I) => listOf(rule(context, input)), rule);
 }
 
+/** @public */
 export function broadcast<C, I>(rule: Rule<C, I, Broadcast>) {
   return effect('broadcast', rule);
 }
 
-/** Answers the sender of the current input, or requests that were parked: one, several or none. */
+/**
+ * Answers the sender of the current input, or requests that were parked: one, several or none.
+ * @public
+ */
 export function reply<C, I>(rule: Rule<C, I, ReplyEffect | readonly ReplyEffect[]>) {
   return effect('reply', rule);
 }
 
-/** Forwards an input: its receiver answers the node that first sent it. */
+/** Forwards an input: its receiver answers the node that first sent it. @public */
 export function forward<C, I>(rule: Rule<C, I, Forward>) {
   return effect('forward', rule);
 }
 
-/** Passes inputs to other parts of this node: one, several in this order, or none. */
+/** Passes inputs to other parts of this node: one, several in this order, or none. @public */
 export function call<C, I>(rule: Rule<C, I, PartCall | readonly PartCall[]>) {
   return effect('call', rule);
 }
 
-/** Opens an instance of a part of this node. */
+/** Opens an instance of a part of this node. @public */
 export function open<C, I>(rule: Rule<C, I, Open>) {
   return effect('open', rule);
 }
 
-/** Closes an instance of a part of this node, its own included. */
+/** Closes an instance of a part of this node, its own included. @public */
 export function close<C, I>(rule: Rule<C, I, Close>) {
   return effect('close', rule);
 }
 
-/** Sets a timer under a key, anew if it is set. The part's `timers` say how long it runs. */
+/**
+ * Sets a timer under a key, anew if it is set. The part's `timers` say how long it runs.
+ * @public
+ */
 export function setTimer<C, I>(rule: Rule<C, I, KeyedTimer>) {
   return effect('setTimer', rule);
 }
 
+/** @public */
 export function clearTimer<C, I>(rule: Rule<C, I, KeyedTimer>) {
   return effect('clearTimer', rule);
 }
 
-/** Writes the durable fields to the disk; what stands after it waits until they are there. */
+/**
+ * Writes the durable fields to the disk; what stands after it waits until they are there.
+ * @public
+ */
 export function persist() {
   return { type: 'persist' } as const;
 }
 
+/** @public */
 export function begin<C, I>(rule: Rule<C, I, Begin>) {
   return effect('begin', rule);
 }
 
+/** @public */
 export function end<C, I>(rule: Rule<C, I, End>) {
   return effect('end', rule);
 }
 
-/** States what the rule returns: one fact, several, or none. */
+/** States what the rule returns: one fact, several, or none. @public */
 export function fact<C, I>(rule: Rule<C, I, Fact | readonly Fact[]>) {
   return effect('fact', (context: C, input: I) => listOf(rule(context, input)), rule);
 }
 
-/** Words for the reader; no code reads them. */
+/** Words for the reader; no code reads them. @public */
 export function note<C, I>(rule: Rule<C, I, string>) {
   return effect('note', rule);
 }
 
-/** Ends the node's process, with this exit code; nothing that stands after it is done. */
+/** Ends the node's process, with this exit code; nothing that stands after it is done. @public */
 export function exit<C, I>(rule: Rule<C, I, number>) {
   return effect('exit', rule);
 }

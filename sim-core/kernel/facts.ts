@@ -135,7 +135,7 @@ export interface OnBehalf {
 }
 
 /** Several may share a resource; `exclusive` asks for it alone. */
-export interface Share {
+interface Share {
   readonly resource: string;
   readonly mode: 'shared' | 'exclusive';
   readonly by?: string;
@@ -144,6 +144,6 @@ export interface Share {
 }
 
 /** One key, or all that begin so. */
-export type WatchedKeys = { readonly key: string } | { readonly prefix: string };
+type WatchedKeys = { readonly key: string } | { readonly prefix: string };
 
 export type FactName = Fact['fact'];

@@ -119,7 +119,7 @@ export interface ConnectionState {
 }
 
 /** A message that is to arrive last, and what it waits for. */
-export interface HeldToLast {
+interface HeldToLast {
   readonly flight: Flight;
   readonly awaits: Set<Flight>;
 }
@@ -194,7 +194,7 @@ export function isInHealedCore({ core }: World, a: NodeState, b: NodeState): boo
 }
 
 /** The interventions on messages, indexed once. */
-export function interventionsIn({ spec, transport }: World): InterventionIndex {
+function interventionsIn({ spec, transport }: World): InterventionIndex {
   return (transport.interventions ??= indexInterventions(
     spec.interventions.filter(
       (one) =>

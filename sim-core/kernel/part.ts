@@ -82,6 +82,7 @@ export interface NodeSpec {
 /**
  * What a chart is given when it starts: XState's `input`. It reads clocks and luck where `reads`
  * names the input type `start`.
+ * @public
  */
 export interface PartInput extends Readings {
   readonly self: { readonly node: NodeId; readonly part: string };
@@ -99,7 +100,7 @@ export interface PartInput extends Readings {
   readonly opened: Payload;
 }
 
-/** Defines a part, and refuses by name what no pure chart may have. */
+/** Defines a part, and refuses by name what no pure chart may have. @public */
 export function definePart(part: Part): Part {
   assert(/^[^/#]+$/.test(part.name), `a part has a name, without a slash or hash: "${part.name}"`);
   for (const timer of Object.keys(part.timers)) {
@@ -121,6 +122,7 @@ export function definePart(part: Part): Part {
 
 /**
  * A node of these parts. Parts are kept in order of name, so that the order given means nothing.
+ * @public
  */
 export function defineNode(name: NodeId, group: string, parts: readonly Part[]): NodeSpec {
   // Links are called `A>B`, connections `A<>B`, and `$node` is the node that triggered a fault.

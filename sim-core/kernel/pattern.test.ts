@@ -3,7 +3,7 @@ import { gossips } from '../testing/gossip.ts';
 import { watch } from '../testing/tiny.ts';
 import { chartOf } from './chart.ts';
 import { defineNode, definePart } from './part.ts';
-import { find, watcherFor, type Pattern } from './pattern.ts';
+import { watcherFor, type Pattern } from './pattern.ts';
 import { when } from './script.ts';
 
 const { events } = watch({
@@ -35,21 +35,21 @@ describe('a pattern finds', () => {
         ),
     );
     expect(first).toBeDefined();
-    expect(find(pattern, events)).toBe(first?.index);
+    expect(find(pattern)).toBe(first?.index);
   });
 
   it('the n-th, counted from 1', () => {
     const sent = events.filter(({ kind }) => kind === 'send').map(({ index }) => index);
-    expect(find({ kind: 'send', nth: 3 }, events)).toBe(sent[2]);
-    expect(find({ kind: 'send', nth: sent.length + 1 }, events)).toBe(-1);
+    expect(find({ kind: 'send', nth: 3 })).toBe(sent[2]);
+    expect(find({ kind: 'send', nth: sent.length + 1 })).toBe(-1);
   });
 
   it('the first after what another one finds, never that event itself', () => {
     const sent = events.filter(({ kind }) => kind === 'send').map(({ index }) => index);
     const second: Pattern = { kind: 'send', after: { kind: 'send' } };
-    expect(find(second, events)).toBe(sent[1]);
-    expect(find({ kind: 'send', nth: 2, after: second }, events)).toBe(sent[3]);
-    expect(find({ kind: 'send', after: { kind: 'heal' } }, events)).toBe(-1);
+    expect(find(second)).toBe(sent[1]);
+    expect(find({ kind: 'send', nth: 2, after: second })).toBe(sent[3]);
+    expect(find({ kind: 'send', after: { kind: 'heal' } })).toBe(-1);
   });
 
   it('its event once, however long it is shown events', () => {
@@ -102,3 +102,9 @@ describe('a pattern of a state', () => {
     expect(times).toEqual([0, 1000, 1000, 2000]);
   });
 });
+
+/** The index of the event that the pattern matches, or -1. */
+function find(pattern: Pattern): number {
+  const matches = watcherFor(pattern);
+  return events.find((event) => matches(event))?.index ?? -1;
+}

@@ -28,13 +28,6 @@ export interface Pattern {
   readonly after?: Pattern;
 }
 
-/** The number of the event that a pattern finds, or -1. */
-export function find(pattern: Pattern, events: Iterable<TraceEvent>): number {
-  const watch = watcherFor(pattern);
-  for (const event of events) if (watch(event)) return event.index;
-  return -1;
-}
-
 /** Shown an event, and the states that a step has entered. */
 export type PatternWatcher = (event: TraceEvent, entered?: readonly string[]) => boolean;
 

@@ -31,7 +31,7 @@ export type PendingAction =
   | SwarmEnd;
 
 /** A supervisor starts a process that has ended itself. */
-export interface PendingRespawn {
+interface PendingRespawn {
   readonly happens: 'respawn';
   readonly node: NodeState;
   /** The one that it ended. If another has begun since, there is nothing to do. */
@@ -51,7 +51,7 @@ export interface PendingService {
 }
 
 /** A fault's time has come: by the clock, or so long after the event it answers to. */
-export interface PendingFault {
+interface PendingFault {
   readonly happens: 'fault';
   readonly fault: Fault;
   readonly cause: number;
@@ -68,7 +68,7 @@ export interface TimedIntervention {
 }
 
 /** A swarm is over. */
-export interface SwarmEnd {
+interface SwarmEnd {
   readonly happens: 'swarmEnd';
   readonly rules: readonly Rule[];
   readonly name: string;

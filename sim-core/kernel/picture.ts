@@ -44,7 +44,7 @@ export interface TransitionPicture {
 }
 
 /** An input, a timer's end, or nothing at all: it is taken as soon as its guard says yes. */
-export interface TransitionTrigger {
+interface TransitionTrigger {
   readonly kind: 'input' | 'timer' | 'always';
   readonly name: string;
 }

@@ -49,10 +49,12 @@ export interface CrashAfter {
 
 export type ScriptedFault = TimedFault | TriggeredFault | CrashAfter;
 
+/** @public */
 export function at(time: Micros, fault: Fault): TimedFault {
   return { at: time, fault };
 }
 
+/** @public */
 export function when(
   pattern: Pattern,
   fault: Fault,
@@ -61,6 +63,7 @@ export function when(
   return { when: pattern, fault, ...how };
 }
 
+/** @public */
 export function crashAfter(node: NodeId, part: string, effect: EffectBoundary, n = 0): CrashAfter {
   return { crashAfter: { node, part, effect, n } };
 }

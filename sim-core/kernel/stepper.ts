@@ -256,7 +256,7 @@ export function isBlocking(state: ChartState): boolean {
 }
 
 /** The rule of a blocking state: which inputs it lets through. */
-export type Awaits = (context: Payload, input: Input) => boolean;
+type Awaits = (context: Payload, input: Input) => boolean;
 
 /** Whether a blocking state lets this input through. */
 export function awaits(state: ChartState, input: Input): boolean {

@@ -51,8 +51,6 @@ export type Fault =
    */
   | { readonly type: 'liveness'; readonly core: readonly NodeId[] };
 
-export type FaultType = Fault['type'];
-
 /**
  * The `ppm` of a clock that stands still, as a virtual machine’s does while it is moved: at a
  * thousandth of its speed no timer runs out.
@@ -79,10 +77,12 @@ export function heal(): Fault {
   return { type: 'heal' };
 }
 
+/** @public */
 export function crash(node: NodeId, unsynced?: 'lost' | 'torn'): Fault {
   return { type: 'crash', node, ...(unsynced ? { unsynced } : {}) };
 }
 
+/** @public */
 export function restart(node: NodeId, disk?: 'empty'): Fault {
   return { type: 'restart', node, ...(disk ? { disk } : {}) };
 }

@@ -12,10 +12,10 @@ import type { Micros } from '../base/time.ts';
 z.config({ jitless: true });
 
 /** Numbers of events and messages go ten times as far as in any run. */
-export const MOST_EVENTS = 10_000_000;
+const MOST_EVENTS = 10_000_000;
 /** Ten hours: ten times as long as a run may last. */
 export const MOST_MICROS: Micros = 36_000_000_000;
-export const MOST_NODES = 64;
+const MOST_NODES = 64;
 /** From the shortest to the longest of a range: a draw has 32 bits. More than an hour. */
 export const WIDEST_RANGE: Micros = 4_294_967_295;
 const MOST_PARTS_OF_A_WHOLE = 1_000_000;

@@ -18,7 +18,6 @@ export type {
   Microstep,
   StatePicture,
   TransitionPicture,
-  TransitionTrigger,
 } from '../kernel/picture.ts';
 
 /** The chart of one part of one node. */

@@ -5,6 +5,7 @@
 import type { Guide } from '../trace/guide.ts';
 import type { Lesson, ThemeWords } from './lesson.ts';
 
+/** @public */
 export interface Family {
   /** Its folder, and how the names of its lessons begin: `raft`. */
   readonly id: string;

@@ -64,7 +64,7 @@ const RULES = [
   'connection',
 ];
 
-export const rule: z.ZodMiniType<Rule> = z.discriminatedUnion(
+const rule: z.ZodMiniType<Rule> = z.discriminatedUnion(
   'type',
   [
     record('A latency rule', { type: z.literal('latency'), latency, ...between('a latency rule') }),
@@ -139,7 +139,7 @@ const drawn = record('A drawn wall', {
 
 const WALLS = ['groups', 'oneWay', 'isolate', 'bridge', 'majorityRing', 'drawn'];
 
-export const wall: z.ZodMiniType<Wall | DrawnWall> = z.discriminatedUnion(
+const wall: z.ZodMiniType<Wall | DrawnWall> = z.discriminatedUnion(
   'type',
   [
     record('A wall between groups', { type: z.literal('groups'), groups }),

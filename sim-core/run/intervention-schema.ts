@@ -31,7 +31,7 @@ const MOST_COPIES = 1000;
 const MOST_INTERVENTIONS = 100;
 /** Characters of all interventions together, as canonical JSON. */
 export const LONGEST_INTERVENTIONS = 65_536;
-export const MOST_STEPS = 1000;
+const MOST_STEPS = 1000;
 /** Of what a step takes: a node, a part, a timer and its key. */
 const LONGEST_STEP = 300;
 const MOST_TIMES = 1000;

@@ -186,7 +186,7 @@ export interface Beat {
 }
 
 /** Where this claim is seen to be violated: the last event of its witness. */
-export interface Violation {
+interface Violation {
   readonly violated: string;
 }
 

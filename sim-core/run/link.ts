@@ -18,7 +18,7 @@ import type { LinkView, LooseSpec } from './schema.ts';
 import type { RunSpec, Settings } from './spec.ts';
 import { isText, readText, writeText } from './typed-text.ts';
 
-export type { LinkView, LooseSpec } from './schema.ts';
+export type { LinkView } from './schema.ts';
 
 export interface Link {
   readonly spec: RunSpec;

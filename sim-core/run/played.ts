@@ -31,7 +31,7 @@ export interface Played {
 const MOST_EVENTS = 50_000;
 
 /** What is known of a run besides its events. */
-export type Told = Pick<Played, 'variant' | 'parameters' | 'verdicts' | 'measured'>;
+type Told = Pick<Played, 'variant' | 'parameters' | 'verdicts' | 'measured'>;
 
 export interface PlayedRecorder extends Recorder {
   /** Asked when the run is over; null if it was too long. */

@@ -36,7 +36,7 @@ export interface Asked {
   readonly choices: readonly Choice[];
 }
 
-export interface Choice {
+interface Choice {
   readonly text: string;
   /** Why somebody believes it, in a few words; of the right one too. */
   readonly because: string;
@@ -95,7 +95,7 @@ export interface PosedQuestion extends Asked {
 }
 
 /** Events by their numbers. */
-export interface PosedAnswer extends Omit<Answer, 'decides' | 'shows' | 'measure'> {
+interface PosedAnswer extends Omit<Answer, 'decides' | 'shows' | 'measure'> {
   readonly decides: number | null;
   readonly shows: number;
   readonly measure: number | null;

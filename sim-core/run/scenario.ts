@@ -89,6 +89,7 @@ export interface Smallest extends Built {
  * A family's scenarios in the order of its lessons, each knowing its family. What is missing or too
  * much is told by `check-family.ts`.
  * @param searched its `footings.ts`
+ * @public
  */
 export function scenariosOf(
   family: Family,

@@ -16,8 +16,7 @@ export type Settings = { readonly [name: string]: number | string };
 
 /** What specs and scripts are made of, for code that does not import the kernel and the network. */
 export type { Intervention, Step, Steps, TimerName } from '../kernel/interventions.ts';
-export type { ScriptedFault } from '../kernel/script.ts';
-export type { Fault, FaultType } from '../network/faults.ts';
+export type { Fault } from '../network/faults.ts';
 export type { MessageIntervention, MessageName } from '../network/interventions.ts';
 export type { Between, LinkKind, Rule } from '../network/rules.ts';
 export { separates, type DrawnWall, type Wall } from '../network/walls.ts';

@@ -31,7 +31,7 @@ export interface HandChallenge {
   readonly idea: string;
 }
 
-export interface KnownAttempt {
+interface KnownAttempt {
   readonly like: (deed: Deed) => boolean;
   readonly hint: string;
 }

@@ -15,7 +15,7 @@ export interface Challenge {
   grade(attempt: Attempt): Result<Graded>;
 }
 
-export const KINDS = ['make', 'repair', 'order', 'predict'] as const;
+const KINDS = ['make', 'repair', 'order', 'predict'] as const;
 export type ChallengeKind = (typeof KINDS)[number];
 
 /** What is known of it before anybody has tried: no answer is in it. */
@@ -60,7 +60,7 @@ export interface Option {
   readonly text: string;
 }
 
-export interface Switch {
+interface Switch {
   readonly id: string;
   readonly title: string;
   readonly options: readonly Option[];

@@ -23,7 +23,7 @@ export interface Words<Answer> {
   readonly idea: string;
 }
 
-export interface KnownAnswer<Answer> {
+interface KnownAnswer<Answer> {
   readonly like: (answer: Answer) => boolean;
   readonly hint: string;
 }
@@ -39,7 +39,7 @@ export interface Trial {
   readonly hasOrders: boolean;
 }
 
-export interface Tried {
+interface Tried {
   readonly seeds: Share;
   /** Null: none was tried. */
   readonly orders: (Share & { readonly complete: boolean }) | null;
@@ -47,7 +47,7 @@ export interface Tried {
   readonly worst: Worst | null;
 }
 
-export interface Share {
+interface Share {
   readonly wrong: number;
   readonly of: number;
 }
@@ -56,7 +56,7 @@ export interface Share {
  * The shortest run that is known to go wrong, and what is wrong with it. Where several claims are
  * broken in some runs, the scenario names first what its reader should see first.
  */
-export interface Worst {
+interface Worst {
   readonly shownBy: ShownBy;
   readonly verdict: Verdict;
 }
@@ -83,7 +83,7 @@ const LATE_SEEDS = 400;
 /** A smallest configuration has fewer orders. */
 const MOST_ORDERS = 3000;
 
-export function tryRule(trial: Trial): Tried {
+function tryRule(trial: Trial): Tried {
   const { scenario, variant, late = variant, hasOrders } = trial;
   const usual = trySeeds(trial, variant, SEEDS);
   if (usual.worst || !hasOrders) return { ...usual, orders: null };

@@ -37,7 +37,7 @@ interface EachStep {
   readonly minutes?: number;
 }
 
-export interface Heading extends EachStep {
+interface Heading extends EachStep {
   readonly heading: string;
 }
 

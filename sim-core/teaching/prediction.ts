@@ -27,12 +27,12 @@ export interface Prediction {
   readonly idea: string;
 }
 
-export interface KnownGuess {
+interface KnownGuess {
   readonly like: (guesses: Guesses) => boolean;
   readonly hint: string;
 }
 
-export type Guesses = { readonly [id: string]: number | string | readonly string[] };
+type Guesses = { readonly [id: string]: number | string | readonly string[] };
 
 export type Truth = {
   /** Said when all is solved: "The counter loses an update in *2* of 100 runs." */

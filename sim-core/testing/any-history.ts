@@ -63,7 +63,7 @@ export function anyHistory(model: AnyModel, style: HistoryStyle): fc.Arbitrary<A
 }
 
 /** All that is drawn for an operation, whatever its model is. */
-export interface Choice {
+interface Choice {
   readonly client: number;
   readonly key: number;
   readonly name: number;
@@ -96,7 +96,7 @@ const choice: fc.Arbitrary<Choice> = fc.record({
 });
 
 /** The history of these choices: the same for the same. */
-export function historyOf(
+function historyOf(
   model: AnyModel,
   style: HistoryStyle,
   choices: readonly Choice[],

@@ -18,7 +18,7 @@ const micros = number(LONG);
 const nothing = fc.constant(undefined);
 
 /** Any name of a node, part or message. */
-export const anyName = fc
+const anyName = fc
   .string({ unit: 'grapheme', minLength: 1, maxLength: 20 })
   .filter((text) => /^[^\p{Cc}\p{Cs}/]+$/u.test(text) && text.length <= 64);
 
@@ -93,7 +93,7 @@ const wall: fc.Arbitrary<Wall | DrawnWall> = fc.oneof(
   fc.record({ type: is('drawn'), shape: is('reaches'), of: names(2), node: anyName }),
 );
 
-export const anyFault: fc.Arbitrary<Fault> = fc.oneof(
+const anyFault: fc.Arbitrary<Fault> = fc.oneof(
   fc.record({ type: is('partition'), wall }),
   fc.record({ type: is('heal') }),
   given<Fault>({ type: fc.constantFrom('clog', 'unclog'), ...between }),
@@ -154,7 +154,7 @@ const timer: fc.Arbitrary<TimerName> = fc.record({
   n: number(1000),
 });
 
-export const anyTriggered: fc.Arbitrary<TriggeredFault> = given<TriggeredFault>({
+const anyTriggered: fc.Arbitrary<TriggeredFault> = given<TriggeredFault>({
   when: anyPattern(4),
   fault: anyFault,
   after: maybe(micros),

@@ -51,10 +51,10 @@ function entry(words: string): { key: string; version: number; value: Json } {
   return { key, version: Number(version), value: value === '' ? null : value };
 }
 
-export const KEYS = ['car', 'cab', 'bus'] as const;
+const KEYS = ['car', 'cab', 'bus'] as const;
 
 /** A transaction's changes: nothing is removed that is not there. */
-export const anyHistory: fc.Arbitrary<readonly Committed[]> = fc
+const anyHistory: fc.Arbitrary<readonly Committed[]> = fc
   .array(
     fc.array(fc.tuple(fc.constantFrom(...KEYS), fc.constantFrom('a', 'b', '')), {
       minLength: 1,
@@ -74,7 +74,7 @@ export const anyHistory: fc.Arbitrary<readonly Committed[]> = fc
     });
   });
 
-export const anyAsked: fc.Arbitrary<Pick<Watches, 'keys' | 'without'>> = fc
+const anyAsked: fc.Arbitrary<Pick<Watches, 'keys' | 'without'>> = fc
   .tuple(
     fc.constantFrom<Watches['keys']>({ key: 'car' }, { prefix: 'ca' }, { prefix: '' }),
     fc.constantFrom(undefined, 'puts' as const, 'removals' as const, undefined),

@@ -21,7 +21,7 @@ export interface StateWritten {
   readonly timers?: readonly string[];
 }
 
-export interface PartWritten {
+interface PartWritten {
   readonly value?: Json;
   readonly context: { readonly [field: string]: Json };
   readonly durable?: Json;

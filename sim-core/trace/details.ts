@@ -13,7 +13,7 @@ import { words, type Texts } from './growing.ts';
 import { boundedCache } from './bounded-cache.ts';
 import type { ReadText } from './texts.ts';
 
-export type Detail = Pick<TraceEvent, 'copy' | 'request' | 'why' | 'data' | 'text'>;
+type Detail = Pick<TraceEvent, 'copy' | 'request' | 'why' | 'data' | 'text'>;
 
 /** The data of these kinds are mostly one number, and seldom the same twice. */
 const NUMBERED: { readonly [Kind in EventKind]?: string } = {

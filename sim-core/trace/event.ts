@@ -7,7 +7,6 @@ export {
   isInTransit,
   isSilent,
   type EventKind,
-  type Reason,
   type TraceEvent,
 } from '../kernel/event.ts';
 export type { OperationOutcome } from '../kernel/effects.ts';

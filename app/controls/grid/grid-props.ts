@@ -29,7 +29,7 @@ export interface GridColumn {
   readonly width: string;
 }
 
-export interface GridTree {
+interface GridTree {
   /** 1 for a row that may hold others, 2 for one within. */
   readonly level: (row: number) => number;
   /** Null: it holds none. */

@@ -12,7 +12,7 @@ export interface Field {
   readonly blocks: readonly Block[];
 }
 
-export interface Block {
+interface Block {
   readonly group: Group;
   readonly left: number;
   /** Of its dots; its title stands above. */

@@ -9,7 +9,7 @@ import { keep, kept } from '../../page/kept.ts';
 export const PANELS = ['story', 'inspector', 'tables'] as const;
 export type PanelName = (typeof PANELS)[number];
 
-export interface Panel {
+interface Panel {
   /** In pixels, across or down; null: as the style sheet has it. */
   readonly size: number | null;
   /** Null: as the width of the page suggests. */

@@ -32,7 +32,7 @@ export interface DrawnContender {
   readonly title: PlacedWords;
 }
 
-export interface PlacedWords {
+interface PlacedWords {
   readonly at: Point;
   readonly text: string;
 }

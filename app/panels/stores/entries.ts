@@ -25,7 +25,7 @@ export interface EntryRow extends HeldEntry {
 }
 
 /** An entry, as a node has it. */
-export interface HeldEntry {
+interface HeldEntry {
   readonly alias: string;
   /** '' for none: it is lost. */
   readonly node: string;

@@ -68,7 +68,7 @@ interface Adopted {
 }
 
 /** The event, up to another one, at which a rank came to a version. */
-export function adoptionOf(trace: Trace, { node, version }: Adopted, until: number): number | null {
+function adoptionOf(trace: Trace, { node, version }: Adopted, until: number): number | null {
   const found = storeFacts(trace).findLast((fact) => {
     const adopted = fact.index <= until && fact.node === node ? stated(fact, 'adopted') : null;
     return adopted?.store === PRIMARY && adopted.version === version;

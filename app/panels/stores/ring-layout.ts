@@ -13,7 +13,7 @@ export interface DrawnRing {
   readonly entries: readonly DrawnEntry[];
 }
 
-export interface DrawnRange {
+interface DrawnRange {
   readonly node: RingNode;
   /** As in the `d` of an SVG path. */
   readonly path: string;
@@ -35,7 +35,7 @@ interface Label extends RingPoint {
   readonly anchor: 'start' | 'end';
 }
 
-export interface DrawnEntry extends LabelledPoint {
+interface DrawnEntry extends LabelledPoint {
   readonly entry: RingEntry;
   /** The node that has it, where that is not the one whose range it is in. */
   readonly keeper: RingPoint | null;

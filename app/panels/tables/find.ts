@@ -17,13 +17,13 @@ export type NameField = (typeof NAMED)[number];
 
 /** What is compared as a number; `at` is a time, in microseconds. */
 export const COUNTED = ['at', 'event', 'n', 'copy'] as const;
-export type NumberField = (typeof COUNTED)[number];
+type NumberField = (typeof COUNTED)[number];
 
 /** What an event can be asked for by a comparison. */
 export const FIELDS: readonly string[] = [...NAMED, ...COUNTED];
 
 export const SIDES = ['past', 'future', 'concurrent'] as const;
-export type Side = (typeof SIDES)[number];
+type Side = (typeof SIDES)[number];
 
 export type Comparator = '=' | '!=' | '<' | '<=' | '>' | '>=';
 

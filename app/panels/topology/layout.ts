@@ -21,7 +21,7 @@ export interface StageSize {
 }
 
 /** How large a node is drawn, and what it takes with its timers and words, from its middle. */
-export interface NodeSize {
+interface NodeSize {
   readonly name: 'large' | 'middle' | 'compact' | 'small';
   readonly radius: number;
   readonly aside: number;

@@ -24,7 +24,7 @@ export interface NodeWords {
 }
 
 /** What keeps a node from going on, the gravest first. */
-export type NodeCondition = 'down' | 'paused' | 'blocked' | 'busy' | 'up';
+type NodeCondition = 'down' | 'paused' | 'blocked' | 'busy' | 'up';
 
 /** @param names plain words for the states of charts */
 export function nodeWords(moment: Moment, lane: number, names: Names = {}): NodeWords {
@@ -47,7 +47,7 @@ export function nodeWords(moment: Moment, lane: number, names: Names = {}): Node
 }
 
 /** "put car=roadster": a call that has no answer yet. */
-export function callWords({ name, args }: Operation): string {
+function callWords({ name, args }: Operation): string {
   return messageWords(name, args)[0] ?? name;
 }
 

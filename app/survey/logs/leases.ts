@@ -8,7 +8,7 @@ import type { Intervals } from '../../axis/intervals.ts';
 import { over } from '../resources.ts';
 import type { Survey } from '../survey.ts';
 
-export interface Lease {
+interface Lease {
   /** The fact with which it began. */
   readonly event: number;
   /** `lease` */

@@ -60,7 +60,7 @@ export interface RowSnapshot extends LogSnapshot {
 }
 
 /** "term 3", "voted for S1", "commit 4" */
-export interface LogFact {
+interface LogFact {
   readonly words: string;
   readonly changed: boolean;
 }

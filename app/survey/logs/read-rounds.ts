@@ -10,7 +10,7 @@ import { fieldsOf } from '../../words/words.ts';
 import { over } from '../resources.ts';
 import type { Survey } from '../survey.ts';
 
-export interface ReadRound {
+interface ReadRound {
   /** The step that began it. */
   readonly event: number;
   readonly round: number;

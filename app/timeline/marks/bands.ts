@@ -150,7 +150,7 @@ function leads({ stance }: Stay): boolean {
 }
 
 /** By the name of the state, which is all that a page knows of it. */
-export function isWaiting({ states, term }: Stay): boolean {
+function isWaiting({ states, term }: Stay): boolean {
   return term === null && states.some((state) => /wait|block/.test(state));
 }
 

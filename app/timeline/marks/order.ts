@@ -22,7 +22,7 @@ export interface OrderMark {
 }
 
 /** A tick across a bar. */
-export interface StepMark {
+interface StepMark {
   readonly begun: number;
   /** Its place in the order, from 1. */
   readonly number: number;
@@ -35,7 +35,7 @@ export interface StepMark {
 }
 
 /** What cannot come next: the way there, and a ✕ on its bar, whose box this is. */
-export interface StuckMark extends Point, Box {
+interface StuckMark extends Point, Box {
   readonly begun: number;
   readonly way: Polyline;
   /** Of the verdict: where it is not known, other orders may get farther. */

@@ -17,6 +17,7 @@ import { inOrder } from '../stated.ts';
 /**
  * @param shown makes a judge for a run; the first judgement that it gives stands
  * @param otherwise the judgement if it gives none
+ * @public
  */
 export function eventually(
   words: ClaimWords,

@@ -43,7 +43,7 @@ export function deadlockFree(words: ClaimWords, options: WaitForOptions = {}): C
 }
 
 /** "A holds x and wants y; B holds y and wants x." */
-export function deadlockWords(cycle: Cycle): string {
+function deadlockWords(cycle: Cycle): string {
   const parts = cycle.map((edge, place) => partWords(cycle.at(place - 1) ?? edge, edge));
   return `${parts.join('; ')}.`;
 }
@@ -64,7 +64,7 @@ function hasWords(held: Edge['held']): string {
 }
 
 /** "B's answer to A#1" */
-export function answerWords({ of, request }: { readonly of: string; readonly request: string }) {
+function answerWords({ of, request }: { readonly of: string; readonly request: string }) {
   // A request may say itself what it is for.
   return request.endsWith(` of ${of}`) ? `the result of ${of}` : `${of}'s answer to ${request}`;
 }

@@ -157,12 +157,8 @@ export class WaitFor {
     return this.calls.all();
   }
 
-  callsOf(party: Party): BlockingCall[] {
-    return this.calls.of(party);
-  }
-
   /** The party that a name means: one that facts have named, or else the node that it is on. */
-  partyNamed(name: string): Party {
+  private partyNamed(name: string): Party {
     return this.parties.has(name) ? name : nodeOf(name);
   }
 

@@ -4,7 +4,7 @@ import { judged } from '../../testing/told.ts';
 import { bookmark, commits, saidBy, sees, watches } from '../../testing/watch-stream.ts';
 import type { ClaimWords } from '../claim.ts';
 import { WATCH_GUARANTEES, type WatchGuarantee } from './breach.ts';
-import { watchGuarantee, watchIsFaithful } from './faithful.ts';
+import { watchGuarantee } from './faithful.ts';
 
 /** Events 0 to 5: a store that lists use. Version 4 changes two keys at once. */
 const STORE: readonly Fact[] = [
@@ -109,8 +109,6 @@ describe('each guarantee can be broken alone', () => {
     expect(told(facts)).toEqual([guarantee]);
     const verdict = judged(watchGuarantee(WORDS, guarantee), saidBy([...STORE, ...facts]));
     expect(verdict).toMatchObject({ outcome: 'violated', sentence, witness });
-    const all = judged(watchIsFaithful(WORDS), saidBy([...STORE, ...facts]));
-    expect(all.sentence).toBe(`Broken (${guarantee}): ${sentence}`);
   });
 });
 
@@ -317,20 +315,18 @@ describe('a claim about watches', () => {
     expect(verdictOf(facts, 'bookmarkable').premises).toBe(1);
     expect(verdictOf(facts, 'resumable').premises).toBe(1);
     expect(verdictOf(facts, 'previous value').premises).toBe(0);
-    expect(judged(watchIsFaithful(WORDS), saidBy([...STORE, ...facts]))).toMatchObject({
-      premises: 3,
-      sentence: 'Watchers were told 3 things, all as promised.',
-    });
+    expect(verdictOf(facts, 'reliable').premises).toBe(3);
   });
 
-  it('speaks of what was shown first, and names all that is broken', () => {
+  it('names the first version that a resumed watch was not told of', () => {
     const facts = [watches('car', 1), sees('3 car=roadster'), sees('2 car=sedan')];
-    const { sentence, witness } = judged(watchIsFaithful(WORDS), saidBy([...STORE, ...facts]));
-    expect(sentence).toBe(
-      'Broken (ordered, resumable): W watched for what follows version 1, and was first ' +
+    expect(told(facts)).toEqual(['ordered', 'resumable']);
+    expect(verdictOf(facts, 'resumable')).toMatchObject({
+      sentence:
+        'W watched for what follows version 1, and was first ' +
         'told of version 3 of car, not of version 2 of car.',
-    );
-    expect(witness).toEqual([0, 1, 6, 7]);
+      witness: [0, 1, 6, 7],
+    });
   });
 
   it('takes a commit for what it is, whenever in the run it is stated', () => {

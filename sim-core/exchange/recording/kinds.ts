@@ -96,7 +96,7 @@ export function listOf(kind: Kind, words: string, most: number | null = null): K
   };
 }
 
-export function isList(value: Json | undefined): value is readonly Json[] {
+function isList(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
 }
 

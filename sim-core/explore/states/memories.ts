@@ -37,7 +37,7 @@ interface Remembering {
 }
 
 /** Of a step that no claim looks at. */
-export const NOTHING_TOLD = -1;
+const NOTHING_TOLD = -1;
 
 /** Of a claim that does not say what it remembers: no two runs are one to it. */
 const EVERYTHING: Memory = { looksAt: EVENT_KINDS, isAboutTheEnd: true };

@@ -13,7 +13,7 @@ export interface Row {
   length: number;
 }
 
-export const LONGEST_ROW = 2000;
+const LONGEST_ROW = 2000;
 
 export function newRow(): Row {
   return { values: new Int32Array(LONGEST_ROW), length: 0 };

@@ -32,7 +32,7 @@ export type { Step } from './programs/user.ts';
 export { query, type Queries } from './queries.ts';
 
 /** As FlowKit has it: five threads, one connection more, a look each second. `builds` is ours. */
-export const DEFAULTS = {
+const DEFAULTS = {
   threads: 5,
   connections: 6,
   /** Python’s: as many as the machine has cores, and four. */

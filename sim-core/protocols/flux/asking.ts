@@ -78,7 +78,10 @@ export function reconnect(): PartCall {
   return { part: 'flux', type: 'reconnect' };
 }
 
-/** Asks the service to end a request that it has not answered for good (RFC 6, Cancellation). */
+/**
+ * Asks the service to end a request that it has not answered for good (RFC 6, Cancellation).
+ * @public
+ */
 export function cancel(future: string): PartCall {
   return { part: 'flux', type: 'cancel', payload: { future } };
 }

@@ -16,7 +16,7 @@ export interface Failures {
   readonly kept: () => Json;
 }
 
-export interface Failure {
+interface Failure {
   readonly node: NodeId;
   readonly event: number;
 }

@@ -42,7 +42,7 @@ export type Handle = {
 
 type Held = { readonly type: string; readonly payload: Payload };
 
-export type Future = {
+type Future = {
   readonly matchtag: number;
   readonly topic: string;
   readonly nodeid?: number | 'upstream';

@@ -10,13 +10,15 @@ import { brokerChart, type Place } from './broker.machine.ts';
 import { handleChart, impatientHandleChart } from './handle.machine.ts';
 import { isBroker, rankName } from './rules.ts';
 
-export { answer, cancel, invoke, listen, reconnect, serve, start } from './asking.ts';
+/** @public */
+export { cancel, reconnect } from './asking.ts';
+export { answer, invoke, listen, serve, start } from './asking.ts';
 export { publish, respond, rpc, subscribe } from './asking.ts';
 export type { Invocation } from './asking.ts';
 export { gatherFailures, type Failures } from './failures.ts';
 export type { HandleResult } from './handle.ts';
-export { ERRNO, errorName, has, senderOf } from './messages.ts';
-export type { ErrnoName, ModuleRequest, Msg, Published, Response, Rpc } from './messages.ts';
+export { ERRNO, errorName, senderOf } from './messages.ts';
+export type { ModuleRequest, Msg, Published, Response, Rpc } from './messages.ts';
 export { calls } from './programs/calls.ts';
 export { connectedProgram } from './programs/connected.ts';
 export { rankName } from './rules.ts';

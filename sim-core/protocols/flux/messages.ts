@@ -7,7 +7,7 @@ import type { Json } from '../../base/json.ts';
 import type { Payload } from '../../kernel/effects.ts';
 
 /** RFC 3 and RFC 6 name those of the message layer. */
-export { ERRNO, errorName, type ErrnoName } from '../../base/errno.ts';
+export { ERRNO, errorName } from '../../base/errno.ts';
 
 /** What a request may ask for besides (RFC 3, flags); the others say how a message is encoded. */
 export type Flag =

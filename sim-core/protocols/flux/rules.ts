@@ -50,7 +50,7 @@ export type Broker = {
   readonly early?: readonly Early[];
 };
 
-export type Early = Omit<ModuleRpc, 'type' | 'from'>;
+type Early = Omit<ModuleRpc, 'type' | 'from'>;
 
 /** A module asks its broker to send a request for it. */
 export interface ModuleRpc {
@@ -66,7 +66,7 @@ export interface ModuleRpc {
 }
 
 /** A module answers a request that it was given. */
-export interface ModuleAnswer {
+interface ModuleAnswer {
   readonly type: 'respond';
   readonly from: string;
   readonly msg: Msg;
@@ -208,7 +208,7 @@ export function onward(broker: Broker, input: Taken): Outgoing[] {
   return 'to' in way ? [messageTo(way.to, requestOf(broker, input))] : [];
 }
 
-export function messageTo(
+function messageTo(
   neighbour: NodeId,
   { topic, header, payload, request }: BrokerRequest,
 ): Outgoing {
@@ -291,7 +291,7 @@ function ownAnswer(broker: Broker, input: Taken): Returning {
 }
 
 /** Whether a client has registered the service that is asked for. */
-export function isRegistered({ registered }: Broker, { header, payload }: BrokerRequest): boolean {
+function isRegistered({ registered }: Broker, { header, payload }: BrokerRequest): boolean {
   return registered[String(payload['service'])] === header.route.at(-1);
 }
 

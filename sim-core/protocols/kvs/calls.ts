@@ -33,7 +33,7 @@ export function commit(ops: readonly Op[], flags: readonly CommitFlag[] = []): P
   });
 }
 
-/** A commit that so many clients make together, each with its part, under one name. */
+/** A commit that so many clients make together, each with its part, under one name. @public */
 export function fence(name: string, nprocs: number, ops: readonly Op[]): PartCall {
   return invoke({
     topic: 'kvs.fence',
@@ -114,11 +114,15 @@ export function watch(future: string, key: string, flags: readonly WatchFlag[]):
   return start(future, { topic: 'kvs-watch.lookup', flags: ['streaming'], payload });
 }
 
-/** The test hook: the rank that the client is connected to hears of no new root until `unpause`. */
+/**
+ * The test hook: the rank that the client is connected to hears of no new root until `unpause`.
+ * @public
+ */
 export function pause(): PartCall {
   return setrootPause('pause');
 }
 
+/** @public */
 export function unpause(): PartCall {
   return setrootPause('unpause');
 }

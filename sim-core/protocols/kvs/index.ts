@@ -16,7 +16,6 @@ import { kvsWatchChart, watcherChart } from './watch.machine.ts';
 export * as kvs from './calls.ts';
 export { diary } from './programs/diary.ts';
 export { agentModule, operator, worker, type Announcement } from './programs/maintenance.ts';
-export type { Version } from './messages.ts';
 export type { WatchFlag } from './watch-messages.ts';
 
 export interface KvsOptions {

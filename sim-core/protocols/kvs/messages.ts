@@ -16,7 +16,7 @@ export type Version = { readonly rootseq: number; readonly rootref: Blobref };
 
 /** A client commits, to the module of its own rank. Answered with a `Version`. */
 export type Commit = ModuleRequest<'kvs.commit' | 'kvs.fence', InNamespace & Committing>;
-export type Committing = {
+type Committing = {
   readonly ops: readonly Op[];
   readonly flags: readonly CommitFlag[];
   /** Of `kvs.fence` alone. */
@@ -77,7 +77,7 @@ export type Loaded = { readonly object: Dir | Val };
 /** The original's own tool for tests: a rank that hears of no new root until it is resumed. */
 export type SetrootPause = ModuleRequest<'kvs.setroot-pause' | 'kvs.setroot-unpause', InNamespace>;
 
-export type Dropcache = ModuleRequest<'kvs.dropcache'>;
+type Dropcache = ModuleRequest<'kvs.dropcache'>;
 
 export type NamespaceCreate = ModuleRequest<'kvs.namespace-create', InNamespace>;
 export type NamespaceRemove = ModuleRequest<'kvs.namespace-remove', InNamespace>;
@@ -110,7 +110,7 @@ export type KvsRequest =
   | NamespaceList;
 
 /** To rank 0 only. */
-export type LeaderRequest = Relaycommit | NamespaceCreate | NamespaceRemove;
+type LeaderRequest = Relaycommit | NamespaceCreate | NamespaceRemove;
 
 export type KvsInput =
   | KvsRequest

@@ -59,13 +59,13 @@ export type Root = Version & {
 };
 
 /** The part of a fence that has come so far. */
-export type Gathering = Fence & Transaction;
+type Gathering = Fence & Transaction;
 
 /** A request that waits for an object, or for a namespace's root. */
-export type ObjectWait = { readonly until: string; readonly again: Again };
+type ObjectWait = { readonly until: string; readonly again: Again };
 
 /** A request that waits for a version. */
-export type VersionWait = { readonly rootseq: number; readonly again: Again };
+type VersionWait = { readonly rootseq: number; readonly again: Again };
 
 /** An input that is to be taken anew. */
 export type Again = { readonly type: string; readonly payload: Payload };

@@ -21,10 +21,10 @@ export type TreeObj = Val | Valref | Dir | Dirref;
 export type Val = { readonly type: 'val'; readonly data: string };
 
 /** Contents in pieces, one after the other: every append adds one. */
-export type Valref = { readonly type: 'valref'; readonly data: readonly Blobref[] };
+type Valref = { readonly type: 'valref'; readonly data: readonly Blobref[] };
 
 export type Dir = { readonly type: 'dir'; readonly data: Entries };
-export type Entries = { readonly [name: string]: TreeObj };
+type Entries = { readonly [name: string]: TreeObj };
 
 /** A list of one. */
 export type Dirref = { readonly type: 'dirref'; readonly data: readonly Blobref[] };

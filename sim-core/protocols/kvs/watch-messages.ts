@@ -46,7 +46,7 @@ export type MonitorInput =
   | WatcherEnded;
 
 /** A setroot that the module hears of late. */
-export type Late = Omit<Setroot, 'type'> & { readonly type: 'setroot' };
+type Late = Omit<Setroot, 'type'> & { readonly type: 'setroot' };
 
 /** What `kvs-watch` tells each of its watchers. */
 export type WatcherInput =

@@ -26,7 +26,7 @@ export type KvsWatch = {
 };
 
 /** A namespace that is watched (`struct ns_monitor`). */
-export type NamespaceMonitor = {
+type NamespaceMonitor = {
   /** The matchtag with which it asked `kvs` for the root. */
   readonly getroot: number;
   /** The version that this module has last heard of; null while it has heard of none. */
@@ -34,7 +34,7 @@ export type NamespaceMonitor = {
   readonly watchers: readonly Watching[];
 };
 
-export type Watching = {
+type Watching = {
   /** Which instance it is, and the client's name of it. */
   readonly key: string;
   readonly name: string;

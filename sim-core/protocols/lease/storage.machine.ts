@@ -27,7 +27,7 @@ interface Asked {
 export type ReadRequest = Asked & { readonly type: 'read' };
 export type WriteRequest = Asked & { readonly type: 'write'; readonly value: Json };
 
-export const FILE = 'file';
+const FILE = 'file';
 
 const { createMachine } = chartOf<Storage, ReadRequest | WriteRequest>()();
 

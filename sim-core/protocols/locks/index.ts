@@ -13,10 +13,10 @@ import { FAIR, ONE_UPGRADER, READERS_FIRST, REENTRANT_READS, RWLOCK } from './rw
 
 export { acquire, release } from './calls.ts';
 export type { Result } from './messages.ts';
-export { both, type Both, type BothPace } from './programs/both.ts';
-export { nested, type Nesting, type NestingPace } from './programs/nested.ts';
-export { reader, writer, type Sharing, type SharingPace } from './programs/readers.ts';
-export { upgrade, type Upgrading, type UpgradingPace } from './programs/upgrade.ts';
+export { both, type Both } from './programs/both.ts';
+export { nested } from './programs/nested.ts';
+export { reader, writer } from './programs/readers.ts';
+export { upgrade, type Upgrading } from './programs/upgrade.ts';
 
 const KINDS = {
   Lock: LOCK,

@@ -15,7 +15,7 @@ export type Lock<Fields = LockFields> = {
   readonly waiting: readonly Waiter[];
 };
 
-export type LockFields = { readonly [field: string]: Json };
+type LockFields = { readonly [field: string]: Json };
 
 export type Holder = {
   readonly thread: string;

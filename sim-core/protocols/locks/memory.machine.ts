@@ -6,7 +6,7 @@ import type { Json } from '../../base/json.ts';
 import { call, chartOf, update, when } from '../../kernel/chart.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 
-export type Memory = {
+type Memory = {
   readonly places: { readonly [place: string]: Held };
 };
 

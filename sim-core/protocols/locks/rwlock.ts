@@ -93,7 +93,7 @@ function changed(rule: LockRules<RWLock>['wait'], fields: RWLock, asked: Asked):
   return rule ? rule(fields, asked) : fields;
 }
 
-export function isPromoted({ call }: Asked): boolean {
+function isPromoted({ call }: Asked): boolean {
   return call === 'promote';
 }
 

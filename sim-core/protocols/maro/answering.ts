@@ -88,7 +88,7 @@ export function catches({ options }: Proxy): boolean {
 
 // How its process ends.
 
-export function endsWith(code: number) {
+function endsWith(code: number) {
   return (): Partial<Proxy> => ({ code });
 }
 

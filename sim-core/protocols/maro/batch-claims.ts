@@ -18,10 +18,7 @@ import { TABLE_ERROR } from './errors.ts';
 import { handlerCallAt, sendersOf, type HandlerCall } from './batches.ts';
 
 /** Judged at each call of a handler: the first that is wrong is the verdict. */
-export function ofEachCall(
-  words: ClaimWords,
-  wrongWith: (call: HandlerCall) => string | null,
-): Claim {
+function ofEachCall(words: ClaimWords, wrongWith: (call: HandlerCall) => string | null): Claim {
   return {
     ...words,
     memory: { looksAt: ['begin'] },

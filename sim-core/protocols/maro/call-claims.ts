@@ -103,7 +103,7 @@ export function waitsForTheDead(): Claim {
 }
 
 /** "master’s send to worker_1" */
-export function callWords({ node, name, key }: Made): string {
+function callWords({ node, name, key }: Made): string {
   return `${node}’s ${name}${key === '' ? '' : ` to ${key.replaceAll(' ', ', ')}`}`;
 }
 

@@ -60,7 +60,7 @@ export function reply(message: Message, how: Reply = {}): PartCall {
   return ask('reply', { message, ...how });
 }
 
-/** @param how may have another tag and payload */
+/** @param how may have another tag and payload @public */
 export function forward(message: Message, destination: string, how: Reply = {}): PartCall {
   return ask('forward', { message, destination, ...how });
 }

@@ -15,9 +15,6 @@ import type { QueueSettings } from './queue.ts';
 import { workerChart } from './worker.machine.ts';
 import { takes, type AfterSilence, type Worker, type WorkerSettings } from './working.ts';
 
-export type { Pattern } from './messages.ts';
-export type { AfterSilence } from './working.ts';
-
 /** Left out: as in the guide. */
 export type QueueOptions = Partial<QueueSettings> & {
   /** `ROUTER_HANDOVER`: a worker that comes back under its old name takes it over. Usual: no. */

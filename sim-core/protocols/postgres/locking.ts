@@ -51,7 +51,7 @@ function resourceOf(asked: Asked): string {
 }
 
 /** Another transaction has it and is open; what becomes of it decides about this statement. */
-export function mustWait({ tables, rows, reading }: Postgres, asked: Asked): boolean {
+function mustWait({ tables, rows, reading }: Postgres, asked: Asked): boolean {
   const wanted = wantedBy(asked);
   if (!wanted) return false;
   const maker = (wanted.of === 'tables' ? tables : rows)[wanted.name] ?? '';
@@ -63,7 +63,7 @@ export function mustWait({ tables, rows, reading }: Postgres, asked: Asked): boo
 }
 
 /** What it answers at once; null if it has to run first. */
-export function answerTo({ tables, rows }: Postgres, asked: Asked): ReplyEffect | null {
+function answerTo({ tables, rows }: Postgres, asked: Asked): ReplyEffect | null {
   const { replyTo: to, request } = asked;
   const says = (payload: ReplyEffect['payload']): ReplyEffect => {
     return { type: 'reply', to, request, ...(payload ? { payload } : {}) };
@@ -89,7 +89,7 @@ export function answerTo({ tables, rows }: Postgres, asked: Asked): ReplyEffect 
 }
 
 /** After a statement that takes no time, or once a query has been worked out. */
-export function after(postgres: Postgres, asked: Asked): Postgres {
+function after(postgres: Postgres, asked: Asked): Postgres {
   const { session } = asked;
   switch (asked.type) {
     case 'INSERT':

@@ -51,12 +51,12 @@ export interface ProgramState<Memory, Input extends Typed> {
 export type Asking<Memory> = (memory: Memory) => PartCall;
 
 /** By the input's type. */
-export type On<Memory, Input extends Typed> = {
+type On<Memory, Input extends Typed> = {
   readonly [Type in Input['type']]?: Targets<Memory, Extract<Input, { readonly type: Type }>>;
 };
 
 /** The first whose `if` says yes is taken. */
-export type Targets<Memory, Input> = Target<Memory, Input> | readonly Target<Memory, Input>[];
+type Targets<Memory, Input> = Target<Memory, Input> | readonly Target<Memory, Input>[];
 
 /** The next state by name, or a path to it. */
 export type Target<Memory, Input> = string | Path<Memory, Input>;

@@ -14,8 +14,6 @@ import { publisherChart } from './publisher.machine.ts';
 import { NEWS, publishing, READY, type Publishing } from './programs/publishing.ts';
 import { subscribing, type Subscribing } from './programs/subscribing.ts';
 import { blockingSubscriberChart, subscriberChart } from './subscriber.machine.ts';
-
-export { NEWS } from './programs/publishing.ts';
 export type { Handshake } from './programs/publishing.ts';
 
 export interface PublisherOptions extends Publishing {

@@ -133,7 +133,7 @@ export function forgetLeader(): Partial<Server> {
 }
 
 /** A leader hears itself. */
-export function isLed({ led, leaderId, self }: Server): boolean {
+function isLed({ led, leaderId, self }: Server): boolean {
   return led === true || leaderId === self;
 }
 

@@ -95,7 +95,7 @@ function beat({ reads: way }: Settings) {
 }
 
 /** What enough servers have is committed, applied and answered. */
-export function commit({ applying, commitment }: Settings) {
+function commit({ applying, commitment }: Settings) {
   return [
     update((server: Server) => replication.commit(server, commitment)),
     fact(applying.applies),

@@ -27,7 +27,7 @@ export function termAt({ log, firstIndex, snapshot }: Log, index: number): numbe
 }
 
 /** No term equals it. */
-export const UNKNOWN = -1;
+const UNKNOWN = -1;
 
 /** Whether it has committed an entry of its own term: then no more was ever committed. */
 export function knowsCommitted(server: Server): boolean {

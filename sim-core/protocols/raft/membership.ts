@@ -39,10 +39,10 @@ export type Changing = {
   readonly catchUp: CatchUp | null;
 };
 
-export type AskedChange = Command & { readonly changes: readonly Change[] };
+type AskedChange = Command & { readonly changes: readonly Change[] };
 
 /** In rounds: each is over when they have what the log had when it began (section 4.2.1). */
-export type CatchUp = {
+type CatchUp = {
   readonly servers: readonly NodeId[];
   readonly round: number;
   readonly until: number;
@@ -52,7 +52,7 @@ export type CatchUp = {
   readonly isSlow: boolean;
 };
 
-export const NOTHING_ASKED: Changing = { asked: [], catchUp: null };
+const NOTHING_ASKED: Changing = { asked: [], catchUp: null };
 
 /** After so many the last one has to have been short. */
 const ROUNDS = 10;

@@ -198,11 +198,7 @@ export interface ReadIndexReply {
  */
 export type ConfigurationRequest = Command & { readonly type: ConfigurationRequestType };
 
-export type ConfigurationRequestType =
-  | 'AddServer'
-  | 'AddLearner'
-  | 'RemoveServer'
-  | 'ChangeConfiguration';
+type ConfigurationRequestType = 'AddServer' | 'AddLearner' | 'RemoveServer' | 'ChangeConfiguration';
 
 /** The leader is to hand over to the `target` of the command (thesis, section 3.10). */
 export type TransferLeadership = Command & { readonly type: 'TransferLeadership' };

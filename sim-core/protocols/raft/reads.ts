@@ -140,7 +140,7 @@ export function acknowledge(
 }
 
 /** The newest round that a majority has answered. It has answered its own. */
-export function quorumRound({ reading = NO_READS, configuration, self }: Server): number {
+function quorumRound({ reading = NO_READS, configuration, self }: Server): number {
   return quorumIndex(configuration, (server) => {
     return server === self ? reading.round : (reading.acknowledged[server] ?? 0);
   });

@@ -83,7 +83,7 @@ export function bringsEntries(server: Server, request: AppendEntries): boolean {
  * The entries that are not yet in the log. They begin at the first place where the two differ: an
  * old message that brings less than the log has is no reason to cut anything off.
  */
-export function newEntries(server: Server, request: AppendEntries): readonly LogEntry[] {
+function newEntries(server: Server, request: AppendEntries): readonly LogEntry[] {
   const { prevLogIndex, entries } = request;
   if (entries.length === 0) return NO_ENTRIES;
   const isCareless = server.mistake === 'truncates without a conflict';

@@ -64,7 +64,7 @@ export type Server = {
 
 export type Places = { readonly [server: NodeId]: number };
 
-export type ClusterTime = { readonly time: Micros; readonly at: Micros };
+type ClusterTime = { readonly time: Micros; readonly at: Micros };
 
 /** What stands for all entries up to one (section 7). */
 export type Snapshot = SnapshotData & {

@@ -6,7 +6,7 @@ import { isError, type Command, type Reply } from './commands.ts';
 
 export type Database = { readonly [key: string]: Entry };
 
-export type Entry = {
+type Entry = {
   /** A string, or a hash. */
   readonly value: string | Hash;
   /** By the server's clock; 0: it stays. */
@@ -17,7 +17,7 @@ export type Entry = {
 type Hash = readonly (readonly [field: string, value: string])[];
 
 /** A script runs as a whole. It calls Redis as `redis.call` does, and may fail like it. */
-export type Script = (call: Call, keys: readonly string[], args: readonly string[]) => Reply;
+type Script = (call: Call, keys: readonly string[], args: readonly string[]) => Reply;
 export type Call = (command: Command) => Reply;
 export type Scripts = { readonly [name: string]: Script };
 

@@ -19,7 +19,7 @@ import { serverChart } from './server.machine.ts';
 
 export type { Command, Reply } from './commands.ts';
 export type { Call, Scripts } from './database.ts';
-export { redis, type Result } from './messages.ts';
+export { redis } from './messages.ts';
 
 export interface RedisOptions extends ServerOptions {
   /** Beside those for locks. */

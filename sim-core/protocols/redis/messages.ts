@@ -64,15 +64,7 @@ export interface CommandCall {
   readonly command: Command | Pick<WaitCommand, 'type' | 'replicas' | 'timeout'>;
 }
 
-/** What its client library returns, or raises. */
-export interface Result {
-  readonly type: 'result';
-  readonly value: Json;
-  /** `ConnectionError`, `ResponseError: …`; '' for none. */
-  readonly error: string;
-}
-
-/** Answered with a `result`. */
+/** Answered with a `result`: the `value`, and an `error` that is '' unless the library raised. */
 export function redis(command: CommandCall['command']): PartCall {
   return { part: 'redis', type: 'command', payload: { command: { ...command } } };
 }

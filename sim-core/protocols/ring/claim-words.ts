@@ -67,13 +67,6 @@ export const THE_RESIZE_BEGINS: ClaimWords = {
   source: `${DOCUMENT}: phase 1, “initialize a ring resizing”`,
 };
 
-export const THE_RING_IS_RESIZED: ClaimWords = {
-  name: 'the-ring-is-resized',
-  kind: 'eventually',
-  sentence: 'All members work by the new list.',
-  source: `${DOCUMENT}: phase 3, “notify servers to return to phase 0”`,
-};
-
 export const RING_STOPPED_FOR_EVER: ClaimWords = {
   name: 'ring-stopped-for-ever',
   kind: 'never',

@@ -30,7 +30,7 @@ export const TWELVE_HOURS: Dial = {
   places: { A: 12, B: 4, C: 8, D: 10 },
 };
 
-export function hourOf(job: number, { hours, step }: Dial): number {
+function hourOf(job: number, { hours, step }: Dial): number {
   const hour = (step * job) % hours;
   return hour === 0 ? hours : hour;
 }

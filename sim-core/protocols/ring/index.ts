@@ -17,7 +17,7 @@ import { recordServers, repairedMasters, repairedMember, type Repairs } from './
 export { MASTER } from './messages.ts';
 export { handIn } from './programs/hand-in.ts';
 export { ringRecord } from './record.ts';
-export { ownerOf, TWELVE_HOURS, type Clock, type Dial } from './clock.ts';
+export { TWELVE_HOURS } from './clock.ts';
 
 export interface RingOptions extends AsWritten {
   /** Where members stand. Usual: the clock of twelve hours. */

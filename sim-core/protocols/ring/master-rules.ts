@@ -89,8 +89,6 @@ export function unsubscribe(
   return { subscribers: subscribers.filter((one) => one !== peer) };
 }
 
-export type MasterRules = ReturnType<typeof masterRules>;
-
 export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSettings) {
   /** Old members and new ones: who leaves has to finish its part, who comes stands still. */
   function concerned({ members, next, clock }: Master): readonly NodeId[] {

@@ -1,6 +1,5 @@
 /** Whether the ring gets on: who stands for ever, which jobs are never run, what it costs. */
 import { allOf } from '../../base/numbers-in-words.ts';
-import { canonical } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { timeWords } from '../../base/time.ts';
 import { holds, unknown, violated, type Claim } from '../../checkers/claim.ts';
@@ -21,7 +20,6 @@ import {
   RING_STOPPED_FOR_EVER,
   STOOD_STILL,
   THE_RESIZE_BEGINS,
-  THE_RING_IS_RESIZED,
   THE_RING_RESUMES,
 } from './claim-words.ts';
 import { jobNumber, MASTER } from './messages.ts';
@@ -206,35 +204,6 @@ export function theResizeBegins(): Claim {
       : null,
   );
   return eventually(THE_RESIZE_BEGINS, shown, NONE_STOPPED);
-}
-
-/** @param to the new list */
-export function theRingIsResized(to: readonly NodeId[]): Claim {
-  return {
-    ...THE_RING_IS_RESIZED,
-    memory: { looksAt: ['believes', 'crash'] },
-    monitor() {
-      const lists = new Beliefs('members');
-      return {
-        see: (event) => lists.see(event),
-        kept: () => lists.kept(),
-        verdict(run) {
-          const wanted = canonical(to);
-          const others = to.filter(
-            (member) => canonical(lists.of(member)?.value ?? null) !== wanted,
-          );
-          const sentence = `${allOf(others)} never worked by the new list.`;
-          if (others.length > 0) return notYet(sentence, run, { premises: 1 });
-          const witness = to.map((member) => lists.of(member)?.event.index ?? -1);
-          return holds(
-            `${allOf(to)} work by the new list.`,
-            to.length,
-            [...witness].sort((a, b) => a - b),
-          );
-        },
-      };
-    },
-  };
 }
 
 /** From stop to release, or null: one still stands at the end. A newcomer had nothing to do. */

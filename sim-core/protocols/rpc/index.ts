@@ -18,15 +18,15 @@ import { timeFor, type Remembers, type Work } from './serving.ts';
 import { stepServerChart, type ServerStep } from './steps.machine.ts';
 import { listenerChart, threadChart, type Thread } from './threads.machine.ts';
 
-export { replyIn, requestId, requestIn, type Reply, type Request } from './messages.ts';
+export { requestId, type Request } from './messages.ts';
 export type { ServerStep } from './steps.machine.ts';
-export { timeFor, type Remembers, type Work } from './serving.ts';
+export { timeFor, type Work } from './serving.ts';
 
 /** `REQUEST_TIMEOUT` of the guide's `lpclient.py`, in microseconds. */
-export const REQUEST_TIMEOUT: Micros = ms(2500);
+const REQUEST_TIMEOUT: Micros = ms(2500);
 
 /** `REQUEST_RETRIES`: how often a request is sent in all. */
-export const REQUEST_RETRIES = 3;
+const REQUEST_RETRIES = 3;
 
 export interface ClientOptions {
   /** Nodes, which are asked at their `rep`, or sockets: `Q/frontend`. */

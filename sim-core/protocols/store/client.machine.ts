@@ -131,7 +131,7 @@ export function unknown(): End {
   return { outcome: 'info', error: 'timeout' };
 }
 
-export function unknownResult(library: Library): PartCall {
+function unknownResult(library: Library): PartCall {
   return unansweredResult(library, 'info');
 }
 

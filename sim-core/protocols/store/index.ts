@@ -18,9 +18,8 @@ import { entriesOf, serverChart } from './server.machine.ts';
 import { streamChart } from './stream.machine.ts';
 
 export { hiveClient, hiveNode } from './hive.ts';
-export type { HiveClientOptions, HiveOptions, Migration, Newcomer } from './hive.ts';
+export type { Migration } from './hive.ts';
 export type { ReadsReplicas } from './hive-server.ts';
-export { OPERATIONS } from './messages.ts';
 export type { Care } from './durability.ts';
 export type { Increment } from './programs/increment.ts';
 export type { AfterConflict } from './programs/play.ts';

@@ -200,7 +200,7 @@ function isNewer({ copies, versions }: Shard, alias: string): boolean {
 // successor, or its predecessor should have. If yes, it will migrate those entries."
 
 /** By neighbour: aliases that do not belong here, and are not on their way yet. */
-export function misplaced(shard: Shard): { readonly [node: NodeId]: readonly string[] } {
+function misplaced(shard: Shard): { readonly [node: NodeId]: readonly string[] } {
   if (shard.owns === null) return {};
   const found: Record<NodeId, string[]> = {};
   for (const alias of Object.keys(shard.versions).sort(compareNames)) {

@@ -43,7 +43,7 @@ export interface Done {
 }
 
 /** One switch for all calls: what each does to an entry that is there, or is not. */
-export function carryOut(entry: Entry | undefined, request: StoreRequest): Done {
+function carryOut(entry: Entry | undefined, request: StoreRequest): Done {
   switch (request.type) {
     case 'put':
       return entry ? { error: 'alias_already_exists' } : { becomes: request.content };

@@ -48,7 +48,7 @@ export type Leaving = { readonly aliases: readonly string[]; readonly given: boo
 /** `old`: it has not been confirmed since the node came back or gave the entry away. */
 export type Copy = Replica & { readonly of: NodeId; readonly old?: true };
 
-export type Copies = { readonly [alias: string]: Copy };
+type Copies = { readonly [alias: string]: Copy };
 
 export type Held = {
   readonly to: string;

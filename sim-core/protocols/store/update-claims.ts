@@ -28,7 +28,7 @@ import { count } from '../../base/numbers-in-words.ts';
 import { fieldOf, isFact, valueOf, versionOf } from './claims.ts';
 
 /** A write that replaced a version its writer had not read before it asked. */
-export interface Loss {
+interface Loss {
   readonly writer: string;
   readonly key: string;
   readonly version: number;
@@ -73,7 +73,7 @@ export function everyLossIsNoticed(): Claim {
   );
 }
 
-export function sentenceOf({ writer, key, version }: Loss): string {
+function sentenceOf({ writer, key, version }: Loss): string {
   const replaced = `${writer} replaced version ${version - 1} of ${key}`;
   return `${replaced} and had read version ${version - 2} or an older one.`;
 }

@@ -10,12 +10,12 @@ import { assert } from '../../base/assert.ts';
 import type { Address } from '../../base/names.ts';
 import { definePart, type Part } from '../../kernel/part.ts';
 import type { PartCall } from '../../kernel/effects.ts';
-import type { ConnectCall, LifeCall, RecvCall, SendCall, TopicCall } from './messages.ts';
+import type { ConnectCall, LifeCall, RecvCall, SendCall } from './messages.ts';
 import { lingers, reconnectsAfter, waits, type Options, type SocketType } from './socket.ts';
 import { socketChart } from './socket.machine.ts';
 
 export type { Received, Sent, SocketError } from './messages.ts';
-export type { Options, SocketType } from './socket.ts';
+export type { SocketType } from './socket.ts';
 
 /** The thread on which its node calls it; left out: the only one. */
 export type SocketOptions = Partial<Options> & { readonly thread?: string };
@@ -58,11 +58,6 @@ export function sendTo(part: string, message: Asked<SendCall>): PartCall {
 /** `zmq_recv`, or `zmq_poll` with its time in microseconds; answered with `received`. */
 export function recvFrom(part: string, how: Asked<RecvCall> = {}): PartCall {
   return { part, type: 'recv', payload: { ...how } };
-}
-
-/** `zmq_setsockopt` with `ZMQ_SUBSCRIBE` or `ZMQ_UNSUBSCRIBE`. */
-export function setTopic(part: string, type: TopicCall['type'], topic: string): PartCall {
-  return { part, type, payload: { topic } };
 }
 
 /** `zmq_connect` and `zmq_disconnect`, on a socket that is open; not answered. */

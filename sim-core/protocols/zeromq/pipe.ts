@@ -60,14 +60,14 @@ export const USUAL_MARKS: Marks = { sndhwm: 1000, rcvhwm: 1000 };
  * *connecting*: greets the peer, or will when it is back. *gone*: the peer has left, and what came
  * from it can still be read. *refused*: never tried again. *ignored*: another has its identity.
  */
-export type PipeState = 'connecting' | 'up' | 'gone' | 'refused' | 'ignored';
+type PipeState = 'connecting' | 'up' | 'gone' | 'refused' | 'ignored';
 
 /**
  * So many messages are in the connection itself, in the buffers of both operating systems, and are
  * lost with it: 49 of 5,000 messages of 1 kB over a Unix socket. They leave `out` for a peer that
  * does not read.
  */
-export const IN_CONNECTION = 49;
+const IN_CONNECTION = 49;
 
 type Fields = { readonly [Field in Exclude<keyof Pipe, 'connection' | 'peer'>]?: Pipe[Field] };
 
@@ -85,7 +85,7 @@ function isNothing(value: unknown): boolean {
  * A queue has the sender's places and the receiver's. One that has no limit makes the whole
  * endless. What keeps messages for a peer that is away has only its own.
  */
-export function markOf(sender: Marks, receiver: Marks | null): number {
+function markOf(sender: Marks, receiver: Marks | null): number {
   if (receiver === null) return sender.sndhwm;
   return sender.sndhwm === 0 || receiver.rcvhwm === 0 ? 0 : sender.sndhwm + receiver.rcvhwm;
 }

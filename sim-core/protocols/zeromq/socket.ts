@@ -54,7 +54,7 @@ export type Options = Marks & {
   readonly opens: boolean;
 };
 
-export const USUAL: Options = {
+const USUAL: Options = {
   connects: [],
   ...USUAL_MARKS,
   identity: '',
@@ -107,7 +107,7 @@ export type Socket = {
   readonly ender: string;
 };
 
-export type Writer = {
+type Writer = {
   readonly part: string;
   readonly message: Message;
   readonly timeout: Micros;

@@ -24,7 +24,7 @@ import { keepersOf } from '../../../session/tabs.ts';
 import { arrivalOf, batchesOf } from '../../../survey/batches.ts';
 import { fieldsOf } from '../../../words/words.ts';
 
-export interface Message extends Sent {
+interface Message extends Sent {
   readonly message_id: string;
 }
 
@@ -66,7 +66,7 @@ export interface EventNow {
 
 export type TreeNow = UnitNow | GroupNow;
 
-export interface GroupNow {
+interface GroupNow {
   readonly operation: 'AND' | 'OR';
   readonly parts: readonly TreeNow[];
 }
@@ -83,7 +83,7 @@ export interface UnitNow {
   readonly waiting: readonly Pushed[];
 }
 
-export interface BatchNow {
+interface BatchNow {
   readonly handler: string;
   /** The call of its handler. */
   readonly event: number;

@@ -23,7 +23,7 @@ export interface Dial {
 }
 
 /** Hours beside each other that have one owner by a list. */
-export interface Sector {
+interface Sector {
   readonly owner: string;
   /** 0 for the older list. */
   readonly list: number;
@@ -35,7 +35,7 @@ export interface Sector {
 }
 
 /** Jobs of some hours together. */
-export interface Bar {
+interface Bar {
   readonly jobs: readonly Job[];
   /** How much of the room each part takes, from the rim inwards. */
   readonly parts: readonly { readonly state: JobState; readonly path: string }[];

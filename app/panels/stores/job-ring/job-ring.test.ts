@@ -1,6 +1,6 @@
 /** The clock of a ring: who owns what, what stands where, and what its title says. */
 import { describe, expect, it } from 'vitest';
-import { ownerOf, TWELVE_HOURS } from '../../../../sim-core/protocols/ring/index.ts';
+import { ownerOf, TWELVE_HOURS } from '../../../../sim-core/protocols/ring/clock.ts';
 import type { OpenRun } from '../../../run/open-run.ts';
 import { handlingOf } from '../../../survey/changes.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';

@@ -23,7 +23,7 @@ export interface JobRing {
   readonly jobs: readonly Job[];
 }
 
-export interface MemberList {
+interface MemberList {
   readonly members: readonly string[];
   /** By hour, from 1 (place 0 is left out): who owns it. */
   readonly owners: readonly string[];

@@ -31,7 +31,7 @@ export interface Slots {
   readonly waiting: readonly string[];
 }
 
-export interface Slot {
+interface Slot {
   readonly name: string;
   /** Whether its holder waits for something. */
   readonly waits: boolean;

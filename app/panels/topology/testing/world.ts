@@ -6,7 +6,7 @@ import { layOutNodes, shapeFor, type StageSize } from '../layout.ts';
 import type { Stage } from '../scene.ts';
 import { talkOf } from '../talk.ts';
 
-export const ROOM: StageSize = { width: 600, height: 480 };
+const ROOM: StageSize = { width: 600, height: 480 };
 
 export function worldAt({ trace, spans, momentAt }: OpenRun, event: number): Stage {
   const talk = talkOf(trace, spans);

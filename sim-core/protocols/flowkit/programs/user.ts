@@ -21,7 +21,7 @@ import { clearing, resyncing } from './cache.ts';
 import { hasFailed, look, move, stateIn, submit, type Result } from './calls.ts';
 import { getQuery, type Reads } from './get-query.ts';
 
-export type Doing = 'store' | 'get' | 'report' | 'cancel' | 'rerun' | 'clear' | 'tidy' | 'resync';
+type Doing = 'store' | 'get' | 'report' | 'cancel' | 'rerun' | 'clear' | 'tidy' | 'resync';
 
 export interface Step {
   readonly does: Doing;

@@ -10,16 +10,8 @@
 import { call, chartOf, update, when } from '../../../kernel/chart.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import { definePart, type Part } from '../../../kernel/part.ts';
-import {
-  ERRNO,
-  has,
-  respond,
-  senderOf,
-  subscribe,
-  type ModuleRequest,
-  type Msg,
-} from '../index.ts';
-import type { Published } from '../index.ts';
+import { ERRNO, respond, senderOf, subscribe, type ModuleRequest, type Msg } from '../index.ts';
+import { has, type Published } from '../messages.ts';
 
 type Echo = {
   readonly held: readonly { readonly msg: Msg; readonly words: string }[];

@@ -14,7 +14,7 @@ import type { WatchFlag } from '../watch-messages.ts';
 
 export const LIMIT = 'power.limit';
 export const LIMIT_AT_FIRST = { [LIMIT]: '300' };
-export const NEW_LIMIT = '200';
+const NEW_LIMIT = '200';
 
 export function admin(after: Range): Part {
   return committer([{ op: kvs.put(LIMIT, NEW_LIMIT), after }]);

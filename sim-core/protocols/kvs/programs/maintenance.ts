@@ -22,7 +22,7 @@ import * as kvs from '../calls.ts';
 import type { WatchFlag } from '../watch-messages.ts';
 
 /** The event's topic, and the key. */
-export const MAINTENANCE = 'maintenance';
+const MAINTENANCE = 'maintenance';
 
 export type Announcement = 'event' | 'key';
 

@@ -41,7 +41,7 @@ export interface Dispatching {
   readonly calls?: (handled: Handled) => readonly PartCall[];
 }
 
-export interface Handled {
+interface Handled {
   readonly handler: string;
   readonly messages: readonly Message[];
   /** How many batches were handled before this one. */

@@ -23,7 +23,7 @@ export type Known = { readonly [step: string]: Json };
 export type Step = ((known: Known) => PartCall) | Pause | Repeated;
 
 /** It calls again until what comes back will do. */
-export interface Repeated {
+interface Repeated {
   readonly calls: (known: Known) => PartCall;
   readonly until: (value: Json) => boolean;
 }

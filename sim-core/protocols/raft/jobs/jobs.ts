@@ -11,7 +11,7 @@ import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
 import type { StateMachine } from '../state-machine.ts';
 
-export type Job = {
+type Job = {
   /** Null: it is open. */
   readonly worker: NodeId | null;
   /** How often it has been given away. */
@@ -22,7 +22,7 @@ export type Job = {
   readonly result: Json;
 };
 
-export type Jobs = { readonly [job: string]: Job };
+type Jobs = { readonly [job: string]: Job };
 
 export type JobCommand =
   | { readonly op: 'add'; readonly job: string }

@@ -17,7 +17,7 @@ export interface PairWay {
   readonly told?: boolean;
 }
 
-export interface Reading {
+interface Reading {
   /** What to get next, having seen these contents; null: this is enough. */
   next(seen: readonly string[]): string | null;
   /** The pair in what was seen; null: not to be trusted, read again. */

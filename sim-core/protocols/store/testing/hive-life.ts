@@ -87,7 +87,7 @@ function busyClient(name: string, nodes: readonly string[], draw: Draw): NodeSpe
 }
 
 /** Contents are all different, so that histories tell something. */
-export function drawRequest(content: string, draw: Draw): StoreRequest {
+function drawRequest(content: string, draw: Draw): StoreRequest {
   const alias = ALIASES[draw(ALIASES.length)] ?? '';
   const requests: readonly StoreRequest[] = [
     { type: 'put', alias, content },

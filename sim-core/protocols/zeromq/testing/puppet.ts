@@ -64,7 +64,7 @@ function count({ next }: Puppet): Partial<Puppet> {
 }
 
 /** What a puppet was told: `sent` or `received`, with the error or the body. */
-export interface Told {
+interface Told {
   readonly at: number;
   readonly node: string;
   readonly type: string;
