@@ -15,6 +15,7 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     'scripts/*.{js,ts}!',
     // Scripts bundle these, or open them in a browser, by their paths.
     'scripts/*/{page,*programme}.{ts,css}!',
+    'scripts/update/search-worker.ts!',
     // All of its exports are offered to outside families.
     'scenarios/vocabulary.ts!',
     // No lesson uses the sequential-consistency and convergence checkers yet. Planned ones will.

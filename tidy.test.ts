@@ -214,11 +214,11 @@ describe('a name or a line out of order is told', () => {
     expect(sizes('app/a.ts', `${'a'.repeat(100)}\n${'b'.repeat(101)}`)).toHaveLength(1);
   });
 
-  it.each(['a.lesson.ts', 'a/lesson.ts'])('in %s a paragraph may run on, code may not', (name) => {
+  it('in a lesson a paragraph may run on, code may not', () => {
     const paragraph = `  text: ['${'word '.repeat(40)}'],`;
     const code = `  text: [${'word, '.repeat(40)}],`;
     const source = `const lesson = {\n${paragraph}\n${code}\n};`;
-    expect(sizes(`scenarios/store/${name}`, source).map(({ line }) => line)).toEqual([3]);
+    expect(sizes('scenarios/store/a/lesson.ts', source).map(({ line }) => line)).toEqual([3]);
   });
 });
 

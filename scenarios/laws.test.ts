@@ -2,7 +2,7 @@
 import { hasFewOrders } from '../sim-core/explore/every-order.ts';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { choiceName, type Choices } from '../sim-core/base/choices.ts';
+import type { Choices } from '../sim-core/base/choices.ts';
 import { keyedLuck } from '../sim-core/base/luck.ts';
 import { ms } from '../sim-core/base/time.ts';
 import { chartOf, send } from '../sim-core/kernel/chart.ts';
@@ -121,10 +121,12 @@ describe('overriding one draw', () => {
         const spec = { ...drawn, interventions: [] };
         const before = traceOf(scenario, spec);
         const { at, peer, node, type, n } = pick(deliveriesOf(before), choice);
-        const overrides = new Map([
-          [choiceName('latency', `${peer}>${node}:${type}`, n), 0xffffffff],
-        ]);
-        const { trace } = runTwice(scenario, spec, { record: true, overrides });
+        const usual = keyedLuck(spec.seed);
+        const latency = `latency ${peer}>${node}:${type} ${n}`;
+        const luck: Choices = {
+          u32: (...draw) => (draw.join(' ') === latency ? 0xffffffff : usual.u32(...draw)),
+        };
+        const { trace } = runTwice(scenario, spec, { record: true, luck });
         const after = openTrace(trace!);
         const sent = (one: TraceEvent) => one.kind === 'send' && one.type === type && one.n === n;
         const from = (one: TraceEvent) => one.node === peer && one.peer === node;

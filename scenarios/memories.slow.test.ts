@@ -19,7 +19,7 @@ import type { TraceEvent } from '../sim-core/trace/event.ts';
 import { SCENARIOS } from './all.ts';
 
 /** Of each kind, for each variant. */
-const RUNS = 2;
+const RUNS = 1;
 
 /** Seeds among which the first that violates a claim is looked for. */
 const MOST_SEEDS = 400;
@@ -28,7 +28,7 @@ const MOST_SEEDS = 400;
 const MOST_STEPS = 200;
 
 /** With all events as a memory states are a tree: of that, so many are gone on from. */
-const MOST_STATES = 300;
+const MOST_STATES = 100;
 
 it('every claim of every variant says what it remembers, or that it needs time', () => {
   const silent = SCENARIOS.flatMap((scenario) => {

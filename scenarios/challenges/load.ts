@@ -36,7 +36,7 @@ export async function gradeAnything(attempt: unknown): Promise<Result<Graded>> {
 /** Those tried so far: a prediction remembers what its runs have shown. */
 const loaded = new Map<string, Challenge>();
 
-/** In the order of the list. */
+/** In the order of the list. @internal */
 export async function everyChallenge(): Promise<readonly Challenge[]> {
   return Promise.all(CHALLENGES.map(({ id }) => loadChallenge(id)));
 }

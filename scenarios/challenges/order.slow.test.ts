@@ -4,11 +4,13 @@
  */
 import { describe, expect, it } from 'vitest';
 import { tryEveryOrder } from '../../sim-core/explore/every-order.ts';
+import { runner } from '../../sim-core/run/run.ts';
 import { everyChallenge } from './load.ts';
 import * as keyAndEffect from './order/key-and-effect.ts';
 import * as readBackwards from './order/read-backwards.ts';
 import * as stateLast from './order/state-last.ts';
 import * as tidyUp from './order/tidy-up.ts';
+import * as whereTheLockGoes from './order/where-the-lock-goes.ts';
 
 const challenges = await everyChallenge();
 
@@ -139,12 +141,19 @@ it.each(IN_ORDERS)(
   },
 );
 
-const played = challenges.filter(({ card }) => card.kind === 'order');
+const MODULES = [whereTheLockGoes, tidyUp, readBackwards, keyAndEffect, stateLast];
 
-it.each(played.map(({ card, grade }) => [card, grade]))(
+it('tries every challenge of this kind below', () => {
+  const all = challenges.filter(({ card }) => card.kind === 'order');
+  expect(new Set(MODULES.map(({ challenge }) => challenge))).toEqual(new Set(all));
+});
+
+it.each(MODULES.map(({ challenge, trial }) => [challenge.card, challenge.grade, trial]))(
   'knows a run for all that is wrong with $title, and no shorter way to be right',
-  ({ id: challenge, play, par }, grade) => {
-    const answers = arrangements(play.tiles.map(({ id }) => id));
+  ({ id: challenge, play, par }, grade, trial) => {
+    const answers = arrangements(play.tiles.map(({ id }) => id)).filter((tiles) => {
+      return tiles.length === 0 || !failsOnSomeSeed(trial(tiles));
+    });
     const grades = answers.map((tiles) => grade({ challenge, tiles }).value);
     const wrong = grades.filter(({ solved, sentence }) => !solved && sentence.includes(' runs '));
     expect(wrong.filter(({ shownBy }) => shownBy === null)).toEqual([]);
@@ -152,6 +161,17 @@ it.each(played.map(({ card, grade }) => [card, grade]))(
     expect(Math.min(...right.map(({ length }) => length))).toBe(par);
   },
 );
+
+/**
+ * The grader rejects such an answer and shows that seed's run. It goes on to count all 200 seeds,
+ * which would take ten minutes for all arrangements; this stops at the first failure.
+ */
+function failsOnSomeSeed({ scenario, variant }) {
+  const spec = { scenario: scenario.lesson.id, variant, parameters: {}, interventions: [] };
+  const runSeed = runner(scenario, { ...spec, seed: 1 }, { isAnonymous: true });
+  const seeds = Array.from({ length: 200 }, (_, index) => index + 1);
+  return seeds.some((seed) => runSeed(seed).verdicts.some(({ outcome }) => outcome !== 'holds'));
+}
 
 /** Some of them or all, in every order. */
 function arrangements(tiles) {

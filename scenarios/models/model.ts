@@ -25,14 +25,14 @@ export interface Model {
   build(variant: string, size?: number): Smallest;
 }
 
-export interface ModelVariant {
+interface ModelVariant {
   readonly id: string;
   readonly about: string;
   /** The claim that its mistake violates. */
   readonly violates?: string;
 }
 
-export interface Published extends Counted {
+interface Published extends Counted {
   /**
    * Steps to the farthest state: TLC says one more, as it counts the first state. Left out where it
    * is not published, and where the port's steps are not the original's one for one.

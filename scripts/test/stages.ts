@@ -43,6 +43,8 @@ export const TIERS: readonly Tier[] = [
       check('types of the rest', tool('tsc', '-p', '.')),
       check('lint', tool('oxlint', '--deny-warnings')),
       check('format', tool('oxfmt', '--check')),
+      check('unused code', tool('knip', '--no-progress')),
+      check('test-only code', tool('knip', '--no-progress', '--production')),
       BUILD,
       { name: 'unit tests', run: () => runVitest('--project=quick*') },
       { name: 'browser smoke tests', run: () => runBrowserTests('--grep=@smoke') },

@@ -236,6 +236,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'scenarios',
     'app/*',
     ...['cli/answer.ts', 'cli/arguments.ts', 'cli/shard-file.ts', 'cli/soak-answer.ts'],
+    'cli/cores-granted.ts',
     'node:',
     'oxfmt',
     'vite',

@@ -16,11 +16,12 @@ export function sizes(path: string, source: string): readonly Finding[] {
   return lines.flatMap((text, index) => {
     const length = [...text].length;
     const isParagraph = (code[index] ?? '').replaceAll(/\s+/g, ' ').length < LINE / 2;
-    if (length <= LINE || (isLesson(path) && isParagraph)) return [];
+    // The formatter does not wrap an import of one name, and generated lists have long ones.
+    if (length <= LINE || text.startsWith('import ') || (isLesson(path) && isParagraph)) return [];
     return [{ path, line: index + 1, sentence: `a line of ${length} characters; ${LINE} is room` }];
   });
 }
 
 function isLesson(path: string): boolean {
-  return /^scenarios\/.*[./]lesson\.ts$/.test(path);
+  return /^scenarios\/.*\/lesson\.ts$/.test(path);
 }

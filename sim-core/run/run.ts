@@ -1,6 +1,6 @@
 /** A run spec in, a run out: built, run, fingerprinted, judged and, if asked, recorded. */
 import { assert } from '../base/assert.ts';
-import { overridden, type Choices, type Overrides } from '../base/choices.ts';
+import type { Choices } from '../base/choices.ts';
 import { keyedLuck } from '../base/luck.ts';
 import { timeWords, type Instant } from '../base/time.ts';
 import { gaugeAll, type Measured } from '../checkers/measure.ts';
@@ -29,8 +29,6 @@ export interface RunOptions {
   readonly order?: Order;
   /** Of a run that goes by steps: one that finds nothing takes the soonest of its kind. */
   readonly isLoose?: boolean;
-  /** Draws that give something else than luck would. */
-  readonly overrides?: Overrides;
   /** A further recorder. */
   readonly recorder?: Recorder;
   /** One of thousands, run only to be judged: it has no fingerprint. */
@@ -142,7 +140,7 @@ export function runBuilt(built: Built, spec: RunSpec, options: RunOptions = {}):
     ...(built.disks ? { disks: built.disks } : {}),
     ...(built.ties ? { ties: true } : {}),
     ...(options.isLoose ? { isLoose: true } : {}),
-    choices: overridden(options.luck ?? keyedLuck(spec.seed), options.overrides ?? NONE),
+    choices: options.luck ?? keyedLuck(spec.seed),
     stepper: options.stepper ?? standardStepper(),
     recorder: combined(watchers),
     ...(options.isTerse ? { isTerse: true } : {}),
@@ -169,8 +167,6 @@ export function runBuilt(built: Built, spec: RunSpec, options: RunOptions = {}):
     trace: tracer?.finish(outcome.at, fingerprint.marks) ?? null,
   };
 }
-
-const NONE: Overrides = new Map();
 
 /** Steps have come to a quiet end where nothing is left but timers that never run out. */
 function endOf({ ended, followed }: RunOutcome, built: Built | Smallest): EndReason {

@@ -11,7 +11,7 @@ import type { RunSpec } from '../run/spec.ts';
 import { watch, type Tiny, type Watched } from './tiny.ts';
 
 /** Those that may be used for two runs: no recorder or order. */
-type Options = Pick<RunOptions, 'record' | 'overrides' | 'stepper'>;
+type Options = Pick<RunOptions, 'record' | 'luck' | 'stepper'>;
 
 /** The second time it is recorded and frozen: neither may make a difference. */
 export function runTwice(scenario: Scenario, spec: RunSpec, options: Options = {}): RunResult {
