@@ -5,6 +5,7 @@
  * reads TypeScript.
  */
 import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { toldAtOnce } from './cli/help.js';
 
 /** Something of ours is broken: none of a command's own exit codes. */
@@ -22,9 +23,10 @@ for (const stream of [process.stdout, process.stderr]) {
   });
 }
 
-const told = toldAtOnce(process.argv.slice(2));
+const args = process.argv.slice(2);
+const told = toldAtOnce(args);
 if (told !== null) process.stdout.write(`${told}\n`);
-else if (existsSync(SOURCE)) {
+else if (existsSync(SOURCE) && (await needsSources())) {
   if (await readsTypeScript()) await import(SOURCE.href);
   else breakOff('Lightcone’s packages are not here yet: “npm ci” installs them.');
 } else if (existsSync(BUILT)) await import(BUILT.href);
@@ -34,6 +36,17 @@ else breakOff('Lightcone was installed without being built: npm was told to igno
 function breakOff(sentence) {
   process.stderr.write(`${sentence}\n`);
   process.exitCode = BROKEN;
+}
+
+/**
+ * A checkout runs its sources if `lib/` is stale. So does a command with an outside family, which
+ * imports the sources and has to share one copy of the engine with the command.
+ */
+async function needsSources() {
+  if ('LIGHTCONE_FAMILY' in process.env) return true;
+  if (args.some((arg) => arg.startsWith('--family'))) return true;
+  const { isFresh, LIBRARY } = await import('./scripts/build-stamp.js');
+  return !isFresh(fileURLToPath(new URL('.', import.meta.url)), LIBRARY);
 }
 
 async function readsTypeScript() {

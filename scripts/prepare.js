@@ -1,39 +1,32 @@
 /**
- * Builds the page (`dist`) and the library with the command (`lib`), each only if a source is newer
- * than it. npm runs this when it installs the repository or packs it, and `npm start` does. In plain
- * JavaScript, so that it can say so where nothing is installed that could build.
+ * Builds the page (`dist`) and the library with the command (`lib`), each only if it is stale. npm
+ * runs this when it installs the repository or packs it, and `npm start` does. In plain JavaScript,
+ * so that it can say so where nothing is installed that could build.
  */
-import { readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
+import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { isFresh, LIBRARY, PAGE, runStamped } from './build-stamp.js';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
-const BOTH = ['sim-core', 'scenarios', 'package.json', 'package-lock.json'];
-const BUILDS = [
-  {
-    configFile: 'vite.config.ts',
-    result: 'dist/index.html',
-    sources: [...BOTH, 'app', 'public', 'index.html', 'vite.config.ts'],
-  },
-  {
-    configFile: 'scripts/library.ts',
-    result: 'lib/command.js',
-    sources: [...BOTH, 'cli', 'package', 'scripts/library.ts'],
-  },
-];
-
-const old = BUILDS.filter(({ result, sources }) => {
-  return changedAt(result) < Math.max(...sources.flatMap(filesIn).map(changedAt));
-});
-if (old.length > 0) {
+const stale = [PAGE, LIBRARY].filter((build) => !isFresh(ROOT, build));
+if (stale.length > 0) {
   try {
     // What a shell or a test runner is set to is not for a page that is to be used.
     process.env['NODE_ENV'] = 'production';
-    const { build } = await import('vite');
+    const vite = await import('vite');
     process.stdout.write('Building Lightcone …\n');
-    for (const { configFile } of old) {
-      await build({ root: ROOT, configFile: join(ROOT, configFile), logLevel: 'warn' });
+    for (const build of stale) {
+      await runStamped(ROOT, build, (addInput) =>
+        vite.build({
+          root: ROOT,
+          configFile: join(ROOT, build.configFile),
+          logLevel: 'warn',
+          plugins: [reportInputs(addInput)],
+          worker: { plugins: () => [reportInputs(addInput)] },
+        }),
+      );
     }
   } catch (error) {
     process.stderr.write(`Lightcone is not built. ${whyNot(error)}\n`);
@@ -42,22 +35,27 @@ if (old.length > 0) {
 }
 
 /**
- * Milliseconds; 0 for what is not there. A folder changes when a file in it comes or goes.
+ * Reports the module graph and the imports of the config file, so that a stamp also covers files
+ * outside the build's source folders. The lock files stand for installed packages.
  *
- * @param {string} path
+ * @param {(path: string) => void} addInput
+ * @returns {import('vite').Plugin}
  */
-function changedAt(path) {
-  return statSync(join(ROOT, path), { throwIfNoEntry: false })?.mtimeMs ?? 0;
-}
-
-/**
- * @param {string} path
- * @returns {string[]} itself, and all that is in it
- */
-function filesIn(path) {
-  if (!statSync(join(ROOT, path), { throwIfNoEntry: false })?.isDirectory()) return [path];
-  const names = readdirSync(join(ROOT, path), { recursive: true, encoding: 'utf8' });
-  return [path, ...names.map((name) => join(path, name))];
+function reportInputs(addInput) {
+  /** @param {string} id */
+  const report = (id) => {
+    const [file = ''] = id.split('?');
+    if (!isAbsolute(file) || !existsSync(file)) return;
+    const path = relative(ROOT, file).replaceAll(sep, '/');
+    if (!path.includes('node_modules/')) addInput(path);
+  };
+  return {
+    name: 'lightcone:inputs',
+    enforce: 'pre',
+    configResolved: (config) =>
+      config.configFileDependencies.forEach((file) => report(resolve(file))),
+    load: report,
+  };
 }
 
 /** @param {unknown} error */

@@ -1,0 +1,156 @@
+/**
+ * Build stamps. A stamp lists every input and output of a build with its metadata and content hash.
+ * The build is fresh while no file has been added, removed or changed. As in git's index, a file is
+ * hashed only if its metadata differs, as it does in a copied checkout. This is plain JavaScript
+ * because the launcher calls it before anything can load TypeScript.
+ */
+import { createHash } from 'node:crypto';
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+/**
+ * @typedef {object} Build All paths are relative to the checkout and use `/`.
+ * @property {string} configFile
+ * @property {string} outDir
+ * @property {readonly string[]} sources Files and folders. Tests and notes in them do not count.
+ * @property {readonly string[]} assets Folders in which every file counts.
+ *
+ * @typedef {readonly [metadata: string, hash: string]} FileState
+ */
+
+const SHARED = [
+  'sim-core',
+  'scenarios',
+  'package.json',
+  'package-lock.json',
+  'node_modules/.package-lock.json',
+  'tsconfig.json',
+  'tsconfig.base.json',
+  'scripts/prepare.js',
+];
+
+/** @type {Build} */
+export const PAGE = {
+  configFile: 'vite.config.ts',
+  outDir: 'dist',
+  sources: [...SHARED, 'app', 'index.html'],
+  assets: ['public'],
+};
+
+/** @type {Build} */
+export const LIBRARY = {
+  configFile: 'scripts/library.ts',
+  outDir: 'lib',
+  sources: [...SHARED, 'cli', 'package'],
+  assets: [],
+};
+
+const NOT_A_SOURCE = /^\.|^test(?:data|ing)$|\.test\.tsx?$|\.(?:md|txt)$/;
+
+/**
+ * @param {string} root
+ * @param {Build} build
+ */
+export function isFresh(root, build) {
+  try {
+    /** @type {Map<string, FileState>} */
+    const stamp = new Map(JSON.parse(readFileSync(join(root, stampPath(build)), 'utf8')));
+    return (
+      listInputs(root, build).every((path) => stamp.has(path)) &&
+      [...stamp].every(([path, [metadata, hash]]) => {
+        const file = `${root}/${path}`;
+        return readMetadata(file) === metadata || hashFile(file) === hash;
+      })
+    );
+  } catch {
+    // The stamp is missing or truncated, or a file in it is gone.
+    return false;
+  }
+}
+
+/**
+ * Runs a build and stamps it, unless an input changed meanwhile: the bundler may then have read
+ * either version. `run` calls `addInput` before it reads a file that `build` may not list.
+ *
+ * @param {string} root
+ * @param {Build} build
+ * @param {(addInput: (path: string) => void) => Promise<unknown>} run
+ */
+export async function runStamped(root, build, run) {
+  const stampFile = join(root, stampPath(build));
+  rmSync(stampFile, { force: true });
+  /** @type {Map<string, FileState>} */
+  const files = new Map();
+  /** @param {string} path */
+  const add = (path) => {
+    if (!files.has(path)) files.set(path, readState(join(root, path)));
+  };
+  listInputs(root, build).forEach(add);
+  await run(add);
+  for (const [path, [metadata, hash]] of files) {
+    const file = join(root, path);
+    if (readMetadata(file) !== metadata || hashFile(file) !== hash) return;
+  }
+  listFiles(root, build.outDir).forEach(add);
+  mkdirSync(dirname(stampFile), { recursive: true });
+  writeFileSync(stampFile, JSON.stringify([...files]));
+}
+
+/**
+ * The `files` field of package.json keeps `.vite` out of the package.
+ *
+ * @param {Build} build
+ */
+function stampPath({ outDir }) {
+  return `${outDir}/.vite/stamp.json`;
+}
+
+/**
+ * @param {string} root
+ * @param {Build} build
+ */
+function listInputs(root, { configFile, sources, assets }) {
+  return [
+    ...[configFile, ...sources].flatMap((path) => listFiles(root, path, NOT_A_SOURCE)),
+    ...assets.flatMap((path) => listFiles(root, path)),
+  ];
+}
+
+/**
+ * @param {string} root
+ * @param {string} path a file, a folder, or a path that does not exist
+ * @param {RegExp} [ignored] names to leave out
+ * @returns {string[]}
+ */
+function listFiles(root, path, ignored) {
+  const stats = statSync(`${root}/${path}`, { throwIfNoEntry: false });
+  if (!stats?.isDirectory()) return stats ? [path] : [];
+  return readdirSync(`${root}/${path}`, { withFileTypes: true }).flatMap((entry) => {
+    if (ignored?.test(entry.name)) return [];
+    const child = `${path}/${entry.name}`;
+    return entry.isFile() ? child : listFiles(root, child, ignored);
+  });
+}
+
+/**
+ * @param {string} file
+ * @returns {FileState}
+ */
+function readState(file) {
+  return [readMetadata(file), hashFile(file)];
+}
+
+/**
+ * Tools can restore a file's mtime, but not its ctime. A missing file has empty metadata.
+ *
+ * @param {string} file
+ */
+function readMetadata(file) {
+  const stats = statSync(file, { throwIfNoEntry: false });
+  return stats ? `${stats.ino} ${stats.size} ${stats.mtimeMs} ${stats.ctimeMs}` : '';
+}
+
+/** @param {string} file */
+function hashFile(file) {
+  return createHash('sha256').update(readFileSync(file)).digest('base64');
+}
