@@ -22,6 +22,7 @@ const NOT_OURS = new Set([
   'dist',
   'lib',
   'node_modules',
+  'outside-family',
   'playwright-report',
   'test-results',
 ]);

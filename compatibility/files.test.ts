@@ -1,0 +1,65 @@
+/** Files from an earlier release open with nothing ignored, and give the results they gave then. */
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { ROOT } from '../scripts/command.ts';
+import { readRecording } from '../sim-core/exchange/recording/read.ts';
+import { writeRecording } from '../sim-core/exchange/recording/write.ts';
+import { readRunFile } from '../sim-core/run/run-file.ts';
+import { readAnswers } from '../sim-core/teaching/read-answers.ts';
+import { readPack } from '../sim-core/teaching/read-pack.ts';
+
+const FOLDER = join(ROOT, 'compatibility/testdata/files');
+
+test('the run file opens and replays exactly', () => {
+  const { text, fields } = load('run.json');
+  const { spec, view, fingerprint, engine } = fields;
+  expect(readRunFile(text).value).toEqual({ spec, view, fingerprint, format: engine });
+  expect(lightcone('replay', 'run.json')).toMatchObject({ fingerprint, events: 87 });
+});
+
+test('the history is linearizable', () => {
+  expect(lightcone('judge', 'history.json')).toMatchObject([
+    { verdict: 'linearizable', operations: 4 },
+  ]);
+});
+
+test('the recording opens, and saving it loses nothing', () => {
+  const { text, fields } = load('recording.json');
+  const recording = readRecording(text);
+  expect(recording).toMatchObject({ ok: true, value: { notices: [] } });
+  expect(JSON.parse(writeRecording(recording.value).value)).toMatchObject(fields);
+});
+
+test('the course pack opens', () => {
+  const { text, fields } = load('pack.json');
+  expect(readPack(text).value).toMatchObject({ pack: fields, notices: [] });
+});
+
+test('the answers open and get the same marks', () => {
+  const { text, fields } = load('answers.json');
+  expect(readAnswers(text).value).toMatchObject({ handed: fields, notices: [] });
+  expect(lightcone('grade', '--pack', 'pack.json', 'answers.json')).toMatchObject({
+    questions: [
+      { id: 'store/put-versus-update' },
+      { id: 'databases/who-knew' },
+      { id: 'databases/why' },
+    ],
+    students: [{ name: 'Ada', right: 2, of: 2, marks: ['right', 'right', 'unread'] }],
+  });
+});
+
+function load(name) {
+  const text = readFileSync(join(FOLDER, name), 'utf8');
+  const { format: _format, version: _version, ...fields } = JSON.parse(text);
+  return { text, fields };
+}
+
+function lightcone(...args) {
+  const command = [join(ROOT, 'lightcone.js'), ...args, '--json'];
+  const options = { cwd: FOLDER, encoding: 'utf8' };
+  const { status, stdout, stderr } = spawnSync(process.execPath, command, options);
+  expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+  return JSON.parse(stdout);
+}

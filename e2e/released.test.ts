@@ -1,0 +1,79 @@
+/** The page uses the browser storage and opens the files that an earlier release wrote. */
+import { expect, type Page } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { fingerprintOf, open, test, verdict } from './visitor.ts';
+
+const DATA = 'compatibility/testdata';
+
+type StoredValues = Record<'localStorage' | 'sessionStorage', Record<string, string>>;
+const STORED = JSON.parse(readFileSync(`${DATA}/storage-09a683c.json`, 'utf8')) as StoredValues;
+
+test('stored packs, answers, name and draft are used', { tag: '@smoke' }, async ({ page }) => {
+  await restoreStorage(page);
+  await open(page, '#/teach?course=databases');
+  await expect(page.getByRole('heading', { name: 'Databases, spring 2027' })).toBeVisible();
+  await expect(page.getByText('2 of 3 answered')).toBeVisible();
+  await expect(page.getByRole('radio', { name: 'neither' })).toBeChecked();
+  await expect(page.getByText('Both were told ok.')).toBeVisible();
+  await expect(page.getByLabel(/^Your name or number/)).toHaveValue('Ada');
+
+  await open(page, '#/challenges');
+  await expect(page.getByRole('banner')).toContainText('6 points');
+
+  await open(page, '#/teach?make');
+  await expect(page.getByLabel('Title')).toHaveValue('Locks, autumn 2027');
+  await expect(page.getByRole('button', { name: 'Remove A counter' })).toBeVisible();
+  await page.getByText('Words and settings').last().click();
+  await expect(page.getByRole('textbox', { name: 'Question' })).toHaveValue('Who knew?');
+  await expect(page.getByRole('radio', { name: 'Choice 2 is right' })).toBeChecked();
+});
+
+test('the stored theme, panels, course and "Show me" choice are used', async ({ page }) => {
+  await restoreStorage(page);
+  // Without `lightcone.shown`, this link asks its question and shows no verdict.
+  await open(page, '#/store/put-versus-update');
+  await expect(verdict(page, /^Verdict:/)).toBeVisible();
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  const edge = page.getByRole('separator', { name: 'Width of the story' });
+  await expect(edge).toHaveAttribute('aria-valuenow', '344');
+  const story = page.getByRole('complementary', { name: 'Story' });
+  await expect(story).toContainText('the story is yours to tell');
+  await expect(story.getByRole('link', { name: /Which client was told/ })).toBeVisible();
+});
+
+test('a released run file replays exactly', async ({ page }) => {
+  await openFile(page, 'run.json');
+  await expect(page.getByText('replayed exactly')).toBeVisible();
+  expect(await fingerprintOf(page)).toBe('0abd66f80efbd1f5');
+});
+
+test('a released recording opens with all its events and its verdict', async ({ page }) => {
+  await openFile(page, 'recording.json');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('A lock that expires: a lease');
+  await expect(page.getByRole('img', { name: /^Space-time.* 181 events/ })).toBeVisible();
+  await expect(verdict(page, 'A wrote file over an update')).toBeVisible();
+});
+
+test('a released course pack opens with its steps and solutions', async ({ page }) => {
+  await openFile(page, 'pack.json');
+  await expect(page.getByRole('main').getByRole('heading')).toContainText([
+    'Databases, spring 2027',
+    'First week',
+    'Put versus update',
+  ]);
+  await page.getByRole('radio', { name: 'neither' }).check();
+  await expect(page.getByText('Both were told ok.')).toBeVisible();
+  await expect(page.getByText('1 of 3 answered')).toBeVisible();
+});
+
+async function restoreStorage(page: Page): Promise<void> {
+  await page.addInitScript((stored) => {
+    Object.assign(localStorage, stored.localStorage);
+    Object.assign(sessionStorage, stored.sessionStorage);
+  }, STORED);
+}
+
+async function openFile(page: Page, name: string): Promise<void> {
+  await open(page);
+  await page.getByLabel('File with a run').setInputFiles(`${DATA}/files/${name}`);
+}
