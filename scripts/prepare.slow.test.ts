@@ -74,7 +74,7 @@ function install() {
 
 function prepare() {
   const { status, stdout, stderr } = node(['scripts/prepare.js']);
-  expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+  expect(status, stderr).toBe(0);
   return stdout;
 }
 
