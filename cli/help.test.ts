@@ -1,6 +1,8 @@
 /** Help and version: what they say, and that it comes at once. */
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { USUAL_BUDGET } from '../sim-core/checkers/search/problem.ts';
@@ -40,22 +42,15 @@ test('the version is that of the package', () => {
   expect([status, stdout]).toEqual([0, `${version}\n`]);
 });
 
-/** With what reads TypeScript it is 5, with the scenarios too 25. */
-test('help takes hardly longer than to start Node for nothing', () => {
-  const nothing: number[] = [];
-  const help: number[] = [];
-  for (let round = 0; round < 7; round++) {
-    nothing.push(secondsOf(() => node('--eval', '0')));
-    help.push(secondsOf(() => node('lightcone', 'help')));
+test('help needs neither packages nor any other source file', ({ onTestFinished }) => {
+  const folder = mkdtempSync(join(tmpdir(), 'lightcone-help-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const path of ['package.json', 'lightcone.js', 'cli/help.js']) {
+    cpSync(join(root, path), join(folder, path));
   }
-  expect(Math.min(...help) / Math.min(...nothing)).toBeLessThan(2.5);
+  const { status, stdout } = node(join(folder, 'lightcone.js'), 'help');
+  expect([status, stdout]).toEqual([0, `${toldAtOnce([])}\n`]);
 });
-
-function secondsOf(task: () => void): number {
-  const began = performance.now();
-  task();
-  return (performance.now() - began) / 1000;
-}
 
 function node(...args: readonly string[]) {
   return spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });

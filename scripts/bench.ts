@@ -1,53 +1,39 @@
 /**
- * `npm run bench`: the numbers we hold ourselves to, measured on this machine. With `-- --json` one
- * object, names as keys, and nothing else.
+ * `npm run bench -- [section]... [--json]` measures this machine and prints each figure as it
+ * arrives. With `--json` those lines go to stderr, and stdout gets one object with all figures.
  */
-import { chromium } from '@playwright/test';
-import { BROWSER_ARGS, findBrowser } from './browser.ts';
-import { benchBuilt } from './bench/built.ts';
-import { rounded, type Figures } from './bench/figure.ts';
-import { benchCheckers, benchKernel, benchLuck, benchShrink, benchStates } from './bench/kernel.ts';
-import { benchTimeline } from './bench/timeline.ts';
-import { benchWorker } from './bench/worker.ts';
+import { readArguments } from '../cli/arguments.ts';
+import { rounded } from './bench/figure.ts';
+import { SECTIONS } from './bench/sections.ts';
 
-const asJson = process.argv.includes('--json');
+const NAME_WIDTH = 64;
 
-const engine = {
-  ...(await benchKernel()),
-  ...(await benchCheckers()),
-  ...(await benchStates()),
-  ...(await benchShrink()),
-};
-const figures = { ...engine, ...(await benchLuck()), ...(await benchInBrowser()) };
-if (asJson) process.stdout.write(`${JSON.stringify(roundedAll(figures), null, 2)}\n`);
-else for (const line of tableOf(figures)) process.stdout.write(`${line}\n`);
-
-async function benchInBrowser(): Promise<Figures> {
-  const { path, sentence } = await findBrowser();
-  // Beside the numbers, never among them.
-  process.stderr.write(`${sentence.replace('Browser tests', 'Measurements in a browser')}\n`);
-  if (path === null) {
-    process.exitCode = 1;
-    return {};
-  }
-  const browser = await chromium.launch({ executablePath: path, args: BROWSER_ARGS });
-  try {
-    const page = { ...(await benchTimeline(browser)), ...(await benchBuilt(browser)) };
-    return { ...page, ...(await benchWorker(browser)) };
-  } finally {
-    await browser.close();
-  }
+const args = readArguments(process.argv.slice(2), { switches: ['json'], values: [] });
+const known = Object.keys(SECTIONS);
+const unknown = args.ok ? args.value.names.find((name) => !known.includes(name)) : undefined;
+if (args.ok && unknown === undefined) {
+  const { names, switches } = args.value;
+  await runSections(names.length > 0 ? names : known, switches.has('json'));
+} else {
+  const problem = args.ok ? `Unknown section "${unknown}".` : 'The only option is --json.';
+  process.stderr.write(`${problem} Usage: npm run bench -- [${known.join('|')}]... [--json]\n`);
+  process.exitCode = 2;
 }
 
-function roundedAll(measured: Figures): Figures {
-  return Object.fromEntries(
-    Object.entries(measured).map(([name, value]) => [name, rounded(value)]),
-  );
-}
-
-function tableOf(measured: Figures): string[] {
-  const width = Math.max(...Object.keys(measured).map((name) => name.length));
-  return Object.entries(roundedAll(measured)).map(
-    ([name, value]) => `${name.padEnd(width)}  ${value.toLocaleString('en-GB')}`,
-  );
+async function runSections(names: readonly string[], asJson: boolean): Promise<void> {
+  const all: Record<string, number> = {};
+  const progress = asJson ? process.stderr : process.stdout;
+  for (const [section, measure] of Object.entries(SECTIONS)) {
+    if (!names.includes(section)) continue;
+    const started = performance.now();
+    for await (const figures of measure()) {
+      for (const [name, value] of Object.entries(figures)) {
+        all[name] = rounded(value);
+        progress.write(`${name.padEnd(NAME_WIDTH)}  ${all[name].toLocaleString('en-GB')}\n`);
+      }
+    }
+    const seconds = Math.round((performance.now() - started) / 1000);
+    process.stderr.write(`The ${section} section took ${seconds} s.\n`);
+  }
+  if (asJson) process.stdout.write(`${JSON.stringify(all, null, 2)}\n`);
 }

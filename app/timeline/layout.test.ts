@@ -328,17 +328,19 @@ it('explains the marks that are there, and no others', () => {
 });
 
 it('pays for what is on the screen, and not for a hundred thousand events', () => {
-  const [small, large] = [surveyOf(...synthetic(10_000)), surveyOf(...synthetic(100_000))];
-  const cost = (survey: Survey, turn: number): number => {
-    const from = 200_000 + turn * 1000;
-    const started = performance.now();
-    scene(survey, { from, until: from + 60_000 });
-    return performance.now() - started;
+  const countReads = (events: number): number => {
+    let reads = 0;
+    const counted = (target) => new Proxy(target, { get: (_, key) => (reads++, target[key]) });
+    const [trace, spans] = synthetic(events);
+    const lists = { journeys: counted(spans.journeys), operations: counted(spans.operations) };
+    const survey = surveyOf(counted(trace), { ...spans, ...lists });
+    // The first layout fills the caches of the run.
+    scene(survey, { from: 200_000, until: 260_000 });
+    reads = 0;
+    scene(survey, { from: 201_000, until: 261_000 });
+    return reads;
   };
-  const ratios = Array.from({ length: 41 }, (_, turn) => cost(large, turn) / cost(small, turn));
-  const middle = ratios.sort((a, b) => a - b)[20];
-  // Measured at about 1; whatever goes through the whole run makes it 5 and more.
-  expect(middle).toBeLessThan(2.5);
+  expect(countReads(100_000)).toBeLessThan(1.5 * countReads(10_000));
 });
 
 it('says of a hundred thousand events what it left out', async () => {

@@ -13,18 +13,16 @@ import { percentile, type Figures } from './figure.ts';
 import { weightsOf } from './weights.ts';
 
 const LINK = '#/store/put-versus-update?seed=1';
-const VISITS = 15;
+const VISITS = 7;
 
 /** A page without anything: what the browser itself takes. */
 const EMPTY = 'empty.html';
 
-export async function benchBuilt(browser: Browser): Promise<Figures> {
+export async function* benchBuilt(browser: Browser): AsyncIterable<Figures> {
+  yield await benchPage(browser, ROOT, 'app');
   const copies = await withCopies();
   try {
-    return {
-      ...(await benchPage(browser, ROOT, 'app')),
-      ...(await benchPage(browser, copies, `app.with${COPIES}More`)),
-    };
+    yield await benchPage(browser, copies, `app.with${COPIES}More`);
   } finally {
     rmSync(copies, { recursive: true, force: true });
   }

@@ -1,8 +1,10 @@
-/** What `bench/kernel.ts` runs: prints its figures as JSON. */
+/** The kernel's speed and memory use. */
 import { crowdFigures } from './crowds.ts';
+import { printFigures } from './figure.ts';
 import { raftMemoryFigures } from './raft-memory.ts';
-import { raftFigures } from './raft.ts';
+import { raftFigures, traceFigures } from './raft.ts';
 import { storeFigures } from './store.ts';
 
-const speeds = { ...storeFigures(), ...raftFigures(), ...crowdFigures() };
-process.stdout.write(JSON.stringify({ ...speeds, ...raftMemoryFigures() }));
+for (const measure of [storeFigures, raftFigures, traceFigures, crowdFigures, raftMemoryFigures]) {
+  printFigures(measure());
+}

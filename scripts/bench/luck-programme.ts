@@ -1,10 +1,9 @@
 /**
- * What `benchLuck` runs: prints its figures as JSON. The pairs of a run of about 300 events, from a
- * cold start; and ten thousand seeds of the slowest lesson on two threads, each of which is this
- * programme again.
+ * The pairs of a run of about 300 events, from a cold start; and ten thousand seeds of the slowest
+ * lesson on two threads, each of which is this programme again.
  */
 import { once } from 'node:events';
-import { isMainThread, Worker, workerData } from 'node:worker_threads';
+import { isMainThread, parentPort, Worker } from 'node:worker_threads';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { turnRaces } from '../../sim-core/explore/races.ts';
 import { endingsOf } from '../../sim-core/explore/seeds.ts';
@@ -12,24 +11,26 @@ import { finished } from '../../sim-core/explore/stepwise.ts';
 import type { SeedRange } from '../../sim-core/explore/tally.ts';
 import { prepareRun, type Prepared } from '../../sim-core/run/prepare.ts';
 import { run } from '../../sim-core/run/run.ts';
-import type { Figures } from './figure.ts';
+import { cpuStopwatch, printFigures, type Figures } from './figure.ts';
 
 /** Of the lessons' runs of 250 to 350 events, the one whose pairs take longest. */
 const RACED = { scenario: 'ring/resize', variant: 'as-written' };
 /** Its runs have some 11 000 events; half of all variants have fewer than 350. */
 const SLOWEST = { scenario: 'ring/jobs', variant: 'on-raft' };
-const HALVES: readonly SeedRange[] = [
-  { first: 1, last: 5000 },
-  { first: 5001, last: 10_000 },
-];
+/** Seeds per thread. The warm-up counts once, and the sample is scaled to the remaining seeds. */
+const SEEDS = { all: 5000, warmUp: 100, sample: 400 };
 
 if (isMainThread) {
-  process.stdout.write(JSON.stringify({ ...raceFigures(), ...(await seedFigures()) }));
+  printFigures(raceFigures());
+  printFigures(await seedFigures());
 } else {
   const { scenario, spec, built } = prepared(SLOWEST);
   const endings = endingsOf(scenario, spec, built.claims[0]?.name ?? '');
   if (!endings.ok) throw new Error(endings.error);
-  endings.value(workerData as SeedRange);
+  parentPort?.on('message', (seeds: SeedRange) => {
+    endings.value(seeds);
+    parentPort?.postMessage('done');
+  });
 }
 
 function raceFigures(): Figures {
@@ -44,14 +45,25 @@ function raceFigures(): Figures {
 }
 
 async function seedFigures(): Promise<Figures> {
-  const [begun, used] = [performance.now(), process.cpuUsage()];
-  const threads = HALVES.map((half) => new Worker(new URL(import.meta.url), { workerData: half }));
-  await Promise.all(threads.map((thread) => once(thread, 'exit')));
-  const { user, system } = process.cpuUsage(used);
+  const threads = [0, 1].map(() => new Worker(new URL(import.meta.url)));
+  const warmUp = await timeSeeds(threads, 0, SEEDS.warmUp);
+  const sample = await timeSeeds(threads, SEEDS.warmUp, SEEDS.sample);
+  await Promise.all(threads.map((thread) => thread.terminate()));
+  const scale = (SEEDS.all - SEEDS.warmUp) / SEEDS.sample;
   return {
-    'explore.tenThousandSeeds.slowest.seconds': (performance.now() - begun) / 1000,
-    'explore.tenThousandSeeds.slowest.cpuSeconds': (user + system) / 1e6,
+    'explore.tenThousandSeeds.slowest.seconds': warmUp.seconds + scale * sample.seconds,
+    'explore.tenThousandSeeds.slowest.cpuSeconds': warmUp.cpuSeconds + scale * sample.cpuSeconds,
   };
+}
+
+async function timeSeeds(threads: readonly Worker[], skipped: number, count: number) {
+  const [begun, cpuSeconds] = [performance.now(), cpuStopwatch()];
+  threads.forEach((thread, n) => {
+    const before = n * SEEDS.all + skipped;
+    thread.postMessage({ first: before + 1, last: before + count } satisfies SeedRange);
+  });
+  await Promise.all(threads.map((thread) => once(thread, 'message')));
+  return { seconds: (performance.now() - begun) / 1000, cpuSeconds: cpuSeconds() };
 }
 
 function prepared(named: typeof SLOWEST): Prepared {

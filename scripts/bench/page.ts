@@ -36,10 +36,10 @@ declare global {
 
 /** Each takes so many frames before it is the next one's turn. */
 const FRAMES = 70;
-const ROUNDS = 5;
+const ROUNDS = 3;
 /** Of each turn these are not counted: another picture has just come. */
 const SETTLING = 8;
-const ARRIVALS = 5;
+const ARRIVALS = 3;
 
 globalThis.bench = { onScreen, turns };
 

@@ -68,18 +68,9 @@ export function raftFigures(): Figures {
     ...(Object.fromEntries(named) as Figures),
     'kernel.raft.standard.simulatedPerSecond': speeds.standard / eventsPerSimulatedSecond,
     'kernel.raft.standard.ofReducer': speeds.standard / speeds.reducer,
+    'kernel.raft.standard.ofReference': speeds.standard / speeds.reference,
+    'kernel.raft.fingerprinted.ofStandard': speeds.fingerprinted / speeds.standard,
     ...whereTimeGoes('kernel.raft.standard', () => void all.standard(2)),
-    ...traceFigures(),
-  };
-}
-
-/** How the steppers compare: a busy machine slows all of them alike. */
-export function raftRatios(simulated: number, milliseconds: number) {
-  const { standard, reference, reducer, fingerprinted } = inTurn(ways(simulated), milliseconds);
-  return {
-    standardToReference: standard / reference,
-    standardToReducer: standard / reducer,
-    fingerprintedToStandard: fingerprinted / standard,
   };
 }
 
@@ -110,7 +101,7 @@ function runRaft({ seed, stepper, recorder, simulated, events }: How): RunOutcom
   return runWorld({ nodes, network, ...nothing, bounds, ends, choices, stepper, recorder });
 }
 
-function unwatched(stepper: Stepper, simulated: number): SeedRunner {
+export function unwatched(stepper: Stepper, simulated: number): SeedRunner {
   const how = { stepper, recorder: null, simulated, events: ROWS };
   return (seed) => runRaft({ ...how, seed }).happened;
 }
@@ -125,7 +116,7 @@ function lanes() {
 }
 
 /** A trace of a million rows: how large it is, and how long one waits for a moment of it. */
-function traceFigures(): Figures {
+export function traceFigures(): Figures {
   const recorder = recordTrace(lanes());
   const how = { seed: 1, stepper: standardStepper(), simulated: 3600, events: ROWS };
   const { at } = runRaft({ ...how, recorder });

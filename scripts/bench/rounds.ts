@@ -4,20 +4,19 @@ import { median } from './figure.ts';
 /** Runs a seed; gives the number of agenda entries that happened. */
 export type SeedRunner = (seed: number) => number;
 
-const ROUNDS = 7;
+const ROUNDS = 5;
 const ROUND_MILLISECONDS = 400;
 
 /** Agenda entries a second, by name of the runner: the median of some rounds. */
 export function inTurn<Name extends string>(
   ways: Readonly<Record<Name, SeedRunner>>,
-  milliseconds = ROUND_MILLISECONDS,
 ): Readonly<Record<Name, number>> {
   const names = Object.keys(ways) as Name[];
   const speeds = names.map((): number[] => []);
   // The first round warms up, so that compiling is not measured.
   for (let round = 0; round <= ROUNDS; round++) {
     names.forEach((name, i) => {
-      const speed = speedOf(ways[name], milliseconds);
+      const speed = speedOf(ways[name]);
       if (round > 0) speeds[i]?.push(speed);
     });
   }
@@ -25,11 +24,11 @@ export function inTurn<Name extends string>(
   return Object.fromEntries(medians) as Record<Name, number>;
 }
 
-function speedOf(way: SeedRunner, milliseconds: number): number {
+function speedOf(way: SeedRunner): number {
   const started = performance.now();
   let happened = 0;
   let seconds = 0;
-  for (let seed = 1; seconds * 1000 < milliseconds; seed++) {
+  for (let seed = 1; seconds * 1000 < ROUND_MILLISECONDS; seed++) {
     happened += way(seed);
     seconds = (performance.now() - started) / 1000;
   }

@@ -1,35 +1,58 @@
 /**
- * What `benchShrink` runs: the failing run of every lesson, shrunk as the page does it. The first
- * meets a compiler that has seen nothing yet; a run that is not shrunk has no speed.
+ * Shrinks the failing run of every lesson, as the page does. Two threads share the lessons; the
+ * second is this programme again. The first lesson meets a compiler that has seen nothing yet.
  */
+import { once } from 'node:events';
+import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { firstFailing } from '../../scenarios/testing/failing.ts';
 import { shrink } from '../../sim-core/explore/shrink.ts';
-import { median, type Figures } from './figure.ts';
+import type { Scenario } from '../../sim-core/run/scenario.ts';
+import { median, printFigures } from './figure.ts';
+
+interface Timing {
+  readonly seconds: number;
+  readonly steps: number;
+}
 
 /** The longest run, the one that is hardest to find again, and the one whose nodes cost most. */
 const SLOWEST = ['raft/figure-8', 'raft/partial-partition', 'store/ring-lookup'];
 
-const first = SLOWEST.flatMap((id) => SCENARIOS.filter(({ lesson }) => lesson.id === id));
-const timed = [...new Set([...first, ...SCENARIOS])].flatMap((scenario) => {
+if (isMainThread) {
+  const next = new Int32Array(new SharedArrayBuffer(4));
+  const thread = new Worker(new URL(import.meta.url), { workerData: next });
+  await once(thread, 'online');
+  const slowest = SLOWEST.flatMap((id) => SCENARIOS.filter(({ lesson }) => lesson.id === id));
+  const ours = [...slowest.flatMap(timeShrinking), ...timeOthers(next)];
+  const [theirs] = (await once(thread, 'message')) as [Timing[]];
+  const timings = [...ours, ...theirs];
+  const times = timings.map(({ seconds }) => seconds);
+  printFigures({
+    'shrink.lessons': timings.length,
+    'shrink.lessons.medianSeconds': median(times),
+    'shrink.lessons.slowestSeconds': Math.max(...times),
+    'shrink.lessons.medianSteps': median(timings.map(({ steps }) => steps)),
+  });
+} else parentPort?.postMessage(timeOthers(workerData as Int32Array));
+
+/** @param next the index of the next lesson that neither thread has taken */
+function timeOthers(next: Int32Array): Timing[] {
+  const others = SCENARIOS.filter(({ lesson }) => !SLOWEST.includes(lesson.id));
+  const take = () => others[Atomics.add(next, 0, 1)];
+  const timings: Timing[] = [];
+  for (let scenario = take(); scenario; scenario = take()) timings.push(...timeShrinking(scenario));
+  return timings;
+}
+
+/** The list is empty for a lesson without a failing run. */
+function timeShrinking(scenario: Scenario): Timing[] {
   const { id } = scenario.lesson;
   const spec = firstFailing(scenario);
   if (spec === null) return [];
   const began = performance.now();
   const shrunk = shrink(scenario, spec);
   if (!shrunk.ok) throw new Error(`${id}: ${shrunk.error}`);
-  return [{ id, seconds: (performance.now() - began) / 1000, steps: shrunk.value.steps.length }];
-});
-
-const all = timed.map(({ seconds }) => seconds);
-const figures: Figures = {
-  ...Object.fromEntries(
-    timed.slice(0, SLOWEST.length).map(({ id, seconds }) => [`shrink.${id}.seconds`, seconds]),
-  ),
-  'shrink.lessons': timed.length,
-  'shrink.lessons.medianSeconds': median(all),
-  'shrink.lessons.slowestSeconds': Math.max(...all),
-  'shrink.lessons.medianSteps': median(timed.map(({ steps }) => steps)),
-};
-
-process.stdout.write(JSON.stringify(figures));
+  const seconds = (performance.now() - began) / 1000;
+  if (SLOWEST.includes(id)) printFigures({ [`shrink.${id}.seconds`]: seconds });
+  return [{ seconds, steps: shrunk.value.steps.length }];
+}

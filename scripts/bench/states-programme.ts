@@ -1,4 +1,92 @@
-/** What `benchStates` runs: prints its figures as JSON. */
-import { stateFigures } from './states.ts';
+/**
+ * How fast the search goes through states, on one thread. Each search is timed from building its
+ * charts to its report, and remembers nothing of the one before. A wrong answer has no speed.
+ */
+import { SCENARIOS } from '../../scenarios/all.ts';
+import { MODELS } from '../../scenarios/models/all.ts';
+import { election } from '../../scenarios/models/election.ts';
+import type { Model } from '../../scenarios/models/model.ts';
+import { paxos } from '../../scenarios/models/paxos.ts';
+import { twoPhase } from '../../scenarios/models/two-phase.ts';
+import { searchAll, searchStates } from '../../sim-core/explore/states/search.ts';
+import type { Scenario } from '../../sim-core/run/scenario.ts';
+import { cpuStopwatch, median, printFigures, type Figures } from './figure.ts';
 
-process.stdout.write(JSON.stringify(stateFigures()));
+const ROUNDS = 7;
+
+/** Within so long the shortest failing run is to be there. */
+const PATIENCE_SECONDS = 2;
+
+printFigures(allStates('election', election, 3));
+printFigures(allStates('twoPhase5', twoPhase, 5));
+printFigures(allStates('paxos2x3', paxos, 3));
+for (const model of MODELS) printFigures(Object.fromEntries(shortestRuns(model)));
+printFigures(lessonsRaces());
+
+/** `firstSeconds`: before the compiler has seen this model; else the median of some rounds. */
+function allStates(name: string, model: Model, size: number): Figures {
+  let states = 0;
+  const round = () => {
+    const report = searchAll(model.build(model.variants[0].id, size));
+    const isRight = report.reach === 'all' && report.findings[0]?.outcome === 'holds';
+    if (!isRight) throw new Error(`${model.id} should hold in all states.`);
+    ({ states } = report);
+  };
+  const first = secondsOf(round);
+  const seconds = median(Array.from({ length: ROUNDS }, () => secondsOf(round)));
+  return {
+    [`states.${name}.states`]: states,
+    [`states.${name}.firstSeconds`]: first,
+    [`states.${name}.seconds`]: seconds,
+    [`states.${name}.statesPerSecond`]: states / seconds,
+  };
+}
+
+function shortestRuns(model: Model): (readonly [name: string, seconds: number])[] {
+  return model.variants.slice(1).map(({ id }) => {
+    const seconds = secondsOf(() => {
+      const { reach } = searchAll(model.build(id), { endsAtViolation: true });
+      if (reach !== 'violation') throw new Error(`${model.id}, ${id} should be violated.`);
+    });
+    return [`states.shortest.${model.id.replace('models/', '')}.${id}.seconds`, seconds];
+  });
+}
+
+/**
+ * Every claim that a lesson expects to be violated, where a smallest configuration has it: how many
+ * runs are found in time, how many searches are not over by then, how many end without one, and
+ * the slowest that found one.
+ */
+function lessonsRaces(): Figures {
+  const races = SCENARIOS.flatMap(racesIn);
+  const found = races.filter(({ reach }) => reach === 'violation').map(({ seconds }) => seconds);
+  return {
+    'states.shortest.lessons.found': found.length,
+    'states.shortest.lessons.notInTime': races.filter(({ reach }) => reach === 'under way').length,
+    'states.shortest.lessons.notThere': races.filter(({ reach }) => reach === 'all').length,
+    'states.shortest.lessons.slowestSeconds': Math.max(...found),
+  };
+}
+
+function racesIn({ lesson, smallest }: Scenario) {
+  return lesson.variants.flatMap(({ id, expect }) => {
+    const config = smallest?.(id);
+    if (!config) return [];
+    const races = config.claims.filter(({ name }) => (expect[name]?.is ?? 'holds') !== 'holds');
+    return races.map(({ name }) => {
+      const secondsSo = cpuStopwatch();
+      const search = searchStates(config, { claims: [name], endsAtViolation: true });
+      let goesOn = true;
+      while (goesOn && secondsSo() < PATIENCE_SECONDS) goesOn = search.advance(100);
+      const { reach, findings } = search.report();
+      const isFound = findings[0]?.outcome === 'violated';
+      return { reach: isFound ? 'violation' : reach, seconds: secondsSo() };
+    });
+  });
+}
+
+function secondsOf(task: () => void): number {
+  const secondsSo = cpuStopwatch();
+  task();
+  return secondsSo();
+}

@@ -12,11 +12,11 @@ import { median, percentile, type Figures } from './figure.ts';
 
 const SIZES = { '100k': 100_000, '1m': 1_000_000 };
 
-export async function benchTimeline(browser: Browser): Promise<Figures> {
+export async function* benchTimeline(browser: Browser): AsyncIterable<Figures> {
   const outDir = mkdtempSync(join(tmpdir(), 'lightcone-bench-'));
   try {
     await buildInto(outDir);
-    return await withPage(browser, outDir, measured);
+    yield* measureBuild(browser, outDir);
   } finally {
     rmSync(outDir, { recursive: true, force: true });
   }
@@ -30,11 +30,7 @@ async function buildInto(outDir: string): Promise<void> {
   });
 }
 
-async function withPage(
-  browser: Browser,
-  outDir: string,
-  measure: (page: Page) => Promise<Figures>,
-): Promise<Figures> {
+async function* measureBuild(browser: Browser, outDir: string): AsyncIterable<Figures> {
   const server = await preview({
     ...{ root: ROOT, logLevel: 'error' },
     build: { outDir },
@@ -45,19 +41,18 @@ async function withPage(
   try {
     await page.goto(new URL('scripts/bench/page.html', server.resolvedUrls?.local[0]).href);
     await page.waitForFunction(() => globalThis.bench !== undefined);
-    return await measure(page);
+    yield* measurePage(page);
   } finally {
     await page.close();
     await server.close();
   }
 }
 
-async function measured(page: Page): Promise<Figures> {
-  const arrivals = await page.evaluate(
-    (events) => globalThis.bench.onScreen(events),
-    SIZES['100k'],
-  );
-  const large = await page.evaluate((events) => globalThis.bench.onScreen(events), SIZES['1m']);
+async function* measurePage(page: Page): AsyncIterable<Figures> {
+  for (const [name, size] of Object.entries(SIZES)) {
+    const arrivals = await page.evaluate((events) => globalThis.bench.onScreen(events), size);
+    yield { [`timeline.${name}.onScreenMilliseconds`]: median(arrivals) };
+  }
   const sizes = Object.values(SIZES);
   const { timelines, bare } = await page.evaluate((all) => globalThis.bench.turns(all), sizes);
   const frames = Object.keys(SIZES).flatMap((name, number) => {
@@ -67,10 +62,8 @@ async function measured(page: Page): Promise<Figures> {
       [`timeline.${name}.p95FrameMilliseconds`, percentile(intervals, 0.95)],
     ] as const;
   });
-  return {
+  yield {
     ...Object.fromEntries(frames),
     'timeline.bareCanvas.p95FrameMilliseconds': percentile(bare.intervals, 0.95),
-    'timeline.100k.onScreenMilliseconds': median(arrivals),
-    'timeline.1m.onScreenMilliseconds': median(large),
   };
 }

@@ -7,7 +7,7 @@ import { Worker as Thread } from 'node:worker_threads';
 import { bundle } from '../bundle.ts';
 import { median, type Figures } from './figure.ts';
 
-const ROUNDS = 9;
+const ROUNDS = 5;
 
 /** `first`: in a worker that has just begun, as every search of the page is. */
 export async function benchWorker(browser: Browser): Promise<Figures> {

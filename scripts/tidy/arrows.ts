@@ -189,6 +189,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
   scripts: [
     'sim-core/*',
     'sim-core/testing/learned.ts',
+    'sim-core/testing/recording-file.ts',
     'sim-core/testing/walk.ts',
     'scenarios',
     'app/*',

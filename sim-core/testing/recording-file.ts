@@ -20,3 +20,27 @@ export function opened(text: string): Recording {
   if (!found.ok) throw new Error(found.error);
   return found.value;
 }
+
+/** A file of 48 MB with 464,000 events, just under the size limit. */
+export function largeRecording(): string {
+  return fileOf(Array.from({ length: 116_000 }, (_, number) => round(number)).flat());
+}
+
+/** What a leader says to one of its followers, and the answer. */
+function round(number: number): Json[] {
+  const [at, leader, follower] = [800 * number, 'S1', `S${2 + (number % 4)}`];
+  const entry = { index: number, term: 3, command: { key: `x${number % 100}`, value: number } };
+  const message = { kind: 'send', type: 'AppendEntries', data: { term: 3, entries: [entry] } };
+  return [
+    { ...message, at, node: leader, peer: follower, id: 2 * number },
+    {
+      at: at + 300,
+      kind: 'deliver',
+      node: follower,
+      cause: 2 * number,
+      variables: { last: number },
+    },
+    { at: at + 350, kind: 'send', node: follower, peer: leader, id: 2 * number + 1, type: 'Reply' },
+    { at: at + 700, kind: 'deliver', node: leader, cause: 2 * number + 1 },
+  ];
+}

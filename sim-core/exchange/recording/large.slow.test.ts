@@ -1,0 +1,26 @@
+/** Recordings at the size limit. `npm run bench -- checkers` measures the time to read one. */
+import { expect, it } from 'vitest';
+import { largeRecording, opened } from '../../testing/recording-file.ts';
+import { written } from '../../testing/written.ts';
+import { LARGEST_RECORDING } from './recording.ts';
+import { writeRecording } from './write.ts';
+
+it('a file of fifty million bytes is read whole', { timeout: 240_000 }, () => {
+  const text = largeRecording();
+  expect(LARGEST_RECORDING / text.length).toBeCloseTo(1, 1);
+  const { trace, notices } = opened(text);
+  expect([trace.length, notices]).toEqual([464_000, []]);
+});
+
+it('a run that would take a larger one is not written down', () => {
+  const data = 'x'.repeat(1_000_000);
+  const { data: trace } = written(
+    ['A'],
+    Array.from({ length: 51 }, () => ({ kind: 'note', node: 'A', data })),
+  );
+  const empty = { title: '', begins: 0, verdicts: [], measured: [], notices: [] };
+  expect(writeRecording({ ...empty, links: 'ordered', trace })).toEqual({
+    ok: false,
+    error: expect.stringMatching(/^This run is too long to be written down: a recording has at /),
+  });
+});
