@@ -8,6 +8,9 @@ import { ms } from '../sim-core/base/time.ts';
 import type { Network } from '../sim-core/network/rules.ts';
 import type { Built, Smallest } from '../sim-core/run/scenario.ts';
 
+export type { Beat, Lesson, Variant } from '../sim-core/run/lesson.ts';
+export type { Answer, Asked, HowOften, Question } from '../sim-core/run/question.ts';
+
 /** Violated in no run. */
 export const holds: Expectation = { is: 'holds' };
 
@@ -41,6 +44,16 @@ export function claimsOf(lesson: Lesson, variant: string, claims: readonly Claim
     assert(claim !== undefined, `${lesson.id} can judge ${name}`);
     return claim;
   });
+}
+
+/** A variant's row in a table of options. Throws if it has none. */
+export function lookUp<Options>(
+  table: Readonly<Record<string, Options | undefined>>,
+  variant: string,
+): Options {
+  const options = table[variant];
+  assert(options !== undefined, `the scenario has options for the variant ${variant}`);
+  return options;
 }
 
 /** Loses the first message of a type on its way: what a viewer can do by hand. */

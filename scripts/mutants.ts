@@ -1,15 +1,15 @@
 /**
  * Makes mistakes in a copy of the engine, one at a time, and checks that a test notices each. It is
- * not part of `npm test`: every mistake takes a few seconds. Exits 1 if one survived.
+ * in neither test tier: every mistake takes a few seconds. Exits 1 if one survived.
  *
  *     npm run mutants              all of them
  *     npm run mutants -- put       those with one of these words in their names
  */
-import { MUTANTS } from './mutants/list.ts';
+import { readMutants } from './mutants/list.ts';
 import { copyForMutants } from './mutants/copy.ts';
 
 const words = process.argv.slice(2);
-const wanted = MUTANTS.filter(
+const wanted = readMutants().filter(
   ({ name }) => words.length === 0 || words.some((word) => name.includes(word)),
 );
 

@@ -3,11 +3,11 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { runCommand, tool } from '../command.ts';
-import type { Edit, Mutant } from './mutant.ts';
+import type { Edit, Mutant } from './list.ts';
 
 /** What the tests need of the repository. */
 const COPIED = [
-  ...['sim-core', 'scenarios', 'app', 'cli', 'scripts/test'],
+  ...['sim-core', 'scenarios', 'app', 'cli', 'scripts'],
   ...['package.json', 'tsconfig.base.json', 'vitest.config.ts'],
 ];
 

@@ -1,7 +1,9 @@
 /** A mistake can only be planted where its line still stands. */
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { MUTANTS } from './list.ts';
+import { readMutants } from './list.ts';
+
+const MUTANTS = readMutants();
 
 it('each mutant finds the line that it changes, and only one', () => {
   const lost = MUTANTS.flatMap(({ name, edits }) =>
@@ -10,4 +12,10 @@ it('each mutant finds the line that it changes, and only one', () => {
       .map(({ file }) => `${name}: ${file}`),
   );
   expect(lost).toEqual([]);
+});
+
+it('each mutant changes something, and names tests that exist', () => {
+  expect(MUTANTS.length).toBeGreaterThan(400);
+  expect(MUTANTS.filter(({ edits, tests }) => !edits.length || !tests.length)).toEqual([]);
+  expect(MUTANTS.flatMap(({ tests }) => tests).filter((test) => !existsSync(test))).toEqual([]);
 });

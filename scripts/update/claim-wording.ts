@@ -17,7 +17,6 @@ export function printClaimWording({ lessons, guide }: Family): string {
         claim,
         kind,
         outcome,
-        tone: outcome,
         sentence: '(its own sentence)',
         witness: [],
         premises: 1,
@@ -25,7 +24,7 @@ export function printClaimWording({ lessons, guide }: Family): string {
         words: guide.claims?.[claim],
       }),
     );
-    return `${kind} ${claim}\n    ${holds}\n    ${violated}\n`;
+    return `${kind} ${claim} | ${holds} | ${violated}\n`;
   });
-  return entries.toSorted().join('');
+  return ['# claim | when it holds | when it is violated\n', ...entries.toSorted()].join('');
 }

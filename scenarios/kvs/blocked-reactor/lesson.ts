@@ -4,8 +4,7 @@ import {
   BOTH_CALL,
   DEADLOCK,
 } from '../../../sim-core/protocols/flux/claim-words.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 
 const goesOn = { deadlock: holds, 'both-answered': holds, 'both-call': holds };
 

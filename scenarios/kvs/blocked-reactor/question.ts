@@ -1,7 +1,6 @@
 /** How many answers will there be, of two services that ask each other? */
 import { apart, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
   // Usually they ask so seldom that most runs go well.

@@ -1,12 +1,11 @@
 /** Brokers that die: the tree is not a cloud. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   ALL_IS_WRITTEN,
   DONE_AND_NOT_TOLD,
   OTHERS_ARE_CUT_OFF,
 } from '../../../sim-core/protocols/kvs/outage-claim-words.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { kept } from '../instance.ts';
 
 const always = { ...kept, 'all-is-written': holds };

@@ -1,8 +1,7 @@
 /** Is a page in the store whose client was told of an error? */
 import { apart, saidIn, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { commits } from '../moments.ts';
 
 export const question: Question = {

@@ -2,7 +2,6 @@
  * Four brokers, two clients that write, and one that asks another rank; the variants differ in who
  * dies, and when.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
@@ -15,7 +14,7 @@ import {
   othersAreCutOff,
 } from '../../../sim-core/protocols/kvs/outage-claims.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, drop, inStates } from '../../vocabulary.ts';
+import { claimsOf, drop, inStates, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { treeOf } from '../instance.ts';
@@ -83,8 +82,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const think = ms(parameters['think'] ?? 0);
   return {
     nodes: [

@@ -5,8 +5,7 @@ import {
   STALE_PAIR,
   TRANSITION_MISSED,
 } from '../../../sim-core/protocols/kvs/trigger-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { kept } from '../instance.ts';
 
 const moves: Beat = {

@@ -1,7 +1,6 @@
 /** Where will A look for a service that moves? */
 import { apart, saidIn, timeFrom, violationIn, type Played } from '../../../sim-core/run/played.ts';
-import type { HowOften, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { adopts, believes } from '../moments.ts';
 
 export const question: Question = {

@@ -1,5 +1,4 @@
 /** A service that moves, and a client that follows it; the variants differ in what is watched. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
@@ -19,7 +18,7 @@ import {
   transitionMissed,
 } from '../../../sim-core/protocols/kvs/trigger-claims.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, prose } from '../../vocabulary.ts';
+import { claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { treeOf } from '../instance.ts';
@@ -41,8 +40,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, { gap = 0, late = 0 }: Parameters): Built {
-  const points = WAYS[variant];
-  assert(points !== undefined, `a way to build ${variant}`);
+  const points = lookUp(WAYS, variant);
   const contents = contentsAtFirst(points);
   const trigger = {
     ...{ writer: SERVICE, follower: 'A', points: pointNames(points) },

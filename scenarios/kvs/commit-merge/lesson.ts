@@ -5,8 +5,7 @@ import {
   NUMBER_GIVEN_TWICE,
   REFUSED_FOR_ANOTHER,
 } from '../../../sim-core/protocols/kvs/merge-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { kept, VERSION_HELD } from '../instance.ts';
 
 const begun: Beat = {

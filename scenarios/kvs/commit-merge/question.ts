@@ -1,8 +1,7 @@
 /** How many different places in the queue will four clients get? */
 import { saidIn, violationIn, type Played } from '../../../sim-core/run/played.ts';
-import type { HowOften, Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { commits } from '../moments.ts';
 
 /** X is there too, but what it asks for is impossible. */

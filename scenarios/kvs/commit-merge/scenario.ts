@@ -1,5 +1,4 @@
 /** Clients who commit at about the same time; the variants differ in what rank 0 makes of it. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
@@ -15,7 +14,7 @@ import {
   invalidCustomer,
 } from '../../../sim-core/protocols/kvs/programs/tickets.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { treeOf } from '../instance.ts';
@@ -51,8 +50,7 @@ function built(
   customers: readonly string[],
   threads: 'own' | 'one' = 'own',
 ): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { alone = false, ...options } = way;
   const [think, busy] = [ms(parameters['think'] ?? 0), ms(parameters['busy'] ?? 0)];
   const flags = alone ? (['NO_MERGE'] as const) : [];

@@ -7,8 +7,7 @@ import {
   TOLD_THAT_AND_NOT_WHAT,
   UNTIL_THE_LAST_KNEW,
 } from '../../../sim-core/protocols/kvs/maintenance-claim-words.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { kept } from '../instance.ts';
 
 export const lesson: Lesson = {

@@ -1,7 +1,6 @@
 /** How many messages does it take to tell all machines? */
 import type { Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
   stop: { kind: 'deliver', node: 'rank0' },

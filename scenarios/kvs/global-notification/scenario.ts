@@ -1,5 +1,4 @@
 /** An operator at a leaf, and a module on each rank that is to know; the variants differ in how. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance, rankName } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
@@ -13,7 +12,7 @@ import {
 } from '../../../sim-core/protocols/kvs/maintenance-claims.ts';
 import type { Announcement } from '../../../sim-core/protocols/kvs/index.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates } from '../../vocabulary.ts';
+import { claimsOf, inStates, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { treeOf } from '../instance.ts';
@@ -23,8 +22,7 @@ const WAYS: Readonly<Record<string, Announcement>> = { watches: 'key', event: 'e
 export const scenario: Scenario = { lesson, question, build, smallest };
 
 function build(variant: string, parameters: Parameters): Built {
-  const by = WAYS[variant];
-  assert(by !== undefined, `a way to build ${variant}`);
+  const by = lookUp(WAYS, variant);
   const size = parameters['brokers'] ?? 3;
   const contents = { maintenance: 'none' };
   return {

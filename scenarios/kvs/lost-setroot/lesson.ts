@@ -4,8 +4,7 @@ import {
   RANKS_CATCH_UP,
   WATCHER_NEVER_TOLD,
 } from '../../../sim-core/protocols/kvs/gap-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { kept, VERSION_HELD } from '../instance.ts';
 
 const always = { ...kept, 'ranks-catch-up': holds };

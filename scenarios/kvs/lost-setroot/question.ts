@@ -1,7 +1,6 @@
 /** Who will hear of a change whose announcement is lost? */
 import { saidIn } from '../../../sim-core/run/played.ts';
-import type { HowOften, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { believes, commits } from '../moments.ts';
 
 export const question: Question = {

@@ -1,5 +1,4 @@
 /** A version that one rank never hears of; the variants differ in what is done about it. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -17,7 +16,7 @@ import {
   logger,
 } from '../../../sim-core/protocols/kvs/programs/limits.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, prose } from '../../vocabulary.ts';
+import { claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
 import { treeOf } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -53,8 +52,7 @@ const newLimit: Pattern = {
 const breaks: Fault = { type: 'reset', between: ['rank0', 'rank1'] };
 
 function build(variant: string, parameters: Parameters): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const next = ms(parameters['next'] ?? 0);
   return {
     nodes: [

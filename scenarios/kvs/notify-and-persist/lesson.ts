@@ -6,8 +6,7 @@ import {
   IT_IS_ANNOUNCED,
   LATE_JOINER_NEVER_KNOWS,
 } from '../../../sim-core/protocols/kvs/maintenance-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { kept } from '../instance.ts';
 
 const written: Beat = {

@@ -1,7 +1,6 @@
 /** Who will know of an announcement? */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { HowOften, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { adopts, believes } from '../moments.ts';
 
 const WORKERS = [

@@ -1,5 +1,4 @@
 /** An operator, and two workers who come when they come; the variants differ in how they hear. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
@@ -18,7 +17,7 @@ import {
   lateJoinerNeverKnows,
 } from '../../../sim-core/protocols/kvs/maintenance-claims.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { treeOf } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -55,8 +54,7 @@ interface Size {
 }
 
 function built(variant: string, { size, workers, late }: Size): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   return {
     nodes: [
       fluxClient('operator', { rank: 0, program: operator(way.by, late) }),

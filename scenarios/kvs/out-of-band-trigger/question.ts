@@ -1,7 +1,6 @@
 /** Which configuration will B have in the end? */
 import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { adopts, believes } from '../moments.ts';
 
 export const question: Question = {

@@ -1,5 +1,4 @@
 /** A reload that overtakes what is to be loaded; the variants differ in what is sent with it. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import {
   ENDS_WITH_THE_NEW,
@@ -9,7 +8,7 @@ import { actedBeforeTheData } from '../../../sim-core/protocols/kvs/follower-cla
 import { isAnswered, learnsTheLast } from '../../../sim-core/protocols/kvs/order-claims.ts';
 import type { Saying } from '../../../sim-core/protocols/kvs/programs/reload.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { loading, twoRanks, type TwoRanks } from '../two-ranks.ts';
@@ -45,8 +44,7 @@ function build(
   { far = 0, trigger = 1 }: Parameters,
   way: Pick<TwoRanks, 'threads' | 'looks'>,
 ): Built {
-  const says = WAYS[variant];
-  assert(says !== undefined, `a way to build ${variant}`);
+  const says = lookUp(WAYS, variant);
   return {
     ...twoRanks({ says, far, word: trigger, again: null, ...way }),
     claims: claimsOf(lesson, variant, [

@@ -5,8 +5,7 @@ import {
   LEARNS_THE_LAST,
   OLDER_AFTER_NEWER,
 } from '../../../sim-core/protocols/kvs/order-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { kept, VERSION_HELD } from '../instance.ts';
 
 const opened: Beat = {

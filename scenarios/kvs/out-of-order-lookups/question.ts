@@ -1,8 +1,7 @@
 /** Which answers will the watchman get, and in which order? */
 import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const ORDERS = ['open, closed', 'closed, open', 'closed, closed'];
 

@@ -1,5 +1,4 @@
 /** A door, and a client that looks twice; the variants differ in how answers are taken. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
@@ -18,7 +17,7 @@ import {
   type AnswerOrder,
 } from '../../../sim-core/protocols/kvs/programs/door.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { treeOf } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -45,8 +44,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, { open = 0 }: Parameters): Built {
-  const taking = WAYS[variant];
-  assert(taking !== undefined, `a way to build ${variant}`);
+  const taking = lookUp(WAYS, variant);
   return {
     nodes: [
       fluxClient('keeper', { rank: 0, program: keeper(ms(open)) }),

@@ -5,8 +5,7 @@ import {
   LATEST_KNOWN,
   VALUE_NEVER_SEEN,
 } from '../../../sim-core/protocols/kvs/stream-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { kept } from '../instance.ts';
 
 const always = { ...kept, 'latest-known': holds };

@@ -1,8 +1,7 @@
 /** How many of three jobs will the scheduler start? */
 import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { HowOften, Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { believes, commits } from '../moments.ts';
 
 const STARTED = ['no job', 'one job', 'two jobs', 'all three jobs'];

@@ -1,5 +1,4 @@
 /** Several clients write one key, and one acts on each value; the variants differ in how. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
@@ -19,7 +18,7 @@ import {
   valueNeverSeen,
 } from '../../../sim-core/protocols/kvs/stream-claims.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { treeOf } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -64,8 +63,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { values = [], sums, appends = false, merges = true, flags = [] } = way;
   const [think, busy] = [ms(parameters['think'] ?? 0), ms(parameters['busy'] ?? 0)];
   const work = busy === 0 ? {} : { busy: { low: 0, high: busy } };

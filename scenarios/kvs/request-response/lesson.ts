@@ -5,8 +5,7 @@ import {
   REQUEST_FORGOTTEN,
   SERVED_TWICE,
 } from '../../../sim-core/protocols/kvs/request-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { kept } from '../instance.ts';
 
 const died = { kind: 'crash', node: 'clerk' } as const;

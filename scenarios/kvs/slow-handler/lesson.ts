@@ -6,8 +6,7 @@ import {
   LONGEST_WAIT,
   SHORT_REQUESTS_WAIT,
 } from '../../../sim-core/protocols/flux/claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const goesOn = {
   'short-requests-wait': holds,

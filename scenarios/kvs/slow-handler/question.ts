@@ -1,8 +1,7 @@
 /** How long will a short question have to wait? */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 /** In microseconds: there and back, and a slice of the work. */
 const AT_ONCE = 1_000;

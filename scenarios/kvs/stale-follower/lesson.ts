@@ -4,8 +4,7 @@ import {
   ENDS_WITH_THE_NEW,
   READ_OLDER_THAN_ACKNOWLEDGED,
 } from '../../../sim-core/protocols/kvs/follower-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { kept, VERSION_HELD } from '../instance.ts';
 
 const written: readonly Beat[] = [

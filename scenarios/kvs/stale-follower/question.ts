@@ -1,7 +1,6 @@
 /** What will A read, and what B, on another machine? */
 import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { adopts } from '../moments.ts';
 
 export const question: Question = {

@@ -1,12 +1,11 @@
 /** A client writes at one rank, and reads at two; the variants differ in what the other is told. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import { ENDS_WITH_THE_NEW } from '../../../sim-core/protocols/kvs/follower-claim-words.ts';
 import { readOlderThanAcknowledged } from '../../../sim-core/protocols/kvs/follower-claims.ts';
 import { learnsTheLast } from '../../../sim-core/protocols/kvs/order-claims.ts';
 import type { Saying } from '../../../sim-core/protocols/kvs/programs/reload.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { loading, twoRanks } from '../two-ranks.ts';
@@ -31,8 +30,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, { far = 0, again = 0 }: Parameters, threads: 'own' | 'one'): Built {
-  const says = WAYS[variant];
-  assert(says !== undefined, `a way to build ${variant}`);
+  const says = lookUp(WAYS, variant);
   return {
     ...twoRanks({ says, far, word: 10, looks: true, again, threads }),
     claims: claimsOf(lesson, variant, [

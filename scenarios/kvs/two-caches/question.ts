@@ -1,7 +1,6 @@
 /** What is a client told that has just changed what it begins to watch? */
 import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { believes } from '../moments.ts';
 
 const WATCH = 'kvs-watch.lookup';

@@ -1,5 +1,4 @@
 /** A client that writes, then watches; the variants differ in whose root the watch begins with. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
@@ -17,7 +16,7 @@ import {
   watcherOf,
 } from '../../../sim-core/protocols/kvs/programs/setting.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { treeOf } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -39,8 +38,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, { behind = 0, pause = 0 }: Parameters): Built {
-  const watchesOwnRoot = OWN_ROOT[variant];
-  assert(watchesOwnRoot !== undefined, `a way to build ${variant}`);
+  const watchesOwnRoot = lookUp(OWN_ROOT, variant);
   const watchBehind = { low: 0, high: ms(behind) };
   const options = { contents: SETTING_AT_FIRST, watchesOwnRoot, watchBehind };
   return {

@@ -1,8 +1,7 @@
 /** Which changes of a key its watchers hear of: not all, and it depends on a flag. */
 import { CONTRACT, WATCH_ENDED } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import { UNHEARD, VALUE_CHANGES } from '../../../sim-core/protocols/kvs/unheard-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { kept } from '../instance.ts';
 
 const fine = {

@@ -1,7 +1,6 @@
 /** How many watchers will know of a change? */
 import { saidIn, type Played } from '../../../sim-core/run/played.ts';
-import type { HowOften, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { believes, commits } from '../moments.ts';
 
 const WATCHERS = ['WATCH', 'WATCH_UNIQ', 'WATCH_FULL'];

@@ -1,5 +1,4 @@
 /** Three watchers of one key, one for each flag; the variants differ in how the key is changed. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
@@ -16,7 +15,7 @@ import {
 import { UNHEARD, WATCH_FLAGS } from '../../../sim-core/protocols/kvs/unheard-claim-words.ts';
 import { unheard, valueChanges } from '../../../sim-core/protocols/kvs/unheard-claims.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { treeOf } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -52,8 +51,7 @@ function moreOf(variant: string): readonly string[] {
 }
 
 function build(variant: string, { think = 0 }: Parameters): Built {
-  const change = WAYS[variant];
-  assert(change !== undefined, `a way to build ${variant}`);
+  const change = lookUp(WAYS, variant);
   return {
     nodes: [
       fluxClient('admin', { rank: 0, program: admin(change, ms(think)) }),

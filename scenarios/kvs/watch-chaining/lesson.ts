@@ -1,6 +1,5 @@
 /** Watch chaining: the anti-pattern with which Flux RFC 9 begins. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   CONTRACT,
   EVERY_STATE_IN_ORDER,
@@ -9,7 +8,7 @@ import {
   STATES_MISSED,
   WATCH_ENDED,
 } from '../../../sim-core/protocols/kvs/claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { kept } from '../instance.ts';
 
 const STATE = 'lwj.7.state';

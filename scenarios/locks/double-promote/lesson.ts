@@ -4,8 +4,7 @@ import {
   EVERY_THREAD_ENDS,
   UPDATE_LOST,
 } from '../../../sim-core/protocols/locks/claim-words.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { RWLOCK } from '../documents.ts';
 
 const SPARED = 'One thread had written before the other one read.';

@@ -1,7 +1,6 @@
 /** Two threads add 1, and only one may write at a time. */
 import { beforeOrAfter, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const RESULTS = ['12', '11', '10'];
 

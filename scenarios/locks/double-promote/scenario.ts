@@ -1,5 +1,4 @@
 /** Two threads that read a counter and add one to it. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { deadlock, everyThreadEnds, updateLost } from '../../../sim-core/protocols/locks/claims.ts';
 import {
   lock,
@@ -10,7 +9,7 @@ import {
   type Upgrading,
 } from '../../../sim-core/protocols/locks/index.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -38,8 +37,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, threads: readonly string[]): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const upgrading = { lock: 'lock', counter: 'counter', by: way.by };
   const pace = {
     rest: within(0, 80),

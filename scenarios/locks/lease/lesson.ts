@@ -6,8 +6,7 @@ import {
   OLDER_TOKEN_AFTER_NEWER,
   UPDATE_LOST,
 } from '../../../sim-core/protocols/lease/claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DECISION } from '../documents.ts';
 
 const paused: Beat = {

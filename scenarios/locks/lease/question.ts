@@ -1,7 +1,6 @@
 /** A lock lasts for a while, and its owner may take longer. */
 import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Answer, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 const IN_THE_FILE = { kind: 'fact', node: 'file' } as const;
 

@@ -1,5 +1,4 @@
 /** Two processes, a lock in Redis, and a file; the variants differ in what tells old from new. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import { when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -19,7 +18,7 @@ import {
 } from '../../../sim-core/protocols/lease/index.ts';
 import { redisServer } from '../../../sim-core/protocols/redis/index.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -70,8 +69,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, { lease = 100 }: Parameters, turns: number): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { numbered, checks } = way;
   const isLasting = variant === 'no-lease';
   const options = {

@@ -4,8 +4,7 @@ import {
   EVERY_THREAD_ENDS,
   GETS_THE_LOCK,
 } from '../../../sim-core/protocols/locks/claim-words.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { PYTHON } from '../documents.ts';
 
 export const lesson: Lesson = {

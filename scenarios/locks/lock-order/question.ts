@@ -1,8 +1,7 @@
 /** Two threads, two locks, opposite orders: do both get through? */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Answer, Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 const TURNS = 5;
 

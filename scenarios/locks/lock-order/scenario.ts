@@ -1,5 +1,4 @@
 /** Two threads that need both locks; the variants differ in how they acquire them. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   deadlock,
@@ -8,7 +7,7 @@ import {
 } from '../../../sim-core/protocols/locks/claims.ts';
 import { both, lock, process, type Both } from '../../../sim-core/protocols/locks/index.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -31,8 +30,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, turns: number): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { onTaken } = way;
   const pace = {
     ...{ rest: within(0, 160), between: within(4, 8) },

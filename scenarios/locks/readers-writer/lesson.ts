@@ -6,8 +6,7 @@ import {
   WRITER_ALONE,
   WRITER_STARVES,
 } from '../../../sim-core/protocols/locks/claim-words.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { RWLOCK } from '../documents.ts';
 
 const fine = {

@@ -1,5 +1,4 @@
 /** Two readers and two writers of one file; the variants differ in who goes first. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   everyThreadEnds,
@@ -17,7 +16,7 @@ import {
   type LockKind,
 } from '../../../sim-core/protocols/locks/index.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -63,8 +62,7 @@ interface Threads {
 }
 
 function build(variant: string, { readers, writers, turns, rest, overtaken }: Threads): Built {
-  const kind = KINDS[variant];
-  assert(kind !== undefined, `a way to build ${variant}`);
+  const kind = lookUp(KINDS, variant);
   const sharing = { lock: kind && 'lock', file: 'file', turns };
   const pace = { rest: within(0, rest), line: { low: ms(8), high: ms(16) } };
   return {

@@ -4,8 +4,7 @@ import {
   OTHERS_WAIT_FOR_EVER,
   WAITS_FOR_ITSELF,
 } from '../../../sim-core/protocols/locks/claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose } from '../../vocabulary.ts';
+import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DECISION } from '../documents.ts';
 
 const once: Beat = {

@@ -1,7 +1,6 @@
 /** When is it B’s turn, if A acquires the lock twice? */
 import type { Played } from '../../../sim-core/run/played.ts';
-import type { Answer, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
   stop: { kind: 'call', part: 'A', type: 'acquire', nth: 2 },

@@ -1,5 +1,4 @@
 /** Two threads and a lock; the variants differ in its kind, and in a forgotten release. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   getsTheLock,
@@ -8,7 +7,7 @@ import {
 } from '../../../sim-core/protocols/locks/claims.ts';
 import { lock, nested, process, type LockKind } from '../../../sim-core/protocols/locks/index.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -28,8 +27,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { kind, releases } = way;
   const work = within(10, 20);
   return {

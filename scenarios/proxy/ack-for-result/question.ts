@@ -1,7 +1,6 @@
 /** A reply is there: how far is the task? */
 import { apart } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
   stop: { kind: 'deliver', node: 'worker_1', type: 'task' },

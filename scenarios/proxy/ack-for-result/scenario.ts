@@ -1,5 +1,4 @@
 /** A worker that says “got it” before it works, and a master that waits for one reply. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
 import { ackTakenForTheResult, workIsDone } from '../../../sim-core/protocols/maro/call-claims.ts';
@@ -9,7 +8,7 @@ import { workerExits } from '../../../sim-core/protocols/maro/process-claims.ts'
 import { inOrder, rests, type Step } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { clusterOf, MASTER, namesOf } from '../cluster.ts';
@@ -47,8 +46,7 @@ export const scenario: Scenario = {
 
 /** @param workers of which the first has the task */
 function built(variant: string, workers: number): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   return {
     nodes: clusterOf({
       workers: namesOf(workers),

@@ -1,6 +1,5 @@
 /** A table with wrong rules in it gets a message for a correct one. */
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const MESSAGE = { kind: 'deliver', node: 'learner', type: 'rollout' } as const;
 const FAILS = { kind: 'fact', node: 'learner', type: 'noticed' } as const;

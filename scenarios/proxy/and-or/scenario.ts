@@ -1,5 +1,4 @@
 /** The six conditions of the document in one table, and messages for them. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { EventWritten } from '../../../sim-core/conditions/condition.ts';
 import {
@@ -19,7 +18,7 @@ import { inOrder, rests } from '../../../sim-core/protocols/maro/programs/in-ord
 import { training } from '../../../sim-core/protocols/maro/programs/training.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
 import type { Built, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { MASTER } from '../cluster.ts';
@@ -66,8 +65,7 @@ export const scenario: Scenario = {
 
 /** @param updates of each worker */
 function built(variant: string, texts: Texts, updates: number): Built {
-  const rules = RULES[variant];
-  assert(rules !== undefined, `a way to read the document: ${variant}`);
+  const rules = lookUp(RULES, variant);
   const typed = conditionIn(texts, '');
   const toLearner = { expected_peers: { [LEARNER]: 1 }, knows: { [LEARNER]: [LEARNER] } };
   const rollout = isend({ tag: 'rollout', destination: LEARNER, payload: 'begin' });

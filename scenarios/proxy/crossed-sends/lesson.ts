@@ -4,8 +4,7 @@ import {
   DEADLOCK,
   WAITS_FOR_EVER,
 } from '../../../sim-core/protocols/maro/call-claim-words.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { COMMUNICATION } from '../documents.ts';
 
 export const lesson: Lesson = {

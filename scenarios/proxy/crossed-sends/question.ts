@@ -1,7 +1,6 @@
 /** Each has a question for the other: how many get an answer? */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const asks = { kind: 'send', type: 'question' } as const;
 

@@ -1,5 +1,4 @@
 /** Two that ask each other at about the same time; the variants differ in how they wait. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Part } from '../../../sim-core/kernel/part.ts';
@@ -7,7 +6,7 @@ import { allAsk, deadlock, waitsForEver } from '../../../sim-core/protocols/maro
 import { component } from '../../../sim-core/protocols/maro/index.ts';
 import { asking, type Manner } from '../../../sim-core/protocols/maro/programs/asking.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { connecting } from '../orders.ts';
@@ -32,8 +31,7 @@ const PROMPT = connecting(['A'], 'B');
 
 /** @param spread each begins within this time */
 function built(variant: string, spread: number): Built {
-  const manner = WAYS[variant];
-  assert(manner !== undefined, `a way to ask: ${variant}`);
+  const manner = lookUp(WAYS, variant);
   const ask = (other: NodeId): readonly Part[] => [
     asking({ other, manner, before: { low: ms(20), high: ms(20) + spread }, work: within(5, 10) }),
   ];

@@ -5,8 +5,7 @@ import {
   WORK_IS_DONE,
 } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { LISTS_THE_DEAD } from '../../../sim-core/protocols/maro/process-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose } from '../../vocabulary.ts';
+import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 import { SOURCE } from '../documents.ts';
 
 const killed: Beat = {

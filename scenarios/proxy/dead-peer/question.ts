@@ -1,7 +1,6 @@
 /** Three names on the list, and one of them is dead: which two does the master take? */
 import { saidIn } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
   stop: { kind: 'begin', node: 'master', type: 'Proxy' },

@@ -1,5 +1,4 @@
 /** A worker is killed, and others take its place; its entry in Redis stays, or does not. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { ms, seconds, type Micros } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
@@ -14,7 +13,7 @@ import { listsTheDead } from '../../../sim-core/protocols/maro/process-claims.ts
 import { inOrder, rests, type Known } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, prose, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
 import { MASTER, namesOf } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -45,8 +44,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: { do: 'fault', at: seconds(4), fault: crash('worker_2') } },
   build(variant): Built {
-    const way = WAYS[variant];
-    assert(way !== undefined, `a way to build ${variant}`);
+    const way = lookUp(WAYS, variant);
     const handOut = ({ joining: peers }: Known) => {
       const { worker = [] } = peers as { readonly worker?: readonly string[] };
       const tasks = worker.map((name, place) => [name, `task ${place + 1}`] as const);

@@ -6,8 +6,7 @@ import {
   STARTS_WITH_FEWER,
 } from '../../../sim-core/protocols/maro/process-claim-words.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { SOURCE } from '../documents.ts';
 
 const right = {

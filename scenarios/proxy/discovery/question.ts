@@ -1,8 +1,7 @@
 /** One comes late, or is one too many: what does the master do? */
 import { apart, timeFrom } from '../../../sim-core/run/played.ts';
 import type { Played } from '../../../sim-core/run/played.ts';
-import type { Answer, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 const found = { kind: 'end', node: 'master', type: 'Proxy' } as const;
 const comes = { kind: 'begin', node: 'worker_2', type: 'Proxy' } as const;

@@ -1,5 +1,4 @@
 /** How a master finds its workers; the variants differ in who is there, and when. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { seconds } from '../../../sim-core/base/time.ts';
 import { makeProxy, reply, send } from '../../../sim-core/protocols/maro/calls.ts';
@@ -15,7 +14,15 @@ import { endsAfter } from '../../../sim-core/protocols/maro/programs/operator.ts
 import { inOrder, rests, type Step } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, drop, inStates, prose, within } from '../../vocabulary.ts';
+import {
+  calmConnections,
+  claimsOf,
+  drop,
+  inStates,
+  lookUp,
+  prose,
+  within,
+} from '../../vocabulary.ts';
 import { MASTER, namesOf } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -50,8 +57,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, { late = 1700 }: Parameters): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to come: ${variant}`);
+  const way = lookUp(WAYS, variant);
   const workers = namesOf(way.workers);
   const last = way.last ?? within(late, late + 1200);
   const steps = (name: string): Readonly<Record<string, Step>> => {

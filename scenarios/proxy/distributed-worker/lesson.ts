@@ -2,8 +2,7 @@
 import { ALL_ASK, WAITS_FOR_EVER } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { UNTIL_IT_IS_HANDLED } from '../../../sim-core/protocols/maro/measure-words.ts';
 import { LOOP_ENDS } from '../../../sim-core/protocols/maro/process-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose } from '../../vocabulary.ts';
+import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 import { COMMUNICATION } from '../documents.ts';
 
 const ends = { 'loop-ends': breaks, 'waits-for-ever': breaks, 'all-ask': holds };

@@ -1,7 +1,6 @@
 /** The manual’s example gets two requests. */
 import { apart } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const request = { kind: 'deliver', node: 'worker_1', type: 'rollout' } as const;
 const handled = { kind: 'end', node: 'worker_1', type: 'on_rollout' } as const;

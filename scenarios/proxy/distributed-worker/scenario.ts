@@ -1,5 +1,4 @@
 /** A local class made remote by `dist`, version by version. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { allAsk, waitsForEver } from '../../../sim-core/protocols/maro/call-claims.ts';
 import { isend, receiveById, reply } from '../../../sim-core/protocols/maro/calls.ts';
@@ -13,7 +12,7 @@ import {
 import { inOrder, rests } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { clusterOf, MASTER, namesOf } from '../cluster.ts';
 import { orderly } from '../orders.ts';
 import { lesson } from './lesson.ts';
@@ -43,8 +42,7 @@ export const scenario: Scenario = {
 
 /** @param workers of which the first has something to do */
 function built(variant: string, workers: number): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a version of dist: ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { version, ...loop } = way;
   const worker = { destination: 'worker_1' } as const;
   return {

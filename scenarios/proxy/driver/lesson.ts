@@ -4,8 +4,7 @@ import {
   TASK_LOST,
   WORKER_IS_ONLINE,
 } from '../../../sim-core/protocols/maro/process-claim-words.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { COMMUNICATION } from '../documents.ts';
 
 export const lesson: Lesson = {

@@ -1,6 +1,5 @@
 /** Six tasks for a worker that cannot be reached for a while. */
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { listed } from '../moments.ts';
 
 const begins = { kind: 'begin', node: 'worker_1', type: 'work' } as const;

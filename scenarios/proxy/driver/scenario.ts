@@ -1,5 +1,4 @@
 /** Tasks for a worker that cannot be reached for a while, over two drivers. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { heal, isolate } from '../../../sim-core/network/faults.ts';
@@ -13,7 +12,7 @@ import {
 import { inOrder, rests, type Step } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
 import { clusterOf, MASTER, namesOf } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -54,8 +53,7 @@ export const scenario: Scenario = {
 };
 
 function built(variant: string, tasks: readonly string[]): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `there is a driver: ${variant}`);
+  const way = lookUp(WAYS, variant);
   const workers = namesOf(1);
   const steps = tasks.flatMap((payload, place): [string, Step][] => [
     [`resting${place + 1}`, rests(ms(place === 0 ? 30 : 3))],

@@ -1,7 +1,6 @@
 /** Three updates are there: from how many workers? */
 import { timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { listed, messagesOf } from '../moments.ts';
 
 const update = { kind: 'deliver', node: 'master', type: 'update' } as const;

@@ -1,5 +1,4 @@
 /** Workers that send updates at their own pace, and a master that waits for three. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Rules } from '../../../sim-core/conditions/register-table.ts';
 import {
@@ -13,7 +12,7 @@ import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import { training } from '../../../sim-core/protocols/maro/programs/training.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
 import type { Built, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
 import { clusterOf, MASTER, namesOf, peersOf } from '../cluster.ts';
 import { conditionIn } from '../condition.ts';
 import { lesson } from './lesson.ts';
@@ -53,8 +52,7 @@ export const scenario: Scenario = {
 
 /** @param updates of each worker that is not asked */
 function built(variant: string, texts: Texts, updates: number): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   // One broadcast reaches one type.
   const types = { workers: WORKERS, ownTypes: !way.asks };
   const train = ibroadcast({ component_type: 'worker', tag: 'train' });

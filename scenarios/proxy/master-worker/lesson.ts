@@ -5,8 +5,7 @@ import {
   WORK_IS_DONE,
 } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { PACKINGS, UNTIL_THE_LAST_REPLY } from '../../../sim-core/protocols/maro/measure-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose } from '../../vocabulary.ts';
+import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 import { COMMUNICATION } from '../documents.ts';
 
 const atOnce = { 'waits-for-its-turn': holds, 'waits-for-the-dead': holds, 'work-is-done': holds };

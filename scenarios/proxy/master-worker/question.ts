@@ -1,7 +1,6 @@
 /** Three tasks for three workers: do they work at the same time? */
 import { apart } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const task = { kind: 'send', node: 'master', type: 'sum' } as const;
 const result = { kind: 'deliver', node: 'master', type: 'done' } as const;

@@ -4,8 +4,7 @@ import {
   WAITS_FOR_EVER,
   WORK_IS_DONE,
 } from '../../../sim-core/protocols/maro/call-claim-words.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose } from '../../vocabulary.ts';
+import { breaks, holds, prose, type Lesson } from '../../vocabulary.ts';
 import { COMMUNICATION } from '../documents.ts';
 
 export const lesson: Lesson = {

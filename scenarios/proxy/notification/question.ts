@@ -1,7 +1,6 @@
 /** News that needs no answer: does the call wait for one? */
 import { apart } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const tells = { kind: 'send', node: 'master', type: 'news' } as const;
 

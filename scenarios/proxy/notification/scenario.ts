@@ -1,5 +1,4 @@
 /** News for a worker; the variants differ in whether the master waits, and for what. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
 import {
@@ -12,7 +11,7 @@ import { inOrder, rests, works } from '../../../sim-core/protocols/maro/programs
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import type { PartCall } from '../../../sim-core/kernel/effects.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { clusterOf, MASTER, namesOf } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -52,8 +51,7 @@ export const scenario: Scenario = {
 };
 
 function built(variant: string, workers: readonly string[]): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to tell news: ${variant}`);
+  const way = lookUp(WAYS, variant);
   const heard = variant === 'ibroadcast' ? workers : workers.slice(0, 1);
   return {
     nodes: clusterOf({

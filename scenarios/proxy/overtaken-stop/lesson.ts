@@ -4,8 +4,7 @@ import {
   WORK_IS_DONE,
   WORKS_AFTER_STOP,
 } from '../../../sim-core/protocols/maro/call-claim-words.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { SOURCE } from '../documents.ts';
 
 const right = { 'works-after-stop': holds, 'waits-for-ever': holds, 'work-is-done': holds };

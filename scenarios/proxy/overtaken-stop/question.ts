@@ -1,7 +1,6 @@
 /** “Stop” to all, and one more task for one: is the task done? */
 import { apart, timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const stops = { kind: 'deliver', node: 'worker_1', type: 'stop' } as const;
 const work = { node: 'worker_1', type: 'work' } as const;

@@ -1,5 +1,4 @@
 /** A master that calls its workers off, and hands out one more task. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   waitsForEver,
@@ -10,7 +9,7 @@ import { ibroadcast, isend, iscatter } from '../../../sim-core/protocols/maro/ca
 import { inOrder, rests, type Step } from '../../../sim-core/protocols/maro/programs/in-order.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { clusterOf, MASTER, namesOf } from '../cluster.ts';
 import { ONLINE, orderly, tasksTo } from '../orders.ts';
 import { lesson } from './lesson.ts';
@@ -42,8 +41,7 @@ export const scenario: Scenario = {
 
 /** @param spread the master calls them off within this time */
 function built(variant: string, spread: number): Built {
-  const stopping = WAYS[variant];
-  assert(stopping !== undefined, `a way to say stop: ${variant}`);
+  const stopping = lookUp(WAYS, variant);
   const tasks = WORKERS.map((name, place) => [name, `task ${place + 1}`] as const);
   return {
     nodes: clusterOf({

@@ -1,8 +1,7 @@
 /** A worker that is away for a while, and the tasks that are sent to it meanwhile. */
 import { WAITS_FOR_EVER, WORK_IS_DONE } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { EXECUTED_TWICE, TASK_LOST } from '../../../sim-core/protocols/maro/process-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { SOURCE } from '../documents.ts';
 
 const right = {

@@ -1,7 +1,6 @@
 /** A worker is away for a while: what becomes of its tasks? */
 import type { Played } from '../../../sim-core/run/played.ts';
-import type { Answer, Asked, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Answer, type Asked, type Question } from '../../vocabulary.ts';
 
 const leaves = { kind: 'crash', node: 'worker_1' } as const;
 const works = { kind: 'end', node: 'worker_1', type: 'work', why: 'ok' } as const;

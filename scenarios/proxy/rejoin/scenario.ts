@@ -1,5 +1,4 @@
 /** A worker leaves and comes back, and the master has tasks for it all the time. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import type { Part } from '../../../sim-core/kernel/part.ts';
 import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -17,7 +16,7 @@ import {
 import { endsAfter } from '../../../sim-core/protocols/maro/programs/operator.ts';
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, prose, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
 import { namesOf } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -76,8 +75,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build(variant): Built {
-    const way = WAYS[variant];
-    assert(way !== undefined, `a way to come back: ${variant}`);
+    const way = lookUp(WAYS, variant);
     const asksAgain = variant === 'asks-again';
     const isLeaving = (name: string) => way.isPolite && name === 'worker_1';
     const leaving = (name: string): readonly Part[] =>

@@ -5,8 +5,7 @@ import {
   NEVER_FIRES,
 } from '../../../sim-core/protocols/maro/batch-claim-words.ts';
 import { WORK_IS_DONE } from '../../../sim-core/protocols/maro/call-claim-words.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose } from '../../vocabulary.ts';
+import { breaks, holds, prose, type Lesson } from '../../vocabulary.ts';
 import { CONDITION } from '../condition.ts';
 import { COMMUNICATION } from '../documents.ts';
 

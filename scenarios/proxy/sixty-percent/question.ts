@@ -1,7 +1,6 @@
 /** A share of the workers: how many are that, and how often is it reached? */
 import type { Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { messagesOf } from '../moments.ts';
 
 const acts = { kind: 'begin', node: 'master', type: 'on_update' } as const;

@@ -1,5 +1,4 @@
 /** A master that acts when enough of its workers have answered; each answers once. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { EventWritten } from '../../../sim-core/conditions/condition.ts';
 import type { Rules } from '../../../sim-core/conditions/register-table.ts';
@@ -14,7 +13,7 @@ import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatchi
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
 import type { Built, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { clusterOf, namesOf, peersOf } from '../cluster.ts';
 import { askedIn, conditionIn } from '../condition.ts';
 import { ONLINE, orderly, tasksTo } from '../orders.ts';
@@ -56,8 +55,7 @@ export const scenario: Scenario = {
 };
 
 function built(variant: string, count: number, texts: Texts): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const workers = namesOf(way.workers ?? count);
   const tasks = workers.map((name) => [name, 'train'] as const);
   const first = iscatter({ tag: 'train', destination_payload_list: tasks });

@@ -1,8 +1,7 @@
 /** All sleep for 3 s, so that all are there; and none of them is. */
 import { ALL_ASK, WAITS_FOR_EVER } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { BROADCAST_IS_MISSED } from '../../../sim-core/protocols/maro/process-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { SOURCE } from '../documents.ts';
 
 const right = { 'broadcast-is-missed': holds, 'waits-for-ever': holds, 'all-ask': holds };

@@ -1,7 +1,6 @@
 /** All have slept, so that all are there: who hears the first message? */
 import { apart, timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const WORKERS = ['worker_1', 'worker_2'];
 

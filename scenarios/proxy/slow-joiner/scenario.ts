@@ -1,5 +1,4 @@
 /** A master that broadcasts as soon as it takes its workers to be there. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds, type Micros } from '../../../sim-core/base/time.ts';
 import type { Part } from '../../../sim-core/kernel/part.ts';
 import { allAsk, waitsForEver } from '../../../sim-core/protocols/maro/call-claims.ts';
@@ -10,7 +9,7 @@ import { inOrder, rests } from '../../../sim-core/protocols/maro/programs/in-ord
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import type { Claim } from '../../../sim-core/checkers/claim.ts';
 import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
 import { clusterOf, MASTER, namesOf } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -77,8 +76,7 @@ function greetingOnly(variant: string): Smallest {
 
 /** @param spread all start within this time */
 function built(variant: string, spread: Micros): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to begin: ${variant}`);
+  const way = lookUp(WAYS, variant);
   const starts = { low: 0, high: spread };
   const master: Part = way.greets
     ? greeting({ starts, workers: WORKERS.length, tells: () => broadcast(news) })

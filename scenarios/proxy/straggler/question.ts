@@ -1,8 +1,7 @@
 /** Two of three answers are enough for a round: what becomes of the third? */
 import { timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { bodyOf, messagesOf } from '../moments.ts';
 
 export const question: Question = {

@@ -1,5 +1,4 @@
 /** Rounds, of which each is over when two of three workers have answered. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { PartCall } from '../../../sim-core/kernel/effects.ts';
 import {
@@ -12,7 +11,7 @@ import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatchi
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { clusterOf, MASTER, namesOf, peersOf } from '../cluster.ts';
 import { ONLINE, orderly, tasksTo } from '../orders.ts';
 import { lesson } from './lesson.ts';
@@ -41,8 +40,7 @@ export const scenario: Scenario = {
 };
 
 function built(variant: string, rounds: number): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const workers = namesOf(3);
   const tagOf = (round: number) => (way.tags ? `update.${round}` : 'update');
   const all = Array.from({ length: rounds }, (_, place) => place + 1);

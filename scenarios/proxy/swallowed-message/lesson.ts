@@ -4,8 +4,7 @@ import {
   ARRIVED_AND_NEVER_HANDLED,
   WAITS_FOR_EVER,
 } from '../../../sim-core/protocols/maro/call-claim-words.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { COMMUNICATION } from '../documents.ts';
 
 const right = {

@@ -1,7 +1,6 @@
 /** A message comes while the master waits for another one. */
 import { timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const checksIn = { kind: 'deliver', node: 'master', type: 'check_in' } as const;
 const asks = { kind: 'send', node: 'master', type: 'question' } as const;

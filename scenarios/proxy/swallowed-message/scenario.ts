@@ -1,7 +1,6 @@
 /**
  * A master that asks something while it handles an update, and a worker that checks in meanwhile.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { PartCall } from '../../../sim-core/kernel/effects.ts';
 import { handlerIsCalled } from '../../../sim-core/protocols/maro/batch-claims.ts';
@@ -15,7 +14,7 @@ import { inOrder, rests } from '../../../sim-core/protocols/maro/programs/in-ord
 import { serving } from '../../../sim-core/protocols/maro/programs/serving.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { clusterOf, MASTER, namesOf, peersOf } from '../cluster.ts';
 import { ONLINE, orderly } from '../orders.ts';
 import { lesson } from './lesson.ts';
@@ -43,8 +42,7 @@ export const scenario: Scenario = {
  * @param work worker_1 needs about so many milliseconds for its answer
  */
 function built(variant: string, spread: number, work: number): Built {
-  const asksMore = WAYS[variant];
-  assert(asksMore !== undefined, `a way to ask: ${variant}`);
+  const asksMore = lookUp(WAYS, variant);
   const update = isend({ tag: 'update', destination: MASTER, session_type: 'notification' });
   const checkIn = send({ tag: 'check_in', destination: MASTER });
   return {

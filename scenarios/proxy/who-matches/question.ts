@@ -1,6 +1,5 @@
 /** A rule for “worker”, and four names with that word in them. */
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { listed, messagesOf } from '../moments.ts';
 
 const acts = { kind: 'begin', node: 'master', type: 'on_update' } as const;

@@ -1,5 +1,4 @@
 /** A table with rules for three types of peers, whose names have one word in common. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Rules } from '../../../sim-core/conditions/register-table.ts';
 import { handlerIsCalled, strangerCounted } from '../../../sim-core/protocols/maro/batch-claims.ts';
@@ -9,7 +8,7 @@ import { dispatching } from '../../../sim-core/protocols/maro/programs/dispatchi
 import { training } from '../../../sim-core/protocols/maro/programs/training.ts';
 import { registerTable } from '../../../sim-core/protocols/maro/table.machine.ts';
 import type { Built, Scenario, Texts } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { MASTER } from '../cluster.ts';
 import { conditionIn } from '../condition.ts';
 import { ONLINE, orderly } from '../orders.ts';
@@ -40,8 +39,7 @@ export const scenario: Scenario = {
 
 /** @param updates of each worker; the others send one */
 function built(variant: string, texts: Texts, updates: number): Built {
-  const sources = SOURCES[variant];
-  assert(sources !== undefined, `a way to match: ${variant}`);
+  const sources = lookUp(SOURCES, variant);
   const names = Object.entries(PEERS).flatMap(([type, all]) =>
     all.map((name) => [type, name] as const),
   );

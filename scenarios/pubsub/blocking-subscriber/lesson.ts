@@ -4,8 +4,7 @@ import {
   HEARTBEAT_NOT_SENT,
   SHUTDOWN_HANGS,
 } from '../../../sim-core/protocols/pubsub/health-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose } from '../../vocabulary.ts';
+import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const fine = { 'heartbeat-not-sent': holds, 'shutdown-hangs': holds, 'last-is-heard': holds };
 

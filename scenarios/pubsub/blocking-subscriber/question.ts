@@ -1,8 +1,7 @@
 /** When does a subscriber stop that is told to? */
 import { apart, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 /** In microseconds. */
 const AT_ONCE = 1_000;

@@ -1,5 +1,4 @@
 /** A subscriber that has more to do; the variants differ in where it blocks, and for how long. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { lastIsHeard } from '../../../sim-core/protocols/pubsub/claims.ts';
 import {
@@ -13,7 +12,7 @@ import {
   type Listening,
 } from '../../../sim-core/protocols/pubsub/index.ts';
 import type { Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, prose } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -28,8 +27,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build(variant, parameters) {
-    const listening = WAYS[variant];
-    assert(listening !== undefined, `a way to build ${variant}`);
+    const listening = lookUp(WAYS, variant);
     const handshake = { by: 'subscriptions' } as const;
     const news = parameters['news'] ?? 0;
     // On a busy day it ends shortly before the last message.

@@ -5,8 +5,7 @@ import {
   NOTHING_LEFT_OUT,
   PUBLISHING_BEGINS,
 } from '../../../sim-core/protocols/pubsub/claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const heard = {
   'first-messages-missed': holds,

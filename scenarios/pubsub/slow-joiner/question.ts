@@ -6,8 +6,7 @@ import {
   timeFrom,
   type Played,
 } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
   stop: (run) => run.first({ kind: 'timerFired', type: 'start' }) ?? run.first({ kind: 'begin' }),

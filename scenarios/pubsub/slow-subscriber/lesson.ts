@@ -8,8 +8,7 @@ import {
   SLOW_READER_HAS_GAPS,
 } from '../../../sim-core/protocols/pubsub/queue-claim-words.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose } from '../../vocabulary.ts';
+import { breaks, holds, prose, type Lesson } from '../../vocabulary.ts';
 
 const fine = {
   'slow-reader-has-gaps': holds,

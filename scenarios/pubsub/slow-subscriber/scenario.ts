@@ -1,5 +1,4 @@
 /** A node that publishes, a fast subscriber and a slow one; the variants differ in what is full. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import { publisher, subscriber, type Handshake } from '../../../sim-core/protocols/pubsub/index.ts';
 import {
@@ -14,7 +13,7 @@ import {
   publishingTook,
 } from '../../../sim-core/protocols/pubsub/queue-claims.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -64,8 +63,7 @@ export const scenario: Scenario = {
 };
 
 function built(variant: string, { subscribers, news, gap, mark, work }: Size): Built {
-  const sends = WAYS[variant];
-  assert(sends !== undefined, `a way to build ${variant}`);
+  const sends = lookUp(WAYS, variant);
   const onCredit = sends === 'on credit';
   const queue = onCredit ? {} : { sndhwm: mark, rcvhwm: mark };
   const common = { publisher: 'P', reports: 'never', start: 0, socket: queue } as const;

@@ -1,6 +1,5 @@
 /** Can B see in the database that A is at work? */
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const WHY: Readonly<Record<string, string>> = {
   'look-for-the-table': prose`A has not committed yet, and until then only A can see its table. So B

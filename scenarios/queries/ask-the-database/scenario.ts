@@ -1,5 +1,4 @@
 /** Where is it written that a table is being made? The variants try the database and Redis. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
@@ -17,7 +16,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/index.ts';
 import { postgres } from '../../../sim-core/protocols/postgres/index.ts';
 import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, prose, within } from '../../vocabulary.ts';
+import { claimsOf, inStates, lookUp, prose, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { DATABASE, forSeconds, REDIS, ROOM, smallest } from '../flowkit.ts';
@@ -58,8 +57,7 @@ function unsafe(variant: string): Smallest {
 }
 
 function build(variant: string): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { by, dies } = way;
   const isInRedis = by === 'a key';
   const how = {

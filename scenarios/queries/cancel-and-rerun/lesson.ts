@@ -4,8 +4,7 @@ import {
   FAILED_THOUGH_THERE,
   OLD_OWNER_ENDS_NEW_RUN,
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
 
 const SPARED = 'A had finished when B wanted to cancel its run.';

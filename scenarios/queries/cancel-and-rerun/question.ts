@@ -1,7 +1,6 @@
 /** A’s run is cancelled, B’s run is on: whose word counts? */
 import { saidIn, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { longApart } from '../long-apart.ts';
 
 const STATES = ['completed', 'errored', 'cancelled'];

@@ -1,5 +1,4 @@
 /** A run is cancelled and begun again elsewhere, while its first owner works on. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
@@ -10,7 +9,7 @@ import {
   oldOwnerEndsNewRun,
 } from '../../../sim-core/protocols/flowkit/state-claims.ts';
 import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates } from '../../vocabulary.ts';
+import { claimsOf, inStates, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { DATABASE, flowKit, forSeconds, LOOKS_ONCE, REDIS, ROOM, step } from '../flowkit.ts';
@@ -26,8 +25,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string): Built {
-  const isNumbered = IS_NUMBERED[variant];
-  assert(isNumbered !== undefined, `a way to build ${variant}`);
+  const isNumbered = lookUp(IS_NUMBERED, variant);
   const queries = { Q: query(forSeconds(2, 3)) };
   const how = { queries, ifNotExists: isNumbered };
   return {

@@ -5,8 +5,7 @@ import {
   PAID_TWICE,
   RETURNED_WITHOUT_RESULT,
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
 
 export const lesson: Lesson = {

@@ -1,8 +1,7 @@
 /** Can a query be neither running nor queued? */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { earlierOf } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { longApart } from '../long-apart.ts';
 
 const BEGINS: Pattern = {

@@ -1,5 +1,4 @@
 /** Some who need a result, just when its query begins; the variants differ in how they look. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { seconds } from '../../../sim-core/base/time.ts';
 import {
   aResultIsThere,
@@ -9,7 +8,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query } from '../../../sim-core/protocols/flowkit/index.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { answersAtOnce, flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -34,8 +33,7 @@ export const scenario: Scenario = {
 
 /** Each asks when D is about to begin: the pool’s only thread is busy for a second before. */
 function build(variant: string, askers: readonly string[]): Built {
-  const reads = READS[variant];
-  assert(reads !== undefined, `a way to build ${variant}`);
+  const reads = lookUp(READS, variant);
   const queries = { P: query(forSeconds(1)), D: query(forSeconds(2, 3)) };
   const asking = askers.map((name) => [name, [step('get', 'D', 1000, 1040)]] as const);
   const users = {

@@ -1,7 +1,6 @@
 /** B reads a table that a cleaner wants to drop. */
 import { timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { longApart } from '../long-apart.ts';
 
 export const question: Question = {

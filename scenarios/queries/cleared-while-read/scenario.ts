@@ -1,5 +1,4 @@
 /** A result is cleared while a query reads it, and that query has to ask about it once more. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { seconds } from '../../../sim-core/base/time.ts';
 import {
   aResultIsThere,
@@ -8,7 +7,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query } from '../../../sim-core/protocols/flowkit/index.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { answersAtOnce, flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
@@ -26,8 +25,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string): Built {
-  const buildsAgain = BUILDS_AGAIN[variant];
-  assert(buildsAgain !== undefined, `a way to build ${variant}`);
+  const buildsAgain = lookUp(BUILDS_AGAIN, variant);
   const queries = { A: query(forSeconds(1)), B: query(forSeconds(1, 2), 'A') };
   const users = {
     analyst: [step('store', 'B', 0, 100)],

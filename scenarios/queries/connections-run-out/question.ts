@@ -1,7 +1,6 @@
 /** Jobs that share a few connections, and need a second one to finish. */
 import type { Played } from '../../../sim-core/run/played.ts';
-import type { Answer, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 const JOBS = 3;
 const CONNECTION = { resource: 'a connection of A' };

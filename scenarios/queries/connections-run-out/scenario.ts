@@ -1,5 +1,4 @@
 /** Jobs that need a second connection to finish, and a pool that has no more. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { seconds } from '../../../sim-core/base/time.ts';
 import {
   aResultIsThere,
@@ -8,7 +7,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query, type FlowMachineOptions } from '../../../sim-core/protocols/flowkit/index.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { answersAtOnce, flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
@@ -37,8 +36,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const queries = Object.fromEntries(JOBS.map((name) => [name, query(forSeconds(2, 3))]));
   const users = {
     analyst: JOBS.map((name) => step('store', name, 10, 50)),

@@ -1,7 +1,6 @@
 /** How long does the list say that a dead process is at work? */
 import { saidIn } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { longApart } from '../long-apart.ts';
 
 const DIES = { kind: 'crash', node: 'A' } as const;

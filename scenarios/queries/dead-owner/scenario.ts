@@ -1,5 +1,4 @@
 /** A dies while it executes Q, and comes back; B executes P, and somebody waits for Q. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { crash, pause, restart, resume } from '../../../sim-core/network/faults.ts';
@@ -11,7 +10,7 @@ import {
 import { flowRedis, query } from '../../../sim-core/protocols/flowkit/index.ts';
 import { oldOwnerEndsNewRun } from '../../../sim-core/protocols/flowkit/state-claims.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { flowKit, forSeconds, REDIS, ROOM, step } from '../flowkit.ts';
@@ -32,8 +31,7 @@ const WAYS: Readonly<Record<string, Way>> = {
 export const scenario: Scenario = { lesson, question, build, whyNoSmallest };
 
 function build(variant: string): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { tidies, lease } = way;
   const isNumbered = lease !== null;
   const queries = { Q: query(forSeconds(2, 3)), P: query(forSeconds(5, 6)) };

@@ -5,8 +5,7 @@ import {
   IS_ACCEPTED,
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { CLIENT_HAS_THE_RESULT } from '../../../sim-core/protocols/flowkit/http-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose } from '../../vocabulary.ts';
+import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
 
 const lost: Beat = {

@@ -1,6 +1,5 @@
 /** A query failed by bad luck: does it get a second chance? */
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const AGAIN = { kind: 'begin', node: 'C', type: 'run', nth: 2 } as const;
 

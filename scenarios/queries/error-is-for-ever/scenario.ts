@@ -1,5 +1,4 @@
 /** A process loses its connection to the database, once, while it runs the query. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { errorForAResult, isAccepted } from '../../../sim-core/protocols/flowkit/claims.ts';
@@ -8,7 +7,7 @@ import { flowApi, query } from '../../../sim-core/protocols/flowkit/index.ts';
 import { NEVER_RUN_AGAIN } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { acceptedAndNeverRun } from '../../../sim-core/protocols/flowkit/state-claims.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, prose, within } from '../../vocabulary.ts';
+import { claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { DATABASE, flowKit, forSeconds, ROOM } from '../flowkit.ts';
@@ -28,8 +27,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string): Built {
-  const retriesFailed = RETRIES_FAILED[variant];
-  assert(retriesFailed !== undefined, `a way to build ${variant}`);
+  const retriesFailed = lookUp(RETRIES_FAILED, variant);
   const queries = { Q: query(forSeconds(2, 3)) };
   return {
     nodes: [

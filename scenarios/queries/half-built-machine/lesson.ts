@@ -4,8 +4,7 @@ import {
   IS_ACCEPTED,
   TWO_OWNERS,
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
 
 export const lesson: Lesson = {

@@ -1,7 +1,6 @@
 /** Two processes and a new query, whose entry is not written in one go. */
 import type { Played } from '../../../sim-core/run/played.ts';
-import type { Answer, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Answer, type Question } from '../../vocabulary.ts';
 import { longApart } from '../long-apart.ts';
 
 export const question: Question = {

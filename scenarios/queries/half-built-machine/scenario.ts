@@ -1,5 +1,4 @@
 /** A looks at a new query, and B stores it meanwhile. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { seconds } from '../../../sim-core/base/time.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
@@ -10,7 +9,7 @@ import {
   twoOwners,
 } from '../../../sim-core/protocols/flowkit/state-claims.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
 import { answersAtOnce, flowKit, forSeconds, LOOKS_ONCE, REDIS, smallest } from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -43,8 +42,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { order, dies } = way;
   const queries = { Q: query(forSeconds(1, 2)) };
   const look = { query: 'Q', does: 'look', order, rest: within(0, 20) } as const;

@@ -1,7 +1,6 @@
 /** A query waits for a thread, and a second user needs it. */
 import { saidIn, timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { longApart } from '../long-apart.ts';
 
 export const question: Question = {

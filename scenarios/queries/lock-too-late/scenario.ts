@@ -1,5 +1,4 @@
 /** Four queries for a pool of three; the variants differ in who says that a query is queued. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { seconds } from '../../../sim-core/base/time.ts';
 import {
   aResultIsThere,
@@ -9,7 +8,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query } from '../../../sim-core/protocols/flowkit/index.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { answersAtOnce, flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -34,8 +33,7 @@ export const scenario: Scenario = {
 
 /** @param names one more than there are threads */
 function build(variant: string, names: readonly string[]): Built {
-  const queues = SAYS[variant];
-  assert(queues !== undefined, `a way to build ${variant}`);
+  const queues = lookUp(SAYS, variant);
   const queries = Object.fromEntries(names.map((name) => [name, query(forSeconds(1, 4))]));
   const users = {
     analyst: names.map((name) => step('store', name, 10, 20)),

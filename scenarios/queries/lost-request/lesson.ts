@@ -5,8 +5,7 @@ import {
   WAITS_FOR_EVER,
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { CLIENT_HAS_THE_RESULT } from '../../../sim-core/protocols/flowkit/http-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DECISION } from '../documents.ts';
 
 const down: Beat = {

@@ -1,7 +1,6 @@
 /** A server restarts when it is asked. */
 import { earlierOf, type Played } from '../../../sim-core/run/played.ts';
-import type { Answer, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 const DIES = { kind: 'crash', node: 'A' } as const;
 const ASKS = { kind: 'begin', node: 'C', type: 'run' } as const;

@@ -1,5 +1,4 @@
 /** The result of Q is there. A client asks for it, and FlowMachine restarts. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
@@ -11,7 +10,7 @@ import {
 import { clientHasTheResult } from '../../../sim-core/protocols/flowkit/http-claims.ts';
 import { flowApi, flowBroker, query } from '../../../sim-core/protocols/flowkit/index.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, prose, within } from '../../vocabulary.ts';
+import { claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
 import { flowKit, forSeconds, ROOM, step } from '../flowkit.ts';
 import { API, client } from '../http.ts';
 import { lesson } from './lesson.ts';
@@ -42,8 +41,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { down, asksAgain } = way;
   const hasBroker = asksAgain === 'a broker';
   const patience = asksAgain === 'FlowAPI' ? { patience: PATIENCE } : {};

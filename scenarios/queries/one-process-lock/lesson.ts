@@ -4,8 +4,7 @@ import {
   PAID_TWICE,
   WAITS_FOR_EVER,
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DECISION } from '../documents.ts';
 
 const fine = { 'paid-twice': holds, 'waits-for-ever': holds, 'a-result-is-there': holds };

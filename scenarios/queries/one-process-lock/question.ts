@@ -1,7 +1,6 @@
 /** What becomes of the second user who wants the same result? */
 import { timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { longApart } from '../long-apart.ts';
 
 const EXECUTED = { kind: 'fact', type: 'executed' } as const;

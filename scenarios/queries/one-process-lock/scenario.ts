@@ -1,5 +1,4 @@
 /** Two want one result; the variants differ in what keeps them from paying for it twice. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { seconds } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
 import {
@@ -15,7 +14,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/index.ts';
 import { postgres } from '../../../sim-core/protocols/postgres/index.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, within } from '../../vocabulary.ts';
+import { claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
 import { answersAtOnce, DATABASE, flowKit, forSeconds, ROOM, smallest, step } from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -61,8 +60,7 @@ const FIRST = within(0, 100);
 const SECOND = within(200, 4000);
 
 function withLocks(variant: string): readonly NodeSpec[] {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { processes, ...claiming } = way;
   const how = { ...claiming, query: 'Q', takes: query(TAKES).takes, database: DATABASE };
   const machines: readonly NodeSpec[] =

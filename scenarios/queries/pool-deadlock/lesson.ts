@@ -5,8 +5,7 @@ import {
   IS_ACCEPTED,
   PAID_TWICE,
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
 
 const stuck: Beat = {

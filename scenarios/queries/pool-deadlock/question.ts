@@ -1,8 +1,7 @@
 /** All threads may be taken by queries that need another one. */
 import { count } from '../../../sim-core/base/numbers-in-words.ts';
 import { saidIn, type Played } from '../../../sim-core/run/played.ts';
-import type { Answer, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 const THREAD = { resource: 'a thread of A' };
 

@@ -1,5 +1,4 @@
 /** Queries that need one other, and a pool with few threads. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { seconds } from '../../../sim-core/base/time.ts';
 import {
   aResultIsThere,
@@ -9,7 +8,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query, type Queries } from '../../../sim-core/protocols/flowkit/index.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { flowKit, forSeconds, looksOnce, ROOM, smallest, step } from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -40,8 +39,7 @@ export const scenario: Scenario = {
 
 /** @param names of queries that need D; the last of them is for one more thread */
 function build(variant: string, threads: number, all: readonly string[]): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { more, stores } = way;
   const names = all.slice(0, 2 + more);
   const needing = names.map((name) => [name, query(forSeconds(1, 2), 'D')] as const);

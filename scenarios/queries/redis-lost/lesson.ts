@@ -5,8 +5,7 @@ import {
   PAID_TWICE,
   TWO_OWNERS,
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DECISION } from '../documents.ts';
 
 const emptied: Beat = {

@@ -1,7 +1,6 @@
 /** The list of who does what is lost, and B wants what A is working on. */
 import { timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { longApart } from '../long-apart.ts';
 
 const LOST = { kind: 'crash', node: 'Redis' } as const;

@@ -1,5 +1,4 @@
 /** A works on Q when Redis loses what it had; B wants Q as well. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
 import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -12,7 +11,7 @@ import {
 import { flowRedis, query, type Step } from '../../../sim-core/protocols/flowkit/index.ts';
 import { twoOwners } from '../../../sim-core/protocols/flowkit/state-claims.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, prose } from '../../vocabulary.ts';
+import { claimsOf, lookUp, prose } from '../../vocabulary.ts';
 import { flowKit, forSeconds, REDIS, ROOM, step } from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -64,8 +63,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { script, takes, colleague, operator, hasCopy = false } = way;
   const queries = { Q: query(forSeconds(...takes)), R: query(forSeconds(0.2)) };
   const servers = hasCopy ? { redisCopy: COPY } : {};

@@ -5,8 +5,7 @@ import {
   PAID_TWICE,
   WAITS_FOR_EVER,
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose } from '../../vocabulary.ts';
+import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DECISION } from '../documents.ts';
 
 const twice: Beat = {

@@ -1,6 +1,5 @@
 /** Five want one result: how much work is that? */
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 /** How often the query may run: for all, for each process, for each user. */
 const TIMES = [1, 2, 5];

@@ -5,8 +5,7 @@ import {
   UNKNOWN_TO_THE_OTHER_BACKEND,
   TWO_JOBS,
 } from '../../../sim-core/protocols/flowkit/http-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DECISION } from '../documents.ts';
 
 const accepted: Beat = {

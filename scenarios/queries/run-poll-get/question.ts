@@ -1,7 +1,6 @@
 /** Who can say how far a query is? */
 import { saidIn } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const ASKS = { kind: 'begin', node: 'C', type: 'get' } as const;
 

@@ -1,5 +1,4 @@
 /** A query over HTTP, from `run` to `get`, with one process behind FlowAPI or two. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { seconds } from '../../../sim-core/base/time.ts';
 import { isAccepted, paidTwice } from '../../../sim-core/protocols/flowkit/claims.ts';
 import {
@@ -9,7 +8,7 @@ import {
 } from '../../../sim-core/protocols/flowkit/http-claims.ts';
 import { flowApi, query } from '../../../sim-core/protocols/flowkit/index.ts';
 import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, within } from '../../vocabulary.ts';
+import { claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
 import { flowKit, forSeconds, LOOKS_ONCE, ROOM } from '../flowkit.ts';
 import { API, client } from '../http.ts';
 import { lesson } from './lesson.ts';
@@ -31,8 +30,7 @@ const WAYS: Readonly<Record<string, Way>> = {
 export const scenario: Scenario = { lesson, question, build, smallest };
 
 function build(variant: string): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { clients, machines, isKeptInProcess } = way;
   const machine = {
     ...{ queries: { Q: query(forSeconds(2, 3)) }, users: {}, serves: true, isKeptInProcess },

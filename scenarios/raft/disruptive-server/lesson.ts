@@ -1,11 +1,10 @@
 /** One server that hears no leader, and three attempts to keep it from deposing the others'. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   A_COMMAND_COMMITS,
   HEALTHY_LEADER_DEPOSED,
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftThesis, safe } from '../safe.ts';
 
 const walled = { kind: 'partition' } as const;

@@ -1,7 +1,6 @@
 /** S3 has heard no leader for a while. Who leads once the others hear from it? */
 import type { Played } from '../../../sim-core/run/played.ts';
-import type { HowOften, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 
 const REMOVED = { kind: 'end', node: 'O' } as const;
 const BACK = { kind: 'heal' } as const;

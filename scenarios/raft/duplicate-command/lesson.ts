@@ -1,12 +1,11 @@
 /** A command that is sent twice because its answer was lost, and a lock held by oneself. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   A_COMMAND_COMMITS,
   APPLIED_TWICE,
   REFUSED_BY_OWN_LOCK,
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftPaper, safe } from '../safe.ts';
 
 const lost = { kind: 'lose', type: 'ClientReply', data: { status: 'OK' } } as const;

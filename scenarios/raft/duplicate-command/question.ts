@@ -1,6 +1,5 @@
 /** A command whose answer was lost is sent again. How often is it carried out? */
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const OK = { status: 'OK' };
 const COMMANDS = 6;

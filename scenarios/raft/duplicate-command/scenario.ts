@@ -1,5 +1,4 @@
 /** A client takes a lock and gives it back, over a network that loses some of what it is told. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
@@ -10,7 +9,7 @@ import {
 import { aCommandCommits } from '../../../sim-core/protocols/raft/claims/commit-claims.ts';
 import { lock, raftClient, raftServer } from '../../../sim-core/protocols/raft/index.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { datagrams, losses, serversNamed, USUAL_TIMES } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -30,8 +29,7 @@ const ONE_IN = 10;
 export const scenario: Scenario = { lesson, question, build, smallest };
 
 function build(variant: string, parameters: Parameters): Built {
-  const sessions = SESSIONS[variant];
-  assert(sessions !== undefined, `a way to build ${variant}`);
+  const sessions = lookUp(SESSIONS, variant);
   const servers = serversNamed(3);
   const options = { ...USUAL_TIMES, servers, machine: lock(), sessions };
   const { patience = USUAL, lost = ONE_IN } = parameters;

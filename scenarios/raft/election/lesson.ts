@@ -1,5 +1,4 @@
 /** Terms, votes, and the vote that is split. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   ELECTIONS_ARE_HELD,
   NO_LEADER,
@@ -7,7 +6,7 @@ import {
   SAFETY,
   SPLIT_VOTE,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftPaper, safe } from '../safe.ts';
 
 const stands: readonly Beat[] = [

@@ -1,7 +1,6 @@
 /** The first to ask for votes: does it win? */
 import { apart, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const FIRST = { term: 1 };
 

@@ -1,5 +1,4 @@
 /** Servers and nothing else: how long it takes until one of them leads, if ever. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { electionSafety, safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
@@ -11,7 +10,7 @@ import {
 } from '../../../sim-core/protocols/raft/claims/election-claims.ts';
 import { raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, prose } from '../../vocabulary.ts';
+import { claimsOf, lookUp, prose } from '../../vocabulary.ts';
 import { datagrams, serversNamed } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -34,8 +33,7 @@ const CLUSTERS: Readonly<Record<string, Cluster>> = {
 export const scenario: Scenario = { lesson, question, build, smallest, whyNoSmallest };
 
 function build(variant: string, parameters: Parameters): Built {
-  const cluster = CLUSTERS[variant];
-  assert(cluster !== undefined, `a way to build ${variant}`);
+  const cluster = lookUp(CLUSTERS, variant);
   const { travel = 20, spread = 0, longer = 0 } = parameters;
   const low = cluster.timeouts.low + longer;
   const high = cluster.timeouts.high + longer + spread;

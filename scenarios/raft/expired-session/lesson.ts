@@ -1,12 +1,11 @@
 /** Servers that forget a client, and what they make of its last command. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   A_COMMAND_COMMITS,
   APPLIED_TWICE,
   SAFETY,
   SAME_LOG_OTHER_STATE,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftThesis, safe } from '../safe.ts';
 
 const cutOff = { kind: 'partition' } as const;

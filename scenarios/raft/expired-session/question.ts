@@ -1,8 +1,7 @@
 /** A's command comes a second time, after a long silence. How often does it count? */
 import { apart, earlierOf, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const CARRIED_OUT = { kind: 'fact', type: 'executed', data: { request: 'A#1' } } as const;
 const AGAIN = {

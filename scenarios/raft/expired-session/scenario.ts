@@ -3,7 +3,6 @@
  * Meanwhile B’s reads go on, and with them the clock of the log. S3 restarts. The variants are how
  * long the servers remember A.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
@@ -19,7 +18,7 @@ import {
 } from '../../../sim-core/protocols/raft/index.ts';
 import { sameLogOtherState } from '../../../sim-core/protocols/raft/claims/state-claims.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, within } from '../../vocabulary.ts';
+import { claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { datagrams, serversNamed, USUAL_TIMES } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -42,8 +41,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const mistake = MISTAKES[variant];
-  assert(mistake !== undefined, `a way to build ${variant}`);
+  const mistake = lookUp(MISTAKES, variant);
   const { away = 700, timeout = 500 } = parameters;
   const servers = serversNamed(3);
   const options: RaftOptions = {

@@ -1,8 +1,7 @@
 /** An entry is on three of five servers. Is it safe? */
 import type { Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { deletionsOf, logsIn, serversWith, spreadsIn, type Entry, type Spread } from '../logs.ts';
 
 /** Of five. */

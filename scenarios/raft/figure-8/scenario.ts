@@ -2,7 +2,6 @@
  * Five servers under a nemesis: each new leader reaches only some of the others, and dies. That is
  * what makes the leaders of Figure 8, one after the other, without a script that lists them.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -19,7 +18,7 @@ import {
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
 import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, drop } from '../../vocabulary.ts';
+import { claimsOf, drop, lookUp } from '../../vocabulary.ts';
 import { datagrams, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -46,8 +45,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string): Built {
-  const rules = RULES[variant];
-  assert(rules !== undefined, `a way to build ${variant}`);
+  const rules = lookUp(RULES, variant);
   const servers = serversNamed(5);
   const options = { ...USUAL_TIMES, servers, machine: register(), ...rules };
   const client = {

@@ -1,13 +1,12 @@
 /** A vote that was not on the disk. */
 import { ratio } from '../../../sim-core/base/integers.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   A_COMMAND_COMMITS,
   ONE_LEADER,
   SAFETY,
   TWO_LEADERS_IN_A_TERM,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftPaper, safe } from '../safe.ts';
 
 const granted = { kind: 'send', type: 'RequestVoteReply', data: { voteGranted: true } } as const;

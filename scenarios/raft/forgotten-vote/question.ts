@@ -1,7 +1,6 @@
 /** A server votes, dies, and is back at once. Does its vote still count? */
 import { saidIn } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const VOTE = { kind: 'send', type: 'RequestVoteReply', data: { voteGranted: true } } as const;
 

@@ -1,5 +1,4 @@
 /** Three servers whose timers are close together. Each voter dies right after its vote is sent. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
@@ -12,7 +11,7 @@ import {
 } from '../../../sim-core/protocols/raft/claims/election-claims.ts';
 import { raftClient, raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { datagrams, serversNamed, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -25,8 +24,7 @@ const DEATHS = 20;
 export const scenario: Scenario = { lesson, question, build, smallest };
 
 function build(variant: string, parameters: Parameters): Built {
-  const persistsVotes = PERSISTS[variant];
-  assert(persistsVotes !== undefined, `a way to build ${variant}`);
+  const persistsVotes = lookUp(PERSISTS, variant);
   const servers = serversNamed(3);
   const electionTimeout = { low: ms(150), high: ms(160) };
   const options = {

@@ -6,8 +6,7 @@ import {
   SAFETY,
   STILL_ANSWERS,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose } from '../../vocabulary.ts';
+import { breaks, holds, prose, type Lesson } from '../../vocabulary.ts';
 import { raftThesis, safe } from '../safe.ts';
 
 const restarts = { kind: 'crash', node: 'S1' } as const;

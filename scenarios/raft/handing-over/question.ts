@@ -1,7 +1,6 @@
 /** A leader is about to restart. What does that mean for its client? */
 import { apart, earlierOf, violationIn, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
   stop: updateOf,

@@ -2,7 +2,6 @@
  * S1 leads, and has to restart, while a client gives one command after the other. The variants
  * differ in whether an operator has S1 hand over to S2 first.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
 import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -18,7 +17,7 @@ import {
 } from '../../../sim-core/protocols/raft/claims/handover-claims.ts';
 import { counter, raftClient, raftServer } from '../../../sim-core/protocols/raft/index.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, within } from '../../vocabulary.ts';
+import { claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { datagrams, FOR_EVER, serversNamed, USUAL_TIMES } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -52,8 +51,7 @@ const WAYS: Readonly<Record<string, Way>> = {
 export const scenario: Scenario = { lesson, question, build, smallest };
 
 function build(variant: string, parameters: Parameters): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const down = ms(parameters['down'] ?? 600);
   const options = { ...USUAL_TIMES, servers: SERVERS, machine: counter(), transfers: true };
   const first = { ...options, electionTimeout: within(130, 140) };

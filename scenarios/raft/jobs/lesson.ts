@@ -6,9 +6,8 @@ import {
   SAFETY,
   STEPS_REDONE,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import { DOCUMENT } from '../../ring/document.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { safe } from '../safe.ts';
 
 const silence: readonly Beat[] = [

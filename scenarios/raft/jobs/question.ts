@@ -1,8 +1,7 @@
 /** One worker falls silent, and another takes over. Where does it begin? */
 import { saidIn } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const CLAIM = { kind: 'begin', node: 'W2', type: 'claim' } as const;
 const STEP = { kind: 'fact', part: 'work', type: 'executed' } as const;

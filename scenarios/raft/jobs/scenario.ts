@@ -2,7 +2,6 @@
  * W1 has a job, and falls silent in the middle of it. The Master gives it up, and W2 gets the job.
  * The variants differ in what the log knows.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -17,7 +16,7 @@ import {
 import { jobs as jobsInTheLog, raftServer } from '../../../sim-core/protocols/raft/index.ts';
 import { master, worker } from '../../../sim-core/protocols/raft/jobs/workers.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, within } from '../../vocabulary.ts';
+import { claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { datagrams, serversNamed, USUAL_TIMES } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -65,8 +64,7 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 function built(variant: string, { servers, steps }: Cluster): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const machine = jobsInTheLog({ fences: way.fences });
   const options = { ...USUAL_TIMES, servers, machine };
   const first = { ...options, electionTimeout: within(130, 140) };

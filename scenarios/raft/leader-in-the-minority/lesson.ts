@@ -1,5 +1,4 @@
 /** A leader that does not know it has lost its majority, and what its client is told. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   A_COMMAND_COMMITS,
   COMMITTED_WHILE_WALLED_OFF,
@@ -8,7 +7,7 @@ import {
   ITS_CLIENT_WAS_NOT_TOLD_OK,
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import { breaks, holds, prose } from '../../vocabulary.ts';
+import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftThesis, safe } from '../safe.ts';
 
 const walled = { kind: 'partition' } as const;

@@ -1,7 +1,6 @@
 /** A leader behind a wall, with too few others. What does it say to its client? */
 import { apart } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
   stop: { kind: 'begin', node: 'A', nth: 2 },

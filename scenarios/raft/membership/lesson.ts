@@ -1,12 +1,11 @@
 /** Two leaders that each remove a server, one of them the other. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   A_COMMAND_COMMITS,
   COMMITTED_ENTRY_OVERWRITTEN,
   COMMITTED_ON_BOTH_SIDES,
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftThesis, safe } from '../safe.ts';
 
 const secondWall = { kind: 'partition', nth: 2 } as const;

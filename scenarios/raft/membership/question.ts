@@ -1,7 +1,6 @@
 /** Two leaders remove each other, and a wall stands between them. Who can go on? */
 import type { Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const WALL = { kind: 'partition', nth: 2 } as const;
 

@@ -5,7 +5,6 @@
  *     S1 | S2 S3 S4      S1 leads, and removes S2. S2 is elected, by S3 and S4.
  *     S1 S4 | S2 S3      S2 removes S1. S4 has not heard from S2 yet, and votes for S1.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -24,7 +23,7 @@ import {
 } from '../../../sim-core/protocols/raft/index.ts';
 import { committedOnBothSides } from '../../../sim-core/protocols/raft/claims/membership-claims.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, prose, within } from '../../vocabulary.ts';
+import { claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
 import { datagrams, serversNamed, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -46,8 +45,7 @@ const OTHERS = within(250, 300);
 export const scenario: Scenario = { lesson, question, build, smallest, whyNoSmallest };
 
 function build(variant: string, parameters: Parameters): Built {
-  const changes = CHANGES[variant];
-  assert(changes !== undefined, `a way to build ${variant}`);
+  const changes = lookUp(CHANGES, variant);
   const servers = serversNamed(4);
   const options = { servers, heartbeat: ms(50), machine: register(), changes };
   const asked = { patience: ms(150) };

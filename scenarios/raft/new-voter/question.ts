@@ -1,8 +1,7 @@
 /** A fourth server has just been added, and one of the first three dies. How long does A wait? */
 import { apart, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const DEATH = { kind: 'crash', node: 'S3' } as const;
 

@@ -2,7 +2,6 @@
  * Three servers get a fourth, over a slow connection: it takes a while until it has the log. In the
  * middle of that one of the old servers dies. The variants differ in when the new one may vote.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
@@ -15,7 +14,7 @@ import {
 import { raftClient, raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
 import { nothingCommitsMeanwhile } from '../../../sim-core/protocols/raft/claims/membership-claims.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, within } from '../../vocabulary.ts';
+import { claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { datagrams, serversNamed, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -38,8 +37,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const catchesUp = CATCHES_UP[variant];
-  assert(catchesUp !== undefined, `a way to build ${variant}`);
+  const catchesUp = lookUp(CATCHES_UP, variant);
   const members = serversNamed(3);
   const servers = serversNamed(4);
   const options = {

@@ -1,5 +1,4 @@
 /** Connections between some servers break: leader after leader, or one that can do nothing. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   A_COMMAND_COMMITS,
   COMMITS_WITH_BROKEN_CONNECTIONS,
@@ -8,7 +7,7 @@ import {
   NO_LEADER_LASTS,
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftThesis, safe } from '../safe.ts';
 
 const broken = { kind: 'partition' } as const;

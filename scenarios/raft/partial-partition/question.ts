@@ -1,7 +1,6 @@
 /** Connections between servers have broken, and one of them leads. How does it go on? */
 import { timeFrom, violationIn, type Played } from '../../../sim-core/run/played.ts';
-import type { HowOften, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 
 const BROKEN = { kind: 'partition' } as const;
 const LEADS = { kind: 'fact', type: 'leads' } as const;

@@ -2,7 +2,6 @@
  * Four servers, any of which may lead. Then connections between them break, and stay broken. The
  * variants differ in whether a server that hears a leader votes, and how long a leader leads.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { partition } from '../../../sim-core/network/faults.ts';
@@ -17,7 +16,7 @@ import {
 import { raftClient, raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
 import type { RaftOptions } from '../../../sim-core/protocols/raft/index.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, within } from '../../vocabulary.ts';
+import { claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { datagrams, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -52,8 +51,7 @@ const BREAKS = seconds(1);
 export const scenario: Scenario = { lesson, question, build, smallest };
 
 function build(variant: string, parameters: Parameters): Built {
-  const rules = RULES[variant];
-  assert(rules !== undefined, `a way to build ${variant}`);
+  const rules = lookUp(RULES, variant);
   const servers = serversNamed(4);
   const options = { ...USUAL_TIMES, servers, machine: register(), ...rules };
   const client = {

@@ -1,11 +1,10 @@
 /** An answer to an old question, counted for a new one because both have the same name. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   A_COMMAND_COMMITS,
   READ_OLDER_THAN_ACKNOWLEDGED,
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { safe } from '../safe.ts';
 
 const walled = { kind: 'partition' } as const;

@@ -1,8 +1,7 @@
 /** A read waits at a leader that leads no more. What is its client told when the wall falls? */
 import { saidIn, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const FALLS = { kind: 'heal' } as const;
 const WRITTEN = { kind: 'end', node: 'C', why: 'ok', nth: 2 } as const;

@@ -4,7 +4,6 @@
  * falls. Meanwhile there is a new leader, C writes, B reads, and A asks again, because answers take
  * long to reach it.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
@@ -20,7 +19,7 @@ import {
 } from '../../../sim-core/protocols/raft/index.ts';
 import { readOlderThanAcknowledged } from '../../../sim-core/protocols/raft/claims/read-claims.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, within } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { serversNamed, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -47,8 +46,7 @@ const ANSWERS_A: Pattern = { kind: 'send', node: 'S1', peer: 'A', type: 'ClientR
 export const scenario: Scenario = { lesson, question, build, smallest };
 
 function build(variant: string, { patience = 320 }: Parameters): Built {
-  const rounds = ROUNDS[variant];
-  assert(rounds !== undefined, `a way to build ${variant}`);
+  const rounds = lookUp(ROUNDS, variant);
   const servers = serversNamed(3);
   const options: RaftOptions = {
     ...{ servers, machine: register(), reads: 'readIndex', ...rounds },

@@ -1,12 +1,11 @@
 /** A place in the log that is given out twice, and a client that is told ok for another's write. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   A_COMMAND_COMMITS,
   ANSWERED_FOR_ANOTHER_COMMAND,
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { safe } from '../safe.ts';
 
 const walled = { kind: 'partition' } as const;

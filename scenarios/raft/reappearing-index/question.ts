@@ -1,9 +1,8 @@
 /** Two leaders have each put another write at the same index. Who is told ok? */
 import { looksLike, type Pattern } from '../../../sim-core/kernel/pattern.ts';
 import type { Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const OK_OF_S1: Pattern = {
   ...{ kind: 'send', node: 'S1', type: 'ClientReply' },

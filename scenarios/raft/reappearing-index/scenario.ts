@@ -3,7 +3,6 @@
  * with client B. Leaders begin without an entry of their own, as in Figure 8: so the next entry of
  * both leaders has the same index.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { heal, partition } from '../../../sim-core/network/faults.ts';
@@ -17,7 +16,7 @@ import {
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { datagrams, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -34,8 +33,7 @@ const WALL = ms(390);
 export const scenario: Scenario = { lesson, question, build, smallest };
 
 function build(variant: string, { wall = 400 }: Parameters): Built {
-  const matches = MATCHES[variant];
-  assert(matches !== undefined, `a way to build ${variant}`);
+  const matches = lookUp(MATCHES, variant);
   const servers = serversNamed(3);
   const options = { ...USUAL_TIMES, servers, machine: register(), appendsNoOp: false, ...matches };
   const first = { ...options, electionTimeout: { low: ms(130), high: ms(140) } };

@@ -1,5 +1,4 @@
 /** A server that comes back: with its disk, with an empty one, or as another server. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   A_COMMAND_COMMITS,
   APPLIED_AGAIN,
@@ -8,7 +7,7 @@ import {
   STILL_ANSWERS,
   UNTIL_THE_LOG_IS_BACK,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftThesis, safe } from '../safe.ts';
 
 const gone: Beat = {

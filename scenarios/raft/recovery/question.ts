@@ -1,8 +1,7 @@
 /** A write is on two servers. One of them restarts, the other dies. Who has it in the end? */
 import type { Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { logsIn, serversWith, type Entry } from '../logs.ts';
 
 const RESTART = { kind: 'restart', node: 'S2' } as const;

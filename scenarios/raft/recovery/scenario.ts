@@ -2,7 +2,6 @@
  * S2 dies and comes back, with its disk or with another one, and then S1 dies, which leads. Much of
  * what S1 sends to S3 is lost: so an acknowledged write may be on S1 and S2 alone.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio, type Range } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -25,7 +24,7 @@ import {
   untilTheLogIsBack,
 } from '../../../sim-core/protocols/raft/claims/recovery-measures.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, prose, within } from '../../vocabulary.ts';
+import { claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
 import { datagrams, serversNamed, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -78,8 +77,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const way = RETURNS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(RETURNS, variant);
   const { disk } = way;
   const isReplaced = disk === null;
   const servers = isReplaced ? serversNamed(4) : MEMBERS;

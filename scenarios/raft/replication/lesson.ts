@@ -1,12 +1,11 @@
 /** What an ok is worth, and what n servers buy. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   A_COMMAND_COMMITS,
   COMMITTED_ENTRY_LOST,
   SAFETY,
   STILL_ANSWERS,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftPaper, safe } from '../safe.ts';
 
 const OK = { kind: 'send', type: 'ClientReply', data: { status: 'OK' } } as const;

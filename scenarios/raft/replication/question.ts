@@ -1,7 +1,6 @@
 /** The leader has said ok, and dies. What does the next one have? */
 import { saidIn, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { logsIn, serversWriting } from '../logs.ts';
 
 export const question: Question = {

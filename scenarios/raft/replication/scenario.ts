@@ -2,7 +2,6 @@
  * A leader that has just answered its client reaches only some of the others, and then dies. The
  * variants differ in how many servers must have a command before the client is told ok.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -16,7 +15,7 @@ import {
 import { raftClient, raftServer, register } from '../../../sim-core/protocols/raft/index.ts';
 import type { RaftOptions } from '../../../sim-core/protocols/raft/index.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { datagrams, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -31,8 +30,7 @@ const ACKNOWLEDGE: Readonly<Record<string, NonNullable<RaftOptions['acknowledgeA
 export const scenario: Scenario = { lesson, question, build, smallest };
 
 function build(variant: string, parameters: Parameters): Built {
-  const acknowledgeAfter = ACKNOWLEDGE[variant];
-  assert(acknowledgeAfter !== undefined, `a way to build ${variant}`);
+  const acknowledgeAfter = lookUp(ACKNOWLEDGE, variant);
   const servers = serversNamed(parameters['servers'] ?? 5);
   const deaths = parameters['deaths'] ?? 1;
   const options = { ...USUAL_TIMES, servers, machine: register(), acknowledgeAfter };

@@ -1,5 +1,4 @@
 /** A server comes back and needs entries that the others have thrown away. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   A_COMMAND_COMMITS,
   COMMITTED_ENTRY_LOST,
@@ -7,7 +6,7 @@ import {
   SAME_LOG_OTHER_STATE,
   STILL_ANSWERS,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftPaper, safe } from '../safe.ts';
 
 const back = { kind: 'heal' } as const;

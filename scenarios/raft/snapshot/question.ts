@@ -1,7 +1,6 @@
 /** S3 needs entries that are gone. What is it sent? */
 import { saidIn } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { logsIn } from '../logs.ts';
 
 const AWAY = { kind: 'partition' } as const;

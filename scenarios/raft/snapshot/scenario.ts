@@ -6,7 +6,6 @@
  *     S2  ━━━━━━━━━━━━━━━┈┈┈┈┈┈┈┈┈┈━━━━━━━
  *     S3  ━━━━┈┈┈┈┈┈┈┈┈┈┈━━━━━━━━━━━━━━━━━
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -27,7 +26,7 @@ import {
 } from '../../../sim-core/protocols/raft/index.ts';
 import { sameLogOtherState } from '../../../sim-core/protocols/raft/claims/state-claims.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, prose, within } from '../../vocabulary.ts';
+import { claimsOf, lookUp, prose, within } from '../../vocabulary.ts';
 import { datagrams, serversNamed, USUAL_TIMES } from '../cluster.ts';
 import { smallCluster, SUCCESSION, threeServers } from '../small-cluster.ts';
 import { lesson } from './lesson.ts';
@@ -61,8 +60,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const mistake = MISTAKES[variant];
-  assert(mistake !== undefined, `a way to build ${variant}`);
+  const mistake = lookUp(MISTAKES, variant);
   const servers = serversNamed(3);
   const options: RaftOptions = {
     ...{ ...USUAL_TIMES, ...mistake, servers, machine: counter() },

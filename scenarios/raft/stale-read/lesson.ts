@@ -4,8 +4,7 @@ import {
   READ_OLDER_THAN_ACKNOWLEDGED,
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftThesis, safe } from '../safe.ts';
 
 const wall = { kind: 'partition' } as const;

@@ -1,8 +1,7 @@
 /** A leader behind a wall is asked for a value that is being changed on the other side. */
 import { timeFrom, violationIn, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const asks = { kind: 'begin', node: 'A', nth: 2 } as const;
 const written = { kind: 'end', node: 'B', nth: 2 } as const;

@@ -4,7 +4,6 @@
  * leases are put to the test: by a clock that stands still, a leader that hands over, and a server
  * that restarts.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -29,7 +28,7 @@ import {
 } from '../../../sim-core/protocols/raft/index.ts';
 import { readOlderThanAcknowledged } from '../../../sim-core/protocols/raft/claims/read-claims.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, within } from '../../vocabulary.ts';
+import { claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { datagrams, FOR_EVER, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
 import { IN_A_ROW, readsOnce, smallCluster, writesOnce } from '../small-cluster.ts';
 import { lesson } from './lesson.ts';
@@ -60,8 +59,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const servers = serversNamed(3);
   const options = { ...USUAL_TIMES, servers, machine: register(), ...way };
   const first = { ...options, electionTimeout: within(140, 140) };

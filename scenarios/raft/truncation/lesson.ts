@@ -1,11 +1,10 @@
 /** A message that was overtaken, and a server that deletes too much. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   A_COMMAND_COMMITS,
   COMMITTED_ENTRY_LOST,
   SAFETY,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { raftPaper, safe } from '../safe.ts';
 
 const dies = { kind: 'crash' } as const;

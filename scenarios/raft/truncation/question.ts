@@ -1,8 +1,7 @@
 /** An old message arrives at a server that has more than it brings. What is in the log then? */
 import type { Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { logsIn, type Entry } from '../logs.ts';
 
 const CARELESS = 'These servers write what comes into their log, without comparing.';

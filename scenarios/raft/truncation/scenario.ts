@@ -2,7 +2,6 @@
  * One client writes as fast as it is answered, over a network on which a message is late now and
  * then, and is overtaken. S1 leads first: its timers are the shortest. It dies in the middle of it.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
@@ -19,7 +18,7 @@ import {
   type RaftOptions,
 } from '../../../sim-core/protocols/raft/index.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf } from '../../vocabulary.ts';
+import { claimsOf, lookUp } from '../../vocabulary.ts';
 import { datagrams, serversNamed, USUAL_TIMES, writes } from '../cluster.ts';
 import { smallCluster, SUCCESSION } from '../small-cluster.ts';
 import { lesson } from './lesson.ts';
@@ -45,8 +44,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, { late = 200 }: Parameters): Built {
-  const rules = RULES[variant];
-  assert(rules !== undefined, `a way to build ${variant}`);
+  const rules = lookUp(RULES, variant);
   const servers = serversNamed(3);
   const options = { ...USUAL_TIMES, servers, machine: register(), ...rules };
   const first = { ...options, electionTimeout: { low: ms(130), high: ms(140) } };

@@ -1,7 +1,6 @@
 /** A member that the Master does not hear: what does it do with its jobs? */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { syncToA } from '../four-members.ts';
 
 const wall = { kind: 'partition' } as const;

@@ -2,7 +2,6 @@
  * A wall between the Master and A, and none between A and its work. The variants differ in what a
  * member that was dropped may still do.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { heal, partition } from '../../../sim-core/network/faults.ts';
@@ -14,7 +13,7 @@ import {
 import { MASTER, ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
 import { executedTwice, theRingResumes } from '../../../sim-core/protocols/ring/progress-claims.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, prose, within } from '../../vocabulary.ts';
+import { claimsOf, inStates, lookUp, prose, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, dropsD } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -38,8 +37,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const repairs = WAYS[variant];
-  assert(repairs !== undefined, `a way to build ${variant}`);
+  const repairs = lookUp(WAYS, variant);
   const falls = 450 + (parameters['wall'] ?? 2500);
   return {
     nodes: ring({ ...D_JOINS, jobs: JOBS, repairs, resize: within(300, 700) }),

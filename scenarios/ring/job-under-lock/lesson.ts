@@ -5,8 +5,7 @@ import {
   THE_RING_RESUMES,
 } from '../../../sim-core/protocols/ring/claim-words.ts';
 import { DEADLOCK, RESIZE_WAITS } from '../../../sim-core/protocols/ring/lock-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DOCUMENT } from '../document.ts';
 
 const wants = {

@@ -1,8 +1,7 @@
 /** A new list for a job that reads the old one: how long does it have to wait? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const wants = { kind: 'fact', node: 'B', type: 'wants', data: { mode: 'exclusive' } } as const;
 const writes = { kind: 'fact', node: 'B', type: 'holds', data: { mode: 'exclusive' } } as const;

@@ -1,5 +1,4 @@
 /** D joins A, B and C. B has one thread for SYNC and one for jobs, and a lock around its list. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { deadlock, resizeWaits } from '../../../sim-core/protocols/ring/lock-claims.ts';
 import { ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
@@ -10,7 +9,7 @@ import {
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
 import type { Threaded } from '../../../sim-core/protocols/ring/threaded.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, within } from '../../vocabulary.ts';
+import { claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -37,8 +36,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, options: RingOptions): Built {
-  const threads = WAYS[variant];
-  assert(threads !== undefined, `a way to build ${variant}`);
+  const threads = lookUp(WAYS, variant);
   return {
     nodes: ring({ ...options, cut: 'least', threaded: { B: threads } }),
     network: CONNECTIONS,

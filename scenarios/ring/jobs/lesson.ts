@@ -6,8 +6,7 @@ import {
   STOOD_STILL,
   THE_RING_RESUMES,
 } from '../../../sim-core/protocols/ring/claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { DOCUMENT } from '../document.ts';
 
 const cut = { kind: 'fact', node: 'Master', type: 'believes', data: { about: 'sync_to' } } as const;

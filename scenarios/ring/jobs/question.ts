@@ -1,7 +1,6 @@
 /** A member leaves, and others get its jobs: also one that it has done? */
 import { saidIn, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { GOES_ON } from '../moments.ts';
 
 /** All have stopped, and the Master makes the new list. */

@@ -2,7 +2,6 @@
  * D leaves the ring while there is work. The variants differ in where the Master cuts the jobs, in
  * how it takes new ones, and in what the record knows.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
@@ -27,7 +26,7 @@ import {
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
 import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, prose, within } from '../../vocabulary.ts';
+import { claimsOf, inStates, lookUp, prose, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, FOUR, JOBS, THREE } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -78,8 +77,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { options, clients = [], script = [] } = way;
   const clock = { ...TWELVE_HOURS, jobs: JOBS };
   const record = options.repairs ? ringRecord({ clock, members: FOUR, master: MASTER }) : null;

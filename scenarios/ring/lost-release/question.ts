@@ -1,7 +1,6 @@
 /** “Go on” may not arrive: what does the member do that should hear it? */
 import { apart } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { syncToA } from '../four-members.ts';
 import { GOES_ON } from '../moments.ts';
 

@@ -1,7 +1,6 @@
 /** The Master is dead, or only not heard: who gives the orders now? */
 import { apart, type Played } from '../../../sim-core/run/played.ts';
-import type { Answer, Asked, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Answer, type Asked, type Question } from '../../vocabulary.ts';
 import { BEGINS } from '../moments.ts';
 
 const death = { kind: 'crash', node: 'Master' } as const;

@@ -2,7 +2,6 @@
  * The Master dies while D joins. The variants differ in who takes over, and in whether the Master
  * is dead at all: behind a wall it looks the same.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
 import { crash, heal, partition } from '../../../sim-core/network/faults.ts';
@@ -16,7 +15,7 @@ import {
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
 import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, prose, within } from '../../vocabulary.ts';
+import { claimsOf, inStates, lookUp, prose, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS, NO_SUSPICION } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -60,8 +59,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   return {
     nodes: ring({ ...D_JOINS, ...way.options, resize: within(400, 900) }),
     network: CONNECTIONS,

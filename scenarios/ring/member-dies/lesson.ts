@@ -9,8 +9,7 @@ import {
   TIME_TO_DETECT,
   TWO_MEMBER_LISTS_AT_WORK,
 } from '../../../sim-core/protocols/ring/claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
 
 const death: Pattern = { kind: 'crash', node: 'A' };

@@ -1,7 +1,6 @@
 /** A member dies while all have to stop: what are the others waiting for? */
 import { apart, saidIn, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { BEGINS, GOES_ON, standsStill } from '../moments.ts';
 
 const death = { kind: 'crash', node: 'A' } as const;

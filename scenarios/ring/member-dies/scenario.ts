@@ -2,7 +2,6 @@
  * A dies while D joins, in whatever phase that is. The variants differ in what the Master makes of
  * silence, and how soon.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
@@ -19,7 +18,7 @@ import {
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
 import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, within } from '../../vocabulary.ts';
+import { claimsOf, inStates, lookUp, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -46,8 +45,7 @@ export const scenario: Scenario = {
 const work = { ...D_JOINS.work, B: within(250, 450) };
 
 function build(variant: string): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   return {
     nodes: ring({ ...D_JOINS, ...way, work, resize: within(400, 900) }),
     network: CONNECTIONS,

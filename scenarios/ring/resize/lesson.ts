@@ -11,8 +11,7 @@ import {
   THE_RESIZE_BEGINS,
   TWO_MEMBER_LISTS_AT_WORK,
 } from '../../../sim-core/protocols/ring/claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
 
 const begins: Beat = {

@@ -1,8 +1,7 @@
 /** A message to one member may be lost: who goes on after the resize? */
 import type { Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import { saidIn } from '../../../sim-core/run/played.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { FOUR } from '../four-members.ts';
 import { BEGINS, GOES_ON, standsStill } from '../moments.ts';
 

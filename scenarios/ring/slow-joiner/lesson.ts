@@ -4,8 +4,7 @@ import {
   THE_RESIZE_BEGINS,
   THE_RING_RESUMES,
 } from '../../../sim-core/protocols/ring/claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
 
 const listens: Beat = {

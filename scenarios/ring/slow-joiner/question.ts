@@ -1,7 +1,6 @@
 /** All four are told to stop: how many answer? */
 import { apart, timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { BEGINS, GOES_ON } from '../moments.ts';
 
 export const question: Question = {

@@ -1,5 +1,4 @@
 /** D is counted as a member and may not listen yet. The variants differ in how long it is given. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
 import {
@@ -8,7 +7,7 @@ import {
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, within } from '../../vocabulary.ts';
+import { claimsOf, lookUp, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -41,8 +40,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, options: RingOptions): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   return {
     nodes: ring({ ...options, ...way }),
     network: CONNECTIONS,

@@ -1,7 +1,6 @@
 /** An answer that takes its time: what does the Master do with it? */
 import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { syncToA } from '../four-members.ts';
 
 const answer = { kind: 'send', node: 'A', type: 'SYNC', data: { phase: 1 } } as const;

@@ -2,7 +2,6 @@
  * What A answers may come late, or twice. The variants differ in how the Master tells an answer of
  * this round from an old one.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -21,7 +20,7 @@ import {
   theRingResumes,
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
 import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, prose, within } from '../../vocabulary.ts';
+import { claimsOf, inStates, lookUp, prose, within } from '../../vocabulary.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS, NO_SUSPICION, syncToA } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -63,8 +62,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   return {
     nodes: ring({ ...D_JOINS, ...way, resize: within(300, 700) }),
     network: ANSWERS,

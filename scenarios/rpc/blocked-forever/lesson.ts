@@ -1,13 +1,12 @@
 /** A request that never returns, and the Lazy Pirate. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   ANOTHER_IS_SERVED,
   ANSWERED_OR_GIVEN_UP,
   THREE_SENDS_AT_MOST,
   WAITS_FOR_EVER,
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const asksAgain: Pattern = { kind: 'timerFired', node: 'C', type: 'patience' };
 

@@ -1,7 +1,6 @@
 /** How does a call end whose server is started again? */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { DONE, isOpen } from '../moments.ts';
 
 export const question: Question = {

@@ -1,5 +1,4 @@
 /** C asks a server that dies once; D asks when it is back. The variants are how C waits. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at, when } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
@@ -17,7 +16,7 @@ import {
   type ClientOptions,
 } from '../../../sim-core/protocols/rpc/index.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { connectAtOnce } from '../orders.ts';
@@ -52,8 +51,7 @@ function build(
   parameters: Parameters,
   patience: ClientOptions['patience'] = [],
 ): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const away = ms(parameters['away'] ?? 300);
   const servers = ['S'];
   return {

@@ -1,5 +1,4 @@
 /** Two services that need each other in the middle of their work. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   BOTH_ASK,
   CLIENT_GIVES_UP,
@@ -7,7 +6,7 @@ import {
   GIVES_UP_AGAIN,
   WAITS_FOR_EVER,
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const both: Beat = {
   when: { kind: 'send', type: 'g', nth: 2 },

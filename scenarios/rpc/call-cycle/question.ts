@@ -1,7 +1,6 @@
 /** Which of two services that need each other will finish its work? */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
   // With time-outs they try again and again: that is another story.

@@ -1,5 +1,4 @@
 /** Two services, each with one thread and an `f` that needs the other’s `g`. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { bothAsk, deadlock } from '../../../sim-core/protocols/rpc/cycle-claims.ts';
 import {
@@ -9,7 +8,7 @@ import {
 } from '../../../sim-core/protocols/rpc/claims.ts';
 import { rpcPeer, type PeerOptions } from '../../../sim-core/protocols/rpc/index.ts';
 import type { Built, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { connectAtOnce } from '../orders.ts';
@@ -34,8 +33,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, turns: number): Built {
-  const waiting = WAYS[variant];
-  assert(waiting !== undefined, `a way to build ${variant}`);
+  const waiting = lookUp(WAYS, variant);
   const pace = { turns, rest: { low: 0, high: ms(500) }, work: { low: ms(100), high: ms(200) } };
   const both = ['A', 'B'];
   return {

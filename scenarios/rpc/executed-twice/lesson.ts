@@ -1,5 +1,4 @@
 /** A retry may mean work done twice; what helps depends on when the server writes down the key. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   ANSWERED_OR_GIVEN_UP,
   EXECUTED_IF_ACKNOWLEDGED,
@@ -7,7 +6,7 @@ import {
   NEVER_EXECUTED,
   WAITS_FOR_EVER,
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const always = {
   'executed-if-acknowledged': holds,

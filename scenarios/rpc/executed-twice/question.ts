@@ -1,8 +1,7 @@
 /** How many times will the server do a job? */
 import { saidIn, violationIn, type Played } from '../../../sim-core/run/played.ts';
-import type { HowOften, Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { DONE } from '../moments.ts';
 
 const REQUESTS = ['C#1', 'C#2', 'C#3'];

@@ -1,5 +1,4 @@
 /** C asks for an effect, and again where it hears nothing. The variants are what S remembers. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -18,7 +17,7 @@ import {
   noneExecutedTwice,
 } from '../../../sim-core/protocols/rpc/retry-claims.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { connectAtOnce } from '../orders.ts';
@@ -59,8 +58,7 @@ const serverDies = {
 };
 
 function build(variant: string, parameters: Parameters, requests: number): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const slow = {
     chance: ratio(parameters['slow'] ?? 10, 100),
     takes: { low: seconds(3), high: seconds(4) },

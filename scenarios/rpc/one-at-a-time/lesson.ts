@@ -1,6 +1,5 @@
 /** One thread, and two clients: who waits for whom? */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   ANSWER_FOR_ANOTHER,
   LONGEST_WAIT,
@@ -10,7 +9,7 @@ import {
   ANSWERED_OR_GIVEN_UP,
   THREE_SENDS_AT_MOST,
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 
 const asked: Pattern = { kind: 'deliver', node: 'S', peer: 'A', type: 'request' };
 

@@ -1,7 +1,6 @@
 /** Does a short request have to wait for a long one? */
 import { apart, violationIn, type Played } from '../../../sim-core/run/played.ts';
-import type { HowOften, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 
 /** In microseconds: longer than its own work and all its messages take. */
 const UNDISTURBED = 62_000;

@@ -1,5 +1,4 @@
 /** A asks for something long, B for something short; the variants are how they are served. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { ms, seconds, type Micros } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
@@ -18,7 +17,7 @@ import {
 } from '../../../sim-core/protocols/rpc/index.ts';
 import { proxy } from '../../../sim-core/protocols/zeromq/proxy.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, inStates, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -83,8 +82,7 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 function wayOf(variant: string): Way {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   return way;
 }
 

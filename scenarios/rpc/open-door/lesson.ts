@@ -5,8 +5,7 @@ import {
   REFUSED_IN_SILENCE,
   STRANGER_IS_SERVED,
 } from '../../../sim-core/protocols/rpc/door-claim-words.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
-import { breaks, holds, prose } from '../../vocabulary.ts';
+import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const answered: Beat = {
   when: { violated: 'stranger-is-served' },

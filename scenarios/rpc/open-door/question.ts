@@ -1,6 +1,5 @@
 /** What does a stranger get from the server? */
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { isOpen } from '../moments.ts';
 
 const ANSWERED: Readonly<Record<string, string>> = {

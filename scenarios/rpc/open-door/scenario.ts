@@ -1,5 +1,4 @@
 /** FlowAPI asks FlowMachine, and so does another. The variants are the keys on both sides. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { waitsForEver } from '../../../sim-core/protocols/rpc/claims.ts';
 import {
@@ -10,7 +9,7 @@ import {
 import { rpcClient, rpcServer } from '../../../sim-core/protocols/rpc/index.ts';
 import type { SocketOptions } from '../../../sim-core/protocols/zeromq/index.ts';
 import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, inStates, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -44,8 +43,7 @@ const WAYS: Readonly<Record<string, Way>> = {
 export const scenario: Scenario = { lesson, question, build, smallest };
 
 function build(variant: string): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { server, api, other } = way;
   const asks = (keys: Partial<Keys>) => {
     return {

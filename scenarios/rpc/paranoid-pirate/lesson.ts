@@ -1,6 +1,5 @@
 /** A queue that gives jobs to workers, and has to know which of them are there. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   EXECUTED_TWICE,
   JOB_GIVEN_TO_A_BUSY_WORKER,
@@ -8,7 +7,7 @@ import {
   WORKERS_WAIT_FOR_EVER,
 } from '../../../sim-core/protocols/pirate/claim-words.ts';
 import { ANSWERED_OR_GIVEN_UP } from '../../../sim-core/protocols/rpc/claim-words.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const died: Pattern = { kind: 'crash', node: 'Q' };
 const back: Pattern = { kind: 'restart', node: 'Q' };

@@ -1,7 +1,6 @@
 /** What becomes of a job that a queue gives to its workers? */
 import { violationIn, type Played } from '../../../sim-core/run/played.ts';
-import type { Answer, Asked, HowOften, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Answer, type Asked, type HowOften, type Question } from '../../vocabulary.ts';
 import { DONE } from '../moments.ts';
 
 /** In the others the queue stays up, and there are more jobs. */

@@ -2,7 +2,6 @@
  * Clients, a queue and two workers. What befalls them depends on the story: the queue restarts, a
  * worker is slow, or nothing does.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio, type Range } from '../../../sim-core/base/integers.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
@@ -23,7 +22,7 @@ import {
 import { answeredOrGivenUp } from '../../../sim-core/protocols/rpc/claims.ts';
 import { rpcClient, type ClientOptions, type Work } from '../../../sim-core/protocols/rpc/index.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, prose } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -73,8 +72,7 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 function wayOf(variant: string): Way {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   return way;
 }
 

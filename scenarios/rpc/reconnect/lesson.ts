@@ -1,12 +1,11 @@
 /** An answer after a new connection: the test that the library's author did not get to. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   LATE_REPLY_TAKEN,
   RESPONSE_AFTER_RECONNECT,
   SENT_AFTER_GIVING_UP,
   WAITS_FOR_EVER,
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const always = { 'response-after-reconnect': holds, 'waits-for-ever': holds };
 

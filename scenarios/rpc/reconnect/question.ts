@@ -1,7 +1,6 @@
 /** Which answer does a client get to its next question, after one that it gave up? */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { numberOf } from '../moments.ts';
 
 export const question: Question = {

@@ -1,5 +1,4 @@
 /** C asks one question after the other, and the server is away for a while. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at, when } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
@@ -12,7 +11,7 @@ import {
   sentAfterGivingUp,
 } from '../../../sim-core/protocols/rpc/retry-claims.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { connectAtOnce } from '../orders.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -43,8 +42,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters, requests: number): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const [once = { low: 0, high: 0 }] = LAZY_PIRATE;
   return {
     nodes: [

@@ -1,5 +1,4 @@
 /** A slow server, and clients that ask again: a cliff. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   CLIENT_GIVES_UP,
   DONE_TOO_LATE,
@@ -9,7 +8,7 @@ import {
   TIMES_WORKED,
   WAITS_FOR_EVER,
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
-import { breaks, holds, prose } from '../../vocabulary.ts';
+import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const always = {
   'executed-if-acknowledged': holds,

@@ -1,7 +1,6 @@
 /** How many clients get an answer, if all ask at once? */
 import type { Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { DONE } from '../moments.ts';
 
 export const question: Question = {

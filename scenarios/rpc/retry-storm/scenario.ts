@@ -1,5 +1,4 @@
 /** Many clients ask a slow server at once, and ask again. The variants are how long they wait. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import {
   clientGivesUp,
@@ -20,7 +19,7 @@ import {
   executedIfAcknowledged,
 } from '../../../sim-core/protocols/rpc/retry-claims.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, prose } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -41,8 +40,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const clients = Array.from({ length: parameters['clients'] ?? 6 }, (_, n) => `C${n + 1}`);
   return {
     nodes: [

@@ -1,5 +1,4 @@
 /** The last question of the library's author: should you use this? */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   ANSWERED_OR_GIVEN_UP,
   DONE_TWICE,
@@ -10,7 +9,7 @@ import {
   SOME_ARE_ANSWERED,
   WAITS_FOR_EVER,
 } from '../../../sim-core/protocols/rpc/claim-words.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const restarts: Beat = {
   when: { kind: 'crash', node: 'S' },

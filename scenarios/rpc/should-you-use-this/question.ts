@@ -1,7 +1,6 @@
 /** What is the worst that a restart does to ten clients? */
 import { saidIn, violationIn, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { isOpen } from '../moments.ts';
 
 export const question: Question = {

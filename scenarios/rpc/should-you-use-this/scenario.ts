@@ -1,5 +1,4 @@
 /** Ten clients with one job each, the same faults, and four ways to build it. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { leftOut } from '../../../sim-core/checkers/measure.ts';
@@ -27,7 +26,7 @@ import {
 } from '../../../sim-core/protocols/rpc/measures.ts';
 import { noneExecutedTwice } from '../../../sim-core/protocols/rpc/retry-claims.ts';
 import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, prose } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -89,8 +88,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string): Built {
-  const nodes = BUILDS[variant];
-  assert(nodes !== undefined, `a way to build ${variant}`);
+  const nodes = lookUp(BUILDS, variant);
   const isRaft = variant === 'raft-with-sessions';
   const where = isRaft ? 'in one server’s life' : 'anywhere';
   // There the work is left out.

@@ -1,12 +1,11 @@
 /** compare_and_swap compares contents, and contents may come back. */
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   CONFLICT_REFUSED,
   STORE_IS_LINEARIZABLE,
 } from '../../../sim-core/protocols/store/claim-words.ts';
 import { EVERYBODY_HEARS } from '../../../sim-core/protocols/store/reply-claim-words.ts';
 import { FOOLED } from '../../../sim-core/protocols/store/taking-claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { UNMATCHED_CONTENT } from '../later-manuals.ts';
 
 const always = { 'everybody-is-answered': holds, 'store-is-linearizable': holds };

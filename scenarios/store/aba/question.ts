@@ -1,7 +1,6 @@
 /** A looks at a car, and buys it later. Is it the same car? */
 import { ms } from '../../../sim-core/base/time.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { drop, prose } from '../../vocabulary.ts';
+import { drop, prose, type Question } from '../../vocabulary.ts';
 import { arrival } from '../arrivals.ts';
 
 export const question: Question = {

@@ -1,5 +1,4 @@
 /** A looks at a car and buys it later; meanwhile B takes it away, and C brings another one. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { conflictRefused, storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
@@ -8,7 +7,7 @@ import { lookAndTake } from '../../../sim-core/protocols/store/programs/look-and
 import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
 import { fooled } from '../../../sim-core/protocols/store/taking-claims.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -30,8 +29,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const cars = CARS[variant];
-  assert(cars !== undefined, `a way to build ${variant}`);
+  const cars = lookUp(CARS, variant);
   const [first, second, third] = cars;
   const contents = { car: first };
   const buy = {

@@ -1,5 +1,4 @@
 /** One client's calls: in order if it waits for each, and otherwise as they arrive. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   EXACTLY_ONCE,
   STORE_IS_LINEARIZABLE,
@@ -10,7 +9,7 @@ import {
   PROGRAM_ORDER,
   UNTIL_ALL_WRITTEN,
 } from '../../../sim-core/protocols/store/order-claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const inOrder = {
   overtaken: holds,

@@ -1,8 +1,7 @@
 /** Three prices in a row: is the last one that was sent the one that stays? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { drop } from '../../vocabulary.ts';
+import { drop, type Question } from '../../vocabulary.ts';
 import { arrivals } from '../arrivals.ts';
 
 const WHY_IN_ORDER: Readonly<Record<string, string>> = {

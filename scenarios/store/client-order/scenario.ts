@@ -1,5 +1,4 @@
 /** A client writes three prices, one after the other, and looks at what is there. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Network } from '../../../sim-core/network/rules.ts';
 import {
@@ -14,7 +13,7 @@ import {
   untilAllWritten,
 } from '../../../sim-core/protocols/store/order-claims.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -83,7 +82,6 @@ function built(variant: string, prices: Prices, { think = 0, gap = 0 }: Paramete
 }
 
 function wayOf(variant: string): Way {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   return way;
 }

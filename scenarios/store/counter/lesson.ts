@@ -1,5 +1,4 @@
 /** Lost update, in its three outcomes: silent, noticed, refused. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   ATTEMPTS,
   CAS_LOOP_ENDS,
@@ -12,7 +11,7 @@ import {
   EXACTLY_ONCE,
   UPDATE_LOST,
 } from '../../../sim-core/protocols/store/claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { UNMATCHED_CONTENT } from '../later-manuals.ts';
 import { ofEach } from '../two-clients.ts';
 

@@ -1,8 +1,7 @@
 /** Ten, one more, and one more: is that twelve? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { beforeOrAfter, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { drop, prose } from '../../vocabulary.ts';
+import { drop, prose, type Question } from '../../vocabulary.ts';
 import { arrival, otherOf } from '../arrivals.ts';
 
 const WRITES = ['update', 'get_update', 'compare_and_swap'];

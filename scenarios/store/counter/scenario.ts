@@ -1,5 +1,4 @@
 /** Two clients, one counter that holds 10; the variants differ in how it is written back. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   callsAreExactlyOnce,
@@ -21,7 +20,7 @@ import {
   updateLost,
 } from '../../../sim-core/protocols/store/update-claims.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -42,8 +41,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const how = WAYS[variant];
-  assert(how !== undefined, `a way to build ${variant}`);
+  const how = lookUp(WAYS, variant);
   const client = { think: ms(parameters['think'] ?? 0), alias: 'counter', how };
   return {
     nodes: [

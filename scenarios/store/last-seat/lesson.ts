@@ -1,6 +1,5 @@
 /** One seat is left, and two want it. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   CONFLICT_REFUSED,
   STORE_IS_LINEARIZABLE,
@@ -10,7 +9,7 @@ import {
   BOOKED_TWICE,
   REFUSED_BY_OWN_BOOKING,
 } from '../../../sim-core/protocols/store/taking-claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { UNMATCHED_CONTENT } from '../later-manuals.ts';
 import { ofEach } from '../two-clients.ts';
 

@@ -1,9 +1,8 @@
 /** One seat, and two that may have seen it free. How many of them have it in the end? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { beforeOrAfter, timeFrom } from '../../../sim-core/run/played.ts';
-import type { HowOften, Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { drop, prose } from '../../vocabulary.ts';
+import { drop, prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { arrival, arrivals, laterOf, otherOf } from '../arrivals.ts';
 
 const BOOKINGS = ['update', 'put', 'compare_and_swap'];

@@ -1,5 +1,4 @@
 /** One seat is left, and two want it; the variants are how they take it. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -17,7 +16,7 @@ import {
   refusedByOwnBooking,
 } from '../../../sim-core/protocols/store/taking-claims.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { connectionBreaks } from '../broken-connections.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -54,8 +53,7 @@ function isLossy(variant: string): boolean {
 }
 
 function build(variant: string, parameters: Parameters): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const contents = way.wanted === null ? {} : { [SEAT]: way.wanted };
   const times = { start: ms(200), think: ms(parameters['think'] ?? 0) };
   const client = (name: string) => {

@@ -1,6 +1,5 @@
 /** Did my put happen? An answer that never came, and three things to do about it. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import { STORE_IS_LINEARIZABLE } from '../../../sim-core/protocols/store/claim-words.ts';
 import {
   CLIENT_KNOWS_IN_THE_END,
@@ -9,7 +8,7 @@ import {
   RETRY_UNDOES_ANOTHER,
   TOLD_EXISTS_BY_OWN_PUT,
 } from '../../../sim-core/protocols/store/reply-claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const always = {
   'no-reply-never-counted-as-failed': holds,

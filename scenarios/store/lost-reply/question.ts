@@ -1,8 +1,7 @@
 /** A asked for the car, and hears nothing. Whose is it, and does A know? */
 import { beforeOrAfter, saidIn, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { arrival } from '../arrivals.ts';
 
 const HAPPENED = [

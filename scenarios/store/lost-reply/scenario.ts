@@ -1,5 +1,4 @@
 /** A wants an entry, and its connection breaks now and then; the variants are what it does then. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
@@ -14,7 +13,7 @@ import {
   retryUndoesAnother,
 } from '../../../sim-core/protocols/store/reply-claims.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { connectionBreaks } from '../broken-connections.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -40,8 +39,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const patience = ms(parameters['patience'] ?? 100);
   const a = insist({ ...way, alias: 'car', content: 'roadster', think: ms(20) });
   const b = insist({ ...way, alias: 'car', content: 'sedan', think: ms(100) });

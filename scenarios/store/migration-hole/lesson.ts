@@ -1,12 +1,11 @@
 /** Entries on the move: not found, put twice, or lost; and two ways in which they are not. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   ACKNOWLEDGED_UPDATE_LOST,
   EVERYONE_IS_ANSWERED,
   NEVER_TWO_SUCCESSFUL_PUTS,
   PRESENT_ENTRY_NOT_FOUND,
 } from '../../../sim-core/protocols/store/hive-claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const carArrives = {
   kind: 'deliver',

@@ -1,8 +1,7 @@
 /** An entry is on its way to another node. What is a client told that puts it once more? */
 import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 /** Why N3 knows of the car, whenever it is asked. */
 const WAITS: Readonly<Record<string, string>> = {

@@ -2,7 +2,6 @@
  * A node joins a hive while A updates one of the entries that it is to have, and B puts it. The
  * variants differ in what the newcomer does first: join, or get its entries.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
 import {
@@ -14,7 +13,7 @@ import {
 import { hiveClient, hiveNode, type Migration } from '../../../sim-core/protocols/store/index.ts';
 import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, inStates, lookUp } from '../../vocabulary.ts';
 import { CHECKS, NO_SUSPICION, RESTS_ONCE, within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -41,8 +40,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const migration = MIGRATIONS[variant];
-  assert(migration !== undefined, `a way to build ${variant}`);
+  const migration = lookUp(MIGRATIONS, variant);
   const hive = { founders: ['N1', 'N2'], ids, contents, stabilization: CHECKS, migration };
   const think = within(0, parameters['think'] ?? 100);
   const get = { after: within(0, 30), request: { type: 'get', alias: 'car' } } as const;

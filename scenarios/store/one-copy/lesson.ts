@@ -1,12 +1,11 @@
 /** What “durable” means when the node dies that has the entry. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   ACKNOWLEDGED_UPDATE_LOST,
   EVERYONE_IS_ANSWERED,
   PRESENT_ENTRY_NOT_FOUND,
   WRITES_DO_NOT_WAIT,
 } from '../../../sim-core/protocols/store/hive-claim-words.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const first = { kind: 'crash', node: 'N1' } as const;
 const second = { kind: 'crash', node: 'N2' } as const;

@@ -1,7 +1,6 @@
 /** Two nodes die, one after the other. Is the entry still there? */
 import { apart, saidIn } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const ALWAYS: Readonly<Record<string, string>> = {
   'one-copy': 'It was on N1 alone.',

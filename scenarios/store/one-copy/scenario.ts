@@ -3,7 +3,6 @@
  * if there is one. The variants differ in how many nodes have the entry; in the last one only the
  * node with the replica dies, just before the update.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -17,7 +16,7 @@ import {
 import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
 import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, prose } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp, prose } from '../../vocabulary.ts';
 import { within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -68,8 +67,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const gap = parameters['gap'] ?? 200;
   const stabilization = { least: ms(50), most: ms(50) };
   const { replication } = way;

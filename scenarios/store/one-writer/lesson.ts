@@ -1,5 +1,4 @@
 /** Each client for its purpose: one producer for each entry, and the others consume. */
-import type { Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   LOST_SILENTLY,
   STORE_IS_LINEARIZABLE,
@@ -7,7 +6,7 @@ import {
 } from '../../../sim-core/protocols/store/claim-words.ts';
 import { EVERY_CHANGE_ARRIVES } from '../../../sim-core/protocols/store/purpose-claim-words.ts';
 import { EVERYBODY_HEARS } from '../../../sim-core/protocols/store/reply-claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { ofEach } from '../two-clients.ts';
 
 const kept = {

@@ -1,8 +1,7 @@
 /** Each client changes a price of its own. Do both changes survive? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { beforeOrAfter, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
-import type { HowOften, Question } from '../../../sim-core/run/question.ts';
-import { drop, prose } from '../../vocabulary.ts';
+import { drop, prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { arrival, otherOf } from '../arrivals.ts';
 
 const often: HowOften = {

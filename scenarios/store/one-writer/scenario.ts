@@ -1,5 +1,4 @@
 /** Two set a price each, and a till reads them; the variants are who writes which entry. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Part } from '../../../sim-core/kernel/part.ts';
@@ -14,7 +13,7 @@ import { everyChangeArrives } from '../../../sim-core/protocols/store/purpose-cl
 import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
 import { lostSilently, updateLost } from '../../../sim-core/protocols/store/update-claims.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { connectionBreaks } from '../broken-connections.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -103,7 +102,6 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 function wayOf(variant: string): Way {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   return way;
 }

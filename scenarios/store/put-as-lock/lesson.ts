@@ -1,6 +1,5 @@
 /** An entry that is used as a lock: what a death, an expiry and a lost answer make of it. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   LOCK_NEVER_FREE,
   REFUSED_BY_OWN_PUT,
@@ -8,7 +7,7 @@ import {
   TWO_HOLDERS,
 } from '../../../sim-core/protocols/store/lock-claim-words.ts';
 import { EVERYBODY_HEARS } from '../../../sim-core/protocols/store/reply-claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { ofEach } from '../two-clients.ts';
 
 const alone = {

@@ -1,7 +1,6 @@
 /** One client has the lock. When does the other get it? */
 import { apart, type Played } from '../../../sim-core/run/played.ts';
-import type { HowOften, Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { otherOf } from '../arrivals.ts';
 
 const neverFree: HowOften = {

@@ -1,5 +1,4 @@
 /** Two clients, and an entry that is their lock; the variants are what befalls them. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -15,7 +14,7 @@ import {
 import { lock, type Locking } from '../../../sim-core/protocols/store/programs/lock.ts';
 import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { connectionBreaks } from '../broken-connections.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -112,8 +111,7 @@ function triesUntil(expiry: number): number {
 }
 
 function build(variant: string, parameters: Parameters, courseOf: CourseOf): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { release, onSilence, expires } = way;
   const expiry = parameters['expiry'] ?? 50;
   const { turns, tries, script } = courseOf(way, expiry);

@@ -1,6 +1,5 @@
 /** Who owns "car"? The first lesson: the store is right, and A is wronged, in one run. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Beat, Lesson, Variant } from '../../../sim-core/run/lesson.ts';
 import {
   BOTH_READ_BACK,
   CONFLICT_REFUSED,
@@ -11,7 +10,7 @@ import {
   SESSIONS_ARE_KEPT,
   EXACTLY_ONCE,
 } from '../../../sim-core/protocols/store/claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson, type Variant } from '../../vocabulary.ts';
 
 type Write = 'put' | 'update' | 'compare_and_swap';
 

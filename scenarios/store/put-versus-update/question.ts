@@ -1,7 +1,6 @@
 /** Will the first to write find its own value? */
 import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { laterOf } from '../arrivals.ts';
 
 const WROTE: Readonly<Record<string, string>> = { A: 'roadster', B: 'sedan' };

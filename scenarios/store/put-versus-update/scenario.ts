@@ -1,5 +1,4 @@
 /** Two clients, one server, one entry; the variants differ in how each client writes. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   bothClientsReadBack,
@@ -13,7 +12,7 @@ import {
 } from '../../../sim-core/protocols/store/claims.ts';
 import { storeServer, writingClient, type Write } from '../../../sim-core/protocols/store/index.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, drop } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, drop, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -50,8 +49,7 @@ export const scenario = {
 } satisfies Scenario;
 
 function build(variant: string, parameters: Parameters): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const pace = { think: ms(parameters['think'] ?? 0), pause: ms(parameters['pause'] ?? 0) };
   return {
     nodes: [

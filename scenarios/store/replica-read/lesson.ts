@@ -1,8 +1,7 @@
 /** A replica that was away, and is read before it has heard what happened. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import { READS_THE_NEWEST } from '../../../sim-core/protocols/store/claim-words.ts';
 import { EVERYONE_IS_ANSWERED, FOUND } from '../../../sim-core/protocols/store/hive-claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const away: readonly Beat[] = [
   { when: { kind: 'crash', node: 'N2' }, text: 'N2 dies. It has the replica of `car`.' },

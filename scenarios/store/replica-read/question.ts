@@ -1,8 +1,7 @@
 /** A node comes back with an old copy. What does a client read? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { drop, prose } from '../../vocabulary.ts';
+import { drop, prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
   stop: { kind: 'restart', node: 'N2' },

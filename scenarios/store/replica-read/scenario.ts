@@ -3,7 +3,6 @@
  * disk had, and B reads, from either node in turn. The variants differ in when a replica may be
  * read.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
@@ -16,7 +15,7 @@ import {
 } from '../../../sim-core/protocols/store/index.ts';
 import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, drop, prose } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, drop, lookUp, prose } from '../../vocabulary.ts';
 import { within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -47,8 +46,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const readsReplicas = READS[variant];
-  assert(readsReplicas !== undefined, `a way to build ${variant}`);
+  const readsReplicas = lookUp(READS, variant);
   const pause = parameters['pause'] ?? 60;
   const hive = {
     ...{ founders: ['N1', 'N2', 'N3'], ids, contents, replication: 2, readsReplicas },

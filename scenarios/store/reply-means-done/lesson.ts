@@ -1,5 +1,4 @@
 /** What an answer is worth when the power fails. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   SESSIONS_ARE_KEPT,
   STORE_IS_LINEARIZABLE,
@@ -9,7 +8,7 @@ import {
   ANSWERED_IN_THE_END,
   REFUSED_WRITE_NEVER_APPEARS,
 } from '../../../sim-core/protocols/store/durability-claim-words.ts';
-import { breaks, holds, prose, sometimes } from '../../vocabulary.ts';
+import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const toldOk: Beat = {
   when: { kind: 'end', type: 'put', why: 'ok' },

@@ -1,8 +1,7 @@
 /** The store has said ok, and then it fails. What was the ok worth? */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { arrival } from '../arrivals.ts';
 
 const CLIENTS = ['A', 'B'];

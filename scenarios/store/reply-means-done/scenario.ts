@@ -1,5 +1,4 @@
 /** Two clients put an entry each, the power fails for a moment, and they look at what is there. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
 import { at, when } from '../../../sim-core/kernel/script.ts';
@@ -12,7 +11,7 @@ import {
 } from '../../../sim-core/protocols/store/durability-claims.ts';
 import { storeServer, writingClient, type Care } from '../../../sim-core/protocols/store/index.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -94,8 +93,7 @@ function smallest(variant: string): Smallest | null {
 }
 
 function daemonOf(variant: string): Daemon {
-  const daemon = DAEMONS[variant];
-  assert(daemon !== undefined, `a way to build ${variant}`);
+  const daemon = lookUp(DAEMONS, variant);
   return daemon;
 }
 

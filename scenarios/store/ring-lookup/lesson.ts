@@ -1,12 +1,11 @@
 /** Finding the node that has an entry, while nodes join: three strikes, and it is an error. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   EVERYONE_IS_ANSWERED,
   FOUND,
   RIGHT_NODE_OR_ERROR,
   THREE_STRIKES,
 } from '../../../sim-core/protocols/store/hive-claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const looks: Beat = {
   when: { kind: 'deliver', node: 'A', type: 'successor' },

@@ -1,8 +1,7 @@
 /** The entry is there, and its node moves on. How often is a client sent away? */
 import { saidIn, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 const HAPPENED = [
   'Never: the first node had it.',

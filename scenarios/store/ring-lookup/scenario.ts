@@ -3,7 +3,6 @@
  * the node that had it: every join is about this entry. The variants differ in how many there are,
  * and in the client's patience.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import {
   everyoneIsAnswered,
   found,
@@ -14,7 +13,7 @@ import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts
 import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { claimsOf, inStates, prose } from '../../vocabulary.ts';
+import { claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
 import { around, CHECKS, NO_SUSPICION, RESTS_ONCE, within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -48,8 +47,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const gap = parameters['gap'] ?? 20;
   const hive = {
     ...{ founders: ['N1', 'N2'], ids, contents, stabilization: CHECKS },

@@ -1,6 +1,5 @@
 /** "stock3": the same run as *both update*, read with another claim. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   BOTH_READ_BACK,
   READS_THE_NEWEST,
@@ -9,7 +8,7 @@ import {
   SESSIONS_ARE_KEPT,
   EXACTLY_ONCE,
 } from '../../../sim-core/protocols/store/claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const story: readonly Beat[] = [
   {

@@ -1,8 +1,7 @@
 /** The run of “Put versus update” again. Which client gets what it did not want? */
 import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import { ms } from '../../../sim-core/base/time.ts';
-import { drop, prose } from '../../vocabulary.ts';
+import { drop, prose, type Question } from '../../vocabulary.ts';
 import { arrival, laterOf, otherOf } from '../arrivals.ts';
 
 const SET: Readonly<Record<string, string>> = { A: '503.5', B: '504.5' };

@@ -1,5 +1,4 @@
 /** One ring becomes two, and both give away one lock. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   CONFLICT_REFUSED,
   ONE_SUCCESSFUL_PUT,
@@ -9,7 +8,7 @@ import {
   A_PUT_SUCCEEDS,
   ACKNOWLEDGED_PUT_OVERWRITTEN,
 } from '../../../sim-core/protocols/store/hive-claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const walled = { kind: 'partition' } as const;
 const fallen = { kind: 'heal' } as const;

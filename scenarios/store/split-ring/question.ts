@@ -1,7 +1,6 @@
 /** A wall in the network, and a client that wants the lock on either side of it. */
 import type { Played } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 import { otherOf } from '../arrivals.ts';
 
 const ALONE: Readonly<Record<string, string>> = {

@@ -2,7 +2,6 @@
  * A wall leaves a hive in two halves, with a client in each, and both clients put one lock. Then it
  * falls. The variants differ in how many nodes must have a write.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { heal, partition } from '../../../sim-core/network/faults.ts';
@@ -18,7 +17,7 @@ import {
 import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
 import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates, prose } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, inStates, lookUp, prose } from '../../vocabulary.ts';
 import { within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -44,8 +43,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const byMajority = BY_MAJORITY[variant];
-  assert(byMajority !== undefined, `a way to build ${variant}`);
+  const byMajority = lookUp(BY_MAJORITY, variant);
   const stands = parameters['wall'] ?? USUAL;
   const falls = WALL + ms(stands);
   // A put that the wall has caught is answered once it has fallen, so clients wait longer, too.

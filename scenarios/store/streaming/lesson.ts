@@ -1,5 +1,4 @@
 /** A large entry, read piece by piece: the exception to the store's guarantees. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   EXACTLY_ONCE,
   SESSIONS_ARE_KEPT,
@@ -12,7 +11,7 @@ import {
   REOPEN_COMPLETES,
   STREAM_ENDS,
 } from '../../../sim-core/protocols/store/stream-claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const always = {
   'conflict-is-reported': holds,

@@ -1,8 +1,7 @@
 /** Another cut replaces a film while it plays. What has been seen in the end? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { earlierOf, saidIn } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { drop, prose } from '../../vocabulary.ts';
+import { drop, prose, type Question } from '../../vocabulary.ts';
 import { arrival, arrivals, laterOf } from '../arrivals.ts';
 
 const HAPPENED = [

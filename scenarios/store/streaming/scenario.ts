@@ -1,5 +1,4 @@
 /** A player streams a film; while it does, another client may replace it with another cut. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   callsAreExactlyOnce,
@@ -22,7 +21,7 @@ import {
   streamEnds,
 } from '../../../sim-core/protocols/store/stream-claims.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -45,8 +44,7 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string, parameters: Parameters): Built {
-  const afterConflict = PLAYERS[variant];
-  assert(afterConflict !== undefined, `a way to build ${variant}`);
+  const afterConflict = lookUp(PLAYERS, variant);
   const show = ms(parameters['scene'] ?? 0);
   const player = { alias: 'film', afterConflict, think: ms(10), show, bufferSize: SCENE };
   const update = invoke({ type: 'update', alias: 'film', content: otherCut });

@@ -1,12 +1,11 @@
 /** A mailbox that is emptied while another client writes. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import { STORE_IS_LINEARIZABLE } from '../../../sim-core/protocols/store/claim-words.ts';
 import {
   EVERY_LETTER_IS_POSTED,
   LETTER_LOST,
 } from '../../../sim-core/protocols/store/mailbox-claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { UNMATCHED_CONTENT } from '../later-manuals.ts';
 
 const always = { 'every-letter-is-posted': holds, 'store-is-linearizable': holds };

@@ -1,9 +1,8 @@
 /** A mailbox is emptied while letters come. Is one of them lost? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { beforeOrAfter, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
-import type { HowOften, Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { drop, prose } from '../../vocabulary.ts';
+import { drop, prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { arrival, laterOf } from '../arrivals.ts';
 
 const often: HowOften = {

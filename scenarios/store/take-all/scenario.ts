@@ -1,5 +1,4 @@
 /** A empties its mailbox while B and C write; the variants are how it does that. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -13,7 +12,7 @@ import {
 } from '../../../sim-core/protocols/store/mailbox-claims.ts';
 import { empty, post, type Emptying } from '../../../sim-core/protocols/store/programs/mailbox.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, drop } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, drop, lookUp } from '../../vocabulary.ts';
 import { connectionBreaks } from '../broken-connections.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -62,8 +61,7 @@ function leastChoice(variant: string): readonly string[] {
 }
 
 function build(variant: string, parameters: Parameters, writers: readonly string[]): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const contents = { mailbox: 'from D' };
   const owner = empty('mailbox', way.how, { start: ms(60), read: ms(parameters['read'] ?? 0) });
   const patience = ms(100);

@@ -1,5 +1,4 @@
 /** What “thread safe” promises: that calls do not disturb each other, and nothing about two calls. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   CONFLICT_REFUSED,
   EXACTLY_ONCE,
@@ -9,7 +8,7 @@ import {
   EVERY_THREAD_ADDS_ONE,
   INCREMENT_LOST,
 } from '../../../sim-core/protocols/store/thread-claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const sound = {
   'increment-lost': holds,

@@ -1,7 +1,6 @@
 /** What “thread safe” keeps apart: one call from another, and not two calls from two others. */
 import { beforeOrAfter, timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { prose } from '../../vocabulary.ts';
+import { prose, type Question } from '../../vocabulary.ts';
 
 /** What is said where the next thread read 10 as well. */
 const TOO: Readonly<Record<string, string>> = {

@@ -1,5 +1,4 @@
 /** Threads that share a handle add one each to a counter that holds 10. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import {
   callsAreExactlyOnce,
@@ -16,7 +15,7 @@ import {
   incrementLost,
 } from '../../../sim-core/protocols/store/thread-claims.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -77,7 +76,6 @@ function built(variant: string, threads: readonly string[], think: Micros): Buil
 }
 
 function wayOf(variant: string): Way {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   return way;
 }

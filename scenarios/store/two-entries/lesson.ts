@@ -1,6 +1,5 @@
 /** Two entries that belong together, read while they are written. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import { STORE_IS_LINEARIZABLE } from '../../../sim-core/protocols/store/claim-words.ts';
 import {
   MISMATCH_NOTICED,
@@ -8,7 +7,7 @@ import {
   READINGS,
   TORN_PAIR_ACCEPTED,
 } from '../../../sim-core/protocols/store/pair-claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const always = { 'reader-gets-a-pair': holds, 'store-is-linearizable': holds };
 const whole = { 'torn-pair-accepted': holds, ...always };

@@ -1,9 +1,8 @@
 /** Two entries change one after the other, and are read one after the other. */
 import { ms } from '../../../sim-core/base/time.ts';
 import { saidIn, type Played } from '../../../sim-core/run/played.ts';
-import type { HowOften, Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { drop, prose } from '../../vocabulary.ts';
+import { drop, prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { arrivals, laterOf } from '../arrivals.ts';
 
 const often: HowOften = {

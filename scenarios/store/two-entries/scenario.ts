@@ -1,5 +1,4 @@
 /** A writes two entries that belong together, B reads both; the variants are what they agree on. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { tell, word } from '../../../sim-core/protocols/program/index.ts';
 import { storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
@@ -15,7 +14,7 @@ import { oneByOne } from '../../../sim-core/protocols/store/programs/one-by-one.
 import * as pairs from '../../../sim-core/protocols/store/programs/pairs.ts';
 import { readPair } from '../../../sim-core/protocols/store/programs/read-pair.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -53,8 +52,7 @@ function readersOfSmallest(variant: string): readonly string[] {
 }
 
 function build(variant: string, parameters: Parameters, readers: readonly string[]): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const think = ms(parameters['think'] ?? 0);
   const [first, ...later] = CONTENTS;
   const contents = way.contents(first);

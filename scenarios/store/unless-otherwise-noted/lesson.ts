@@ -1,11 +1,10 @@
 /** The calls that are not atomic, and one that is. */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   EVERYONE_IS_ANSWERED,
   HALF_DONE,
   OK_AND_NOT_DONE,
 } from '../../../sim-core/protocols/store/hive-claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const half: Beat = {
   when: { violated: 'half-done' },

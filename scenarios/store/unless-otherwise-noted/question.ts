@@ -1,9 +1,8 @@
 /** One call changes many entries. Is that one change? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { apart } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
-import { drop, prose } from '../../vocabulary.ts';
+import { drop, prose, type Question } from '../../vocabulary.ts';
 import { laterOf } from '../arrivals.ts';
 
 const ASKED: Readonly<Record<string, string>> = {

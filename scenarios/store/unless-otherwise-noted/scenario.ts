@@ -2,7 +2,6 @@
  * A changes several entries by one call, while B looks at the first and the last of them in turn.
  * The variants differ in the call.
  */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
@@ -14,7 +13,7 @@ import {
 import { hiveClient, hiveNode } from '../../../sim-core/protocols/store/index.ts';
 import { errands, type Errand } from '../../../sim-core/protocols/store/programs/errands.ts';
 import type { Built, Parameters, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf, inStates } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, inStates, lookUp } from '../../vocabulary.ts';
 import { CHECKS, NO_SUSPICION, RESTS_ONCE, within } from '../hive.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -54,8 +53,7 @@ const WAYS: Readonly<Record<string, Way>> = {
 export const scenario: Scenario = { lesson, question, build, smallest };
 
 function build(variant: string, parameters: Parameters): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const { call, contents, looksAt, script } = way;
   const hive = { founders: ['N1', 'N2', 'N3'], ids, contents, stabilization: CHECKS };
   const client = { nodes: ['N1', 'N2'], timeout: ms(100), attempts: 20, backoff: within(5, 10) };

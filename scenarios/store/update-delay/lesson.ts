@@ -1,5 +1,4 @@
 /** How old is the price you act on? */
-import type { Beat, Lesson } from '../../../sim-core/run/lesson.ts';
 import {
   CONFLICT_REFUSED,
   STORE_IS_LINEARIZABLE,
@@ -10,7 +9,7 @@ import {
   LOOKS,
 } from '../../../sim-core/protocols/store/delay-claim-words.ts';
 import { EVERYBODY_HEARS } from '../../../sim-core/protocols/store/reply-claim-words.ts';
-import { holds, prose, sometimes } from '../../vocabulary.ts';
+import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { UNMATCHED_CONTENT } from '../later-manuals.ts';
 
 const always = { 'everybody-is-answered': holds, 'store-is-linearizable': holds } as const;

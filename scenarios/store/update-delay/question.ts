@@ -1,8 +1,7 @@
 /** A buys at a price that it has seen. Is it still the price? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
-import type { Question } from '../../../sim-core/run/question.ts';
-import { drop, prose } from '../../vocabulary.ts';
+import { drop, prose, type Question } from '../../vocabulary.ts';
 import { arrival, arrivals } from '../arrivals.ts';
 
 export const question: Question = {

@@ -1,5 +1,4 @@
 /** B offers one price after the other; A watches, and buys at the price that it knows. */
-import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { conflictRefused, storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
 import {
@@ -12,7 +11,7 @@ import { buy, type Purchase } from '../../../sim-core/protocols/store/programs/b
 import { errands } from '../../../sim-core/protocols/store/programs/errands.ts';
 import { everybodyIsAnswered } from '../../../sim-core/protocols/store/reply-claims.ts';
 import type { Built, Parameters, Scenario } from '../../../sim-core/run/scenario.ts';
-import { calmConnections, claimsOf } from '../../vocabulary.ts';
+import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
@@ -45,8 +44,7 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 function built(variant: string, parameters: Parameters, prices: readonly string[]): Built {
-  const way = WAYS[variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  const way = lookUp(WAYS, variant);
   const after = { low: 0, high: ms(parameters['gap'] ?? 0) };
   const offers = prices.map((content) => {
     return { after, request: { type: 'update', alias: 'offer', content } as const };
