@@ -43,7 +43,8 @@ const NETWORK: Network = {
 };
 
 export function crowdFigures(): Figures {
-  const speeds = inTurn(runners());
+  // A single run of some of these takes seconds, so three rounds are enough.
+  const speeds = inTurn(runners(), 3);
   return {
     'kernel.raft.everyEventPerSecond': speeds.raft,
     'kernel.raft.busy.everyEventPerSecond': speeds.busyRaft,

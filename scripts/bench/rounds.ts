@@ -10,11 +10,12 @@ const ROUND_MILLISECONDS = 400;
 /** Agenda entries a second, by name of the runner: the median of some rounds. */
 export function inTurn<Name extends string>(
   ways: Readonly<Record<Name, SeedRunner>>,
+  rounds = ROUNDS,
 ): Readonly<Record<Name, number>> {
   const names = Object.keys(ways) as Name[];
   const speeds = names.map((): number[] => []);
   // The first round warms up, so that compiling is not measured.
-  for (let round = 0; round <= ROUNDS; round++) {
+  for (let round = 0; round <= rounds; round++) {
     names.forEach((name, i) => {
       const speed = speedOf(ways[name]);
       if (round > 0) speeds[i]?.push(speed);
