@@ -22,7 +22,13 @@ export default ({ production }: { readonly production?: boolean }): KnipConfig =
     'sim-core/checkers/sequentially-consistent.ts!',
     'sim-core/checkers/progress/converges.ts!',
   ],
-  project: ['**/*.{js,ts,tsx,css}!', '!**/testing/**!', '!e2e/**!', '!scripts/{test,tidy}/**!'],
+  project: [
+    '**/*.{js,ts,tsx,css}!',
+    '!**/testing/**!',
+    '!e2e/**!',
+    '!**/testdata/**',
+    '!scripts/{test,tidy}/**!',
+  ],
   // A type, or a function that its own file calls, may be exported for a test.
   ...(production ? { exclude: ['types'], ignoreExportsUsedInFile: true } : {}),
   compilers: { css: importsOfStylesheet },

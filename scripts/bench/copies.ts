@@ -30,7 +30,10 @@ export async function withCopies(): Promise<string> {
   mkdirSync(join(root, 'scenarios/copies'));
   writeFileSync(join(root, 'scenarios/copies/family.ts'), FAMILY);
   writeFileSync(join(root, 'scenarios/copies/scenarios.ts'), SCENARIOS);
-  const { code, output } = await runCommand({ ...tool('tsx', 'scripts/families.ts'), cwd: root });
+  const { code, output } = await runCommand({
+    ...tool('tsx', 'scripts/update.ts', '--lists'),
+    cwd: root,
+  });
   if (code !== 0) throw new Error(`The copies could not be listed.\n${output}`);
   return root;
 }
