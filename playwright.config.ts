@@ -1,7 +1,6 @@
 /** Browser tests: the build of these sources, served as published, seen by one Chromium. */
 import { defineConfig } from '@playwright/test';
 import { BROWSER_ARGS } from './scripts/browser.ts';
-import { isLong, SELDOM } from './scripts/test/long.ts';
 
 /** Not a common one; if it is taken, Playwright says so and stops. */
 const PORT = Number(process.env['LIGHTCONE_PORT'] ?? 41_730);
@@ -11,10 +10,33 @@ const AT = `--host 127.0.0.1 --port ${PORT}`;
 /** Found by `npm test`; without it, Playwright takes its own. */
 const executablePath = process.env['LIGHTCONE_BROWSER'];
 
+/** Timeouts only catch hangs. A slow or busy machine must never reach one. */
+const MINUTE = 60_000;
+
+const DISABLED_FEATURES = [
+  // Chromium renders these two pages of its address bar for every new context, even headless.
+  // They cost a third of the CPU time of a short test.
+  'WebUIOmniboxPopup',
+  'WebUIOmniboxAimPopup',
+  // Chromium reads only the last --disable-features, so Playwright's own list is repeated here.
+  'AimEnabled',
+  'AvoidCorsURLLoaderRestartOnRedirect',
+  'AvoidUnnecessaryBeforeUnloadCheckSync',
+  'DestroyProfileOnBrowserClose',
+  'HttpsFirstBalancedModeAutoEnable',
+  'HttpsUpgrades',
+  'LensOverlay',
+  'MediaRouter',
+  'NetworkTimeServiceQuerying',
+  'OptimizationHints',
+  'PaintHolding',
+  'PreconnectToSearch',
+  'TcpPortRandomizationWin',
+  'ThirdPartyStoragePartitioning',
+];
+
 export default defineConfig({
   testDir: 'e2e',
-  // One that is named is run in any case.
-  testIgnore: isLong || process.argv.some((word) => word.includes('e2e/')) ? [] : [...SELDOM],
   outputDir: 'test-results',
   // Without the platform: the pictures of marks are the same on all, but for a tolerance.
   snapshotPathTemplate: '{testDir}/pictures/{arg}{ext}',
@@ -23,16 +45,17 @@ export default defineConfig({
   retries: 0,
   fullyParallel: true,
   forbidOnly: true,
-  timeout: 60_000,
-  expect: { timeout: 10_000 },
+  timeout: 15 * MINUTE,
+  expect: { timeout: 3 * MINUTE },
   reporter: [['list']],
   webServer: {
     command: `node scripts/prepare.js && npx vite preview ${AT} --strictPort`,
     url: ADDRESS,
     reuseExistingServer: false,
-    timeout: 120_000,
+    timeout: 15 * MINUTE,
   },
   use: {
+    actionTimeout: 3 * MINUTE,
     baseURL: ADDRESS,
     browserName: 'chromium',
     headless: true,
@@ -42,7 +65,12 @@ export default defineConfig({
     contextOptions: { reducedMotion: 'reduce' },
     locale: 'en-GB',
     timezoneId: 'UTC',
-    launchOptions: { args: BROWSER_ARGS, ...(executablePath ? { executablePath } : {}) },
+    // Otherwise the preview server compresses every script again for every test.
+    extraHTTPHeaders: { 'accept-encoding': 'identity' },
+    launchOptions: {
+      args: [...BROWSER_ARGS, `--disable-features=${DISABLED_FEATURES.join()}`],
+      ...(executablePath ? { executablePath } : {}),
+    },
     // Costs a third of the time; `npx playwright test --trace on` when a failure is hard to see.
     trace: 'off',
     screenshot: 'only-on-failure',

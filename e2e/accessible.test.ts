@@ -55,7 +55,6 @@ for (const sight of SIGHTS) {
     test.use(sight);
 
     test('axe finds nothing in any place, and nothing is cut off', async ({ page }) => {
-      test.slow();
       await open(page);
       for (const [name, hash] of Object.entries(PLACES)) {
         await test.step(name, async () => {
@@ -77,7 +76,6 @@ for (const sight of SIGHTS) {
     });
 
     test('axe finds nothing in what opens over the lab', async ({ page }) => {
-      test.slow();
       await open(page, LAB);
       const folded = width < 1080 ? ['Story', 'Inspector', 'View', 'Tools'] : ['Lanes'];
       for (const name of [...OVERLAYS, ...folded]) {

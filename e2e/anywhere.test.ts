@@ -53,7 +53,6 @@ function appIn({ id, start_url }: WebManifest, folder: string): string {
 test('npm start builds the page and serves it, at the next port if one is taken', async ({
   page,
 }) => {
-  test.slow();
   const folder = await copyOfSources();
   const taken = createServer().listen(0, 'localhost');
   await once(taken, 'listening');

@@ -38,7 +38,7 @@ for (const lesson of shareOf(LESSONS)) {
     await page.getByRole('slider', { name: /How often/ }).fill('30');
     await page.getByRole('button', { name: 'Run 100' }).click();
     const counted = page.getByRole('heading', { name: /^\d+ of \d+\. .* 30/ });
-    await expect(counted).toBeVisible({ timeout: 40_000 });
+    await expect(counted).toBeVisible();
     const runs = page.getByRole('group', { name: /runs, each a link$/ }).getByRole('link');
     expect(await runs.count()).toBeGreaterThan(60);
     const opened = page.waitForEvent('popup');

@@ -4,7 +4,6 @@ import { readFile } from 'node:fs/promises';
 import { findingsOf } from './axe.ts';
 import { atRest, test, verdict } from './visitor.ts';
 
-const PATIENT = { timeout: 50_000 };
 const FAILS = 'store/put-versus-update?variant=both-update&seed=1';
 
 test('a search that is stopped, or has no more memory, does not say never', async ({ page }) => {
@@ -12,9 +11,7 @@ test('a search that is stopped, or has no more memory, does not say never', asyn
   const all = section(page, 'All states');
   await all.getByRole('spinbutton', { name: 'Other time-outs' }).fill('');
   await all.getByRole('button', { name: 'Try all states' }).click();
-  await expect(all.getByRole('heading', { name: /^Not within \d+ steps, so far/ })).toBeVisible(
-    PATIENT,
-  );
+  await expect(all.getByRole('heading', { name: /^Not within \d+ steps, so far/ })).toBeVisible();
   await expect(all.getByRole('progressbar')).toHaveAccessibleName(/states, .* a second\./);
   await all.getByRole('button', { name: 'Stop' }).press('Enter');
   await expect(all.getByText(/^It was stopped after [\d\s]+ states/)).toBeVisible();
@@ -24,13 +21,13 @@ test('a search that is stopped, or has no more memory, does not say never', asyn
   await all.getByRole('spinbutton', { name: 'Memory in MB' }).fill('2');
   await page.keyboard.press('Enter');
   const full = /^Its 2 MB of memory were full after [\d\s]+ states.* What varies most is /;
-  await expect(all.getByText(full)).toBeVisible(PATIENT);
+  await expect(all.getByText(full)).toBeVisible();
   await expect(all.getByRole('img', { name: /^A shape that is cut off/ })).toBeVisible();
   await expect(all.getByText(/in all [\d\s]+ states/)).toHaveCount(0);
   expect(await findingsOf(page, 'section[aria-label="All states"]')).toEqual([]);
 
   await all.getByRole('button', { name: 'Try seeds' }).click();
-  await expect(all.getByRole('heading', { name: /^Not in [\d\s]+ seeds/ })).toBeVisible(PATIENT);
+  await expect(all.getByRole('heading', { name: /^Not in [\d\s]+ seeds/ })).toBeVisible();
   await all.getByRole('button', { name: 'Stop' }).click();
   await expect(all.getByRole('img', { name: /^Threads/ })).toBeVisible();
   await expect(all.getByText(/It may still be possible\./)).toBeVisible();
@@ -39,8 +36,8 @@ test('a search that is stopped, or has no more memory, does not say never', asyn
 test('no answer is given for another claim, or left under other budgets', async ({ page }) => {
   await explore(page, 'raft/leader-in-the-minority?claim=committed-while-walled-off');
   const all = section(page, 'All states');
-  await all.getByRole('button', { name: 'Try all states' }).click(PATIENT);
-  await expect(all.getByText(/^holds in all [\d\s]+ states$/).first()).toBeVisible(PATIENT);
+  await all.getByRole('button', { name: 'Try all states' }).click();
+  await expect(all.getByText(/^holds in all [\d\s]+ states$/).first()).toBeVisible();
   await expect(all.getByRole('heading', { level: 3 })).toHaveText('Not judged');
   await expect(all.getByRole('figure')).toContainText('It rests on a script');
   await all.getByRole('spinbutton', { name: 'Crashes' }).fill('1');
@@ -51,9 +48,7 @@ test('a violation among states comes with its shortest run, which opens', async 
   await explore(page, FAILS);
   const all = section(page, 'All states');
   await all.getByRole('button', { name: 'Try all states' }).click();
-  await expect(all.getByRole('heading', { name: /^It happens in \d+ steps$/ })).toBeVisible(
-    PATIENT,
-  );
+  await expect(all.getByRole('heading', { name: /^It happens in \d+ steps$/ })).toBeVisible();
   await expect(all.getByText(/No shorter run exists within these budgets: no crash/)).toBeVisible();
   expect(await findingsOf(page, 'section[aria-label="All states"]')).toEqual([]);
   await all.getByRole('link', { name: 'Open as a run' }).click();
@@ -64,7 +59,7 @@ test('a violation among states comes with its shortest run, which opens', async 
 test('the shortest run is proven, and can be kept as a test', async ({ page }) => {
   await explore(page, FAILS);
   const shortest = section(page, 'The shortest run');
-  await expect(shortest.getByText(/No shorter run exists within/)).toBeVisible(PATIENT);
+  await expect(shortest.getByText(/No shorter run exists within/)).toBeVisible();
   expect(await findingsOf(page, 'section[aria-label="The shortest run"]')).toEqual([]);
   await shortest.getByRole('button', { name: 'Keep as a test' }).click();
   const text = await page.getByRole('textbox', { name: 'Test' }).inputValue();
@@ -77,16 +72,16 @@ test('the shortest run is proven, and can be kept as a test', async ({ page }) =
 test('a run that does not fail leads to one that does', async ({ page }) => {
   await explore(page, 'raft/forgotten-vote?variant=on-the-disk&seed=1');
   const shortest = section(page, 'The shortest run');
-  await expect(shortest.getByText(/^Seed \d+ of “the vote in memory” does/)).toBeVisible(PATIENT);
+  await expect(shortest.getByText(/^Seed \d+ of “the vote in memory” does/)).toBeVisible();
   await shortest.getByRole('link').click();
-  await expect(shortest.getByRole('heading')).toHaveText(/Eight\ssteps are enough/, PATIENT);
+  await expect(shortest.getByRole('heading')).toHaveText(/Eight\ssteps are enough/);
 });
 
 test('what seeds have seen is a curve, a table and a share of all states', async ({ page }) => {
   await explore(page, FAILS);
   const coverage = section(page, 'Coverage');
   await coverage.getByRole('button', { name: /^Count the states/ }).click();
-  await expect(coverage.getByRole('rowheader', { name: /^1\s000$/ })).toBeVisible(PATIENT);
+  await expect(coverage.getByRole('rowheader', { name: /^1\s000$/ })).toBeVisible();
   await coverage.getByRole('button', { name: 'Stop' }).click();
   const seen = /^\d\s\d{3} runs have seen \d\d\s% of the 94 states/;
   await expect(coverage.getByRole('heading')).toHaveText(seen);
@@ -109,7 +104,7 @@ test('leaving the page ends a search', async ({ page }) => {
 /** Without waiting for rest: ten thousand seeds are being run meanwhile. */
 async function explore(page: Page, link: string): Promise<void> {
   await page.goto(`./#/explore/${link}`);
-  await expect(section(page, 'All states').getByRole('group')).toBeVisible(PATIENT);
+  await expect(section(page, 'All states').getByRole('group')).toBeVisible();
 }
 
 function section(page: Page, name: string) {

@@ -4,8 +4,6 @@ import { askNode } from './node.ts';
 import { atRest, open, test, verdict } from './visitor.ts';
 
 const LESSON = 'proxy/fast-worker';
-/** Long work takes turns, on a machine that has other tests to run. */
-const PATIENT = { timeout: 50_000 };
 
 test('from a failing run to its shortest form, and to all states of the fix', async ({ page }) => {
   const asked = ['explore', LESSON, '--variant', 'senders', '--json'];
@@ -15,25 +13,21 @@ test('from a failing run to its shortest form, and to all states of the fix', as
 
   const shortest = section(page, 'The shortest run');
   await expect(shortest.getByRole('heading')).toHaveText(
-    /^The run that failed has 446 events\. \w+\ssteps are enough\.$/,
-    PATIENT,
-  );
+    /^The run that failed has 446 events\. \w+\ssteps are enough\.$/);
   const steps = await shortest.getByRole('list', { name: 'Steps' }).getByRole('listitem').count();
   expect(steps).toBeLessThan(30);
   await expect(shortest.getByRole('img', { name: `The run of ${steps} steps` })).toBeVisible();
 
   const orders = section(page, 'Other orders');
   await expect(orders.getByRole('heading', { level: 2 })).toHaveText(
-    /other way round\. \d+ changes? the verdict\.$/,
-    PATIENT,
-  );
+    /other way round\. \d+ changes? the verdict\.$/);
   await expect(orders.getByRole('link').first()).toBeVisible();
 
   const all = section(page, 'All states');
   await all.getByRole('combobox', { name: 'Search in' }).selectOption('senders');
   await all.getByRole('button', { name: 'Try all states' }).click();
   const answer = all.getByRole('heading', { name: /^Never, in all [\d\s]+ states$/ });
-  await expect(answer).toBeVisible(PATIENT);
+  await expect(answer).toBeVisible();
   expect(Number((await answer.innerText()).replace(/\D/g, ''))).toBe((await there).states);
   await expect(all.getByRole('img', { name: /^A closed shape/ })).toBeVisible();
 

@@ -4,8 +4,6 @@ import { findingsOf } from './axe.ts';
 import { atRest, open, test, verdict } from './visitor.ts';
 
 const RUN = 'store/put-versus-update?variant=both-update&seed=1';
-/** Long work takes turns, on a machine that has other tests to run. */
-const PATIENT = { timeout: 50_000 };
 
 test('a visitor sees which message mattered, and both runs side by side', async ({ page }) => {
   await open(page, '#/store/aba?seed=3');
@@ -13,9 +11,7 @@ test('a visitor sees which message mattered, and both runs side by side', async 
   await expect(page).toHaveURL(/#\/explore\/store\/aba\?.*seed=3/);
   const orders = section(page, 'Other orders');
   await expect(orders.getByRole('heading', { level: 2 })).toHaveText(
-    '5 pairs of messages could have come the other way round. 5 change the verdict.',
-    PATIENT,
-  );
+    '5 pairs of messages could have come the other way round. 5 change the verdict.');
   await expect(orders.getByText('their order decides')).toBeVisible();
   await expect(orders.getByText('Not a pure swap')).toHaveCount(2);
   await orders.getByRole('link').first().press('Enter');
@@ -30,11 +26,11 @@ test('the chance is told, and each of ten thousand dots is a run to open', async
   const orders = section(page, 'Other orders');
   await expect(
     orders.getByText(/^The chance is \d+\s% at the start, and 100\s% at the end/),
-  ).toBeVisible(PATIENT);
-  await expect(orders.getByText(/set its timer/).first()).toBeVisible(PATIENT);
+  ).toBeVisible();
+  await expect(orders.getByText(/set its timer/).first()).toBeVisible();
   const seeds = section(page, 'Other seeds');
   const title = /^Happened in 8\s\d{3} of 10\s000 runs/;
-  await expect(seeds.getByRole('heading')).toHaveText(title, PATIENT);
+  await expect(seeds.getByRole('heading')).toHaveText(title);
   for (const name of ['Other orders', 'Other seeds']) {
     expect(await findingsOf(page, `section[aria-label="${name}"]`)).toEqual([]);
   }

@@ -177,7 +177,7 @@ for (const [browser, refusal] of [
     await atRest(page);
     await expect(diagram(page)).toBeVisible();
     const { link } = await stateOf(page);
-    await expect.poll(() => page.url(), { timeout: 15_000 }).toBe(link);
+    await expect.poll(() => page.url()).toBe(link);
   });
 }
 

@@ -9,7 +9,7 @@ test('a table is filled when it is asked for, and its numbers open runs', async 
   const story = page.getByRole('complementary', { name: 'Story' });
   await story.getByRole('button', { name: /^Run all \d+$/ }).click();
   await expect(story.getByRole('button', { name: 'Stop', exact: true })).toBeVisible();
-  await expect(story.getByRole('button', { name: /^Run all/ })).toBeVisible({ timeout: 50_000 });
+  await expect(story.getByRole('button', { name: /^Run all/ })).toBeVisible();
   const told = (await story.getByText(/, in so many of 50 runs:$/).textContent()) ?? '';
   const number = story.getByRole('button', { name: /^[1-9]\d* % ?, \d+ of 50 runs$/ }).last();
   await number.click();

@@ -23,7 +23,7 @@ test('its links open what the text says', async ({ page }) => {
 
   await page.goto(`/${explored}`);
   const shortest = { name: /^The run that failed has 1\s?\d{3} events\. Eight steps are enough/ };
-  await expect(page.getByRole('heading', shortest)).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByRole('heading', shortest)).toBeVisible();
 
   await open(page, doubled);
   await page.getByRole('tab', { name: 'Verdicts' }).click();

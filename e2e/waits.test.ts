@@ -11,7 +11,7 @@ test('a visitor watches a pool get stuck, adds a thread, and puts dependencies f
   await open(page, POOL);
   await expect(finding(page)).toHaveText('None of them waits');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await expect(finding(page)).toHaveText('D, Q1 and Q2 wait in a circle', { timeout: 15_000 });
+  await expect(finding(page)).toHaveText('D, Q1 and Q2 wait in a circle');
   await expect(graph(page).getByRole('listitem')).toHaveText([
     'D waits for a thread of A, which Q1 and Q2 have.',
     'Q1 waits for an answer from D.',
