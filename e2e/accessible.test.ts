@@ -49,6 +49,12 @@ const SIGHTS = [
   { colorScheme: 'dark', viewport: { width: 390, height: 844 }, hasTouch: true },
 ] as const;
 
+test('axe finds nothing in the lab, dark and wide', { tag: '@smoke' }, async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await open(page, LAB);
+  await expectNoFindings(page);
+});
+
 for (const sight of SIGHTS) {
   const { width } = sight.viewport;
   test.describe(`${sight.colorScheme}, ${width} pixels wide`, () => {

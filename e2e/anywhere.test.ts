@@ -14,7 +14,7 @@ import { fingerprintOf, test } from './visitor.ts';
 
 const RACE = '#/store/put-versus-update?seed=1';
 
-test('the build works under a path', async ({ page }) => {
+test('the build works under a path', { tag: '@smoke' }, async ({ page }) => {
   const server = await serve('dist', '/courses/2026/lightcone/');
   try {
     const { port } = server.address() as AddressInfo;

@@ -1,52 +1,35 @@
 /**
- * A lesson asks before it shows: from the question to a hundred runs, in each family; and nothing
+ * A lesson asks before it shows: from the question to a hundred runs, in every lesson; and nothing
  * on the page gives the answer away before it is asked for.
  */
-import { expect, type Page } from '@playwright/test';
-import { shareOf } from '../scripts/test/long.ts';
-import { atRest, open, test } from './visitor.ts';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { catalogueOf, openLink } from './automation.ts';
+import { atRest, open, test, verdict } from './visitor.ts';
 
-const LESSONS = [
-  'store/counter',
-  'kvs/watch-chaining',
-  'raft/replication',
-  'rpc/executed-twice',
-  'pubsub/slow-joiner',
-  'ring/member-dies',
-  'locks/readers-writer',
-  'queries/lock-too-late',
-  'proxy/fast-worker',
-];
+test('every lesson asks, is answered, and counts a hundred runs', async ({ page }) => {
+  // The duration grows with the number of lessons. Each action still has its own timeout.
+  test.setTimeout(0);
+  await open(page);
+  for (const { id } of await catalogueOf(page)) {
+    await test.step(id, async () => {
+      await openLink(page, `#/${id}?ask`);
+      await answerQuestion(page, id);
+      if (!(await page.getByRole('button', { name: 'Run 100' }).isVisible())) return;
+      const runs = await countHundredRuns(page);
+      await openLink(page, (await runs.nth(7).getAttribute('href')) ?? '');
+      await expect(verdict(page, /^Verdict/)).toBeVisible();
+    });
+  }
+});
 
-/** One lesson of each family; a share of them each day. */
-for (const lesson of shareOf(LESSONS)) {
-  test(`${lesson} asks, is answered, and counts a hundred runs`, async ({ page }) => {
-    await open(page, `#/${lesson}`);
-    const question = page.getByRole('heading', { level: 2 });
-    await expect(question).toContainText('?');
-    const before = await allThatIsSaid(page);
-    await page.getByRole('radio').first().check();
-    await page.getByRole('button', { name: 'sure', exact: true }).click();
-    await atRest(page);
-    const told = page.getByRole('region', { name: 'What happened' });
-    await expect(told).toContainText(/You said this|This happened/);
-    for (const words of await told.locator('h2, p').allInnerTexts()) {
-      // The choices were there to be chosen from.
-      if (!/You said|This happened/.test(words)) expect(before).not.toContain(words);
-    }
-    for (const sentence of await verdictsOf(page, lesson)) expect(before).not.toContain(sentence);
-    await page.getByRole('slider', { name: /How often/ }).fill('30');
-    await page.getByRole('button', { name: 'Run 100' }).click();
-    const counted = page.getByRole('heading', { name: /^\d+ of \d+\. .* 30/ });
-    await expect(counted).toBeVisible();
-    const runs = page.getByRole('group', { name: /runs, each a link$/ }).getByRole('link');
-    expect(await runs.count()).toBeGreaterThan(60);
-    const opened = page.waitForEvent('popup');
-    await runs.nth(7).click();
-    const run = await opened;
-    await expect(run.getByRole('banner').getByRole('button', { name: /^Verdict/ })).toBeVisible();
-  });
-}
+test('a lesson asks, then counts runs that open in a tab', { tag: '@smoke' }, async ({ page }) => {
+  await open(page, '#/store/counter');
+  await answerQuestion(page, 'store/counter');
+  const runs = await countHundredRuns(page);
+  const opened = page.waitForEvent('popup');
+  await runs.nth(7).click();
+  await expect(verdict(await opened, /^Verdict/)).toBeVisible();
+});
 
 test('a choice is made by its number, and Page Down gives nothing away', async ({ page }) => {
   await open(page, '#/store/put-versus-update');
@@ -61,10 +44,9 @@ test('a choice is made by its number, and Page Down gives nothing away', async (
 test('“Show me” shows this lesson and the next ones at once', async ({ page }) => {
   await open(page, '#/store/put-versus-update');
   await page.getByRole('button', { name: 'Show me', exact: true }).click();
-  const verdict = page.getByRole('banner').getByRole('button', { name: /^Verdict: .*silent/ });
-  await expect(verdict).toBeVisible();
+  await expect(verdict(page, 'silent')).toBeVisible();
   await open(page, '#/store/counter');
-  await expect(page.getByRole('banner').getByRole('button', { name: /^Verdict/ })).toBeVisible();
+  await expect(verdict(page, /^Verdict/)).toBeVisible();
   await page.getByRole('link', { name: 'Predict it first' }).click();
   await expect(page.getByRole('group', { name: 'How sure are you?' })).toBeVisible();
 });
@@ -79,7 +61,7 @@ test('a question survives a reload, and a link that says more shows it all', asy
   await expect(page.getByRole('complementary', { name: 'Story' })).toContainText('A reads sedan');
 });
 
-test('a lesson is presented, asks a whole room, and goes on step by step', async ({ page }) => {
+test('a presented lesson asks the room, then steps on', { tag: '@smoke' }, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, '#/store/put-versus-update');
   await page.getByRole('button', { name: 'Present' }).click();
@@ -99,6 +81,35 @@ test('a lesson is presented, asks a whole room, and goes on step by step', async
   await page.keyboard.press('Escape');
   await expect(page.getByRole('complementary', { name: 'Story' })).toBeVisible();
 });
+
+/** Picks the first choice, and checks that the page did not reveal the answer before. */
+async function answerQuestion(page: Page, lesson: string): Promise<void> {
+  await expect(page.getByRole('heading', { level: 2 })).toContainText('?');
+  const before = await allThatIsSaid(page);
+  await page.getByRole('radio').first().check();
+  await page.getByRole('button', { name: 'sure', exact: true }).click();
+  await atRest(page);
+  const told = page.getByRole('region', { name: 'What happened' });
+  await expect(told).toContainText(/You said this|This happened/);
+  // The choices were there to be chosen from.
+  const answer = (await told.locator('h2, p').allInnerTexts()).filter(
+    (words) => !/You said|This happened/.test(words),
+  );
+  const secrets = [...answer, ...(await verdictsOf(page, lesson))];
+  const revealed = secrets.filter((words) => before.includes(words));
+  expect.soft(revealed, `${lesson} reveals its answer`).toEqual([]);
+}
+
+/** Guesses 30 of 100, waits for the count, and returns the links to the runs. */
+async function countHundredRuns(page: Page): Promise<Locator> {
+  await page.getByRole('slider', { name: /How often/ }).fill('30');
+  await page.getByRole('button', { name: 'Run 100' }).click();
+  await atRest(page);
+  await expect(page.getByRole('heading', { name: /^\d+ of \d+\. .* 30/ })).toBeVisible();
+  const runs = page.getByRole('group', { name: /runs, each a link$/ }).getByRole('link');
+  expect.soft(await runs.count(), page.url()).toBeGreaterThan(60);
+  return runs;
+}
 
 /** In pixels of the screen: those that can be seen. */
 function smallestLetters(page: Page): Promise<number> {

@@ -52,7 +52,7 @@ test('whatever is typed over a run leaves the run where it is', async ({ page })
   }
 });
 
-test('a wrong link followed in the gallery leaves the visitor there', async ({ page }) => {
+test('a wrong link in the gallery keeps the gallery open', { tag: '@smoke' }, async ({ page }) => {
   await open(page, GOOD);
   await page.getByRole('link', { name: 'Lightcone' }).click();
   const gallery = page.getByRole('heading', { name: 'What do you want to understand?' });

@@ -5,9 +5,7 @@
 import { expect } from '@playwright/test';
 import { atRest, open, test, verdict } from './visitor.ts';
 
-test('a challenge that is solved by hand says so, and no longer when it is undone', async ({
-  page,
-}) => {
+test('an edit solves a challenge, and undo unsolves it', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-put&seed=1&tab=events');
   const story = page.getByRole('complementary', { name: 'Story' });
   await expect(story).not.toContainText('Solved');

@@ -44,7 +44,7 @@ test('steps are laid in order, and a wrong order is shown by a run', async ({ pa
   await expect(outcome).toContainText('Solved: 6 points.');
 });
 
-test('a rule is mended, and a prediction counts once', async ({ page }) => {
+test('a rule is mended, and a prediction counts once', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/challenges?play=repair/refused-and-now');
   await page.getByRole('radio').last().check();
   await page.getByRole('button', { name: 'Run it' }).click();

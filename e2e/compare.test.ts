@@ -81,7 +81,7 @@ test('a run is compared with itself without what was done to it', async ({ page 
   await expect(page.getByRole('button', { name: 'First difference' })).toBeHidden();
 });
 
-test('a pasted link is compared with, or refused in a sentence', async ({ page }) => {
+test('a pasted link is compared, or refused with a reason', { tag: '@smoke' }, async ({ page }) => {
   await open(page, PUT);
   await page.getByRole('button', { name: 'Compare', exact: true }).click();
   const field = page.getByRole('textbox', { name: 'Link of the other run' });

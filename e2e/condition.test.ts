@@ -40,7 +40,7 @@ test('a visitor types a condition with which no worker is counted twice', async 
   expect(page.url()).not.toContain('condition=');
 });
 
-test('a message in the table leads to where it arrived', async ({ page }) => {
+test('a message in the table leads to where it arrived', { tag: '@smoke' }, async ({ page }) => {
   await open(page, UNEVEN);
   await table(page).getByRole('button', { name: 'worker_2', exact: true }).press('Enter');
   await expect(inspector(page)).toContainText('master received update');

@@ -1,6 +1,6 @@
 /** A run embedded in another page: what docs/embedding.md promises of its size and behaviour. */
 import { expect, test as anyTest, type FrameLocator, type Page } from '@playwright/test';
-import { test } from './visitor.ts';
+import { pauseClock, test } from './visitor.ts';
 
 const RUN = '#/store/put-versus-update?variant=both-update&seed=1&claim=silent-conflict&embed';
 
@@ -36,7 +36,7 @@ const SIZES = [
   [1200, 700],
 ] as const;
 
-test('it looks as its embedder says, and goes on looking so', async ({ page }) => {
+test('it keeps the theme that its embedder chose', { tag: '@smoke' }, async ({ page }) => {
   await embed(page, `${RUN}&theme=dark`);
   const frame = await framed(page);
   await expect(frame.locator('html[data-theme=dark]')).toBeAttached();
@@ -86,15 +86,18 @@ const HOSTILE = [
 ];
 
 test('the wheel over it scrolls the page around it, and zooms with Ctrl', async ({ page }) => {
+  await page.clock.install();
   await embed(page, RUN);
   const frame = await framed(page);
   const before = await hashOf(frame);
   const box = await frame.getByRole('img', { name: /^Space-time/ }).boundingBox();
   await page.mouse.move((box?.x ?? 0) + 400, (box?.y ?? 0) + 80);
+  await pauseClock(page);
   await page.mouse.wheel(0, 100);
   await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
   const hint = frame.getByText('Hold Ctrl and scroll to zoom the diagram.');
   await expect(hint).toBeVisible();
+  await page.clock.resume();
   await expect(hint).toBeHidden();
   expect(await hashOf(frame)).toBe(before);
   await page.mouse.wheel(0, -100);
@@ -130,10 +133,11 @@ test('Tab goes through it and on', async ({ page }) => {
   await framed(page);
   await page.getByRole('button', { name: 'Before' }).focus();
   const after = page.getByRole('button', { name: 'After' });
-  await expect(async () => {
+  const isReached = () => after.evaluate((button) => button === document.activeElement);
+  for (let presses = 0; presses < 60 && !(await isReached()); presses++) {
     await page.keyboard.press('Tab');
-    await expect(after).toBeFocused({ timeout: 1 });
-  }).toPass({ intervals: [1], timeout: 10_000 });
+  }
+  await expect(after).toBeFocused();
 });
 
 /** Another site's page, with the run in a frame between two buttons. */

@@ -1,26 +1,27 @@
 /** Explore: from a long run that fails to its few steps, and on to all states of the fix. */
 import { expect, type Page } from '@playwright/test';
-import { askNode } from './node.ts';
+import { runCli } from './node.ts';
 import { atRest, open, test, verdict } from './visitor.ts';
 
 const LESSON = 'proxy/fast-worker';
 
 test('from a failing run to its shortest form, and to all states of the fix', async ({ page }) => {
-  const asked = ['explore', LESSON, '--variant', 'senders', '--json'];
-  const there = askNode<{ readonly states: number }>('cli/main.ts', ...asked);
+  const there = runCli<{ readonly states: number }>('explore', LESSON, '--variant', 'senders');
   await open(page, `#/${LESSON}?seed=3`);
   await page.getByRole('button', { name: 'Show me the shortest' }).first().click();
 
   const shortest = section(page, 'The shortest run');
   await expect(shortest.getByRole('heading')).toHaveText(
-    /^The run that failed has 446 events\. \w+\ssteps are enough\.$/);
+    /^The run that failed has 446 events\. \w+\ssteps are enough\.$/,
+  );
   const steps = await shortest.getByRole('list', { name: 'Steps' }).getByRole('listitem').count();
   expect(steps).toBeLessThan(30);
   await expect(shortest.getByRole('img', { name: `The run of ${steps} steps` })).toBeVisible();
 
   const orders = section(page, 'Other orders');
   await expect(orders.getByRole('heading', { level: 2 })).toHaveText(
-    /other way round\. \d+ changes? the verdict\.$/);
+    /other way round\. \d+ changes? the verdict\.$/,
+  );
   await expect(orders.getByRole('link').first()).toBeVisible();
 
   const all = section(page, 'All states');
@@ -39,7 +40,7 @@ test('from a failing run to its shortest form, and to all states of the fix', as
   await expect.poll(() => page.workers().length).toBeLessThanOrEqual(1);
 });
 
-test('the lab says what the never of a fix stands on', async ({ page }) => {
+test('the lab says what the never of a fix stands on', { tag: '@smoke' }, async ({ page }) => {
   await open(page, `#/${LESSON}?variant=senders&seed=3`);
   const never = page.getByText(/^never, in all \d+ states$/).first();
   await never.click();

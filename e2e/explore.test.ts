@@ -5,13 +5,14 @@ import { atRest, open, test, verdict } from './visitor.ts';
 
 const RUN = 'store/put-versus-update?variant=both-update&seed=1';
 
-test('a visitor sees which message mattered, and both runs side by side', async ({ page }) => {
+test('a race that decides the verdict opens as two runs', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/store/aba?seed=3');
   await page.getByRole('button', { name: 'Explore', exact: true }).click();
   await expect(page).toHaveURL(/#\/explore\/store\/aba\?.*seed=3/);
   const orders = section(page, 'Other orders');
   await expect(orders.getByRole('heading', { level: 2 })).toHaveText(
-    '5 pairs of messages could have come the other way round. 5 change the verdict.');
+    '5 pairs of messages could have come the other way round. 5 change the verdict.',
+  );
   await expect(orders.getByText('their order decides')).toBeVisible();
   await expect(orders.getByText('Not a pure swap')).toHaveCount(2);
   await orders.getByRole('link').first().press('Enter');

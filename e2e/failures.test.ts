@@ -4,11 +4,11 @@
  */
 import { expect, type Page, type Route } from '@playwright/test';
 import { stateOf } from './automation.ts';
-import { atRest, inspector, open, test } from './visitor.ts';
+import { atRest, inspector, open, pauseClock, test } from './visitor.ts';
 
 const LAB = '#/store/put-versus-update?seed=1';
 
-test('a part that fails says so in its place, and the run stays', async ({ page, complaints }) => {
+test('a failing panel spares the run', { tag: '@smoke' }, async ({ page, complaints }) => {
   await page.route(/Topology-.*\.js$/, (route) =>
     answer(route, 'export default function Topology() { throw new Error("no such node"); }'),
   );
@@ -167,7 +167,7 @@ for (const [browser, refusal] of [
     await page.clock.install({ time: 0 });
     await page.addInitScript(limitHistory, refusal);
     await open(page, '#/kvs/watch-chaining?at=0&all');
-    await page.clock.pauseAt(60_000);
+    await pauseClock(page);
     for (let step = 0; step < 110; step++) {
       await page.keyboard.down('ArrowRight');
       await page.clock.runFor(REPEAT);

@@ -6,7 +6,7 @@ import { fingerprintOf, inspector, open, test } from './visitor.ts';
 const CRASH = { do: 'fault', at: 30_000, fault: { type: 'crash', node: 'server' } };
 const RESTART = { do: 'fault', at: 60_000, fault: { type: 'restart', node: 'server' } };
 
-test('a visitor sees a process crash and restart, and takes one of them back', async ({ page }) => {
+test('a crash and a restart are shown, and one is removed', { tag: '@smoke' }, async ({ page }) => {
   await open(page, linkWith(CRASH, RESTART));
   const before = await fingerprintOf(page);
   const legend = page.getByRole('list', { name: 'Legend' });

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, type LessonFixtures } from '../package/playwright/fixture.ts';
 
-test('the test in README opens a lesson without a server', async ({ openLesson }) => {
+test('the README test works without a server', { tag: '@smoke' }, async ({ openLesson }) => {
   const body = /async \(\{ openLesson \}\) => \{\n(.*?)\n\}\);/s;
   const [, example = ''] = body.exec(readFileSync('README.md', 'utf8')) ?? [];
   expect(example.split('\n')).toHaveLength(2);

@@ -18,7 +18,7 @@ test('a search for what a card does not say shows the claim that says it', async
   await expect(cards(page).nth(30)).toBeAttached();
 });
 
-test('a search in vain offers words that find something', async ({ page }) => {
+test('a search in vain offers words that find something', { tag: '@smoke' }, async ({ page }) => {
   await open(page);
   await search(page).fill('linearisablity');
   await page.getByRole('button', { name: 'linearisability' }).click();

@@ -107,9 +107,7 @@ test('by keyboard alone: crash, partition, search all commands, undo and redo', 
   await expect(before(page)).toBeHidden();
 });
 
-test('a tool says what it would do, and is used in the table of events as well', async ({
-  page,
-}) => {
+test('a tool previews its edit, and works in a table', { tag: '@smoke' }, async ({ page }) => {
   await open(page, RACE);
   await tool(page, 'Crash a node').click();
   await picture(page).hover({ position: await spotOf(page, 'server', 0.6) });

@@ -24,9 +24,7 @@ test('a visitor follows a message through the charts of both ends', async ({ pag
   await expect(ran(page)).toContainText('took reply in waiting → idle since isAwaited');
 });
 
-test('a visitor reads the rule that ran, and walks what it changed by keyboard', async ({
-  page,
-}) => {
+test('it shows the rule that ran, and the changed state', { tag: '@smoke' }, async ({ page }) => {
   await open(page, SENT);
   await ran(page).getByRole('button', { name: 'begin(operation)' }).click();
   const source = page.getByRole('figure', { name: 'Source of operation' });

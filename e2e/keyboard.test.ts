@@ -59,7 +59,7 @@ test('by keyboard alone: find a race, look into it, change it, share it', async 
   await expect(page.getByRole('button', { name: 'Share' })).toBeFocused();
 });
 
-test('by keyboard alone: drop a message', async ({ page }) => {
+test('by keyboard alone: drop a message', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=1&tab=events');
   const before = await fingerprintOf(page);
   await press(page, 'End');

@@ -30,7 +30,7 @@ test('a visitor hides, folds and pins lanes at their heads, by mouse and by key'
   await expect(heads(page)).toHaveCount(6);
 });
 
-test('a visitor drags a lane to another place', async ({ page }) => {
+test('a visitor drags a lane to another place', { tag: '@smoke' }, async ({ page }) => {
   await open(page, RACE);
   await drag(page, head(page, 'S4'), head(page, 'S1'));
   await expect(heads(page)).toHaveText(['A', 'S4', 'S1', 'S2', 'S3', 'S5']);

@@ -1,7 +1,7 @@
 /** A visitor looks around in the picture: by wheel and drag, with two fingers, by its minimap. */
 import { expect, type CDPSession, type Locator, type Page } from '@playwright/test';
 import { stateOf } from './automation.ts';
-import { atRest, open, test } from './visitor.ts';
+import { atRest, open, pauseClock, test } from './visitor.ts';
 
 const RACE = '#/raft/leader-in-the-minority?seed=1&from=0&until=3390000';
 
@@ -10,9 +10,7 @@ interface Stretch {
   readonly until: number;
 }
 
-test('by mouse: zooms at the pointer, drags, moves the window, and fits again', async ({
-  page,
-}) => {
+test('by mouse: zoom, drag, use the minimap, and fit', { tag: '@smoke' }, async ({ page }) => {
   await open(page, RACE);
   const { x, y, width, height } = await boxOf(picture(page));
   const whole = await stretchOf(page);
@@ -65,13 +63,17 @@ test('by a pinch as Safari sends it from a trackpad', async ({ page }) => {
 
 test.describe('on a phone, in the dark', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' });
+  // The clock is paused during a gesture: a finger that rests too long opens a menu.
+  test.beforeEach(({ page }) => page.clock.install());
 
   test('by two fingers: zooms, and goes back with a tap', async ({ page, context }) => {
     await open(page, RACE);
     const before = await stretchOf(page);
     const { x, y, width, height } = await boxOf(picture(page));
     const middle = { x: x + width * 0.6, y: y + height * 0.5 };
+    await pauseClock(page);
     await spread(await context.newCDPSession(page), middle, [30, 60, 90, 120]);
+    await page.clock.resume();
     expect(lengthOf(await stretchOf(page))).toBeLessThan(0.5 * lengthOf(before));
     await page.getByRole('button', { name: 'Fit the whole run' }).tap();
     expect(await stretchOf(page)).toEqual({ from: NaN, until: NaN });
@@ -85,11 +87,13 @@ test.describe('on a phone, in the dark', () => {
     const hand = await context.newCDPSession(page);
     const swipe = async (aside: number, up: number) => {
       const at = (share: number) => [{ x: x + 250 - aside * share, y: y + 100 - up * share }];
+      await pauseClock(page);
       await hand.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: at(0) });
       for (const share of [0.25, 0.5, 0.75, 1]) {
         await hand.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: at(share) });
       }
       await hand.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+      await page.clock.resume();
     };
     await swipe(80, 5);
     const aside = await stretchOf(page);

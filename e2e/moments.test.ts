@@ -1,7 +1,7 @@
 /** A link shows the moment that it names, however it came and wherever it is opened. */
 import { expect, type Page } from '@playwright/test';
 import { stateOf } from './automation.ts';
-import { atRest, open, test, verdict } from './visitor.ts';
+import { atRest, open, pauseClock, test, verdict } from './visitor.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1';
 const LONG = '#/raft/forgotten-vote?seed=1';
@@ -78,7 +78,7 @@ test.describe('opened behind another tab, where no frame is drawn', () => {
   test('a run begins when it is looked at', async ({ page }) => {
     await page.clock.install({ time: 0 });
     await page.goto('./');
-    await page.clock.pauseAt(60_000);
+    await pauseClock(page);
     await page.evaluate((hash) => void (location.hash = hash), RACE);
     const slider = page.getByRole('slider', { name: 'Time' });
     await expect(slider).toHaveAttribute('aria-valuenow', '0');
@@ -92,7 +92,7 @@ test.describe('opened behind another tab, where no frame is drawn', () => {
   test('a link to a moment shows it', async ({ page }) => {
     await page.clock.install({ time: 0 });
     await page.goto('./');
-    await page.clock.pauseAt(60_000);
+    await pauseClock(page);
     await page.evaluate((hash) => void (location.hash = hash), `${RACE}&at=45`);
     await expect(page.getByRole('slider', { name: 'Time' })).toBeAttached();
     await page.clock.fastForward(600_000);
@@ -100,7 +100,7 @@ test.describe('opened behind another tab, where no frame is drawn', () => {
   });
 });
 
-test('the playhead is on the screen when the slider has brought it elsewhere', async ({ page }) => {
+test('the view follows the playhead when the slider moves', { tag: '@smoke' }, async ({ page }) => {
   await open(page, `${LONG}&at=20&from=0&until=50000`);
   const box = (await page.getByRole('slider', { name: 'Time' }).boundingBox())!;
   await page.mouse.click(box.x + 300, box.y + box.height / 2);
@@ -111,8 +111,10 @@ test('the playhead is on the screen when the slider has brought it elsewhere', a
 });
 
 test('to play puts away what was drawn for a verdict, and the event', async ({ page }) => {
+  await page.clock.install();
   await open(page, RACE);
   await verdict(page, 'silent conflict').click();
+  await pauseClock(page);
   expect((await stateOf(page)).link).toMatch(/&selected=\d+.*&claim=silent-conflict/);
   await page.getByRole('button', { name: /^Play/ }).click();
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
@@ -124,7 +126,9 @@ for (const reducedMotion of ['reduce', 'no-preference'] as const) {
     test.use({ contextOptions: { reducedMotion }, viewport: { width: 1280, height: 560 } });
 
     test('begins at the start of its story and of its time', async ({ page }) => {
+      await page.clock.install();
       await open(page, `${RACE}&speed=0.25&at=68&claim=silent-conflict`);
+      await pauseClock(page);
       await story(page)
         .getByRole('button', { name: /^See “both put” under/ })
         .click();

@@ -2,17 +2,23 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 
-/**
- * One process per question; `args` go to a TypeScript file of this repository. How it exits is not
- * asked: `check` exits with 1 when an expectation is not met, and has printed its rows all the
- * same.
- */
-export async function askNode<Answer>(file: string, ...args: readonly string[]): Promise<Answer> {
-  const child = spawn(process.execPath, ['--import', 'tsx', file, ...args], {
+/** Runs a TypeScript script of this repository and parses the JSON that it prints. */
+export function runScript<Output>(file: string, ...args: readonly string[]): Promise<Output> {
+  return runNode(['--import', 'tsx', file, ...args]);
+}
+
+/** Runs `lightcone <args> --json` and parses its output. */
+export function runCli<Output>(...args: readonly string[]): Promise<Output> {
+  return runNode(['lightcone.js', ...args, '--json']);
+}
+
+/** Ignores the exit code: `check` exits with 1 for an unmet expectation, but prints its rows. */
+async function runNode<Output>(args: readonly string[]): Promise<Output> {
+  const child = spawn(process.execPath, args, {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   let said = '';
   child.stdout.setEncoding('utf8').on('data', (piece: string) => (said += piece));
   await once(child, 'close');
-  return JSON.parse(said) as Answer;
+  return JSON.parse(said) as Output;
 }

@@ -4,7 +4,7 @@ import { atRest, open, test } from './visitor.ts';
 
 const LESSON = 'raft/disruptive-server';
 
-test('a table is filled when it is asked for, and its numbers open runs', async ({ page }) => {
+test('the table fills on request, and opens runs', { tag: '@smoke' }, async ({ page }) => {
   await open(page, `#/${LESSON}?show`);
   const story = page.getByRole('complementary', { name: 'Story' });
   await story.getByRole('button', { name: /^Run all \d+$/ }).click();

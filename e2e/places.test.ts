@@ -70,7 +70,7 @@ function cutOff(page: Page): Promise<(string | null)[]> {
   });
 }
 
-test('in a low window, or one zoomed in, the tables are a push or a key away', async ({ page }) => {
+test('in a low window, a button or a key opens the tables', { tag: '@smoke' }, async ({ page }) => {
   await page.setViewportSize({ width: 960, height: 520 });
   await open(page, LAB);
   await expect(entries(page)).toBeHidden();

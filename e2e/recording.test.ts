@@ -42,7 +42,7 @@ test('what would make it again is absent, by button, menu and key', async ({ pag
   await expect(page.getByRole('alert')).toHaveCount(0);
 });
 
-test('it is shared as a file, and opens as the same recording', async ({ page }) => {
+test('it is saved as a file, and opens again unchanged', { tag: '@smoke' }, async ({ page }) => {
   await page.getByRole('button', { name: 'Share' }).click();
   const saved = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save the recording' }).click();

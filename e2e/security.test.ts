@@ -52,7 +52,7 @@ test('no place breaks the policy, and none has a style or a script in the page',
   }
 });
 
-plain('the policy is the strict one, and the browser keeps it', async ({ page }) => {
+plain('the policy is strict, and the browser enforces it', { tag: '@smoke' }, async ({ page }) => {
   await listenForViolations(page);
   await open(page);
   const policy = page.locator('meta[http-equiv="Content-Security-Policy"]');

@@ -6,7 +6,7 @@ import { atRest, fingerprintOf, open, test } from './visitor.ts';
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1&claim=silent-conflict';
 
-test('a visitor takes a picture along, as SVG and as PNG', async ({ page }) => {
+test('a visitor takes a picture along, as SVG and as PNG', { tag: '@smoke' }, async ({ page }) => {
   await open(page, RACE);
   const dialog = await share(page, 'Picture');
   await expect(dialog.getByRole('img', { name: /^Picture of Put versus update/ })).toBeVisible();

@@ -25,9 +25,7 @@ test('a visitor who steps through a lesson hears every event, as the table has i
   expect(spoken.size).toBe(Number(await grid.getAttribute('aria-rowcount')) - 1);
 });
 
-test('a visitor who asks for a verdict hears it, and the outcome of a new run', async ({
-  page,
-}) => {
+test('a verdict and a new outcome are announced', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/store/put-versus-update?variant=both-update&seed=1');
   const struck = 'both update, seed 1. It happened: a silent conflict. B read';
   expect(await saidBy(page)).toContain(struck);

@@ -9,7 +9,7 @@ const LATE = '#/rpc/blocked-forever?variant=no-time-out&seed=11&at=36';
 const RING = '#/ring/resize?variant=first-only-lossy&seed=2';
 const CHAINED = '#/kvs/watch-chaining?variant=chained';
 
-test('a visitor sees who wrote an entry, and goes back to when it held that', async ({ page }) => {
+test('an entry shows its writer, and leads to that moment', { tag: '@smoke' }, async ({ page }) => {
   await open(page, RACE);
   await expect(page.getByRole('tab', { name: 'Store' })).toHaveAttribute('aria-selected', 'true');
   await expect(car(page)).toContainText('roadster');

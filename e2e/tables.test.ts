@@ -81,7 +81,7 @@ test('a visitor searches by the light cone of what is selected', async ({ page }
   await expect(page.getByText(/^\d+ of 38$/)).toBeVisible();
 });
 
-test('a visitor reads what a node holds, and which calls took long', async ({ page }) => {
+test('the tables show node states, and sort calls by time', { tag: '@smoke' }, async ({ page }) => {
   await open(page, `${RACE}&tab=state`);
   const states = page.getByRole('treegrid', { name: 'States at the playhead' });
   await expect(states.getByRole('row', { name: /server/ }).first()).toBeVisible();

@@ -2,10 +2,10 @@
 import { expect, type Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { findingsOf } from './axe.ts';
-import { askNode } from './node.ts';
+import { runCli } from './node.ts';
 import { atRest, open, test, verdict } from './visitor.ts';
 
-test('a course leads from lesson to lesson', async ({ page }) => {
+test('a course leads from lesson to lesson', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/teach');
   await page.getByRole('link', { name: 'Distributed systems in fourteen weeks' }).click();
   await expect(page.getByRole('heading', { name: '1. Order and time' })).toBeVisible();
@@ -41,8 +41,8 @@ test('a teacher makes a course, and a student answers it and hands in', async ({
   await page.getByLabel(/^Your name or number/).fill('Ada');
   const answers = await savedBy(page, 'Save as a file');
   expect(answers.name).toBe('Ada.json');
-  const asked = ['grade', '--json', '--pack', mine.path, answers.path];
-  const { students } = await askNode<{ students: unknown }>('cli/main.ts', ...asked);
+  const asked = ['grade', '--pack', mine.path, answers.path];
+  const { students } = await runCli<{ students: unknown }>(...asked);
   expect(students).toMatchObject([{ name: 'Ada', marks: [null, 'right'] }]);
 
   await page.getByRole('button', { name: 'Forget everything I answered' }).click();
@@ -59,7 +59,7 @@ test('a challenge that a student has solved is handed in and graded', async ({ p
   await expect(page.getByText('6 points', { exact: true })).toBeVisible();
   await open(page, '#/teach');
   const { path } = await savedBy(page, 'Save as a file');
-  const graded = await askNode<{ students: unknown }>('cli/main.ts', 'grade', '--json', path);
+  const graded = await runCli<{ students: unknown }>('grade', path);
   expect(graded.students).toMatchObject([{ marks: ['right'] }]);
 });
 

@@ -94,7 +94,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('what two clients do to one server stands in columns', async ({ page }) => {
+test('what two clients do to one server stands in columns', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/store/put-versus-update?seed=7&show=topology&at=30');
   await expect(page.getByRole('radio', { name: 'Columns' })).toBeChecked();
   await expect(page.getByRole('table', { name: 'Logs of the servers' })).toBeHidden();

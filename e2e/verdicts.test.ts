@@ -5,7 +5,7 @@
 import { deflateRawSync } from 'node:zlib';
 import { expect, type Page } from '@playwright/test';
 import { stateOf } from './automation.ts';
-import { askNode } from './node.ts';
+import { runCli } from './node.ts';
 import { atRest, inspector, open, test } from './visitor.ts';
 
 /** A's update is carried out twice, the second time after B's: then B reads what it replaced. */
@@ -67,10 +67,7 @@ test('the red ✕ is on the picture, and gone with the verdict', async ({ page }
 test('the table says what a terminal says', async ({ page }) => {
   await open(page, `${VIOLATED}&tab=verdicts`);
   const { link } = await stateOf(page);
-  const there = await askNode<{ readonly verdicts: readonly Judged[] }>(
-    'cli/main.ts',
-    ...['replay', link, '--json'],
-  );
+  const there = await runCli<{ readonly verdicts: readonly Judged[] }>('replay', link);
   const said = there.verdicts.find(({ claim }) => claim === CLAIM);
   expect(said?.outcome).toBe('violated');
   const row = page.getByRole('row', { name: /broken store is linearizable/ });
@@ -80,7 +77,7 @@ test('the table says what a terminal says', async ({ page }) => {
   await expect(orderOf(page).getByRole('listitem')).toHaveText(STEPS);
 });
 
-test('a claim that holds shows the order that explains the calls', async ({ page }) => {
+test('a claim that holds shows a valid order of the calls', { tag: '@smoke' }, async ({ page }) => {
   await open(page, `${RUN}&claim=${CLAIM}`);
   await expect(orderOf(page)).toContainText('An order that explains every answer');
   await expect(orderOf(page).getByRole('listitem')).toHaveCount(4);

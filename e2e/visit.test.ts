@@ -8,6 +8,7 @@ import {
   inspector,
   listenForComplaints,
   open,
+  pauseClock,
   shareLink,
   test,
   verdict,
@@ -15,7 +16,7 @@ import {
 
 const RACE = '#/store/put-versus-update?variant=both-update&seed=1&tab=events';
 
-test('a visitor goes from the gallery to a race, and sees it', async ({ page }) => {
+test('a visitor goes from the gallery to a race', { tag: '@smoke' }, async ({ page }) => {
   await open(page);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(
     'What do you want to understand?',
@@ -58,11 +59,14 @@ test('a visitor steps through a run, and scrubs back', async ({ page }) => {
 });
 
 test('a visitor plays a run to its end', async ({ page }) => {
+  await page.clock.install();
   await open(page, RACE);
+  await pauseClock(page);
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: '4×' });
   await page.getByRole('button', { name: 'Play again' }).click();
   await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
   await expect(page.locator('body[data-idle]')).toBeHidden();
+  await page.clock.resume();
   await expect(page.getByRole('button', { name: 'Play again' })).toBeVisible();
   await atRest(page);
 });
@@ -71,10 +75,12 @@ test.describe('where motion is welcome', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } });
 
   test('a first visit sees something move, and can stop it', async ({ page }) => {
+    await page.clock.install();
+    await pauseClock(page);
     await page.goto('./#/store/put-versus-update?variant=both-update&seed=1');
-    const slider = page.getByRole('slider', { name: 'Time' });
-    await expect(slider).not.toHaveAttribute('aria-valuenow', '0');
+    await advanceUntilMoved(page);
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await page.clock.resume();
     await atRest(page);
     await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   });
@@ -216,12 +222,13 @@ test('a run in a frame is the picture, the transport and a way out', async ({ pa
 test('the way out of a frame leads to the moment in which it is taken, by key too', async ({
   page,
 }) => {
+  await page.clock.install();
   await open(page, `${RACE}&embed`);
+  await pauseClock(page);
   await page.getByRole('button', { name: 'Play again' }).click();
   const out = page.getByRole('link', { name: /Open in Lightcone/ });
   const begun = await out.getAttribute('href');
-  const slider = page.getByRole('slider', { name: 'Time' });
-  await expect(slider).not.toHaveAttribute('aria-valuenow', '0');
+  await advanceUntilMoved(page);
   await out.focus();
   await expect(out).not.toHaveAttribute('href', begun ?? '');
 });
@@ -234,7 +241,7 @@ test('a frame keeps being one when its state is asked for and opened again', asy
   await expect(page.getByRole('link', { name: /Open in Lightcone/ })).toBeVisible();
 });
 
-test('a script opens what is open already, in the lab and in the gallery', async ({ page }) => {
+test('a script can open the link that is already open', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/');
   await openLink(page, '#/');
   expect((await stateOf(page)).place).toBe('gallery');
@@ -267,6 +274,16 @@ test('a run that plays stops when the visitor goes to the gallery', async ({ pag
   await atRest(page);
   expect(await stateOf(page)).toMatchObject({ place: 'gallery', playing: false });
 });
+
+/** Advances the paused clock in small steps until the playhead has left the start. */
+async function advanceUntilMoved(page: Page): Promise<void> {
+  const slider = page.getByRole('slider', { name: 'Time' });
+  const advance = async () => {
+    await page.clock.runFor(100);
+    return (await slider.isVisible()) ? Number(await slider.getAttribute('aria-valuenow')) : 0;
+  };
+  await expect.poll(advance).toBeGreaterThan(0);
+}
 
 async function dragLeft(page: Page, handle: Locator, by: number): Promise<void> {
   const { x = 0, y = 0, width = 0, height = 0 } = (await handle.boundingBox()) ?? {};

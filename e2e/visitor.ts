@@ -60,6 +60,16 @@ export async function atRest(page: Page): Promise<void> {
   await expect(page.locator('body[data-idle]')).toBeAttached();
 }
 
+/**
+ * Stops the page's timers and animation frames, so that nothing passes while a slow machine gets to
+ * the next step. Call `page.clock.install()` before the page loads.
+ */
+export async function pauseClock(page: Page): Promise<void> {
+  // The clock runs on until the call arrives, and it refuses a time that has passed by then.
+  const anHourLater = await page.evaluate(() => Date.now() + 3_600_000);
+  await page.clock.pauseAt(anHourLater);
+}
+
 /** Of the run on the screen. */
 export async function fingerprintOf(page: Page): Promise<string> {
   await atRest(page);

@@ -10,6 +10,7 @@ test('a visitor watches a pool get stuck, adds a thread, and puts dependencies f
 }) => {
   await open(page, POOL);
   await expect(finding(page)).toHaveText('None of them waits');
+  await page.getByRole('combobox', { name: 'Speed' }).selectOption('4');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(finding(page)).toHaveText('D, Q1 and Q2 wait in a circle');
   await expect(graph(page).getByRole('listitem')).toHaveText([
@@ -58,7 +59,7 @@ test('a holder that stood still writes over a newer value, and a number stops it
   await expect(operations).toContainText('number too low');
 });
 
-test('a visitor sees two blocking sends wait for each other', async ({ page }) => {
+test('two blocking sends wait for each other', { tag: '@smoke' }, async ({ page }) => {
   await open(page, '#/proxy/crossed-sends?seed=1&tab=waits');
   await page.keyboard.press('End');
   await expect(verdict(page, 'deadlock')).toBeVisible();

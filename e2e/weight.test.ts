@@ -9,7 +9,7 @@ const MOST = 250;
 const MOST_OF_CARDS = 60;
 
 for (const place of ['gallery', 'lab']) {
-  test(`a visit to the ${place} loads at most 250 kB of JavaScript before it is drawn`, () => {
+  test(`the ${place} first loads at most 250 kB of JavaScript`, { tag: '@smoke' }, () => {
     const weight = weightOf(scriptsOf(place).filter((file) => !isCards(file)));
     expect(weight).toBeGreaterThan(100);
     expect(weight).toBeLessThanOrEqual(MOST);

@@ -2,7 +2,8 @@
  * Prints where the lessons' charts can be seen at work, as JSON: runs, and in each the events at
  * which a part took an input. The browser tests click on them.
  *
- *     charts.ts        every lesson, and a chart of it that none before it has
+ *     charts.ts        every lesson's first variant, with each chart that no earlier lesson has
+ *                      (if there is none, with the first chart that takes an input)
  *     charts.ts all    every chart of every variant
  */
 import { chartsOf } from '../sim-core/run/charts.ts';
@@ -16,8 +17,6 @@ export interface ChartsSeen {
   readonly scenario: string;
   readonly variant: string;
   readonly seed: number;
-  /** The variant that a visitor meets first. */
-  readonly isFirst: boolean;
   readonly steps: readonly StepSeen[];
 }
 
@@ -31,12 +30,12 @@ const seen = new Set<string>();
 const whole = process.argv[2] === 'all';
 const runs = SCENARIOS.flatMap((scenario) =>
   scenario.lesson.variants
-    .map(({ id }) => stepsOf(scenario, id))
-    .filter(({ steps }, place) => place === 0 || (whole && steps.length > 0)),
+    .filter((_, place) => whole || place === 0)
+    .map(({ id }) => stepsOf(scenario, id)),
 );
 process.stdout.write(JSON.stringify(runs));
 
-/** The first step of each part, or of one whose chart has not been seen yet. */
+/** The first step of each chart that has not been seen yet, or else the run's first step. */
 function stepsOf(scenario: Scenario, variant: string): ChartsSeen {
   const { id, seed } = scenario.lesson;
   const spec: RunSpec = { scenario: id, variant, parameters: {}, seed, interventions: [] };
@@ -49,13 +48,15 @@ function stepsOf(scenario: Scenario, variant: string): ChartsSeen {
   );
   if (whole) seen.clear();
   const steps: StepSeen[] = [];
+  let first: StepSeen | undefined;
   const event = ({ index, kind, node, part }: TraceEvent): void => {
     const chart = kind === 'step' ? charts.get(`${node}/${part.split('#')[0]}`) : undefined;
-    if (chart === undefined || seen.has(chart) || (!whole && steps.length > 0)) return;
+    if (chart === undefined) return;
+    first ??= { event: index, node, part };
+    if (!seen.has(chart)) steps.push({ event: index, node, part });
     seen.add(chart);
-    steps.push({ event: index, node, part });
   };
   runBuilt(built, spec, { recorder: { event } });
-  const isFirst = scenario.lesson.variants[0]?.id === variant;
-  return { scenario: id, variant, seed, isFirst, steps };
+  if (steps.length === 0 && first) steps.push(first);
+  return { scenario: id, variant, seed, steps };
 }

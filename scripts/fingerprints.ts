@@ -2,8 +2,8 @@
  * Prints runs and their fingerprints, as JSON. The browser tests make the same runs in the page and
  * compare.
  *
- *     fingerprints.ts 0 4 5    every fourth variant from the first on, over five seeds
- *     fingerprints.ts          random specs, as visitors could make them
+ *     fingerprints.ts 5    every variant, over five seeds
+ *     fingerprints.ts      random specs, as visitors could make them
  */
 import { run } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
@@ -15,16 +15,16 @@ import { randomSpec } from './soak/random-spec.ts';
 
 const ODD_ONES = 50;
 
-const [part, parts, seeds] = process.argv.slice(2).map(Number);
-const runs = part === undefined ? oddRuns() : plainRuns(part, parts, seeds);
+const [seeds] = process.argv.slice(2).map(Number);
+const runs = seeds === undefined ? oddRuns() : plainRuns(seeds);
 process.stdout.write(JSON.stringify(runs));
 
-function plainRuns(part: number, parts = 1, seeds = Infinity): Fingerprinted[] {
+function plainRuns(seeds: number): Fingerprinted[] {
   return SCENARIOS.flatMap((scenario) =>
-    catalogueRuns([scenario]).map(({ specs }) => ({ scenario, specs })),
-  )
-    .filter((_, place) => place % parts === part)
-    .flatMap(({ scenario, specs }) => specs.slice(0, seeds).map((spec) => made(scenario, spec)));
+    catalogueRuns([scenario])
+      .flatMap(({ specs }) => specs.slice(0, seeds))
+      .map((spec) => made(scenario, spec)),
+  );
 }
 
 function oddRuns(): Fingerprinted[] {

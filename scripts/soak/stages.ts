@@ -30,17 +30,17 @@ const COMBINED = 10;
 const RUNS_A_ROUND = 50;
 const MOST_ORDERS = 20_000;
 
-/** `npm test` looks at one seed of each chart; here are all variants. */
+/** The browser tests draw the charts of first variants; this draws those of all variants. */
 export function chartsAreDrawn(): Stage {
   const look = async (): Promise<Done> => {
     const { path, sentence } = await findBrowser();
     if (path === null) return { wrong: sentence };
     process.stderr.write(`${sentence}\n`);
     const env = { ...process.env, LIGHTCONE_BROWSER: path, LIGHTCONE_CHARTS: 'all' };
-    const { program, args } = tool('playwright', 'test', 'e2e/every-chart.test.ts', '--timeout=0');
+    const { program, args } = tool('playwright', 'test', 'e2e/every-chart.slow.test.ts');
     // What it says has times in it, so it is no part of the answer.
     const { status } = spawnSync(program, args, { cwd: ROOT, env, stdio: ['ignore', 2, 2] });
-    return status === 0 ? { counts: {} } : { wrong: 'e2e/every-chart.test.ts fails.' };
+    return status === 0 ? { counts: {} } : { wrong: 'e2e/every-chart.slow.test.ts fails.' };
   };
   return stageOf('charts', 'Every chart of every variant is drawn.', [look]);
 }
