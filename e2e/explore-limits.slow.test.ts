@@ -28,9 +28,12 @@ test('a search that is stopped, or has no more memory, does not say never', asyn
 
   await all.getByRole('button', { name: 'Try seeds' }).click();
   await expect(all.getByRole('heading', { name: /^Not in [\d\s]+ seeds/ })).toBeVisible();
+  // The page states a confidence only from 30 runs on.
+  const caveat = all.getByRole('figure').getByText(/It may still be possible\./);
+  await expect(caveat).toBeVisible();
   await all.getByRole('button', { name: 'Stop' }).click();
   await expect(all.getByRole('img', { name: /^Threads/ })).toBeVisible();
-  await expect(all.getByText(/It may still be possible\./)).toBeVisible();
+  await expect(caveat).toBeVisible();
 });
 
 test('no answer is given for another claim, or left under other budgets', async ({ page }) => {
@@ -80,9 +83,9 @@ test('a run that does not fail leads to one that does', async ({ page }) => {
 test('what seeds have seen is a curve, a table and a share of all states', async ({ page }) => {
   await explore(page, FAILS);
   const coverage = section(page, 'Coverage');
+  await coverage.evaluate(stopAfterThousandRuns);
   await coverage.getByRole('button', { name: /^Count the states/ }).click();
   await expect(coverage.getByRole('rowheader', { name: /^1\s000$/ })).toBeVisible();
-  await coverage.getByRole('button', { name: 'Stop' }).click();
   const seen = /^\d\s\d{3} runs have seen \d\d\s% of the 94 states/;
   await expect(coverage.getByRole('heading')).toHaveText(seen);
   await expect(coverage.getByRole('img', { name: /^A curve/ })).toBeVisible();
@@ -100,6 +103,15 @@ test('leaving the page ends a search', async ({ page }) => {
   await atRest(page);
   await expect.poll(() => page.workers().length).toBeLessThanOrEqual(1);
 });
+
+/** Runs in the page: a fast machine could finish all runs before a click from the test arrives. */
+function stopAfterThousandRuns(coverage: Element): void {
+  new MutationObserver(() => {
+    if (!/^1\s000$/.test(coverage.querySelector('tbody th')?.textContent ?? '')) return;
+    const buttons = [...coverage.querySelectorAll('button')];
+    buttons.find(({ textContent }) => textContent === 'Stop')?.click();
+  }).observe(coverage, { childList: true, characterData: true, subtree: true });
+}
 
 /** Without waiting for rest: ten thousand seeds are being run meanwhile. */
 async function explore(page: Page, link: string): Promise<void> {
