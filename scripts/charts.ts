@@ -47,16 +47,26 @@ function stepsOf(scenario: Scenario, variant: string): ChartsSeen {
     ]),
   );
   if (whole) seen.clear();
+  const events: TraceEvent[] = [];
+  runBuilt(built, spec, { recorder: { event: (event) => void events.push(event) } });
   const steps: StepSeen[] = [];
   let first: StepSeen | undefined;
-  const event = ({ index, kind, node, part }: TraceEvent): void => {
-    const chart = kind === 'step' ? charts.get(`${node}/${part.split('#')[0]}`) : undefined;
-    if (chart === undefined) return;
+  for (const { index, node, part } of stepsOfOpenParts(events)) {
+    const chart = charts.get(`${node}/${part.split('#')[0]}`);
+    if (chart === undefined) continue;
     first ??= { event: index, node, part };
     if (!seen.has(chart)) steps.push({ event: index, node, part });
     seen.add(chart);
-  };
-  runBuilt(built, spec, { recorder: { event } });
+  }
   if (steps.length === 0 && first) steps.push(first);
   return { scenario: id, variant, seed, steps };
+}
+
+/** The inspector shows a node after it handled its input: a part that closed by then has no tab. */
+function stepsOfOpenParts(events: readonly TraceEvent[]): readonly TraceEvent[] {
+  const closings = events.filter(({ kind }) => kind === 'close');
+  const closed = new Set(closings.map(({ node, peerPart, at }) => `${node}/${peerPart}@${at}`));
+  return events.filter(
+    ({ kind, node, part, at }) => kind === 'step' && !closed.has(`${node}/${part}@${at}`),
+  );
 }
