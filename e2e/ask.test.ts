@@ -10,16 +10,23 @@ test('every lesson asks, is answered, and counts a hundred runs', async ({ page 
   // The duration grows with the number of lessons. Each action still has its own timeout.
   test.setTimeout(0);
   await open(page);
-  for (const { id } of await catalogueOf(page)) {
+  const lessons = (await catalogueOf(page)).map(({ id }) => id);
+  const counted: string[] = [];
+  for (const id of lessons) {
     await test.step(id, async () => {
       await openLink(page, `#/${id}?ask`);
       await answerQuestion(page, id);
+      await expect(page.getByRole('button', { name: 'Open your run' })).toBeVisible();
+      // Not every question has a "How often?".
       if (!(await page.getByRole('button', { name: 'Run 100' }).isVisible())) return;
+      counted.push(id);
       const runs = await countHundredRuns(page);
       await openLink(page, (await runs.nth(7).getAttribute('href')) ?? '');
       await expect(verdict(page, /^Verdict/)).toBeVisible();
     });
   }
+  const families = (ids: string[]) => new Set(ids.map((id) => id.split('/')[0]));
+  expect(families(counted)).toEqual(families(lessons));
 });
 
 test('a lesson asks, then counts runs that open in a tab', { tag: '@smoke' }, async ({ page }) => {
