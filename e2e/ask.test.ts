@@ -7,8 +7,7 @@ import { catalogueOf, openLink } from './automation.ts';
 import { atRest, open, test, verdict } from './visitor.ts';
 
 test('every lesson asks, is answered, and counts a hundred runs', async ({ page }) => {
-  // The duration grows with the number of lessons. Each action still has its own timeout.
-  test.setTimeout(0);
+  test.slow();
   await open(page);
   const lessons = (await catalogueOf(page)).map(({ id }) => id);
   const counted: string[] = [];

@@ -24,8 +24,7 @@ interface StepSeen {
 const args = process.env['LIGHTCONE_CHARTS'] === 'all' ? ['all'] : [];
 
 test('every lesson shows its inspector and charts, and goes to its end', async ({ page }) => {
-  // The duration grows with the number of lessons. Each action still has its own timeout.
-  test.setTimeout(0);
+  test.slow();
   const runs = await runScript<ChartsSeen[]>('scripts/charts.ts', ...args);
   await open(page);
   const lessons = (await catalogueOf(page)).map(({ id }) => id);

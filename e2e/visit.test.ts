@@ -282,7 +282,7 @@ async function advanceUntilMoved(page: Page): Promise<void> {
     await page.clock.runFor(100);
     return (await slider.isVisible()) ? Number(await slider.getAttribute('aria-valuenow')) : 0;
   };
-  await expect.poll(advance).toBeGreaterThan(0);
+  await expect.poll(advance, { intervals: [10] }).toBeGreaterThan(0);
 }
 
 async function dragLeft(page: Page, handle: Locator, by: number): Promise<void> {

@@ -37,10 +37,11 @@ export function chartsAreDrawn(): Stage {
     if (path === null) return { wrong: sentence };
     process.stderr.write(`${sentence}\n`);
     const env = { ...process.env, LIGHTCONE_BROWSER: path, LIGHTCONE_CHARTS: 'all' };
-    const { program, args } = tool('playwright', 'test', 'e2e/every-chart.slow.test.ts');
+    const sweep = 'e2e/every-chart.slow.test.ts';
+    const { program, args } = tool('playwright', 'test', sweep, '--timeout=0');
     // What it says has times in it, so it is no part of the answer.
     const { status } = spawnSync(program, args, { cwd: ROOT, env, stdio: ['ignore', 2, 2] });
-    return status === 0 ? { counts: {} } : { wrong: 'e2e/every-chart.slow.test.ts fails.' };
+    return status === 0 ? { counts: {} } : { wrong: `${sweep} fails.` };
   };
   return stageOf('charts', 'Every chart of every variant is drawn.', [look]);
 }

@@ -40,7 +40,7 @@ test('from a failing run to its shortest form, and to all states of the fix', as
   await expect.poll(() => page.workers().length).toBeLessThanOrEqual(1);
 });
 
-test('the lab says what the never of a fix stands on', { tag: '@smoke' }, async ({ page }) => {
+test('the lab says what the never of a fix stands on', async ({ page }) => {
   await open(page, `#/${LESSON}?variant=senders&seed=3`);
   const never = page.getByText(/^never, in all \d+ states$/).first();
   await never.click();

@@ -10,7 +10,7 @@ const STEPS =
   'BLJ62XHfaxJZQlCL8WTbzCzQxfQZciPEFeNeUnqFEL_00VC6oN7RU';
 const ORDINARY = '#/raft/forgotten-vote?variant=in-memory&seed=6';
 
-test('its steps are its story, and they can be removed', { tag: '@smoke' }, async ({ page }) => {
+test('its steps are its story, and they can be removed', async ({ page }) => {
   await open(page, ORDINARY);
   const ordinary = await fingerprintOf(page);
   await expect(page.getByRole('group', { name: 'Tools' })).toBeVisible();

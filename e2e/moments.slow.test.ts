@@ -100,7 +100,7 @@ test.describe('opened behind another tab, where no frame is drawn', () => {
   });
 });
 
-test('the view follows the playhead when the slider moves', { tag: '@smoke' }, async ({ page }) => {
+test('the view follows the playhead when the slider moves', async ({ page }) => {
   await open(page, `${LONG}&at=20&from=0&until=50000`);
   const box = (await page.getByRole('slider', { name: 'Time' }).boundingBox())!;
   await page.mouse.click(box.x + 300, box.y + box.height / 2);

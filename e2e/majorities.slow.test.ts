@@ -15,7 +15,7 @@ test('a speaker steps through the story, and the class sees the two majorities',
   await expect(title).toHaveText('Two majorities share no server');
 });
 
-test('removing two servers at once gives two majorities', { tag: '@smoke' }, async ({ page }) => {
+test('removing two servers at once gives two majorities', async ({ page }) => {
   await open(page, '#/raft/membership?show');
   await expect(verdict(page, /^Verdict: Both sides of the wall committed commands/)).toBeVisible();
   const panel = page.getByRole('region', { name: 'Majorities' });
