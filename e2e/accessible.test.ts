@@ -49,13 +49,18 @@ const SIGHTS = [
   { colorScheme: 'dark', viewport: { width: 390, height: 844 }, hasTouch: true },
 ] as const;
 
+test('axe finds nothing in the lab, dark and wide', { tag: '@smoke' }, async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await open(page, LAB);
+  await expectNoFindings(page);
+});
+
 for (const sight of SIGHTS) {
   const { width } = sight.viewport;
   test.describe(`${sight.colorScheme}, ${width} pixels wide`, () => {
     test.use(sight);
 
     test('axe finds nothing in any place, and nothing is cut off', async ({ page }) => {
-      test.slow();
       await open(page);
       for (const [name, hash] of Object.entries(PLACES)) {
         await test.step(name, async () => {
@@ -77,7 +82,6 @@ for (const sight of SIGHTS) {
     });
 
     test('axe finds nothing in what opens over the lab', async ({ page }) => {
-      test.slow();
       await open(page, LAB);
       const folded = width < 1080 ? ['Story', 'Inspector', 'View', 'Tools'] : ['Lanes'];
       for (const name of [...OVERLAYS, ...folded]) {

@@ -14,7 +14,7 @@ import { fingerprintOf, test } from './visitor.ts';
 
 const RACE = '#/store/put-versus-update?seed=1';
 
-test('the build works under a path', async ({ page }) => {
+test('the build works under a path', { tag: '@smoke' }, async ({ page }) => {
   const server = await serve('dist', '/courses/2026/lightcone/');
   try {
     const { port } = server.address() as AddressInfo;
@@ -53,7 +53,6 @@ function appIn({ id, start_url }: WebManifest, folder: string): string {
 test('npm start builds the page and serves it, at the next port if one is taken', async ({
   page,
 }) => {
-  test.slow();
   const folder = await copyOfSources();
   const taken = createServer().listen(0, 'localhost');
   await once(taken, 'listening');

@@ -4,12 +4,12 @@ import { atRest, open, test } from './visitor.ts';
 
 const LESSON = 'raft/disruptive-server';
 
-test('a table is filled when it is asked for, and its numbers open runs', async ({ page }) => {
+test('the table fills on request, and opens runs', { tag: '@smoke' }, async ({ page }) => {
   await open(page, `#/${LESSON}?show`);
   const story = page.getByRole('complementary', { name: 'Story' });
   await story.getByRole('button', { name: /^Run all \d+$/ }).click();
   await expect(story.getByRole('button', { name: 'Stop', exact: true })).toBeVisible();
-  await expect(story.getByRole('button', { name: /^Run all/ })).toBeVisible({ timeout: 50_000 });
+  await expect(story.getByRole('button', { name: /^Run all/ })).toBeVisible();
   const told = (await story.getByText(/, in so many of 50 runs:$/).textContent()) ?? '';
   const number = story.getByRole('button', { name: /^[1-9]\d* % ?, \d+ of 50 runs$/ }).last();
   await number.click();

@@ -1,22 +1,18 @@
 /** Explore: from a long run that fails to its few steps, and on to all states of the fix. */
 import { expect, type Page } from '@playwright/test';
-import { askNode } from './node.ts';
+import { runCli } from './node.ts';
 import { atRest, open, test, verdict } from './visitor.ts';
 
 const LESSON = 'proxy/fast-worker';
-/** Long work takes turns, on a machine that has other tests to run. */
-const PATIENT = { timeout: 50_000 };
 
 test('from a failing run to its shortest form, and to all states of the fix', async ({ page }) => {
-  const asked = ['explore', LESSON, '--variant', 'senders', '--json'];
-  const there = askNode<{ readonly states: number }>('cli/main.ts', ...asked);
+  const there = runCli<{ readonly states: number }>('explore', LESSON, '--variant', 'senders');
   await open(page, `#/${LESSON}?seed=3`);
   await page.getByRole('button', { name: 'Show me the shortest' }).first().click();
 
   const shortest = section(page, 'The shortest run');
   await expect(shortest.getByRole('heading')).toHaveText(
     /^The run that failed has 446 events\. \w+\ssteps are enough\.$/,
-    PATIENT,
   );
   const steps = await shortest.getByRole('list', { name: 'Steps' }).getByRole('listitem').count();
   expect(steps).toBeLessThan(30);
@@ -25,7 +21,6 @@ test('from a failing run to its shortest form, and to all states of the fix', as
   const orders = section(page, 'Other orders');
   await expect(orders.getByRole('heading', { level: 2 })).toHaveText(
     /other way round\. \d+ changes? the verdict\.$/,
-    PATIENT,
   );
   await expect(orders.getByRole('link').first()).toBeVisible();
 
@@ -33,7 +28,7 @@ test('from a failing run to its shortest form, and to all states of the fix', as
   await all.getByRole('combobox', { name: 'Search in' }).selectOption('senders');
   await all.getByRole('button', { name: 'Try all states' }).click();
   const answer = all.getByRole('heading', { name: /^Never, in all [\d\s]+ states$/ });
-  await expect(answer).toBeVisible(PATIENT);
+  await expect(answer).toBeVisible();
   expect(Number((await answer.innerText()).replace(/\D/g, ''))).toBe((await there).states);
   await expect(all.getByRole('img', { name: /^A closed shape/ })).toBeVisible();
 
