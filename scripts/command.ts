@@ -2,7 +2,6 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -57,7 +56,7 @@ export async function runCommand(command: ToolCommand): Promise<CommandResult> {
 /** A tool from `node_modules`, started by this same Node: no shell, no search path. */
 export function tool(name: string, ...args: readonly string[]): ToolCommand {
   const home = TOOL_PACKAGES[name] ?? name;
-  const manifest = createRequire(join(ROOT, 'package.json')).resolve(`${home}/package.json`);
+  const manifest = join(ROOT, 'node_modules', home, 'package.json');
   const { bin } = JSON.parse(readFileSync(manifest, 'utf8')) as { bin: string | Bins };
   const script = typeof bin === 'string' ? bin : bin[name];
   if (script === undefined) throw new Error(`The package ${home} has no command ${name}.`);

@@ -11,7 +11,7 @@ export const FAMILY: Family = {
   place: 6,
   documents: [DOCUMENT],
   lessons: LESSONS,
-  protocols: ['ring', 'locks'],
+  protocols: ['ring', 'locks', 'raft', 'program'],
   guide: {
     keeps: [{ shape: 'ring', master: 'master', member: 'member', title: 'Ring' }],
     steps: RAFT_STEPS,

@@ -15,7 +15,7 @@ export const FAMILY: Family = {
     'Interprocess Communication (IPC) Methods - zeromq and redis',
   ],
   lessons: LESSONS,
-  protocols: ['rpc', 'pirate', 'zeromq'],
+  protocols: ['rpc', 'pirate', 'zeromq', 'raft'],
   guide: {
     transport: SOCKETS.transport,
     // The first that a run has is shown.

@@ -1,4 +1,5 @@
-/** The time and peak memory of reading a recording of nearly the maximum size. */
+/** The cost of reading a recording, and of judging histories, of about the maximum size. */
+import { JUDGE_LARGE } from '../../sim-core/testing/large-histories.ts';
 import { largeRecording, opened } from '../../sim-core/testing/recording-file.ts';
 import { cpuStopwatch, printFigures } from './figure.ts';
 
@@ -9,3 +10,10 @@ printFigures({
   'recording.largest.cpuSeconds': elapsed(),
   'recording.largest.peakGigabytes': process.resourceUsage().maxRSS / 1e6,
 });
+
+const seconds = Object.values(JUDGE_LARGE).map((judge) => {
+  const judging = cpuStopwatch();
+  judge();
+  return judging();
+});
+printFigures({ 'checkers.largestHistory.slowestCpuSeconds': Math.max(...seconds) });

@@ -231,6 +231,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
   e2e: ['node:', '@playwright/test', '@axe-core/playwright'],
   scripts: [
     'sim-core/*',
+    'sim-core/testing/large-histories.ts',
     'sim-core/testing/learned.ts',
     'sim-core/testing/recording-file.ts',
     'sim-core/testing/walk.ts',

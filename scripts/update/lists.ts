@@ -16,7 +16,7 @@ export function findFamilies(): string[] {
   return findFolders('scenarios', 'family.ts');
 }
 
-/** The ids of a family's lessons, from its folders. Known ones keep their order; new ones follow. */
+/** The ids of a family's lesson folders. Listed lessons keep their order, and new ones follow. */
 export function findLessons(family: string): string[] {
   const [, list = ''] = readText(`scenarios/${family}/lessons.ts`)?.split('LESSONS') ?? [];
   const order: readonly string[] = list.match(/\w+/g) ?? [];
@@ -77,7 +77,7 @@ async function loadManifest(folder: string): Promise<Family> {
 }
 
 function printLessons(names: readonly string[]): string {
-  return `/** The lessons in course order. ${GENERATED}, which keeps the order you set here. */
+  return `/** The lessons in course order. ${GENERATED}, which keeps the order set here. */
 ${printImports(names, 'lesson', 'Lesson')}
 
 export const LESSONS = [${names.map((name) => toIdentifier(name, 'Lesson')).join()}];`;
@@ -106,11 +106,12 @@ export const SCENARIOS = scenariosOf(FAMILY, ALL, SEARCHED);`;
 }
 
 function printFamilies(ids: readonly string[]): string {
+  const identifiers = ids.map((id) => toIdentifier(id, 'Family'));
   return `/** Every family, in course order. ${GENERATED}. */
 import type { Family } from '../sim-core/run/family.ts';
 ${printImports(ids, 'FAMILY', 'Family')}
 
-export const FAMILIES: readonly Family[] = [${ids.map((id) => toIdentifier(id, 'Family')).join()}];`;
+export const FAMILIES: readonly Family[] = [${identifiers.join()}];`;
 }
 
 function printAllScenarios(ids: readonly string[]): string {
@@ -130,7 +131,7 @@ ${ids.map((id) => `'${id}': () => import('./${id}/scenarios.ts'),`).join('\n')}
 };`;
 }
 
-/** Imports one name from each folder. The file is called like the name: `FAMILY` is in `family.ts`. */
+/** Imports one name from each folder, from the file of that name: `FAMILY` is in `family.ts`. */
 function printImports(folders: readonly string[], name: string, suffix: string): string {
   const lines = folders.toSorted().map((folder) => {
     const path = `./${folder}/${name.toLowerCase()}.ts`;

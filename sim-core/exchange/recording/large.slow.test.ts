@@ -5,7 +5,7 @@ import { written } from '../../testing/written.ts';
 import { LARGEST_RECORDING } from './recording.ts';
 import { writeRecording } from './write.ts';
 
-it('a file of fifty million bytes is read whole', { timeout: 240_000 }, () => {
+it('a file of fifty million bytes is read whole', () => {
   const text = largeRecording();
   expect(LARGEST_RECORDING / text.length).toBeCloseTo(1, 1);
   const { trace, notices } = opened(text);

@@ -180,7 +180,7 @@ function keptAt({ trace }: Told, { lane, part }: Place, event: number): Kept | n
   let last = event;
   while (last >= 0) {
     const found = trace.stateAt(lane, last)?.parts.find(({ name }) => name === part);
-    // What a family says has this shape, has it: `lessons.test.ts` holds them to it.
+    // What a family says has this shape, has it: `lessons.slow.test.ts` holds them to it.
     if (found && 'handlers' in found.context) return found.context as unknown as Kept;
     while (last >= 0 && !(trace.kind(last) === 'crash' && trace.lane(last) === lane)) last--;
     last--;
