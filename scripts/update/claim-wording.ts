@@ -18,7 +18,6 @@ export function printClaimWording({ lessons, guide }: Family): string {
         kind,
         outcome,
         sentence: '(its own sentence)',
-        witness: [],
         premises: 1,
         happened: guide.happened?.[claim],
         words: guide.claims?.[claim],

@@ -62,7 +62,7 @@ function reachedFrom(chart: string, files: Files): readonly string[] {
 }
 
 /** The file that a chart is written in: the one with the most of its words, and fewest others. */
-export function chartFile(picture: ChartPicture, files: Files): string | null {
+function chartFile(picture: ChartPicture, files: Files): string | null {
   const words = wordsOf(picture);
   let best: { readonly file: string; readonly score: number; readonly size: number } | null = null;
   for (const [file, known] of vocabularies(files)) {
