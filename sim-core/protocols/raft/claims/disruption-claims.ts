@@ -99,6 +99,7 @@ class NoLeaderLasts implements Monitor {
   private broke: number | null = null;
   private elected: number[] = [];
   private lasting: NodeId | null = null;
+  private hasCampaigned = false;
   private last = 0;
 
   constructor(private readonly longEnough: Micros) {}
@@ -108,6 +109,7 @@ class NoLeaderLasts implements Monitor {
     this.last = at;
     if (event.kind === 'partition') this.breakAt(at, index);
     if (event.kind === 'crash' || isFact(event, 'resigns')) this.end(node);
+    if (isFact(event, 'stands') || isFact(event, 'leads')) this.hasCampaigned = true;
     if (!isFact(event, 'leads')) return;
     this.since.set(node, at);
     if (this.broke !== null) this.elected.push(index);
@@ -116,6 +118,7 @@ class NoLeaderLasts implements Monitor {
   verdict(): Judgement {
     for (const node of [...this.since.keys()]) this.end(node);
     if (this.broke === null) return holds('No connection broke.', 0);
+    if (!this.hasCampaigned) return holds('No server started an election.', 0);
     if (this.lasting) return holds(`${this.lasting} led for long enough.`, 1);
     const leaders = count(this.elected.length, 'new leader');
     const sentence = `${leaders} since connections broke, and none of them lasted.`;
