@@ -1,4 +1,4 @@
-/** What the library promises besides what its example shows: see `installed.slow.test.ts` for that. */
+/** What the library promises beyond its example, which `installed.slow.test.ts` runs. */
 import { describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { CATALOGUE } from '../scenarios/catalogue.ts';

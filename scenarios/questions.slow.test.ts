@@ -12,7 +12,7 @@ const MOST_RUNS = 80;
 /** Where luck decides, no choice is right more often than this. */
 const TOO_EASY = 0.85;
 /** A race that is seldom lost. With fewer of the runs that go well, too few would be left. */
-const SELDOM_LOST: Readonly<Record<string, number>> = { 'ring/job-under-lock': 0.86 };
+const RARELY_LOST: Readonly<Record<string, number>> = { 'ring/job-under-lock': 0.86 };
 
 /** In letters: a question is read from the back row, a choice and its reason at a glance. */
 const LONGEST = { text: 190, choice: 70, because: 70, happened: 90, label: 48 } as const;
@@ -55,7 +55,7 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     const times = posed.choices.map((_, choice) => {
       return found.filter(({ right }) => right === choice).length / found.length;
     });
-    expect(Math.max(...times)).toBeLessThan(SELDOM_LOST[lesson.id] ?? TOO_EASY);
+    expect(Math.max(...times)).toBeLessThan(RARELY_LOST[lesson.id] ?? TOO_EASY);
     expect(posed.often.counts.every((choice) => posed.choices[choice])).toBe(true);
     const counted = posed.often.counts.reduce((sum, choice) => sum + (times[choice] ?? 0), 0);
     expect(counted).toBeGreaterThan(0.02);

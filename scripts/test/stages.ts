@@ -85,7 +85,7 @@ async function runVitest(projects: string): Promise<Outcome> {
 function measuredIn(output: string): string {
   const frame = /^\s*(?:RUN|Test Files|Tests|Start at|Duration|JSON report)\b/;
   const said = output.split('\n').filter((line) => line.trim() !== '' && !frame.test(line));
-  return said.filter((line) => /^[A-Z][^:]*: .*\d/.test(line)).join('\n');
+  return said.filter((line) => /^(?!\w*Error)[A-Z][^:]*: .*\d/.test(line)).join('\n');
 }
 
 async function runBrowserTests(...filters: readonly string[]): Promise<Outcome> {
