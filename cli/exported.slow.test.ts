@@ -40,19 +40,20 @@ function hand(nodes: readonly NodeSpec[]): fc.Arbitrary<Intervention> {
 }
 
 test('a run of a store has the verdict of its own claim', () => {
-  fc.assert(
-    fc.property(specs(STORES), ({ scenario, spec }) => {
-      const { verdicts } = runScenario(scenario, spec);
-      const own = verdicts.find(({ claim }) => claim === 'store-is-linearizable');
-      const parsed = parseHistory(exported(spec));
-      expect(parsed).toMatchObject({ ok: true });
-      if (!parsed.ok) return;
-      const { model, initial, operations } = parsed.value;
-      const { outcome } = judgeHistory(model, operations, { initial });
-      expect(outcome).toBe(own?.outcome);
-    }),
-    { numRuns: 25 },
-  );
+  for (const ofVariant of specs(STORES))
+    fc.assert(
+      fc.property(ofVariant, ({ scenario, spec }) => {
+        const { verdicts } = runScenario(scenario, spec);
+        const own = verdicts.find(({ claim }) => claim === 'store-is-linearizable');
+        const parsed = parseHistory(exported(spec));
+        expect(parsed).toMatchObject({ ok: true });
+        if (!parsed.ok) return;
+        const { model, initial, operations } = parsed.value;
+        const { outcome } = judgeHistory(model, operations, { initial });
+        expect(outcome).toBe(own?.outcome);
+      }),
+      { numRuns: 2 },
+    );
 });
 
 test('a run in which a copy came late is wrong in its file, too', () => {
@@ -72,19 +73,22 @@ test('a run in which a copy came late is wrong in its file, too', () => {
 });
 
 test('nothing of a run’s operations is lost on the way', () => {
-  fc.assert(
-    // Of a client with several handles each is a process of its own, with numbers of its own.
-    fc.property(specs(STORES, hasOneHandle), ({ scenario, spec }) => {
-      const history = gatherHistory();
-      runScenario(scenario, spec, { recorder: { event: (event) => void history.see(event) } });
-      const parsed = parseHistory(exported(spec), { model: anyModel(entryStore) });
-      expect(parsed.ok && parsed.value.operations.map(told)).toEqual(history.operations.map(told));
-      expect(parsed.ok && parsed.value.operations.map(({ args }) => 'alias' in args)).not.toContain(
-        true,
-      );
-    }),
-    { numRuns: 25 },
-  );
+  // Of a client with several handles each is a process of its own, with numbers of its own.
+  for (const ofVariant of specs(STORES, hasOneHandle))
+    fc.assert(
+      fc.property(ofVariant, ({ scenario, spec }) => {
+        const history = gatherHistory();
+        runScenario(scenario, spec, { recorder: { event: (event) => void history.see(event) } });
+        const parsed = parseHistory(exported(spec), { model: anyModel(entryStore) });
+        expect(parsed.ok && parsed.value.operations.map(told)).toEqual(
+          history.operations.map(told),
+        );
+        expect(
+          parsed.ok && parsed.value.operations.map(({ args }) => 'alias' in args),
+        ).not.toContain(true);
+      }),
+      { numRuns: 2 },
+    );
 });
 
 test('of a run whose operations no model has, it is said which', () => {
@@ -129,6 +133,7 @@ function told({ node, process, name, key, args, outcome, value, error }: History
  * Of variants that are judged by a model: of the others not every call has one. With messages
  * dropped and doubled, so that not everything is ok.
  */
+/** An arbitrary of specs for each variant. */
 function specs(
   scenarios: readonly Scenario[],
   isMeant: (nodes: readonly NodeSpec[]) => boolean = () => true,
@@ -140,9 +145,9 @@ function specs(
       return { scenario, spec, nodes };
     }),
   );
-  return fc
-    .constantFrom(...built.filter(({ nodes }) => isMeant(nodes)))
-    .chain(({ scenario, spec, nodes }) =>
+  return built
+    .filter(({ nodes }) => isMeant(nodes))
+    .map(({ scenario, spec, nodes }) =>
       fc
         .record({ seed: fc.nat(100_000), interventions: fc.array(hand(nodes), { maxLength: 3 }) })
         .map((drawn) => ({ scenario, spec: { ...spec, ...drawn } })),

@@ -21,14 +21,14 @@ import { permutedNodes, withPermutedKeys } from '../sim-core/testing/permuted.ts
 import { runTwice } from '../sim-core/testing/twice.ts';
 import { SCENARIOS } from './all.ts';
 
-const options = { numRuns: 75 };
+/** Random specs per lesson and law. */
+const options = { numRuns: 2 };
 
 /** Runs that come to rest by themselves are short. */
 const SHORT = SCENARIOS.filter((scenario) =>
   scenario.lesson.variants.some(({ id }) => hasFewOrders(scenario, id)),
 );
 const LONG = SCENARIOS.filter((scenario) => !SHORT.includes(scenario));
-const few = { ...options, numRuns: 6 };
 
 const sentIn = new Map<Scenario, readonly Sent[]>();
 
@@ -65,20 +65,17 @@ const STEADY = LONG.filter(({ lesson: { id } }) =>
   ['raft/election', 'raft/leader-in-the-minority', 'raft/duplicate-command'].includes(id),
 );
 
-describe.each([
-  ['a short run', SHORT, options],
-  ['a long run', LONG, few],
-])('%s', (_, scenarios, often) => {
+describe.each(SCENARIOS)('a run of $lesson.id', (tested) => {
   it('is the same run when its spec is the same', () => {
     fc.assert(
-      fc.property(specs(scenarios), ({ scenario, spec }) => void runTwice(scenario, spec)),
-      often,
+      fc.property(specs(tested), ({ scenario, spec }) => void runTwice(scenario, spec)),
+      options,
     );
   });
 
   it('does not depend on the order in which its nodes, parts and keys are written down', () => {
     fc.assert(
-      fc.property(specs(scenarios), fc.nat(5), ({ scenario, spec }, turn) => {
+      fc.property(specs(tested), fc.nat(5), ({ scenario, spec }, turn) => {
         const built = builtOf(scenario, spec);
         const other = { ...built, nodes: permutedNodes(built.nodes, turn) };
         const stepper = withPermutedKeys(standardStepper(), turn);
@@ -86,7 +83,7 @@ describe.each([
         expect(two.fingerprint).toBe(one.fingerprint);
         expect(two.verdicts).toEqual(one.verdicts);
       }),
-      often,
+      options,
     );
   });
 });
@@ -115,9 +112,9 @@ describe('shared-value', () => {
 });
 
 describe('overriding one draw', () => {
-  it('moves the delivery that it is about, and nothing before it', () => {
+  it.each(EVEN)('moves that delivery, and nothing before it: $lesson.id', (tested) => {
     fc.assert(
-      fc.property(specs(EVEN), fc.nat(), ({ scenario, spec: drawn }, choice) => {
+      fc.property(specs(tested), fc.nat(), ({ scenario, spec: drawn }, choice) => {
         const spec = { ...drawn, interventions: [] };
         const before = traceOf(scenario, spec);
         const { at, peer, node, type, n } = pick(deliveriesOf(before), choice);
@@ -149,12 +146,9 @@ function slowest(scenario: Scenario, spec: RunSpec, link: Required<Between>): nu
 }
 
 describe('dropping one message', () => {
-  it.each([
-    ['short', HEEDLESS, options],
-    ['long', STEADY, few],
-  ])('changes nothing outside the future cone of its delivery: %s runs', (_, scenarios, often) => {
+  it.each([...HEEDLESS, ...STEADY])('changes only its future cone: $lesson.id', (tested) => {
     fc.assert(
-      fc.property(specs(scenarios), fc.nat(), ({ scenario, spec: drawn }, choice) => {
+      fc.property(specs(tested), fc.nat(), ({ scenario, spec: drawn }, choice) => {
         // A second copy would be underway on the connection that the drop breaks, and be lost too.
         const single = drawn.interventions.filter((one) => one.do !== 'duplicate');
         const spec = { ...drawn, interventions: single };
@@ -174,15 +168,15 @@ describe('dropping one message', () => {
         expect(missing.map((event) => wordsOf(before, event))).toEqual([]);
         expect(newcomers(before, after, cone, delivery)).toEqual([]);
       }),
-      often,
+      options,
     );
   });
 });
 
 describe('adding a message of a new type that nobody answers', () => {
-  it('changes no other delivery', () => {
+  it.each(SPEAKING)('changes no other delivery: $lesson.id', (tested) => {
     fc.assert(
-      fc.property(specs(SPEAKING), ({ scenario, spec }) => {
+      fc.property(specs(tested), ({ scenario, spec }) => {
         const built = datagrams(builtOf(scenario, { ...spec, parameters: {} }));
         const plain = deliveriesUnder(built, keyedLuck(spec.seed));
         const chatty = deliveriesUnder(withGossip(built), keyedLuck(spec.seed));
@@ -212,24 +206,22 @@ describe('keyed luck', () => {
 
 // Specs.
 
-function specs(scenarios: readonly Scenario[]) {
-  return fc.constantFrom(...scenarios).chain((scenario) => {
-    const { id, variants, parameters } = scenario.lesson;
-    const turned = parameters.map(({ name, least, most }) =>
-      fc.integer({ min: least, max: most }).map((value) => [name, value] as const),
-    );
-    const spec: fc.Arbitrary<RunSpec> = fc.record({
-      scenario: fc.constant(id),
-      variant: fc.constantFrom(...variants.map((variant) => variant.id)),
-      parameters: fc.tuple(...turned).map((pairs) => Object.fromEntries(pairs)),
-      seed: fc.integer({ min: 0, max: 4294967295 }),
-      interventions:
-        messagesOf(scenario).length === 0
-          ? fc.constant([])
-          : fc.array(hands(scenario), { maxLength: 3 }),
-    });
-    return spec.map((one) => ({ scenario, spec: one }));
+function specs(scenario: Scenario) {
+  const { id, variants, parameters } = scenario.lesson;
+  const turned = parameters.map(({ name, least, most }) =>
+    fc.integer({ min: least, max: most }).map((value) => [name, value] as const),
+  );
+  const spec: fc.Arbitrary<RunSpec> = fc.record({
+    scenario: fc.constant(id),
+    variant: fc.constantFrom(...variants.map((variant) => variant.id)),
+    parameters: fc.tuple(...turned).map((pairs) => Object.fromEntries(pairs)),
+    seed: fc.integer({ min: 0, max: 4294967295 }),
+    interventions:
+      messagesOf(scenario).length === 0
+        ? fc.constant([])
+        : fc.array(hands(scenario), { maxLength: 3 }),
   });
+  return spec.map((one) => ({ scenario, spec: one }));
 }
 
 /** Something that a viewer may do to one of the messages that the scenario has. */

@@ -45,7 +45,7 @@ describe('the shrunk run of a lesson', () => {
     'is violated through its link, however it goes on: %s',
     (_, scenario) => {
       const long = firstFailing(scenario);
-      if (long === null) return;
+      expect(long).not.toBeNull();
       const { spec, steps, claim, events } = shrunkOf([scenario, long], { seeds: 1 });
       const result = throughItsLink(scenario, spec);
       expect(outcomeOf(result, claim)).toBe('violated');

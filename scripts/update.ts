@@ -24,11 +24,9 @@ const folders = families.flatMap(findLessons);
 const stored = [...readFingerprints().keys()].map((name) => name.replace(/ .*/, ''));
 const known = [...families, ...folders, ...stored];
 stopOn(names.filter((name) => !known.includes(name)).map(describeUnknown));
-stopOn(
-  folders
-    .filter((id) => readText(`scenarios/${id}/scenario.ts`) === null)
-    .map((id) => `scenarios/${id} has a lesson.ts but no scenario.ts.`),
-);
+const required = folders.flatMap((id) => [`${id}/scenario.ts`, `${id}/question.ts`]);
+const missing = required.filter((path) => readText(`scenarios/${path}`) === null);
+stopOn(missing.map((path) => `scenarios/${path} is missing. Every lesson needs this file.`));
 
 writeFiles(await generateLessonLists());
 writeFiles(await generateFamilyLists());

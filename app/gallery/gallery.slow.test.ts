@@ -1,4 +1,5 @@
 /** The gallery's words and filters, over the real catalogue. */
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { CATALOGUE } from '../../scenarios/catalogue.ts';
 import { claimAtStake, shareWords, strikes } from '../run/shares.ts';
@@ -6,6 +7,8 @@ import { search, suggest } from './search.ts';
 import { SYNONYMS } from './synonyms.ts';
 import { shelve } from '../session/themes.ts';
 import { ALL, isGallery, readGallery, writeGallery } from '../session/wanted.ts';
+
+const RELEASED = readFileSync('compatibility/testdata/links-09a683c.json', 'utf8');
 
 it.each([
   [0.81, '4 runs in 5'],
@@ -64,7 +67,8 @@ it.each([
   ['What is a deadlock?', 'locks/lock-order'],
   ['raft lock', 'raft/duplicate-command'],
 ])('finds for “%s” first %s', (words, id) => {
-  expect(idsFor(words)[0]).toBe(id);
+  // Among the released lessons: a new one may well be a better match.
+  expect(idsFor(words).find((found) => RELEASED.includes(`#/${found}?`))).toBe(id);
 });
 
 it('finds the same while the last word is still typed', () => {

@@ -22,7 +22,11 @@ export function findMistakes(): string[] {
       const actual = family.lessons[position]?.id;
       return actual === id ? [] : [`scenarios/${id}/lesson.ts: its id should be “${id}”.`];
     });
+    const repeated = family.lessons
+      .filter(({ title }, at, all) => all.findIndex((other) => other.title === title) < at)
+      .map(({ id }) => `scenarios/${id}/lesson.ts: another lesson has the same title.`);
     if (misnamed.length > 0) return misnamed;
+    if (repeated.length > 0) return repeated;
     const own = SCENARIOS.filter((scenario) => scenario.family === family);
     return mistakesIn(family, own, FAMILIES.slice(0, index));
   });

@@ -101,16 +101,13 @@ function attempt(step: () => Stepped): Attempt {
   }
 }
 
-/**
- * The slow stepper, asked once for each state and input. The key keeps the order of a state's
- * fields, because a rule may iterate over them.
- */
+/** The slow stepper, asked once for each state and input. */
 function rememberedReference(machine: AnyStateMachine) {
   const reference = referenceStepper();
   const known = new Map<string, string>();
   const texts = new WeakMap<ChartState, string>();
   const textOf = (state: ChartState): string => {
-    const text = texts.get(state) ?? JSON.stringify(readState(state));
+    const text = texts.get(state) ?? told({ state, effects: [] });
     texts.set(state, text);
     return text;
   };

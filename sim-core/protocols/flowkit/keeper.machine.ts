@@ -9,7 +9,8 @@ import { redis } from '../redis/index.ts';
 
 export type Keeper = {
   readonly lease: number;
-  readonly kept: { readonly [query: string]: string };
+  /** A list, because leases are renewed in the order in which they were taken. */
+  readonly kept: readonly { readonly query: string; readonly number: string }[];
 };
 
 type Keep = { readonly type: 'keep'; readonly query: string; readonly number: string };
@@ -19,7 +20,7 @@ const { createMachine } = chartOf<Keeper, Keep | Drop>()('renews');
 
 export const keeperChart = createMachine({
   id: 'keeper',
-  context: ({ input: { opened } }) => ({ lease: Number(opened['lease']), kept: {} }),
+  context: ({ input: { opened } }) => ({ lease: Number(opened['lease']), kept: [] }),
   initial: 'idle',
   on: { keep: { actions: update(keep) }, drop: { actions: update(drop) } },
   states: {
@@ -32,16 +33,16 @@ export const keeperChart = createMachine({
 });
 
 function keep({ kept }: Keeper, { query, number }: Keep): Partial<Keeper> {
-  return { kept: { ...kept, [query]: number } };
+  const index = kept.findIndex((one) => one.query === query);
+  return { kept: index < 0 ? [...kept, { query, number }] : kept.with(index, { query, number }) };
 }
 
 function drop({ kept }: Keeper, { query }: Drop): Partial<Keeper> {
-  const { [query]: _over, ...rest } = kept;
-  return { kept: rest };
+  return { kept: kept.filter((one) => one.query !== query) };
 }
 
 function hasSome({ kept }: Keeper): boolean {
-  return Object.keys(kept).length > 0;
+  return kept.length > 0;
 }
 
 function hasNone(keeper: Keeper): boolean {
@@ -49,7 +50,7 @@ function hasNone(keeper: Keeper): boolean {
 }
 
 function renew({ kept, lease }: Keeper): readonly PartCall[] {
-  return Object.entries(kept).map(([query, number]) =>
+  return kept.map(({ query, number }) =>
     redis({ type: 'EVAL', script: 'renew', keys: [query], args: [number, String(lease)] }),
   );
 }

@@ -14,7 +14,7 @@ import { echoService } from './testing/echo.ts';
 import { timedProgram } from '../../testing/timed.ts';
 import { childrenOf, childToward, parentOf } from './tree.ts';
 
-const options = { seed: 20231130, numRuns: 100 };
+const options = { numRuns: 100 };
 
 const anyTree = fc.record({
   size: fc.integer({ min: 1, max: 40 }),

@@ -7,7 +7,7 @@ import { runBuilt } from '../../run/run.ts';
 import { publisher, subscriber } from './index.ts';
 import { gatherNews } from './news.ts';
 
-const options = { seed: 20231130, numRuns: 30 };
+const options = { numRuns: 30 };
 
 const NETWORK = {
   links: 'ordered',

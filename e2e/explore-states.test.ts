@@ -5,7 +5,7 @@ import { atRest, open, test, verdict } from './visitor.ts';
 
 const LESSON = 'proxy/fast-worker';
 
-test('from a failing run to its shortest form, and to all states of the fix', async ({ page }) => {
+test('a failing run is shrunk, and its fix is searched', { tag: '@smoke' }, async ({ page }) => {
   const there = runCli<{ readonly states: number }>('explore', LESSON, '--variant', 'senders');
   await open(page, `#/${LESSON}?seed=3`);
   await page.getByRole('button', { name: 'Show me the shortest' }).first().click();
