@@ -8,8 +8,8 @@
  *     npm test -- types lint      only the stages with one of these words in their names
  */
 import { selectTiers } from './test/select.ts';
-import { TIERS, type Stage } from './test/stages.ts';
-import { add, inWords, NONE, type TestCounts } from './test/tally.ts';
+import { TIERS, type Outcome, type Stage } from './test/stages.ts';
+import { add, inWords, NONE } from './test/tally.ts';
 
 const tiers = selectTiers(process.argv.slice(2), TIERS);
 if (!tiers.ok) {
@@ -20,20 +20,23 @@ if (!tiers.ok) {
 let total = NONE;
 for (const { name, stages } of tiers.value) {
   const started = performance.now();
-  for (const stage of stages) total = add(total, await runStage(stage));
+  const running = new Map(stages.filter((one) => one.isStatic).map((one) => [one, timeStage(one)]));
+  for (const stage of stages) {
+    process.stdout.write(stage.name.padEnd(22));
+    const { tally, sentence, output, elapsed } = await (running.get(stage) ?? timeStage(stage));
+    process.stdout.write(`${inWords(tally)} (${elapsed})\n`);
+    if (sentence) process.stdout.write(`${sentence}\n`);
+    if (tally.failed > 0) process.stdout.write(`\n${output.trimEnd()}\n\n`);
+    total = add(total, tally);
+  }
   process.stdout.write(`The ${name} tier took ${formatElapsed(started)}.\n`);
 }
 process.stdout.write(`${inWords(total)}\n`);
 process.exitCode = total.failed === 0 ? 0 : 1;
 
-async function runStage(stage: Stage): Promise<TestCounts> {
-  process.stdout.write(stage.name.padEnd(22));
+async function timeStage(stage: Stage): Promise<Outcome & { readonly elapsed: string }> {
   const started = performance.now();
-  const { tally, sentence, output } = await stage.run();
-  process.stdout.write(`${inWords(tally)} (${formatElapsed(started)})\n`);
-  if (sentence) process.stdout.write(`${sentence}\n`);
-  if (tally.failed > 0) process.stdout.write(`\n${output.trimEnd()}\n\n`);
-  return tally;
+  return { ...(await stage.run()), elapsed: formatElapsed(started) };
 }
 
 function formatElapsed(since: number): string {

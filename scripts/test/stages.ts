@@ -19,10 +19,12 @@ export interface Tier {
 
 export interface Stage {
   readonly name: string;
+  /** Static checks only read files and use about one core each, so they all start at once. */
+  readonly isStatic?: true;
   run(): Promise<Outcome>;
 }
 
-interface Outcome {
+export interface Outcome {
   readonly tally: TestCounts;
   /** Shown in full if something failed. */
   readonly output: string;
@@ -37,14 +39,14 @@ export const TIERS: readonly Tier[] = [
   {
     name: 'quick',
     stages: [
-      check('types of sim-core', tool('tsc', '-p', 'sim-core')),
-      check('types of scenarios', tool('tsc', '-p', 'scenarios')),
-      check('types of app', tool('tsc', '-p', 'app')),
-      check('types of the rest', tool('tsc', '-p', '.')),
-      check('lint', tool('oxlint', '--deny-warnings')),
-      check('format', tool('oxfmt', '--check')),
-      check('unused code', tool('knip', '--no-progress')),
-      check('test-only code', tool('knip', '--no-progress', '--production')),
+      staticCheck('types of sim-core', tool('tsc', '-p', 'sim-core')),
+      staticCheck('types of scenarios', tool('tsc', '-p', 'scenarios')),
+      staticCheck('types of app', tool('tsc', '-p', 'app')),
+      staticCheck('types of the rest', tool('tsc', '-p', '.')),
+      staticCheck('lint', tool('oxlint', '--deny-warnings')),
+      staticCheck('format', tool('oxfmt', '--check')),
+      staticCheck('unused code', tool('knip', '--no-progress')),
+      staticCheck('test-only code', tool('knip', '--no-progress', '--production')),
       BUILD,
       { name: 'unit tests', run: () => runVitest('--project=quick*') },
       { name: 'browser smoke tests', run: () => runBrowserTests('--grep=@smoke') },
@@ -59,6 +61,10 @@ export const TIERS: readonly Tier[] = [
     ],
   },
 ];
+
+function staticCheck(name: string, command: ToolCommand): Stage {
+  return { ...check(name, command), isStatic: true };
+}
 
 function check(name: string, command: ToolCommand): Stage {
   return {

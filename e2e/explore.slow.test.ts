@@ -5,7 +5,7 @@ import { atRest, open, test, verdict } from './visitor.ts';
 
 const RUN = 'store/put-versus-update?variant=both-update&seed=1';
 
-test('a race that decides the verdict opens as two runs', { tag: '@smoke' }, async ({ page }) => {
+test('a race that decides the verdict opens as two runs', async ({ page }) => {
   await open(page, '#/store/aba?seed=3');
   await page.getByRole('button', { name: 'Explore', exact: true }).click();
   await expect(page).toHaveURL(/#\/explore\/store\/aba\?.*seed=3/);
