@@ -1,4 +1,4 @@
-/** The sections of the bench. Each takes under two minutes on two idle cores. */
+/** The sections of the bench. Each takes one to three minutes on two idle cores. */
 import { chromium } from '@playwright/test';
 import { BROWSER_ARGS, findBrowser } from '../browser.ts';
 import { benchBuilt } from './built.ts';
