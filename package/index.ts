@@ -10,9 +10,10 @@
  *     const { verdicts, link } = await run({ scenario: 'store/counter', seed: 7 });
  */
 import type { CheckRow } from '../sim-core/run/check-row.ts';
+import type { Followed, FollowOptions } from './follow.ts';
 import { judgeHistory, type History, type JudgeOptions, type Judgement } from './judging.ts';
 import { listLessons, type Lesson } from './lessons.ts';
-import type { CheckOptions, Followed, FollowOptions, Run, RunSpec, Trace } from './runs.ts';
+import type { CheckOptions, Run, RunSpec, Trace } from './runs.ts';
 
 export { InputError } from './input-error.ts';
 export type { CheckOptions, CheckRow, Lesson, Run, RunSpec, Trace };
@@ -64,7 +65,7 @@ export async function follow(
   what: RunSpec | string,
   options: FollowOptions = {},
 ): Promise<Followed> {
-  const { followSteps } = await import('./runs.ts');
+  const { followSteps } = await import('./follow.ts');
   return followSteps(claim, what, options);
 }
 

@@ -1,13 +1,11 @@
 /** Runs for programs: one, one with all that happened in it, or many. */
 import { assert } from '../sim-core/base/assert.ts';
-import { allOf } from '../sim-core/base/numbers-in-words.ts';
-import { quoted } from '../sim-core/base/quoted.ts';
 import type { Judgement } from '../sim-core/checkers/claim.ts';
 import type { Measured } from '../sim-core/checkers/measure.ts';
 import { writeHistory } from '../sim-core/exchange/write-history.ts';
 import { lessonRows, lotsOf } from '../sim-core/explore/lesson-rows.ts';
 import { tallyRuns } from '../sim-core/explore/tally.ts';
-import type { Intervention, Step } from '../sim-core/kernel/interventions.ts';
+import type { Intervention } from '../sim-core/kernel/interventions.ts';
 import type { CheckRow } from '../sim-core/run/check-row.ts';
 import { CHECKED_SEEDS, withFootings } from '../sim-core/run/footings.ts';
 import { parseLink, writeLink, type ParsedLink } from '../sim-core/run/link.ts';
@@ -17,13 +15,11 @@ import { resolveSpec } from '../sim-core/run/resolve.ts';
 import { runBuilt, type RunResult } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
 import { parseSpec } from '../sim-core/run/schema.ts';
-import { stepsOf, stepsRun } from '../sim-core/run/steps.ts';
-import { notAppliedWords } from '../sim-core/run/words.ts';
 import type { TraceEvent as RecordedEvent } from '../sim-core/trace/event.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 import type { NodeSnapshot } from '../sim-core/trace/states.ts';
 import { openTrace } from '../sim-core/trace/trace.ts';
-import { countOf, InputError, valueOf } from './input-error.ts';
+import { countOf, valueOf } from './input-error.ts';
 import type { History } from './judging.ts';
 import { loadScenarios } from './load.ts';
 
@@ -92,21 +88,6 @@ export interface CheckOptions {
   readonly seeds?: number | undefined;
 }
 
-export interface FollowOptions {
-  /** The `SCENARIOS` of a family that is not built in. */
-  readonly among?: readonly { readonly lesson: { readonly id: string } }[] | undefined;
-}
-
-export interface Followed {
-  readonly isViolated: boolean;
-  /** The verdict, the steps that no longer fit, and a link to the run: for a test that fails. */
-  readonly sentence: string;
-  /** Steps that found nothing of their kind. */
-  readonly missed: readonly Step[];
-  /** By the steps that did, with the names that they found. */
-  readonly run: Run;
-}
-
 const MOST_SEEDS = 1_000_000;
 
 export async function makeRun(what: RunSpec | string): Promise<Run> {
@@ -131,35 +112,6 @@ export async function traceRun(what: RunSpec | string): Promise<Trace> {
   };
 }
 
-export async function followSteps(
-  claim: string,
-  what: RunSpec | string,
-  { among }: FollowOptions,
-): Promise<Followed> {
-  const asked = linkOf(what).spec;
-  // What a scenario is made of is private: a family's author has it from `scenariosOf`.
-  const scenarios =
-    (among as readonly Scenario[] | undefined) ?? (await loadScenarios(asked.scenario));
-  const { built, spec } = valueOf(prepareRun(scenarios, asked));
-  const { followed, notApplied } = runBuilt(built, spec, { isLoose: true });
-  const own = stepsOf(spec);
-  const found = followed?.taken.flatMap((one) => one?.step ?? []) ?? [];
-  const exact = own ? stepsRun(spec, found, own) : spec;
-  const run = runOf({ spec: exact, view: {} }, runBuilt(built, exact));
-  const verdict = run.verdicts.find((one) => one.claim === claim);
-  if (!verdict) {
-    const names = allOf(built.claims.map(({ name }) => name));
-    throw new InputError(`This run has no claim ${quoted(claim)}. There are ${names}.`);
-  }
-  const told = [`${claim}: ${verdict.outcome}.`, verdict.sentence];
-  return {
-    isViolated: verdict.outcome === 'violated',
-    sentence: [...told, ...notApplied.map(notAppliedWords), `The run: ${run.link}`].join(' '),
-    missed: stepsOf({ interventions: notApplied })?.steps ?? [],
-    run,
-  };
-}
-
 export async function checkLesson(
   id: string,
   { variant, seeds = CHECKED_SEEDS }: CheckOptions,
@@ -177,7 +129,7 @@ export async function checkLesson(
 }
 
 /** A spec is a link without a fingerprint. */
-function linkOf(what: RunSpec | string): ParsedLink {
+export function linkOf(what: RunSpec | string): ParsedLink {
   if (typeof what === 'string') return valueOf(parseLink(what));
   return { spec: valueOf(parseSpec(given(what))), view: {} };
 }
@@ -196,7 +148,7 @@ function resultOf(
   return runBuilt(prepared.built, prepared.spec, { record });
 }
 
-function runOf(asked: ParsedLink, result: RunResult): Run {
+export function runOf(asked: ParsedLink, result: RunResult): Run {
   const { spec, events, ends, fingerprint, verdicts, measured, notApplied } = result;
   return {
     scenario: spec.scenario,
