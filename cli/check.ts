@@ -173,7 +173,7 @@ function specOf(lesson: Lesson, variant: string): Result<RunSpec> {
 
 /**
  * A heading per variant, and under it a row per claim; all rows share their columns. Claims that
- * were never tested share one. Under them, the limits of what the *nevers* stand on. Then the
+ * were not exercised share one. Under them, the limits of what the *nevers* stand on. Then the
  * tables of those lessons that have one.
  */
 function asText(rows: readonly CheckRow[], lessons: readonly Lesson[], terminal: Terminal): string {
@@ -186,7 +186,7 @@ function asText(rows: readonly CheckRow[], lessons: readonly Lesson[], terminal:
     return [
       ...told.map((row) => [heading, mark(row, ink), row.claim, expectWords(row), row.sentence]),
       ...(others.length > 0
-        ? [[heading, ink.unsure('–'), NEVER_TESTED, '', others.join(', ')]]
+        ? [[heading, ink.unsure('–'), NOT_EXERCISED, '', others.join(', ')]]
         : []),
     ];
   });
@@ -196,7 +196,8 @@ function asText(rows: readonly CheckRow[], lessons: readonly Lesson[], terminal:
   );
   const sections = headings.map((heading) => {
     const own = texts.filter((_, place) => cells[place]?.[0] === heading);
-    const limits = limitsOf(rows.filter((row) => headingOf(row) === heading && !isUntested(row)));
+    const exercised = rows.filter((row) => headingOf(row) === heading && !isUntested(row));
+    const limits = [...limitsOf(exercised), ...describeRecord(exercised)];
     const notes = limits.flatMap((text) => aligned([[' ', text]], width - 2));
     return [heading, ...[...own, ...notes].map((text) => indented(text, 2))].join('\n');
   });
@@ -204,11 +205,23 @@ function asText(rows: readonly CheckRow[], lessons: readonly Lesson[], terminal:
   return [...sections, ...tables, summary(rows, ink)].join('\n\n');
 }
 
-const NEVER_TESTED = 'never tested';
+const NOT_EXERCISED = 'not exercised';
 
-/** "holds in all 188 states" */
+/** "holds in all 188 states (on record)" */
 function expectWords({ expect, footing }: CheckRow): string {
-  return footing ? `${expect} ${footingWords(footing)}` : expect;
+  if (!footing) return expect;
+  return `${expect} ${footingWords(footing)}${footing.on === 'seeds' ? '' : ' (on record)'}`;
+}
+
+/** A stored search is never shown without this note: `check` runs seeds, and does not search. */
+function describeRecord(rows: readonly CheckRow[]): string[] {
+  const row = rows.find(({ footing }) => footing !== undefined && footing.on !== 'seeds');
+  if (!row) return [];
+  return [
+    'On record: an earlier search stored these counts, and they do not cover later code changes.',
+    `Search the current code: lightcone explore ${row.scenario} --variant ${row.variant}`,
+    `Refresh the record in a checkout: npm run update -- ${row.scenario}`,
+  ];
 }
 
 /** What is to be said beside these words, once for all claims of a variant that share it. */
@@ -243,7 +256,9 @@ function summary(rows: readonly CheckRow[], ink: Ink): string {
   const failed = rows.filter(({ ok }) => !ok).length;
   const untested = rows.filter(isUntested).length;
   if (failed > 0) return ink.bad(`${failed} of ${rows.length} expectations are not met.`);
-  if (untested === 0) return ink.good(`All ${rows.length} expectations are met.`);
+  const isOnRecord = rows.some(({ footing }) => footing !== undefined && footing.on !== 'seeds');
+  const scope = isOnRecord ? ' Only the seeds ran now; the searches are on record.' : '';
+  if (untested === 0) return ink.good(`All ${rows.length} expectations are met.`) + scope;
   const met = `${rows.length - untested} of ${rows.length} expectations are met`;
-  return ink.unsure(`${met}; the others were never tested.`);
+  return ink.unsure(`${met}; the others were not exercised.`) + scope;
 }

@@ -3,16 +3,18 @@ import { assert } from '../sim-core/base/assert.ts';
 import { printable } from '../sim-core/base/quoted.ts';
 import { ok, wrong, type Result } from '../sim-core/base/result.ts';
 import { timeWords } from '../sim-core/base/time.ts';
-import type { Verdict } from '../sim-core/checkers/claim.ts';
+import { isExercised, type Verdict } from '../sim-core/checkers/claim.ts';
 import { measuredWords } from '../sim-core/checkers/measure.ts';
 import { recordingOfRun } from '../sim-core/exchange/recording/from-run.ts';
 import { writeRecording } from '../sim-core/exchange/recording/write.ts';
 import { writeHistory } from '../sim-core/exchange/write-history.ts';
 import { settingWords, type Lesson } from '../sim-core/run/lesson.ts';
 import { writeLink } from '../sim-core/run/link.ts';
+import { isObservation } from '../sim-core/run/observation.ts';
 import type { Replay } from '../sim-core/run/replay.ts';
 import { boundOf, type RunResult } from '../sim-core/run/run.ts';
 import type { LinkKind, RunSpec } from '../sim-core/run/spec.ts';
+import { flagVerdict } from '../sim-core/run/verdict-flags.ts';
 import { notAppliedWords } from '../sim-core/run/words.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 import type { TraceEvent } from '../sim-core/trace/event.ts';
@@ -86,9 +88,9 @@ function remarksOn(result: RunResult): string[] {
 type Telling = (made: Made, terminal: Terminal, replay: Replay | null) => string;
 
 const tellings: Readonly<Record<Exclude<Manner, 'recording'>, Telling>> = {
-  json: ({ result }, _, replay) =>
+  json: (made, _, replay) =>
     json({
-      ...asJson(result),
+      ...asJson(made),
       ...(replay ? { same: replay.same, replay: replay.sentence } : {}),
     }),
   transcript: ({ result }) => transcript(traceOf(result)),
@@ -103,7 +105,7 @@ function recorded({ result, lesson, links }: Made): Result<string> {
   return writeRecording(recordingOfRun({ lesson, spec, links, trace, verdicts, measured }));
 }
 
-function asJson(result: RunResult) {
+function asJson({ result, lesson }: Made) {
   const { spec, events, fingerprint, verdicts, measured } = result;
   return {
     scenario: spec.scenario,
@@ -111,8 +113,9 @@ function asJson(result: RunResult) {
     seed: spec.seed,
     events,
     fingerprint,
-    verdicts: verdicts.map(({ claim, outcome, sentence, witness }) => {
-      return { claim, outcome, sentence, witness };
+    verdicts: verdicts.map((verdict) => {
+      const { claim, outcome, sentence, witness } = verdict;
+      return { claim, outcome, ...flagVerdict(verdict, lesson, spec.variant), sentence, witness };
     }),
     ...(measured.length > 0 ? { measured } : {}),
     link: linkOf(result),
@@ -121,7 +124,9 @@ function asJson(result: RunResult) {
 
 function asText({ result, lesson }: Made, { ink, width }: Terminal, replay: Replay | null): string {
   const { spec, events, ends, fingerprint, verdicts, measured } = result;
-  const rows = verdicts.map((verdict) => verdictRow(verdict, ink));
+  const rows = verdicts.map((verdict) =>
+    verdictRow(verdict, ink, isObservation(lesson, spec.variant, verdict.claim)),
+  );
   const facts = [
     [ink.soft('run'), `${events} events in ${timeWords(ends)}`],
     ...settingsIn(lesson, spec).map(([name, words]) => [ink.soft(`--${name}`), words]),
@@ -168,8 +173,8 @@ function linkOf({ spec, fingerprint }: RunResult): string {
 }
 
 /** What never happens is told as that: a *never* that is violated would be a double negative. */
-export function verdictRow(verdict: Verdict, ink: Ink): string[] {
-  const { claim, kind, outcome, sentence, witness, premises } = verdict;
+export function verdictRow(verdict: Verdict, ink: Ink, isObserved = false): string[] {
+  const { claim, kind, outcome, sentence, witness } = verdict;
   const marks = {
     holds: ink.good(kind === 'never' ? '✓ never' : '✓ holds'),
     violated: ink.bad(kind === 'never' ? '✕ happened' : '✕ violated'),
@@ -177,6 +182,9 @@ export function verdictRow(verdict: Verdict, ink: Ink): string[] {
   };
   const events = witness.length === 1 ? 'event' : 'events';
   const shown = witness.length === 0 ? '' : ` (${events} ${witness.join(', ')})`;
-  const isTested = outcome !== 'holds' || premises > 0;
-  return [isTested ? marks[outcome] : ink.unsure('– untested'), claim, sentence + shown];
+  const text = [claim, sentence + shown];
+  if (!isExercised(verdict)) return [ink.unsure('– not exercised'), ...text];
+  if (!isObserved || outcome === 'unknown') return [marks[outcome], ...text];
+  const hasOccurred = (outcome === 'violated') === (kind === 'never');
+  return [ink.soft(hasOccurred ? '○ observed' : '○ not observed'), ...text];
 }

@@ -35,12 +35,12 @@ export async function followSteps(
   // What a scenario is made of is private: a family's author has it from `scenariosOf`.
   const scenarios =
     (among as readonly Scenario[] | undefined) ?? (await loadScenarios(asked.scenario));
-  const { built, spec } = valueOf(prepareRun(scenarios, asked));
+  const { built, spec, scenario } = valueOf(prepareRun(scenarios, asked));
   const { followed, notApplied } = runBuilt(built, spec, { isLoose: true });
   const own = stepsOf(spec);
   const found = followed?.taken.flatMap((one) => one?.step ?? []) ?? [];
   const exact = own ? stepsRun(spec, found, own) : spec;
-  const run = runOf({ spec: exact, view: {} }, runBuilt(built, exact));
+  const run = runOf({ spec: exact, view: {} }, runBuilt(built, exact), scenario.lesson);
   const verdict = run.verdicts.find((one) => one.claim === claim);
   if (!verdict) {
     const names = allOf(built.claims.map(({ name }) => name));

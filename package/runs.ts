@@ -8,6 +8,7 @@ import { tallyRuns } from '../sim-core/explore/tally.ts';
 import type { Intervention } from '../sim-core/kernel/interventions.ts';
 import type { CheckRow } from '../sim-core/run/check-row.ts';
 import { CHECKED_SEEDS, withFootings } from '../sim-core/run/footings.ts';
+import type { Lesson } from '../sim-core/run/lesson.ts';
 import { parseLink, writeLink, type ParsedLink } from '../sim-core/run/link.ts';
 import { findScenario, prepareRun } from '../sim-core/run/prepare.ts';
 import { compareReplay } from '../sim-core/run/replay.ts';
@@ -15,6 +16,7 @@ import { resolveSpec } from '../sim-core/run/resolve.ts';
 import { runBuilt, type RunResult } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
 import { parseSpec } from '../sim-core/run/schema.ts';
+import { flagVerdict, type VerdictFlags } from '../sim-core/run/verdict-flags.ts';
 import type { TraceEvent as RecordedEvent } from '../sim-core/trace/event.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 import type { NodeSnapshot } from '../sim-core/trace/states.ts';
@@ -60,7 +62,7 @@ export interface Run {
 }
 
 /** What is said of a claim: an outcome, a sentence about this run, the events that show it. */
-export interface Verdict extends Pick<Judgement, 'outcome' | 'sentence' | 'witness'> {
+export interface Verdict extends Pick<Judgement, 'outcome' | 'sentence' | 'witness'>, VerdictFlags {
   readonly claim: string;
 }
 
@@ -92,17 +94,18 @@ const MOST_SEEDS = 1_000_000;
 
 export async function makeRun(what: RunSpec | string): Promise<Run> {
   const asked = linkOf(what);
-  return runOf(asked, resultOf(asked, await loadScenarios(asked.spec.scenario), false));
+  const { result, lesson } = resultOf(asked, await loadScenarios(asked.spec.scenario), false);
+  return runOf(asked, result, lesson);
 }
 
 export async function traceRun(what: RunSpec | string): Promise<Trace> {
   const asked = linkOf(what);
-  const result = resultOf(asked, await loadScenarios(asked.spec.scenario), true);
+  const { result, lesson } = resultOf(asked, await loadScenarios(asked.spec.scenario), true);
   assert(result.trace !== null, 'a run of which all is to be told was recorded');
   const trace = openTrace(result.trace);
   const events = Array.from({ length: trace.length }, (_, index) => trace.event(index));
   return {
-    run: runOf(asked, result),
+    run: runOf(asked, result, lesson),
     nodes: trace.nodes.map(({ name, group }) => ({ name, group })),
     events: events.map(({ text: _, ...event }) => ({
       ...event,
@@ -143,12 +146,13 @@ function resultOf(
   { spec }: ParsedLink,
   scenarios: readonly Scenario[],
   record: boolean,
-): RunResult {
+): { readonly result: RunResult; readonly lesson: Lesson } {
   const prepared = valueOf(prepareRun(scenarios, spec));
-  return runBuilt(prepared.built, prepared.spec, { record });
+  const result = runBuilt(prepared.built, prepared.spec, { record });
+  return { result, lesson: prepared.scenario.lesson };
 }
 
-export function runOf(asked: ParsedLink, result: RunResult): Run {
+export function runOf(asked: ParsedLink, result: RunResult, lesson: Lesson): Run {
   const { spec, events, ends, fingerprint, verdicts, measured, notApplied } = result;
   return {
     scenario: spec.scenario,
@@ -157,8 +161,9 @@ export function runOf(asked: ParsedLink, result: RunResult): Run {
     events,
     ends,
     fingerprint,
-    verdicts: verdicts.map(({ claim, outcome, sentence, witness }) => {
-      return { claim, outcome, sentence, witness };
+    verdicts: verdicts.map((verdict) => {
+      const { claim, outcome, sentence, witness } = verdict;
+      return { claim, outcome, ...flagVerdict(verdict, lesson, spec.variant), sentence, witness };
     }),
     measured,
     link: writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT }),

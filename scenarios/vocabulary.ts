@@ -22,6 +22,11 @@ export function sometimes(percent: number): Expectation {
   return { is: 'sometimes', share: ratio(percent, 100) };
 }
 
+/** Marks behaviour that is correct in this variant: an observation, which fails no command. */
+export function observed(expected: Expectation): Expectation {
+  return expected.is === 'holds' ? expected : { ...expected, isObservation: true };
+}
+
 /** In milliseconds. */
 export function within(low: number, high: number): Range {
   return { low: ms(low), high: ms(high) };

@@ -6,6 +6,7 @@ import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import type { CheckRow } from '../../sim-core/run/check-row.ts';
 import { findLesson, resolveSpec } from '../../sim-core/run/resolve.ts';
 import { parseSpec, type LooseSpec } from '../../sim-core/run/schema.ts';
+import { flagVerdict, type VerdictFlags } from '../../sim-core/run/verdict-flags.ts';
 import { currentEvent, player } from '../session/player.ts';
 import { askCheck, askRun } from '../session/client.ts';
 import { current } from '../session/current.ts';
@@ -30,7 +31,7 @@ interface Lightcone {
 interface RunMade {
   readonly fingerprint: string;
   readonly events: number;
-  readonly verdicts: readonly Verdict[];
+  readonly verdicts: readonly (Verdict & VerdictFlags)[];
   /** Numbers of the run, for lessons about cost. */
   readonly measured: readonly Measured[];
 }
@@ -67,7 +68,11 @@ async function run(asked: Parameters<Lightcone['run']>[0]): Promise<RunMade> {
   const loose = valueOf(parseSpec(asked));
   const lesson = valueOf(findLesson(loose.scenario, CARDS));
   const made = valueOf(await askRun(valueOf(resolveSpec(loose, lesson))).answer);
-  const { fingerprint, trace, verdicts, measured } = made;
+  const { fingerprint, trace, measured, spec } = made;
+  const verdicts = made.verdicts.map((one) => ({
+    ...one,
+    ...flagVerdict(one, made.lesson, spec.variant),
+  }));
   return { fingerprint, events: trace.length, verdicts, measured };
 }
 

@@ -63,6 +63,7 @@ export function toneColor(tone: Tone, palette: Palette): string {
       return palette.bad;
     case 'unknown':
     case 'noticed':
+    case 'observed':
       return palette.unknown;
     case 'refused':
       return palette.fail;

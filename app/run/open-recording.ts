@@ -1,5 +1,6 @@
 /** A recording that came as a file, opened to be looked at. */
 import { unreachable } from '../../sim-core/base/assert.ts';
+import { isExercised } from '../../sim-core/checkers/claim.ts';
 import type {
   RecordedVerdict,
   Recording as Recorded,
@@ -7,7 +8,7 @@ import type {
 import { openMoments } from '../../sim-core/trace/moment.ts';
 import { spansOf } from '../../sim-core/trace/spans.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
-import { gravestFirst, isUntested, type Tone } from '../words/tone.ts';
+import { gravestFirst, type Tone } from '../words/tone.ts';
 import type { OpenRecording } from './open-run.ts';
 
 /** @param name of the file, for one without a title */
@@ -28,12 +29,13 @@ export function openRecording(recorded: Recorded, name: string): OpenRecording {
   };
 }
 
-function toneOf({ outcome, conflict, hoped, premises }: RecordedVerdict): Tone {
+function toneOf({ kind, outcome, conflict, hoped, premises }: RecordedVerdict): Tone {
   if (conflict === 'noticed' || conflict === 'refused') return conflict;
-  if (isUntested(outcome, premises)) return 'untested';
+  if (!isExercised({ outcome, premises })) return 'untested';
   switch (outcome) {
     case 'violated':
-      return hoped ? 'absent' : 'violated';
+      if (!hoped) return 'violated';
+      return kind === 'never' ? 'observed' : 'absent';
     case 'holds':
     case 'unknown':
       return outcome;

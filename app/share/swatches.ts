@@ -59,6 +59,7 @@ const COLORS: Readonly<Partial<Record<string, keyof Palette>>> = {
   ...{ ok: 'ok', fail: 'fail', unknown: 'unknown', waiting: 'soft', profile: 'soft', idle: 'soft' },
   ...{ past: 'past', future: 'future', order: 'accent', stuck: 'bad', witness: 'bad' },
   ...{ violated: 'bad', undecided: 'unknown', noticed: 'unknown', refused: 'fail', holds: 'ok' },
+  observed: 'unknown',
   ...{ paused: 'faint', blocked: 'soft', work: 'soft', inbox: 'soft', ghost: 'faint' },
   ...{ requestPath: 'accent', again: 'bad', recalled: 'ok', causes: 'past', byViewer: 'accent' },
 };
@@ -142,6 +143,7 @@ const SWATCHES: Readonly<Partial<Record<string, Draw>>> = {
   change: filled([...line(9, 3, 17, 3), ...line(17, 11, 9, 11)]),
   timer: filled([...line(9, 2.5, 17, 2.5), ...line(9, 11.5, 17, 11.5)]),
   noticed: filled(DIAMOND),
+  observed: filled(DIAMOND),
   differs: (brush, _color, { accent }) => fillPath(brush, DIAMOND, accent),
   leads: bar('lane'),
   stands: bar(null, [3, 2]),

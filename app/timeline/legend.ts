@@ -34,7 +34,7 @@ export const FIRST: readonly string[] = [
   ],
   ...['held', 'byViewer', 'leads', 'stands', 'follows'],
   ...['request', 'reply', 'lost', 'dropped', 'copy', 'idle', 'aside', 'delayed'],
-  ...['violated', 'undecided', 'noticed', 'refused'],
+  ...['violated', 'undecided', 'noticed', 'refused', 'observed'],
   ...['wall', 'crash', 'restart', 'paused', 'reset', 'reconnect', 'change', 'fault'],
   ...[
     'ok',

@@ -28,7 +28,7 @@ export function markWords(verdict: Told): string {
   const name = nameWords(verdict);
   if (outcome === 'unknown') return `${name}?`;
   if (outcome === 'holds') {
-    if (premises === 0) return `not tested in this run: ${name}`;
+    if (premises === 0) return `not exercised in this run: ${name}`;
     return kind === 'never' ? `did not happen: ${name}` : name;
   }
   // The engine's own claim: no lesson lists it, and its name means nothing to a visitor.

@@ -1,16 +1,27 @@
 /**
  * How a verdict is told: not only whether the claim holds, but what that means to the lesson. A
  * conflict that was refused or noticed says so, and what was only hoped for is no alarm when it
- * stays away. What a run gave no occasion for is not tested, and never counts as kept.
+ * stays away. What a run gave no occasion for is not exercised, and never counts as kept.
  */
-import type { Verdict } from '../../sim-core/checkers/claim.ts';
+import { isExercised, type Verdict } from '../../sim-core/checkers/claim.ts';
 import type { Lesson, Variant } from '../../sim-core/run/lesson.ts';
+import { isObservation } from '../../sim-core/run/observation.ts';
 import type { Guide } from '../../sim-core/trace/guide.ts';
 
-export type Tone = 'violated' | 'unknown' | 'noticed' | 'refused' | 'holds' | 'absent' | 'untested';
+export type Tone =
+  | 'violated'
+  | 'unknown'
+  | 'noticed'
+  | 'refused'
+  | 'observed'
+  | 'holds'
+  | 'absent'
+  | 'untested';
 
 export interface ToldVerdict extends Verdict {
   readonly tone: Tone;
+  /** The claim is not a safety property of this variant. */
+  readonly isObservation?: boolean;
   /** What happened where it is violated, in its family's words. */
   readonly happened?: string | undefined;
   /** What the claim says, in its family's words. */
@@ -19,7 +30,14 @@ export interface ToldVerdict extends Verdict {
 
 /** From what must be seen to what may be overlooked. */
 const ORDER: readonly Tone[] = [
-  ...(['violated', 'unknown', 'noticed', 'refused', 'holds', 'absent', 'untested'] as const),
+  'violated',
+  'unknown',
+  'noticed',
+  'refused',
+  'observed',
+  'holds',
+  'absent',
+  'untested',
 ];
 
 /**
@@ -36,6 +54,7 @@ export function tellVerdicts(
     verdicts.map((verdict) => ({
       ...verdict,
       tone: toneOf(verdict, lesson, variant),
+      isObservation: isObservation(lesson, variant, verdict.claim),
       happened: guide.happened?.[verdict.claim],
       words: guide.claims?.[verdict.claim],
     })),
@@ -48,7 +67,7 @@ export function gravestFirst(told: readonly ToldVerdict[]): readonly ToldVerdict
 
 /** Whether a mark on the axis is due: alarms, what became of a conflict, and what always holds. */
 export function isMarked({ tone, kind, witness }: ToldVerdict): boolean {
-  if (tone === 'violated' || tone === 'unknown') return true;
+  if (tone === 'violated' || tone === 'unknown' || tone === 'observed') return true;
   return witness.length > 0 && (tone === 'noticed' || tone === 'refused' || kind === 'always');
 }
 
@@ -62,13 +81,10 @@ const OUTCOMES = {
   violated: { never: 'happened', always: 'broken', eventually: 'did not happen' },
   holds: { never: 'did not happen', always: 'kept', eventually: 'happened' },
   ...{ noticed: 'noticed', refused: 'refused', unknown: 'undecided' },
-  ...{ absent: 'not this time', untested: 'not tested' },
+  observed: 'observed',
+  absent: 'not this time',
+  untested: 'not exercised',
 } as const;
-
-/** Its premise did not occur: that nothing went wrong says nothing. */
-export function isUntested(outcome: Verdict['outcome'], premises: number): boolean {
-  return outcome === 'holds' && premises === 0;
-}
 
 function toneOf(
   { claim, kind, outcome, premises }: Verdict,
@@ -78,7 +94,10 @@ function toneOf(
   const sign = lesson.claims.find(({ name }) => name === claim)?.conflict;
   const shown = sign?.when === outcome && premises > 0 ? sign.is : null;
   if (shown === 'noticed' || shown === 'refused') return shown;
-  if (isUntested(outcome, premises)) return 'untested';
+  if (!isExercised({ outcome, premises })) return 'untested';
+  if (outcome === 'violated' && isObservation(lesson, variant, claim)) {
+    return kind === 'eventually' ? 'absent' : 'observed';
+  }
   // Where it never happens, that is what the variant shows.
   const hoped = kind === 'eventually' && variant.expect[claim]?.is === 'sometimes';
   return outcome === 'violated' && hoped ? 'absent' : outcome;

@@ -75,6 +75,8 @@ export interface Configuration {
   readonly patient: readonly string[];
   /** Whether it has faults of its own. */
   readonly hasScript: boolean;
+  /** The claims that are not safety properties of this variant. */
+  readonly observations: readonly string[];
   /** By claim, a sentence: why the lesson does not rest its *never* on these states. */
   readonly doubts: { readonly [claim: string]: string };
   /** By claim, a sentence: why no smallest configuration judges it. */

@@ -5,12 +5,14 @@
 import { assert, unreachable } from '../../sim-core/base/assert.ts';
 import { testText } from '../../sim-core/explore/as-test.ts';
 import { shortening } from '../../sim-core/explore/shortest.ts';
+import { auditSearch } from '../../sim-core/explore/states/audit.ts';
 import { configurationOf } from '../../sim-core/explore/states/configuration.ts';
 import { coverageOf } from '../../sim-core/explore/states/coverage.ts';
 import type { SearchReport } from '../../sim-core/explore/states/report.ts';
 import { searchStates } from '../../sim-core/explore/states/search.ts';
 import { NO_FAULTS } from '../../sim-core/run/budgets.ts';
 import { doubtsOf, notOnStates } from '../../sim-core/run/footings.ts';
+import { isObservation } from '../../sim-core/run/observation.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import { runner } from '../../sim-core/run/run.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
@@ -94,6 +96,9 @@ function* configurationPieces(
     return {
       ...{ variant, isSmallest, hasScript: config.script.length > 0 },
       ...{ endless: config.endless, patient: config.patient ?? [] },
+      observations: scenario.lesson.claims
+        .map(({ name }) => name)
+        .filter((name) => isObservation(scenario.lesson, variant, name)),
       doubts: doubtsOf(scenario, variant),
       leftOut: notOnStates(scenario, variant),
       nodes: config.nodes.map(({ name }) => name),
@@ -122,7 +127,8 @@ function* statesPieces(
     return violations.size > known ? { violations: [...violations.values()] } : {};
   };
   for (const _ of inPieces(() => search.advance(STATES_AT_ONCE))) {
-    const report = search.report();
+    const found = search.report();
+    const report = found.reach === 'under way' ? found : auditSearch(config, found);
     yield { report, milliseconds: performance.now() - began, ...newViolations(report) };
   }
 }

@@ -4,9 +4,12 @@ import { coverageOf } from '../../sim-core/explore/states/coverage.ts';
 import { RUNS_A_POINT, type CoverageReport } from '../../sim-core/explore/states/report.ts';
 import { addTallies, NO_RUNS, tallyRuns, type Tally } from '../../sim-core/explore/tally.ts';
 import { footingWords } from '../../sim-core/run/footing.ts';
+import { describeObservation, isObservation } from '../../sim-core/run/observation.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
-import { answer, json, type Answer } from '../answer.ts';
+import type { VerdictFlags } from '../../sim-core/run/verdict-flags.ts';
+import { json, type Answer } from '../answer.ts';
 import { indented, table, type Terminal } from '../terminal.ts';
+import { concludeExplore, type ClaimResult } from './exit-code.ts';
 import type { Telling } from './states.ts';
 
 /** Runs between two words of progress. */
@@ -29,13 +32,13 @@ export function seedsAnswer(scenario: Scenario, seeds: number, telling: Telling)
     terminal.progress(`${grouped(last)} of ${grouped(seeds)} seeds`);
   }
   terminal.progress('');
-  const claims = claimsIn(tally, scenario).filter(({ claim }) => {
+  const claims = claimsIn(tally, scenario, variant).filter(({ claim }) => {
     return options.claims?.includes(claim) ?? true;
   });
-  const exit = claims.some(({ violated }) => violated > 0) ? 1 : 0;
+  const conclude = (out: string) => concludeExplore(out, claims.map(classify), options.claims);
   const seen = { smallest: subject.isSmallest, ...coverage.report() };
   const all = { scenario: asked.id, variant, reach: 'seeds', seeds, claims, coverage: seen };
-  if (telling.isJson) return answer(json(all), exit);
+  if (telling.isJson) return conclude(json(all));
   const rows = claims.map((one) => rowOf(one, seeds, terminal));
   const text = [
     `${asked.id}, ${variant}`,
@@ -43,24 +46,40 @@ export function seedsAnswer(scenario: Scenario, seeds: number, telling: Telling)
     table([[seenWords(seen, subject.isSmallest)]], terminal.width),
     indented(table(curveOf(seen), terminal.width - 2), 2),
   ];
-  return answer(text.join('\n\n'), exit);
+  return conclude(text.join('\n\n'));
 }
 
-function claimsIn({ claims }: Tally, { lesson }: Scenario) {
+type SampledClaim = ReturnType<typeof claimsIn>[number];
+
+function claimsIn({ claims }: Tally, { lesson }: Scenario, variant: string) {
   return Object.entries(claims).map(([claim, { violated, unknown, tested }]) => {
     const kind = lesson.claims.find(({ name }) => name === claim)?.kind ?? 'always';
     const { times, first } = violated;
-    return { claim, kind, tested, violated: times, first, unknown: unknown.times };
+    const flags: VerdictFlags = {
+      ...(tested === 0 ? { exercised: false } : {}),
+      ...(isObservation(lesson, variant, claim) ? { observation: true } : {}),
+    };
+    return { claim, kind, tested, violated: times, first, unknown: unknown.times, ...flags };
   });
 }
 
-function rowOf(one: ReturnType<typeof claimsIn>[number], seeds: number, { ink }: Terminal) {
+function classify({ claim, tested, violated, unknown, observation }: SampledClaim): ClaimResult {
+  if (tested === 0) return { claim, status: 'not exercised' };
+  if (observation) return { claim, status: 'observation' };
+  if (violated > 0) return { claim, status: 'violated' };
+  return { claim, status: tested > unknown ? 'holds' : 'not judged' };
+}
+
+function rowOf(one: SampledClaim, seeds: number, { ink }: Terminal) {
   const { claim, kind, tested, violated, first, unknown } = one;
   if (violated > 0) {
     const often = `in ${grouped(violated)} of ${grouped(seeds)} seeds, first with --seed ${first}`;
+    if (one.observation)
+      return [ink.soft('○ observation'), claim, describeObservation(kind, often)];
     return [ink.bad(kind === 'never' ? '✕ happens' : '✕ violated'), claim, often];
   }
-  if (tested === 0) return [ink.unsure('? not judged'), claim, 'No run has put it to the test.'];
+  if (tested === 0)
+    return [ink.unsure('– not exercised'), claim, 'Its premise occurred in no run.'];
   const far = footingWords({ on: 'seeds', seeds: tested - unknown, why: '' });
   const idle = tested < seeds ? '; in the others it did not come up' : '';
   const open = unknown > 0 ? `; unknown in ${grouped(unknown)}` : '';

@@ -1,7 +1,7 @@
 /** Each lesson's `searched.json`: the stored result of model checking its minimal models. */
 import { isDeepStrictEqual } from 'node:util';
 import type { SearchedLesson } from '../../sim-core/explore/search-lesson.ts';
-import type { Footing } from '../../sim-core/run/footing.ts';
+import { isVacuous, type Footing } from '../../sim-core/run/footing.ts';
 import { footingsOf } from '../../sim-core/run/footings.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 import { formatSource, writeFiles } from './files.ts';
@@ -34,8 +34,12 @@ export async function searchLessons(
   } finally {
     await pool.close();
   }
-  const exhaustive = footings.filter(({ on }) => on === 'all states').length;
-  say(`${exhaustive} of ${footings.length} safety claims that should hold are model-checked.`);
+  const vacuous = footings.filter(isVacuous).length;
+  const checked = footings.filter((one) => one.on !== 'seeds' && !isVacuous(one)).length;
+  const others = `${vacuous} are not exercised, and ${footings.length - checked - vacuous} are sampled`;
+  say(
+    `${checked} of ${footings.length} safety claims that should hold are model-checked; ${others}.`,
+  );
   return isConsistent;
 }
 
@@ -46,7 +50,7 @@ export function largestFirst(scenarios: readonly Scenario[]): Scenario[] {
   return scenarios.toSorted((a, b) => countStates(b) - countStates(a));
 }
 
-/** Prints the state counts, and the reason for each claim that was only sampled. */
+/** Prints the state counts, and the reason for each claim that was not model-checked. */
 function reportSearch(scenario: Scenario): Footing[] {
   const { lesson, searched = {} } = scenario;
   const states = Object.values(searched).map((one) => one.states);
@@ -54,8 +58,9 @@ function reportSearch(scenario: Scenario): Footing[] {
   const footings = lesson.variants.flatMap(({ id }) => Object.entries(footingsOf(scenario, id)));
   const sampled = new Map<string, Set<string>>();
   for (const [claim, footing] of footings) {
-    if (footing.on !== 'seeds') continue;
-    sampled.set(footing.why, (sampled.get(footing.why) ?? new Set<string>()).add(claim));
+    if (footing.on !== 'seeds' && !isVacuous(footing)) continue;
+    const why = footing.on === 'seeds' ? footing.why : 'Not exercised.';
+    sampled.set(why, (sampled.get(why) ?? new Set<string>()).add(claim));
   }
   for (const [why, claims] of sampled) say(`  – ${[...claims].join(', ')}. ${why}`);
   return footings.map(([, footing]) => footing);

@@ -88,6 +88,14 @@ export interface Verdict extends Judgement {
   readonly kind: ClaimKind;
 }
 
+/** A claim that holds only because its premise never occurred was not exercised. */
+export function isExercised({
+  outcome,
+  premises,
+}: Pick<Judgement, 'outcome' | 'premises'>): boolean {
+  return outcome !== 'holds' || premises > 0;
+}
+
 /** Judges a run by several claims at once: show it every event, then ask. */
 export function judge(claims: readonly Claim[]) {
   const monitors = claims.map((claim) => ({ claim, monitor: claim.monitor() }));

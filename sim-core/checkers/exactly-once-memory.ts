@@ -44,6 +44,7 @@ class RequestsById implements Monitor {
   /** By server, since its last crash; under '' where it is all one which server. */
   private readonly executed = new Map<NodeId, Set<string>>();
   private isBroken = false;
+  private executions = 0;
 
   constructor(private readonly forbidden: Forbidden) {}
 
@@ -67,7 +68,8 @@ class RequestsById implements Monitor {
   verdict({ cut }: RunEnd): Judgement {
     if (this.isBroken) return violated('A request was not carried out exactly once.', []);
     const missing = this.forbidden.lost ? [...this.asked.values()].filter(isMissing) : [];
-    if (missing.length === 0) return holds('No request has come to harm.', this.done.size);
+    const premises = Math.max(this.done.size, this.executions);
+    if (missing.length === 0) return holds('No request has come to harm.', premises);
     const sentence = 'A request was never carried out.';
     const mayCome = cut || missing.every(({ underway }) => underway > 0);
     return mayCome ? unknown(sentence) : violated(sentence, []);
@@ -76,6 +78,7 @@ class RequestsById implements Monitor {
   private execute(node: NodeId, request: string): void {
     const { twice } = this.forbidden;
     if (!twice) return;
+    this.executions++;
     const where = twice === 'anywhere' ? '' : node;
     const before = this.executed.get(where) ?? new Set();
     if (before.has(request)) this.isBroken = true;

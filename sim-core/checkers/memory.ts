@@ -54,8 +54,7 @@ export function timeless(event: TraceEvent, index: number): TraceEvent {
 }
 
 /** What a claim makes of some events. */
-export interface Recalled {
-  readonly outcome: Judgement['outcome'];
+export interface Recalled extends Pick<Judgement, 'outcome' | 'premises'> {
   /** What its monitor has kept; undefined if it does not say. */
   readonly kept: Json | undefined;
 }
@@ -74,7 +73,8 @@ export function recall(
   const monitor = memory.monitor?.() ?? claim.monitor();
   events.forEach((event, index) => monitor.see(timeless(event, index)));
   const kept = monitor.kept?.();
-  return { kept, outcome: monitor.verdict({ events: events.length, cut }).outcome };
+  const { outcome, premises } = monitor.verdict({ events: events.length, cut });
+  return { kept, outcome, premises };
 }
 
 /** Whether a claim says that what violates it on the way does so however the run goes on. */

@@ -42,6 +42,7 @@ export function rowOf(
     violated: outcomes.violated.times,
     unknown: outcomes.unknown.times,
     tested: outcomes.tested,
+    ...(outcomes.tested === 0 ? { exercised: false } : {}),
     rate: runs === 0 ? 0 : outcomes.violated.times / runs,
     ...judgeRow(expectation, outcomes, runs),
   };

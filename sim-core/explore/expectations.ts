@@ -88,7 +88,7 @@ function judgeSometimes(share: Ratio, outcomes: Outcomes, runs: number): RowJudg
 
 function neverTested(runs: number): string {
   const where = runs === 1 ? 'in the one run' : `in any of ${runs} runs`;
-  return `Never tested: what it is about did not happen ${where}.`;
+  return `Not exercised: its premise did not occur ${where}.`;
 }
 
 function good(sentence: string): RowJudgement {

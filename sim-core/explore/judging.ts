@@ -3,7 +3,7 @@
  * fingerprint, no measure, no other claim, no text of a message. Charts are built once.
  */
 import { ok, wrong, type Result } from '../base/result.ts';
-import type { Claim, Verdict } from '../checkers/claim.ts';
+import { isExercised, type Claim, type Verdict } from '../checkers/claim.ts';
 import { NEEDS_TIME } from '../checkers/memory.ts';
 import { standardStepper } from '../kernel/stepper.ts';
 import { builtOf, runBuilt, type RunOptions } from '../run/run.ts';
@@ -47,7 +47,7 @@ export function judgeOf(scenario: Scenario, spec: RunSpec, name: string): Result
 
 export function endingOf(verdict: Verdict | undefined): Ending {
   if (!verdict) return 'unknown';
-  return verdict.outcome === 'holds' && verdict.premises === 0 ? 'untested' : verdict.outcome;
+  return isExercised(verdict) ? verdict.outcome : 'untested';
 }
 
 function isFinal({ memory }: Claim): boolean {

@@ -1,23 +1,15 @@
 /**
  * Searches the smallest configurations of a lesson, for what its *nevers* stand on. That a claim is
- * violated in no state says something only if it could have been: so another variant has to violate
- * it in its own search; or, where none is meant to, what it is about has to happen.
+ * violated in no state says something only if it could have been: its premise has to occur, and if
+ * another variant is meant to violate it, the search of that variant has to find the violation.
  */
-import { below } from '../base/integers.ts';
-import { keyedLuck } from '../base/luck.ts';
-import { remembered } from '../kernel/remembered.ts';
-import { standardStepper } from '../kernel/stepper.ts';
 import { neversHeld } from '../run/footings.ts';
 import type { Lesson } from '../run/lesson.ts';
-import type { Scenario, Smallest } from '../run/scenario.ts';
+import type { Scenario } from '../run/scenario.ts';
 import type { Doubt, Searched, SearchedVariants } from '../run/searched.ts';
 import { isJudged } from './states/findings.ts';
-import { runAlong } from './states/along.ts';
-import type { Move } from './states/moves.ts';
 import type { SearchReport } from './states/report.ts';
-import { newRow } from './states/rows.ts';
-import { searchStates } from './states/search.ts';
-import { newPossible, type Space } from './states/space.ts';
+import { searchAll } from './states/search.ts';
 import { tallyRuns } from './tally.ts';
 
 export interface SearchedLesson {
@@ -26,20 +18,17 @@ export interface SearchedLesson {
   readonly differences: readonly string[];
 }
 
-/** Random runs through the states in which premises are looked for, and the most steps of one. */
-const WALKS = 200;
-const LONGEST_WALK = 300;
-
-/** And runs of the lesson itself. */
+/** The runs of the lesson itself in which a premise is looked for, if no state has it. */
 const SEEDS = { first: 1, last: 20 };
 
 /** The search of one variant. */
 interface Found {
   readonly variant: string;
   readonly report: SearchReport;
-  /** The claims that it can judge, and those of them whose premise was seen to be met. */
+  /** The claims that it can judge. */
   readonly judged: readonly string[];
-  readonly tested: ReadonlySet<string>;
+  /** The claims that should hold, and that no state exercised. */
+  readonly vacuous: readonly string[];
   /** Those whose premise was not met with seeds either. */
   readonly idle: readonly string[];
 }
@@ -50,19 +39,12 @@ export function searchLesson(scenario: Scenario): SearchedLesson {
   const all = lesson.variants.flatMap(({ id: variant }): Found[] => {
     const config = scenario.smallest?.(variant);
     if (!config) return [];
-    const search = searchStates(config, { symmetry: true });
-    search.advance(Infinity);
+    const report = searchAll(config, { symmetry: true });
     const judged = config.claims.filter(isJudged).map(({ name }) => name);
-    const asked = neversHeld(lesson, variant).filter(
-      (claim) => judged.includes(claim) && !isToFail(lesson, claim),
+    const vacuous = neversHeld(lesson, variant).filter((claim) =>
+      report.findings.some((one) => one.claim === claim && one.outcome === 'holds' && one.vacuity),
     );
-    const tested = testedIn(config, search.space, asked);
-    const idle = idleOf(
-      scenario,
-      variant,
-      asked.filter((claim) => !tested.has(claim)),
-    );
-    return [{ variant, report: search.report(), judged, tested, idle }];
+    return [{ variant, report, judged, vacuous, idle: idleOf(scenario, variant, vacuous) }];
   });
   return {
     searched: Object.fromEntries(all.map((one) => [one.variant, recordOf(lesson, one, all)])),
@@ -91,7 +73,8 @@ function doubtOf(lesson: Lesson, claim: string, own: Found, all: readonly Found[
   const outcome = outcomeOf(own, claim);
   if (outcome !== 'holds') return outcome;
   if (own.idle.includes(claim)) return null;
-  if (!isToFail(lesson, claim)) return own.tested.has(claim) ? null : 'never tested';
+  if (own.vacuous.includes(claim)) return 'never tested';
+  if (!isToFail(lesson, claim)) return null;
   return all.some((other) => outcomeOf(other, claim) === 'violated') ? null : 'never fails';
 }
 
@@ -116,39 +99,8 @@ function isToFail({ variants }: Lesson, claim: string): boolean {
   return variants.some(({ expect }) => (expect[claim]?.is ?? 'holds') !== 'holds');
 }
 
-/** States do not count premises, so some runs through them are made, until each has met one. */
-function testedIn(config: Smallest, space: Space, asked: readonly string[]): ReadonlySet<string> {
-  const tested = new Set<string>();
-  const stepper = remembered(standardStepper());
-  const claims = config.claims.filter(({ name }) => asked.includes(name));
-  for (let walk = 0; walk < WALKS && tested.size < claims.length; walk++) {
-    const { verdicts } = runAlong(config, randomPath(space, walk), { seed: 0, claims, stepper });
-    for (const { claim, premises } of verdicts()) if (premises > 0) tested.add(claim);
-  }
-  return tested;
-}
-
 function idleOf(scenario: Scenario, variant: string, untested: readonly string[]): string[] {
   if (untested.length === 0) return [];
   const { claims } = tallyRuns(scenario, { variant, parameters: {} }, SEEDS);
   return untested.filter((claim) => claims[claim]?.tested === 0);
-}
-
-function randomPath(space: Space, seed: number): Move[] {
-  const luck = keyedLuck(seed);
-  const possible = newPossible();
-  const path: Move[] = [];
-  let [row, next] = [newRow(), newRow()];
-  space.first(row);
-  while (path.length < LONGEST_WALK) {
-    space.movesOf(row, possible);
-    if (possible.count === 0) break;
-    const chosen = below(possible.count, luck.u32('pick', 'move', path.length));
-    const move = possible.moves[chosen];
-    if (!move) break;
-    space.take(row, move, possible.places[chosen] ?? 0, next);
-    path.push(move);
-    [row, next] = [next, row];
-  }
-  return path;
 }

@@ -12,6 +12,7 @@ import { quoted } from '../base/quoted.ts';
 import { ok, wrong, type Result } from '../base/result.ts';
 import type { Claim, Verdict } from '../checkers/claim.ts';
 import type { Step } from '../kernel/interventions.ts';
+import { isObservation } from '../run/observation.ts';
 import { builtOf, runBuilt, type RunResult } from '../run/run.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { RunSpec } from '../run/spec.ts';
@@ -75,7 +76,12 @@ export function shrinking(
   { claim: asked, seeds = USUAL_SEEDS }: ShrinkOptions = {},
 ): Result<Shrinking> {
   const built = builtOf(scenario, spec);
-  const claim = violatedClaim(built.claims, runBuilt(built, spec).verdicts, asked);
+  // A run that merely lacks an observation has not failed.
+  const claims = built.claims.filter(({ name, kind }) => {
+    const isAbsence = kind === 'eventually' && isObservation(scenario.lesson, spec.variant, name);
+    return !isAbsence || asked !== undefined;
+  });
+  const claim = violatedClaim(claims, runBuilt(built, spec).verdicts, asked);
   if (!claim.ok) return claim;
   const trials = new Trials(built, claim.value, sparedVariants(scenario, spec, claim.value.name));
   const long = trials.run(spec, { record: true });
@@ -211,7 +217,9 @@ function violatedClaim(
   verdicts: readonly Verdict[],
   asked: string | undefined,
 ): Result<Claim> {
-  const broken = claims.filter((_, place) => verdicts[place]?.outcome === 'violated');
+  const broken = claims.filter(({ name }) =>
+    verdicts.some(({ claim, outcome }) => claim === name && outcome === 'violated'),
+  );
   const claim =
     asked === undefined
       ? (broken.find(({ kind }) => kind !== 'eventually') ?? broken[0])

@@ -2,7 +2,7 @@
  * Outcomes of many runs, counted. The work can be cut into ranges of seeds and done anywhere in any
  * order: a range gives a tally and tallies add up, so the sum does not know how it was divided.
  */
-import type { Verdict } from '../checkers/claim.ts';
+import { isExercised, type Verdict } from '../checkers/claim.ts';
 import { runner } from '../run/run.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { RunSpec } from '../run/spec.ts';
@@ -62,9 +62,9 @@ export function tallyRuns(
 
 /** The tally of one run. */
 export function tallyOf(seed: number, verdicts: readonly Verdict[]): Tally {
-  const claims = verdicts.map(({ claim, outcome, premises }) => {
-    // What is unknown was tested, without an answer.
-    const tested = premises > 0 || outcome !== 'holds' ? 1 : 0;
+  const claims = verdicts.map((verdict) => {
+    const { claim, outcome } = verdict;
+    const tested = isExercised(verdict) ? 1 : 0;
     return [claim, { ...NEVER, [outcome]: { times: 1, first: seed }, tested }] as const;
   });
   return { runs: 1, claims: Object.fromEntries(claims), measured: {} };

@@ -15,8 +15,10 @@ export interface CheckRow {
   readonly runs: number;
   readonly violated: number;
   readonly unknown: number;
-  /** Runs that had what the claim is about. With 0 it was never tested, and held by that alone. */
+  /** Runs that had what the claim is about. With 0 it was not exercised. */
   readonly tested: number;
+  /** Present if `tested` is 0. */
+  readonly exercised?: false;
   /** violated / runs */
   readonly rate: number;
   readonly ok: boolean;

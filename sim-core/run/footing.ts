@@ -15,6 +15,10 @@ interface States {
   readonly budgets: Budgets;
   /** What else the configuration takes for granted, as sentences. */
   readonly besides?: readonly string[];
+  /** The result was stored by an earlier search, and the code may have changed since. */
+  readonly onRecord?: true;
+  /** The claim's premise never occurred, so the search proves nothing about it. */
+  readonly exercised?: false;
 }
 
 /** "in all 4 172 states", "within 15 steps", "in 10 000 seeds": to follow "never" or "not". */
@@ -22,6 +26,10 @@ export function footingWords(footing: Footing): string {
   if (footing.on === 'all states') return `in all ${grouped(footing.states)} states`;
   if (footing.on === 'depth') return `within ${grouped(footing.depth)} steps`;
   return `in ${grouped(footing.seeds)} seeds`;
+}
+
+export function isVacuous(footing: Footing): boolean {
+  return footing.on !== 'seeds' && footing.exercised === false;
 }
 
 /** What is to be said beside these words, as sentences. */

@@ -7,7 +7,7 @@ import type { Claim } from '../checkers/claim.ts';
 import { NEEDS_TIME } from '../checkers/memory.ts';
 import { NO_FAULTS, type Budgets } from './budgets.ts';
 import type { CheckRow } from './check-row.ts';
-import type { Footing } from './footing.ts';
+import { isVacuous, type Footing } from './footing.ts';
 import type { Lesson } from './lesson.ts';
 import { builtOf } from './run.ts';
 import type { Scenario, Smallest } from './scenario.ts';
@@ -63,23 +63,29 @@ export function notOnStates(scenario: Scenario, variant: string): Record<string,
   return Object.fromEntries(reasons);
 }
 
-/** By claim: why it says little that it holds in all states of the variant, as a sentence. */
+/**
+ * By claim: why it says little that it holds in all states of the variant. A fresh search finds the
+ * other doubts itself; this one needs the stored searches of the other variants.
+ */
 export function doubtsOf({ searched }: Scenario, variant: string): Record<string, string> {
-  const { doubts = {}, idle = [] } = searched?.[variant] ?? {};
-  const own = Object.entries(doubts).map(([claim, doubt]) => [claim, DOUBTS[doubt]]);
-  return Object.fromEntries([...own, ...idle.map((claim) => [claim, IDLE])]);
+  const doubts = Object.entries(searched?.[variant]?.doubts ?? {});
+  const stored = doubts.filter(([, doubt]) => doubt === 'never fails');
+  return Object.fromEntries(stored.map(([claim, doubt]) => [claim, DOUBTS[doubt]]));
 }
 
 /** The rows of a scenario's check, each *never* that has held with what it stands on. */
 export function withFootings(rows: readonly CheckRow[], scenario: Scenario): readonly CheckRow[] {
   const known = new Map<string, Footings>();
   return rows.map((row) => {
-    const { variant, claim, runs, ok } = row;
+    const { variant, claim, runs, tested, ok } = row;
     if (!ok || !neversHeld(scenario.lesson, variant).includes(claim)) return row;
     const footings = known.get(variant) ?? footingsOf(scenario, variant, runs);
     known.set(variant, footings);
     const footing = footings[claim];
-    return footing ? { ...row, footing } : row;
+    if (!footing) return row;
+    // The record is of 20 seeds. Where more seeds exercise the claim, they are its only evidence.
+    const sampled = { on: 'seeds', seeds: runs, why: DOUBTS['never tested'] } as const;
+    return { ...row, footing: isVacuous(footing) && tested > 0 ? sampled : footing };
   });
 }
 
@@ -89,14 +95,14 @@ const NONE = 'This variant has no smallest configuration.';
 const LEFT_OUT = 'The smallest configuration leaves this claim out.';
 const NOT_SEARCHED = 'No search of its states is on record: `lightcone explore` makes one.';
 
-const IDLE = 'What it is about does not come up, in these states or with seeds.';
+const IDLE = 'Its premise never occurs, in these states or with seeds.';
 
 const DOUBTS: Readonly<Record<Doubt, string>> = {
   violated: 'Where no time passes, some order of the smallest configuration violates it.',
   'not judged': 'Among the states of the smallest configuration it could not be judged.',
   'never fails':
     'No search finds a variant that violates it: the smallest configuration may be too small.',
-  'never tested': 'What it is about was not seen to happen in the smallest configuration.',
+  'never tested': 'The minimal model does not exercise it.',
 };
 
 function onStates(smallest: Smallest, searched: Searched, claim: string): Footing {
@@ -104,8 +110,9 @@ function onStates(smallest: Smallest, searched: Searched, claim: string): Footin
   const { script, endless, prompt = [], keepsPrompt, patient = [] } = smallest;
   const messages = endless.filter(isMessage);
   const atRest = smallest.claims.filter(isAboutTheEnd).map(({ name }) => name);
+  const isIdle = searched.idle?.includes(claim) ?? false;
   const besides = [
-    searched.idle?.includes(claim) && IDLE,
+    isIdle && IDLE,
     script.length > 0 && 'Besides, the faults of its script strike.',
     messages.length > 0 && `These messages never arrive: ${messages.join(', ')}.`,
     patient.length > 0 && `Only when nothing else can happen: ${patient.join(', ')}.`,
@@ -118,7 +125,9 @@ function onStates(smallest: Smallest, searched: Searched, claim: string): Footin
     states,
     budgets: budgetsOf(smallest),
     ...(besides.length > 0 ? { besides } : {}),
-  };
+    onRecord: true,
+    ...(isIdle ? { exercised: false as const } : {}),
+  } as const;
   return depth === undefined ? { on: 'all states', ...found } : { on: 'depth', depth, ...found };
 }
 

@@ -173,9 +173,9 @@ export type Expectation =
   /** Violated in none. */
   | { readonly is: 'holds' }
   /** Violated in about this share of the runs. */
-  | { readonly is: 'sometimes'; readonly share: Ratio }
+  | { readonly is: 'sometimes'; readonly share: Ratio; readonly isObservation?: true }
   /** Violated in all. */
-  | { readonly is: 'breaks' };
+  | { readonly is: 'breaks'; readonly isObservation?: true };
 
 /** A sentence of the story, tied to what happens and not to a time. */
 export interface Beat {

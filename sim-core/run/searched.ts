@@ -17,7 +17,7 @@ export interface Searched {
 
 /**
  * *never fails*: other variants are to violate it, and no search of one has found that. *never
- * tested*: none is to, and its premise is met with seeds, and was in no run through these states.
+ * tested*: its premise is met with seeds, and in no run through these states.
  */
 export type Doubt = 'violated' | 'not judged' | 'never fails' | 'never tested';
 

@@ -1,11 +1,10 @@
 /** The pairs that decide one claim, as they are shown: lettered, and each with its sentences. */
 import { count, grouped } from '../../../sim-core/base/numbers-in-words.ts';
-import type { Verdict } from '../../../sim-core/checkers/claim.ts';
+import { isExercised, type Verdict } from '../../../sim-core/checkers/claim.ts';
 import type { DecisiveRace, Races } from '../../../sim-core/explore/races.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { ShownRace } from '../../timeline/sheet/drawing.ts';
 import { shortMessageWords } from '../../words/sentences.ts';
-import { isUntested } from '../../words/tone.ts';
 import { labLink, type Explored } from '../explored.ts';
 import { viewOfEvents } from './focus.ts';
 
@@ -87,7 +86,7 @@ function turnedWords(trace: Trace, { first, second }: DecisiveRace): string {
 
 function outcomeThen({ kind, outcome, premises }: Verdict): string {
   if (outcome === 'unknown') return 'it is undecided';
-  if (isUntested(outcome, premises)) return 'it is not put to the test';
+  if (!isExercised({ outcome, premises })) return 'it is not exercised';
   if (kind === 'always') return outcome === 'holds' ? 'the claim is kept' : 'the claim is broken';
   return (kind === 'never') === (outcome === 'violated') ? 'it happens' : 'it does not happen';
 }

@@ -18,16 +18,22 @@ export interface DotsProps {
   readonly groups: readonly Group[];
   /** How many runs there will be. */
   readonly of: number;
+  /** An observation's dots do not get the colour of a failure. */
+  readonly isObservation: boolean;
   readonly linkOf: (run: SeedEnding) => string;
   readonly describe: (run: SeedEnding) => string;
 }
 
-export function Dots({ groups, of, linkOf, describe }: DotsProps) {
+export function Dots({ groups, of, isObservation, linkOf, describe }: DotsProps) {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
   const field = useMemo(() => fieldOf(width > 0 ? groups : [], width, of), [groups, width, of]);
   const colors = useSyncExternalStore(onPalette, palette);
-  const draw = useCallback((brush: Brush) => paintDots(brush, field, colors), [field, colors]);
+  const draw = useCallback(
+    (brush: Brush) =>
+      paintDots(brush, field, isObservation ? { ...colors, bad: colors.unknown } : colors),
+    [field, colors, isObservation],
+  );
   const [moved, move] = useState<Dot>(FIRST);
   const dot = runAt(field, moved) ? moved : FIRST;
   const run = runAt(field, dot);

@@ -23,7 +23,7 @@ const BY_THE_CLOCK = 1000;
 export function Seeds({ run, verdict }: Explored) {
   const bySteps = stepsOf(run.spec) !== null;
   const spec = bySteps ? { ...run.spec, interventions: [] } : run.spec;
-  const { claim } = verdict;
+  const { claim, isObservation = false } = verdict;
   const seeded = useEndings(spec, claim, bySteps ? BY_THE_CLOCK : run.trace.length);
   const { endings, of, trouble } = seeded;
   const groups = useMemo(() => groupsOf(endings), [endings]);
@@ -40,7 +40,7 @@ export function Seeds({ run, verdict }: Explored) {
         </p>
       )}
       <p className={page['note']}>{noteOf(run.spec, endings)}</p>
-      <ul className={styles['counts']}>
+      <ul className={styles['counts']} data-observation={isObservation}>
         {ENDINGS.filter((ending) => counts[ending] > 0).map((ending) => (
           <li key={ending} data-ending={ending}>
             <strong>{endingWords(verdict, ending)}</strong>
@@ -52,6 +52,7 @@ export function Seeds({ run, verdict }: Explored) {
       <Dots
         groups={groups}
         of={of}
+        isObservation={isObservation}
         linkOf={({ seed }) => labLink({ ...spec, seed }, { claim })}
         describe={({ seed, ending }) => `Seed ${seed}: ${endingWords(verdict, ending)}.`}
       />

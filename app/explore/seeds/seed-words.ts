@@ -14,10 +14,15 @@ export function countsOf(runs: readonly SeedEnding[]): Counts {
 }
 
 /** "Happened in 984 of 10 000 runs: two servers led in one term" */
-export function seedsTitle(verdict: ToldVerdict, { violated }: Counts, runs: number): string {
+export function seedsTitle(
+  verdict: ToldVerdict,
+  { violated, untested }: Counts,
+  runs: number,
+): string {
   if (runs === 0) return 'How does it end with other seeds?';
   const words = endingWords(verdict, 'violated');
   const name = nameWords(verdict);
+  if (untested === runs) return `Not exercised in ${grouped(runs)} seeds: ${name}`;
   if (violated === 0) return `${NONE[verdict.kind]} ${grouped(runs)} seeds: ${name}`;
   const happened = words.charAt(0).toUpperCase() + words.slice(1);
   return `${happened} in ${grouped(violated)} of ${grouped(runs)} runs: ${name}`;
@@ -25,7 +30,7 @@ export function seedsTitle(verdict: ToldVerdict, { violated }: Counts, runs: num
 
 const NONE = { never: 'Not in', always: 'Not broken in', eventually: 'Not missed in' } as const;
 
-/** "happened", "kept", "not tested". */
+/** "happened", "kept", "not exercised". */
 export function endingWords({ kind }: Pick<ToldVerdict, 'kind'>, ending: Ending): string {
   return outcomeWords({ tone: ending, kind });
 }
@@ -39,7 +44,7 @@ export function confidenceWords({ violated, unknown, holds, untested }: Counts):
   if (violated > 0 || runs + unknown === 0) return null;
   if (unknown > 0)
     return `${grouped(unknown)} could not be judged, and any of them may violate it.`;
-  if (holds === 0) return 'But no run put it to the test, so they say nothing of it.';
+  if (holds === 0) return 'Its premise occurred in no run, so these runs prove nothing about it.';
   if (runs < 30) return 'So few runs say little.';
   const step = 10 ** Math.max(0, String(Math.floor(runs / 3)).length - 2);
   const oneIn = grouped(Math.floor(runs / 3 / step) * step);

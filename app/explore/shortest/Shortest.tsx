@@ -18,6 +18,13 @@ import { useSearch } from './use-search.ts';
 const NAME = 'The shortest run';
 
 export function Shortest({ run, verdict }: Explored) {
+  if (verdict.isObservation && verdict.kind === 'eventually') {
+    return (
+      <Finding name={NAME} title="This claim is an observation, so there is nothing to shorten">
+        <p>A run is correct whether or not it happens.</p>
+      </Finding>
+    );
+  }
   if (verdict.outcome === 'violated') return <OfFailure run={run} verdict={verdict} />;
   return (
     <Finding

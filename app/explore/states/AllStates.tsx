@@ -63,8 +63,15 @@ function Asking({ run, verdict, spec, configuration }: AskingProps) {
     onStop();
   };
   const claims = [...configuration.claims, ...run.lesson.claims];
-  const { doubts, leftOut } = configuration;
-  const subject = { claims, doubts, leftOut, claim: verdict.claim, guide: run.trace.data.guide };
+  const { observations, doubts, leftOut } = configuration;
+  const subject = {
+    claims,
+    observations,
+    doubts,
+    leftOut,
+    claim: verdict.claim,
+    guide: run.trace.data.guide,
+  };
   return (
     <>
       <Limits

@@ -1,7 +1,7 @@
 /** What has been shown: of one claim as a heading over its shape, and of every claim in a list. */
 import type { ReactNode } from 'react';
 import type { Guide } from '../../../sim-core/trace/guide.ts';
-import { UntestedIcon, ViolatedIcon } from '../../controls/icons.tsx';
+import { NoticedIcon, UntestedIcon, ViolatedIcon } from '../../controls/icons.tsx';
 import { FootingIcon } from '../../panels/verdicts/FootingIcon.tsx';
 import { nameWords } from '../../words/claim-words.ts';
 import type { Configuration } from '../../worker/search-messages.ts';
@@ -13,6 +13,7 @@ export interface Subject {
   readonly claims: Configuration['claims'];
   /** The one that is looked at. */
   readonly claim: string;
+  readonly observations: Configuration['observations'];
   readonly doubts: Configuration['doubts'];
   readonly leftOut: Configuration['leftOut'];
   readonly guide: Guide | undefined;
@@ -39,7 +40,7 @@ export function AnswerView({
 }: AnswerViewProps) {
   const first = answerLookedAt(subject, answers);
   if (!first) return null;
-  const isOpen = isRunning && first.is === 'never';
+  const isOpen = isRunning && (first.is === 'never' || first.is === 'not exercised');
   const [name, words] = toldOf(subject, first);
   return (
     <div className={styles['answers']}>
@@ -55,7 +56,8 @@ export function AnswerView({
           <li key={answer.claim} data-is={answer.is}>
             {answer.is === 'never' && <FootingIcon on={answer.footing.on} />}
             {answer.is === 'violated' && <ViolatedIcon />}
-            {answer.is === 'not judged' && <UntestedIcon />}
+            {answer.is === 'observation' && <NoticedIcon />}
+            {(answer.is === 'not judged' || answer.is === 'not exercised') && <UntestedIcon />}
             <span>
               {`${toldOf(subject, answer)[0]}: `}
               <strong>{toldOf(subject, answer)[1]}</strong>
@@ -79,7 +81,7 @@ export function answerLookedAt(subject: Subject, answers: readonly Answer[]): An
 
 /** Why a claim is not judged, or why its states say less than they seem to. */
 function reservationOf({ doubts }: Subject, answer: Answer): string {
-  if (answer.is === 'not judged') return answer.why;
+  if ('why' in answer) return answer.why ?? '';
   const isOnStates = answer.is === 'never' && answer.footing.on !== 'seeds';
   return (isOnStates && doubts[answer.claim]) || '';
 }

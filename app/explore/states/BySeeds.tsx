@@ -5,7 +5,7 @@ import type { RunSpec } from '../../../sim-core/run/spec.ts';
 import controls from '../../style/controls.module.css';
 import { labLink } from '../explored.ts';
 import { Progress } from '../Finding.tsx';
-import { answersOfSeeds, runsOf } from './answers.ts';
+import { answersOfSeeds, markObservations, runsOf } from './answers.ts';
 import { answerLookedAt, AnswerView, statusOf, type Subject } from './AnswerView.tsx';
 import { Threads } from './Shape.tsx';
 import { SEEDS, useTallies } from './use-tallies.ts';
@@ -18,7 +18,7 @@ export interface BySeedsProps {
 
 export function BySeeds({ spec, subject, onStop }: BySeedsProps) {
   const { tallies, isRunning, trouble, stop } = useTallies(spec);
-  const answers = answersOfSeeds(tallies);
+  const answers = markObservations(answersOfSeeds(tallies), subject.observations);
   const first = answerLookedAt(subject, answers);
   const limits = first?.is === 'never' ? `${footingLimits(first.footing)} ` : '';
   return (

@@ -1,7 +1,7 @@
 /** A search through states, while it goes on and when it is over. */
 import { useState } from 'react';
 import { count } from '../../../sim-core/base/numbers-in-words.ts';
-import type { SearchReport } from '../../../sim-core/explore/states/report.ts';
+import { MISSED_BY_SEARCH, type SearchReport } from '../../../sim-core/explore/states/report.ts';
 import { budgetWords } from '../../../sim-core/run/budgets.ts';
 import { footingLimits } from '../../../sim-core/run/footing.ts';
 import controls from '../../style/controls.module.css';
@@ -10,7 +10,7 @@ import { Progress } from '../Finding.tsx';
 import { ShortRunView } from '../shortest/ShortRunView.tsx';
 import { useSearch } from '../shortest/use-search.ts';
 import { answersOfStates, endWords, footingOf, grantedWords } from './answers.ts';
-import { progressWords, provisoWords } from './answers.ts';
+import { markObservations, progressWords, provisoWords } from './answers.ts';
 import { answerLookedAt, AnswerView, statusOf, type Subject } from './AnswerView.tsx';
 import { Shape } from './Shape.tsx';
 import styles from './states.module.css';
@@ -27,9 +27,9 @@ export function ByStates({ search, configuration, subject, onStop, onSeeds }: By
   const { found, is, trouble, stop } = useSearch<'states'>(search);
   const { report, milliseconds = 0, violations = [] } = found;
   const [chosen, choose] = useState<string | null>(null);
-  const answers = report ? answersOfStates(report) : [];
-  const first = answerLookedAt(subject, answers)?.claim;
-  const claim = chosen ?? first;
+  const answers = markObservations(report ? answersOfStates(report) : [], subject.observations);
+  const first = answerLookedAt(subject, answers);
+  const claim = chosen ?? (first?.is === 'violated' ? first.claim : null);
   const shown = violations.find((one) => one.claim === claim);
   const isRunning = is === 'running';
   return (
@@ -51,7 +51,7 @@ export function ByStates({ search, configuration, subject, onStop, onSeeds }: By
       {report && (
         <AnswerView
           {...{ subject, answers, isRunning }}
-          shape={<Shape report={report} claim={first} isGrowing={isRunning} />}
+          shape={<Shape report={report} answer={first} isGrowing={isRunning} />}
           caption={captionOf(report, configuration)}
           wayTo={(answer) => (
             <button
@@ -104,6 +104,9 @@ interface ViolationProps extends Pick<ByStatesProps, 'configuration'> {
 /** Another run of the lesson may be shorter: it has other nodes, and need not come to its end. */
 function Violation({ short, report, configuration }: ViolationProps) {
   const finding = report.findings.find(({ claim }) => claim === short.claim);
+  if (finding?.outcome === 'violated' && finding.missedBySearch) {
+    return <ShortRunView short={short} caption={MISSED_BY_SEARCH} />;
+  }
   const of = configuration.isSmallest ? ' of the smallest configuration' : '';
   const ends = finding?.outcome === 'violated' && finding.atRest ? ' that comes to its end' : '';
   const budgets = `${budgetWords(report.budgets)}${configuration.hasScript ? BESIDES : ''}`;

@@ -4,7 +4,7 @@
  * through a shape that is not known.
  */
 import type { SearchReport } from '../../../sim-core/explore/states/report.ts';
-import { footingOf } from './answers.ts';
+import { footingOf, type Answer } from './answers.ts';
 import styles from './states.module.css';
 
 const WIDTH = 342;
@@ -16,21 +16,22 @@ const CUT = 232;
 export interface ShapeProps {
   readonly report: SearchReport;
   /** The one that is looked at: only its *never* has the colour of what holds. */
-  readonly claim: string | undefined;
+  readonly answer: Answer | undefined;
   readonly isGrowing: boolean;
 }
 
-export function Shape({ report, claim, isGrowing }: ShapeProps) {
+export function Shape({ report, answer, isGrowing }: ShapeProps) {
   const { widths, findings } = report;
-  const finding = findings.find((one) => one.claim === claim);
+  const finding = findings.find((one) => one.claim === answer?.claim);
   const isClosed = footingOf(report).on === 'all states';
   const right = isClosed ? WIDTH - AIR : CUT;
   const outline = outlineOf(widths, right);
-  const steps = finding?.outcome === 'violated' ? finding.steps.length : null;
+  const steps =
+    finding?.outcome === 'violated' && answer?.is === 'violated' ? finding.steps.length : null;
   return (
     <svg
       className={styles['shape']}
-      data-outcome={finding?.outcome}
+      data-outcome={answer?.is === 'never' ? 'holds' : answer?.is}
       viewBox={`0 0 ${WIDTH} ${HEIGHT}`}
       role="img"
       aria-label={

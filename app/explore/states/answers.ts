@@ -5,9 +5,11 @@
 import { min, sum } from 'd3-array';
 import { allOf, count, grouped } from '../../../sim-core/base/numbers-in-words.ts';
 import type { ClaimKind } from '../../../sim-core/checkers/claim.ts';
+import { describeVacuity, MISSED_BY_SEARCH } from '../../../sim-core/explore/states/report.ts';
 import { MEGABYTE, type SearchReport } from '../../../sim-core/explore/states/report.ts';
 import type { Tally } from '../../../sim-core/explore/tally.ts';
 import { footingWords, type Footing } from '../../../sim-core/run/footing.ts';
+import { describeObservation } from '../../../sim-core/run/observation.ts';
 import { neverWords } from '../../words/never-words.ts';
 import type { Configuration } from '../../worker/search-messages.ts';
 import { confidenceWords } from '../seeds/seed-words.ts';
@@ -17,8 +19,15 @@ export type Answer = { readonly claim: string } &
   (
     | { readonly is: 'never'; readonly footing: Footing; readonly atRest: boolean }
     /** `how`: "in 8 steps". `seed`: the first that shows it; null if it was found among states. */
-    | { readonly is: 'violated'; readonly how: string; readonly seed: number | null }
-    | { readonly is: 'not judged'; readonly why: string }
+    | {
+        readonly is: 'violated';
+        readonly how: string;
+        readonly seed: number | null;
+        readonly why?: string;
+      }
+    /** It would be violated, if it were a safety property of this variant. */
+    | { readonly is: 'observation' }
+    | { readonly is: 'not judged' | 'not exercised'; readonly why: string }
   );
 
 export function footingOf({ reach, states, depth, budgets }: SearchReport) {
@@ -30,11 +39,21 @@ export function footingOf({ reach, states, depth, budgets }: SearchReport) {
 export function answersOfStates(report: SearchReport): readonly Answer[] {
   return report.findings.map((finding): Answer => {
     const { claim } = finding;
+    if (finding.outcome === 'holds' && finding.vacuity) {
+      return { claim, is: 'not exercised', why: describeVacuity(finding.vacuity, finding.hint) };
+    }
     if (finding.outcome === 'holds') {
       return { claim, is: 'never', footing: footingOf(report), atRest: finding.atRest === true };
     }
     if (finding.outcome === 'not judged') return { claim, is: 'not judged', why: finding.why };
-    return { claim, is: 'violated', how: `in ${count(finding.steps.length, 'step')}`, seed: null };
+    const how = `in ${count(finding.steps.length, 'step')}`;
+    return {
+      claim,
+      is: 'violated',
+      how,
+      seed: null,
+      ...(finding.missedBySearch && { why: MISSED_BY_SEARCH }),
+    };
   });
 }
 
@@ -49,10 +68,27 @@ export function answersOfSeeds(tallies: readonly Tally[]): readonly Answer[] {
       return { claim, is: 'violated', how, seed: min(all, (one) => one.violated.first) ?? null };
     }
     const seeds = sum(all, ({ tested, unknown }) => tested - unknown.times);
-    if (seeds === 0) return { claim, is: 'not judged', why: 'No run has put it to the test.' };
+    if (all.every(({ tested }) => tested === 0)) {
+      return { claim, is: 'not exercised', why: 'Its premise occurred in no run.' };
+    }
+    if (seeds === 0)
+      return { claim, is: 'not judged', why: 'Its checker could not decide any run.' };
     const why = confidenceWords({ holds: seeds, violated: 0, unknown: 0, untested: 0 }) ?? '';
     const footing = { on: 'seeds', seeds, why } as const;
     return { claim, is: 'never', footing, atRest: false };
+  });
+}
+
+/** Replaces each violation of one of these claims with an observation. */
+export function markObservations(
+  answers: readonly Answer[],
+  observations: readonly string[],
+): readonly Answer[] {
+  return answers.map((answer) => {
+    const { claim, is } = answer;
+    return is === 'violated' && observations.includes(claim)
+      ? { claim, is: 'observation' }
+      : answer;
   });
 }
 
@@ -62,16 +98,18 @@ export function runsOf(tallies: readonly Tally[]): number {
 
 /** Of its violation: "Never, in all 212 states", "Not within 15 steps", "It happens in 8 steps". */
 export function headingOf(answer: Answer): string {
-  if (answer.is === 'not judged') return 'Not judged';
+  if (answer.is === 'observation') return 'An observation, not a safety property';
   if (answer.is === 'violated') return `It happens ${answer.how}`;
+  if (answer.is !== 'never') return answer.is === 'not judged' ? 'Not judged' : 'Not exercised';
   const { footing } = answer;
   return `${footing.on === 'all states' ? 'Never,' : 'Not'} ${footingWords(footing)}`;
 }
 
 /** After the name of a claim. That of a *never* is what is not to happen. */
 export function answerWords(answer: Answer, kind: ClaimKind): string {
-  if (answer.is === 'not judged') return 'not judged';
+  if (answer.is === 'observation') return describeObservation(kind);
   if (answer.is === 'violated') return `${kind === 'never' ? 'happens' : 'violated'} ${answer.how}`;
+  if (answer.is !== 'never') return answer.is;
   return `${neverWords(answer.footing, kind)}${answer.atRest ? ', wherever a run is over' : ''}`;
 }
 

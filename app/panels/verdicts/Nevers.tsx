@@ -1,9 +1,11 @@
 /** What a lesson says never happens in this variant, and what each such *never* stands on. */
-import { footingLimits } from '../../../sim-core/run/footing.ts';
+import { footingLimits, isVacuous, type Footing } from '../../../sim-core/run/footing.ts';
+import { UntestedIcon } from '../../controls/icons.tsx';
 import type { OpenRun } from '../../run/open-run.ts';
 import controls from '../../style/controls.module.css';
 import { nameWords } from '../../words/claim-words.ts';
 import { neverWords } from '../../words/never-words.ts';
+import type { ToldVerdict } from '../../words/tone.ts';
 import { FootingIcon } from './FootingIcon.tsx';
 import styles from './nevers.module.css';
 import { useFootings } from './use-footings.ts';
@@ -25,19 +27,44 @@ export function Nevers({ run, claims }: NeversProps) {
     <>
       <h3 className={controls['heading']}>Beyond this run</h3>
       {nevers.map(({ verdict, footing }) => (
-        <details key={verdict.claim} className={styles['never']}>
-          <summary>
-            <FootingIcon on={footing.on} />
-            <span>
-              {`${nameWords(verdict)}: `}
-              <strong>{neverWords(footing, verdict.kind)}</strong>
-              {footing.on === 'seeds' ? '. ' : ' of the smallest configuration. '}
-              <u>{footing.on === 'seeds' ? 'Why no more?' : 'Within which budgets?'}</u>
-            </span>
-          </summary>
-          <p>{footingLimits(footing)}</p>
-        </details>
+        <Never key={verdict.claim} verdict={verdict} footing={footing} />
       ))}
     </>
+  );
+}
+
+const ON_RECORD =
+  'An earlier search stored this result. To search the current code, open Explore and choose ' +
+  '“Can it happen at all?”.';
+
+function Never({ verdict, footing }: { readonly verdict: ToldVerdict; readonly footing: Footing }) {
+  const isSampled = footing.on === 'seeds';
+  if (isVacuous(footing)) {
+    return (
+      <details className={styles['never']} data-exercised="false">
+        <summary>
+          <UntestedIcon />
+          <span>
+            {`${nameWords(verdict)}: `}
+            <strong>not exercised.</strong> <u>Why?</u>
+          </span>
+        </summary>
+        <p>{footingLimits(footing)}</p>
+      </details>
+    );
+  }
+  return (
+    <details className={styles['never']}>
+      <summary>
+        <FootingIcon on={footing.on} />
+        <span>
+          {`${nameWords(verdict)}: `}
+          <strong>{neverWords(footing, verdict.kind)}</strong>
+          {isSampled ? '. ' : ' of the smallest configuration (on record). '}
+          <u>{isSampled ? 'Why no more?' : 'Within which budgets?'}</u>
+        </span>
+      </summary>
+      <p>{isSampled ? footingLimits(footing) : `${footingLimits(footing)} ${ON_RECORD}`}</p>
+    </details>
   );
 }

@@ -43,16 +43,17 @@ export function VerdictChip({ run }: { readonly run: OpenRecording }) {
   );
 }
 
-/** "It happened: a silent conflict"; "every claim holds"; "every tested claim holds". */
+/** "It happened: a silent conflict"; "every claim holds"; "every exercised claim holds". */
 function endWords({ verdicts, conflict }: OpenRecording): string {
   const gravest = verdicts[0];
   if (gravest?.tone === 'absent') return 'nothing struck';
-  if (gravest?.tone === 'untested') return 'nothing was tested';
+  if (gravest?.tone === 'untested') return 'no claim was exercised';
   if (!gravest || gravest.tone === 'holds') {
-    const tested = verdicts.filter(({ tone }) => tone !== 'untested');
+    const promised = verdicts.filter(({ isObservation }) => !isObservation);
+    const tested = promised.filter(({ tone }) => tone !== 'untested');
     const held = tested.filter(({ tone }) => tone === 'holds').length;
     if (held < tested.length) return `${held} of ${tested.length} claims hold`;
-    return tested.length < verdicts.length ? 'every tested claim holds' : 'every claim holds';
+    return tested.length < promised.length ? 'every exercised claim holds' : 'every claim holds';
   }
   const words = verdictWords(gravest);
   const isSeen = gravest.tone === 'violated' && conflict === 'noticed';
@@ -66,6 +67,7 @@ export function ToneIcon({ tone }: { readonly tone: Tone }) {
     case 'unknown':
       return <UnknownIcon />;
     case 'noticed':
+    case 'observed':
       return <NoticedIcon />;
     case 'refused':
       return <RefusedIcon />;

@@ -54,6 +54,7 @@ const SHAPES: Readonly<Record<Tone, readonly (readonly [number, number])[]>> = {
   violated: TRIANGLE,
   unknown: TRIANGLE,
   noticed: DIAMOND,
+  observed: DIAMOND,
   refused: SQUARE,
   holds: [],
   absent: [],

@@ -65,6 +65,13 @@ export const verdicts = {
       eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'refused'),
     },
     {
+      kind: 'observed',
+      words: 'observed',
+      swatch: [{ path: 'M13 1l6 6-6 6-6-6z', color: 'unknown', fill: 'unknown' }],
+      isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'observed'),
+      eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'observed'),
+    },
+    {
       kind: 'holds',
       words: 'kept',
       swatch: [{ path: discPath(13, 4), color: 'ok', fill: 'ok' }],

@@ -138,6 +138,7 @@ function otherVerdicts(): Shown['verdicts'] {
   return [
     { ...said, claim: 'undecided', tone: 'unknown', outcome: 'unknown', witness: [3] },
     { ...said, claim: 'noticed', tone: 'noticed', witness: [5] },
+    { ...said, claim: 'observed', tone: 'observed', witness: [1] },
     { ...said, claim: 'held', tone: 'holds', witness: [7] },
   ];
 }

@@ -5,7 +5,7 @@ import {
   LATEST_KNOWN,
   VALUE_NEVER_SEEN,
 } from '../../../sim-core/protocols/kvs/stream-claim-words.ts';
-import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import { holds, observed, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { kept } from '../instance.ts';
 
 const always = { ...kept, 'latest-known': holds };
@@ -136,7 +136,7 @@ export const lesson: Lesson = {
       id: 'counter-by-one',
       title: 'a counter, by one',
       ends: 'missed, and no harm done',
-      expect: { ...always, 'value-never-seen': sometimes(29), 'history-inferred': holds },
+      expect: { ...always, 'value-never-seen': observed(sometimes(29)), 'history-inferred': holds },
       story: [
         counts,
         neverHeard(

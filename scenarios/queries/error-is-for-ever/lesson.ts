@@ -5,7 +5,7 @@ import {
   IS_ACCEPTED,
 } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import { CLIENT_HAS_THE_RESULT } from '../../../sim-core/protocols/flowkit/http-claim-words.ts';
-import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
+import { breaks, holds, observed, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
 
 const lost: Beat = {
@@ -80,7 +80,7 @@ export const lesson: Lesson = {
       ends: 'the second try runs',
       expect: {
         'never-run-again': holds,
-        'error-for-a-result': breaks,
+        'error-for-a-result': observed(breaks),
         'client-has-the-result': holds,
       },
       story: [

@@ -6,7 +6,15 @@ import {
   SAFETY,
   SPLIT_VOTE,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
-import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import {
+  breaks,
+  holds,
+  observed,
+  prose,
+  sometimes,
+  type Beat,
+  type Lesson,
+} from '../../vocabulary.ts';
 import { raftPaper, safe } from '../safe.ts';
 
 const stands: readonly Beat[] = [
@@ -134,7 +142,7 @@ export const lesson: Lesson = {
       id: 'three',
       title: 'three servers',
       ends: 'split',
-      expect: { ...safe, 'split-vote': sometimes(1), 'one-leader': holds },
+      expect: { ...safe, 'split-vote': observed(sometimes(1)), 'one-leader': holds },
       story: elected,
       otherwise: NOT_SPLIT,
     },
@@ -142,7 +150,7 @@ export const lesson: Lesson = {
       id: 'four',
       title: 'four servers',
       ends: 'split',
-      expect: { ...safe, 'split-vote': sometimes(9), 'one-leader': holds },
+      expect: { ...safe, 'split-vote': observed(sometimes(9)), 'one-leader': holds },
       story: elected,
       otherwise: NOT_SPLIT,
     },
@@ -150,7 +158,7 @@ export const lesson: Lesson = {
       id: 'five',
       title: 'five servers',
       ends: 'split',
-      expect: { ...safe, 'split-vote': sometimes(2), 'one-leader': holds },
+      expect: { ...safe, 'split-vote': observed(sometimes(2)), 'one-leader': holds },
       story: elected,
       otherwise: NOT_SPLIT,
     },

@@ -7,7 +7,7 @@ import {
   STEPS_REDONE,
 } from '../../../sim-core/protocols/raft/claims/claim-words.ts';
 import { DOCUMENT } from '../../ring/document.ts';
-import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import { holds, observed, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 import { safe } from '../safe.ts';
 
 const silence: readonly Beat[] = [
@@ -161,7 +161,7 @@ export const lesson: Lesson = {
       ends: 'one result, and few steps done twice',
       expect: {
         ...safe,
-        'executed-twice': struck,
+        'executed-twice': observed(struck),
         'result-recorded-twice': holds,
         'no-job-is-lost': holds,
       },

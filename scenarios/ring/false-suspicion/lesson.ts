@@ -6,7 +6,15 @@ import {
   THE_RING_RESUMES,
   TWO_MEMBER_LISTS_AT_WORK,
 } from '../../../sim-core/protocols/ring/claim-words.ts';
-import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import {
+  breaks,
+  holds,
+  observed,
+  prose,
+  sometimes,
+  type Beat,
+  type Lesson,
+} from '../../vocabulary.ts';
 import { masterServer } from '../document.ts';
 import { LIST } from '../pictures.ts';
 
@@ -147,7 +155,7 @@ export const lesson: Lesson = {
       title: 'and a lease',
       ends: 'A stops by itself',
       expect: {
-        'living-member-dropped': breaks,
+        'living-member-dropped': observed(breaks),
         'two-member-lists-at-work': holds,
         'result-recorded-twice': holds,
         'executed-twice': holds,

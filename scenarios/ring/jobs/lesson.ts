@@ -6,7 +6,15 @@ import {
   STOOD_STILL,
   THE_RING_RESUMES,
 } from '../../../sim-core/protocols/ring/claim-words.ts';
-import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
+import {
+  breaks,
+  holds,
+  observed,
+  prose,
+  sometimes,
+  type Beat,
+  type Lesson,
+} from '../../vocabulary.ts';
 import { DOCUMENT } from '../document.ts';
 
 const cut = { kind: 'fact', node: 'Master', type: 'believes', data: { about: 'sync_to' } } as const;
@@ -160,7 +168,7 @@ export const lesson: Lesson = {
       id: 'on-raft',
       title: 'on Raft',
       ends: 'one result, but some work is done twice',
-      expect: { ...well, 'executed-twice': sometimes(50) },
+      expect: { ...well, 'executed-twice': observed(sometimes(50)) },
       story: [
         {
           when: { kind: 'partition' },

@@ -5,7 +5,7 @@ import {
   REFUSED_IN_SILENCE,
   STRANGER_IS_SERVED,
 } from '../../../sim-core/protocols/rpc/door-claim-words.ts';
-import { breaks, holds, prose, type Beat, type Lesson } from '../../vocabulary.ts';
+import { breaks, holds, observed, prose, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const answered: Beat = {
   when: { violated: 'stranger-is-served' },
@@ -91,7 +91,7 @@ export const lesson: Lesson = {
       ends: 'only FlowAPI gets in',
       expect: {
         'stranger-is-served': holds,
-        'refused-in-silence': breaks,
+        'refused-in-silence': observed(breaks),
         'flowapi-is-answered': holds,
       },
       story: [

@@ -2,6 +2,7 @@
 import type { Verdict } from '../../checkers/claim.ts';
 import type { Measured } from '../../checkers/measure.ts';
 import type { Lesson } from '../../run/lesson.ts';
+import { isObservation } from '../../run/observation.ts';
 import type { LinkKind } from '../../run/spec.ts';
 import type { TraceData } from '../../trace/columns.ts';
 import type { RecordedVerdict, Recording } from './recording.ts';
@@ -35,10 +36,11 @@ function recorded(verdict: Verdict, { lesson, spec }: LessonRun): RecordedVerdic
   const known = lesson.claims.find(({ name }) => name === claim);
   const sign = known?.conflict;
   const expected = lesson.variants.find(({ id }) => id === spec.variant)?.expect[claim];
+  const isHoped = kind === 'eventually' && expected?.is !== 'holds';
   return {
     ...verdict,
     ...(known ? { promise: known.sentence, source: known.source } : {}),
     ...(sign && sign.when === outcome && premises > 0 ? { conflict: sign.is } : {}),
-    ...(kind === 'eventually' && expected?.is !== 'holds' ? { hoped: true as const } : {}),
+    ...(isHoped || isObservation(lesson, spec.variant, claim) ? { hoped: true as const } : {}),
   };
 }

@@ -10,6 +10,7 @@ import { nameOf } from '../../kernel/perform.ts';
 import { standardStepper, type Stepper } from '../../kernel/stepper.ts';
 import type { World } from '../../kernel/world.ts';
 import type { Smallest } from '../../run/scenario.ts';
+import type { TraceEvent } from '../../trace/event.ts';
 import { textOf, type Move } from './moves.ts';
 import { asEntry, happen, timelessWorld } from './timeless-world.ts';
 
@@ -17,20 +18,25 @@ export interface RunAlong {
   readonly steps: readonly ScheduledChoice[];
   /** After the last of them. */
   readonly world: World;
-  /** Ends the run there. */
-  verdicts(): readonly Verdict[];
+  /** Ends the run there. `cut`: the run could have continued. */
+  verdicts(cut?: boolean): readonly Verdict[];
 }
 
 export interface Along {
   readonly seed: number;
   readonly claims?: readonly Claim[];
   readonly stepper?: Stepper;
+  readonly onEvent?: (event: TraceEvent) => void;
 }
 
 export function runAlong(config: Smallest, path: readonly Move[], how: Along): RunAlong {
-  const { seed, claims = [], stepper = standardStepper() } = how;
+  const { seed, claims = [], stepper = standardStepper(), onEvent } = how;
   const court = judge(claims);
-  const world = timelessWorld(config, { seed, stepper, recorder: { event: court.see } });
+  const event = (one: TraceEvent): void => {
+    court.see(one);
+    onEvent?.(one);
+  };
+  const world = timelessWorld(config, { seed, stepper, recorder: { event } });
   const steps = path.flatMap((move, place) => {
     // Where messages are kept, one that is to arrive again leaves a copy.
     const comesAgain = () => path.slice(place + 1).some(({ text }) => text === move.text);
@@ -40,9 +46,9 @@ export function runAlong(config: Smallest, path: readonly Move[], how: Along): R
     // A fault of the script that finds nothing to do is no step, nor is the work of the dead.
     return world.events > events ? [step] : [];
   });
-  const verdicts = () => {
-    closeOperations(world);
-    return court.verdicts({ events: world.events, cut: false });
+  const verdicts = (cut = false) => {
+    if (!cut) closeOperations(world);
+    return court.verdicts({ events: world.events, cut });
   };
   return { steps, world, verdicts };
 }

@@ -2,12 +2,13 @@
 import type { Claim, Judgement } from '../../checkers/claim.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
 import type { ScheduledChoice } from '../../kernel/order.ts';
-import type { Finding } from './report.ts';
+import type { Exercise } from './memories.ts';
+import type { Finding, Vacuity } from './report.ts';
 import type { Row } from './rows.ts';
 import { newPossible, type Space } from './space.ts';
 
 /** What is known of one claim. Parts of a search are put together from these. */
-export interface Known {
+export interface Known extends Exercise {
   readonly claim: string;
   readonly needsTime: boolean;
   /** Whether it can only be judged where a run is over; the steps of the shortest that is. */
@@ -27,7 +28,7 @@ export interface Paths {
   depthOf(state: number): number;
   violationAt(state: number): NonNullable<Known['violation']>;
   /** The outcome of a claim in the run that ends in this state. */
-  outcomeAt(state: number, claim: Claim): Judgement['outcome'];
+  outcomeAt(state: number, claim: Claim): Pick<Judgement, 'outcome' | 'premises'>;
 }
 
 export function isJudged({ memory }: Claim): boolean {
@@ -39,6 +40,8 @@ export class Findings {
   /** By the place of a claim among those that are judged. */
   private readonly violations = new Map<number, Known['violation']>();
   private readonly unknown = new Set<number>();
+  /** The claims without a memory whose premise a complete run has met. */
+  private readonly exercised = new Set<number>();
   private readonly scratch = newPossible();
   private restsAfter: number | null = null;
 
@@ -70,8 +73,11 @@ export class Findings {
       const { name, kind, memory } = claim;
       const place = this.judged.indexOf(claim);
       const isAboutTheEnd = typeof memory !== 'object' || memory.isAboutTheEnd === true;
+      const { hasSeenEvent, hasMetPremise } = this.space.memories.exerciseOf(place);
       return {
         claim: name,
+        hasSeenEvent,
+        hasMetPremise: hasMetPremise || this.exercised.has(place),
         needsTime: place < 0,
         needsRest: kind === 'eventually' || isAboutTheEnd,
         restsAfter: this.restsAfter,
@@ -85,11 +91,16 @@ export class Findings {
     this.restsAfter ??= this.paths.depthOf(state);
     this.judged.forEach((claim, place) => {
       if (this.violations.has(place)) return;
-      const outcome =
-        this.space.memories.atRest(memory, place) ?? this.paths.outcomeAt(state, claim);
+      const outcome = this.space.memories.atRest(memory, place) ?? this.judgeRun(state, claim);
       if (outcome === 'violated') this.violations.set(place, this.paths.violationAt(state));
       if (outcome === 'unknown') this.unknown.add(place);
     });
+  }
+
+  private judgeRun(state: number, claim: Claim): Judgement['outcome'] {
+    const { outcome, premises } = this.paths.outcomeAt(state, claim);
+    if (premises > 0) this.exercised.add(this.judged.indexOf(claim));
+    return outcome;
   }
 }
 
@@ -106,7 +117,13 @@ export function findingOf(known: Known): Finding {
   }
   if (needsTime) return notJudged('The claim is about time, and among states none passes.');
   if (isUnknown) return notJudged('Of some runs its checker could not say.');
-  if (!needsRest) return { claim, outcome: 'holds' };
-  if (restsAfter !== null) return { claim, outcome: 'holds', atRest: true };
+  const holds = { claim, outcome: 'holds', ...findVacuity(known) } as const;
+  if (!needsRest) return holds;
+  if (restsAfter !== null) return { ...holds, atRest: true };
   return notJudged('The claim is about how a run ends, and no run has come to rest.');
+}
+
+function findVacuity({ hasSeenEvent, hasMetPremise }: Exercise): { vacuity?: Vacuity } {
+  if (!hasSeenEvent) return { vacuity: 'no event' };
+  return hasMetPremise ? {} : { vacuity: 'no premise' };
 }

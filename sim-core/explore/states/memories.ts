@@ -4,7 +4,7 @@
  * monitor is shown those. That is done once for each memory and each step's events.
  */
 import type { Claim, Judgement } from '../../checkers/claim.ts';
-import { isLookedAt, recall, timeless, type Memory } from '../../checkers/memory.ts';
+import { isLookedAt, recall, timeless, type Memory, type Recalled } from '../../checkers/memory.ts';
 import { EVENT_KINDS, type TraceEvent } from '../../trace/event.ts';
 import { ByValue, ENTRY_BYTES, type Values } from './values.ts';
 
@@ -28,12 +28,17 @@ interface Together {
   readonly after: Map<number, number>;
 }
 
+export type Exercise = Readonly<Pick<Remembering, 'hasSeenEvent' | 'hasMetPremise'>>;
+
 interface Remembering {
   readonly claim: Claim;
   readonly memory: Memory;
   /** Whether its monitor says what it keeps. */
   readonly keeps: boolean;
   readonly known: Map<number, Remembered>;
+  /** Whether any step had an event that the claim looks at. */
+  hasSeenEvent: boolean;
+  hasMetPremise: boolean;
 }
 
 /** Of a step that no claim looks at. */
@@ -57,11 +62,9 @@ export class Memories {
     private readonly values: Values,
   ) {
     this.claims = claims.map((claim) => {
-      if (typeof claim.memory !== 'object') {
-        return { claim, memory: EVERYTHING, keeps: false, known: new Map() };
-      }
-      const keeps = recall(claim, claim.memory, [], true).kept !== undefined;
-      return { claim, memory: claim.memory, keeps, known: new Map() };
+      const memory = typeof claim.memory === 'object' ? claim.memory : EVERYTHING;
+      const keeps = memory !== EVERYTHING && recall(claim, memory, [], true).kept !== undefined;
+      return { claim, memory, keeps, known: new Map(), hasSeenEvent: false, hasMetPremise: false };
     });
     this.first = this.valueOf(this.claims.map((one) => this.remember(one, null, [])));
   }
@@ -99,7 +102,13 @@ export class Memories {
     const [one, last] = [this.claims[place], this.together.get(memory).each[place]];
     if (!one || !last || one.memory === EVERYTHING) return null;
     if (last.isViolated) return 'violated';
-    return (last.atRest ??= recall(one.claim, one.memory, eventsOf(last), false).outcome);
+    return (last.atRest ??= replay(one, eventsOf(last), false).outcome);
+  }
+
+  /** How far the states so far have exercised a claim. */
+  exerciseOf(place: number): Exercise {
+    const one = this.claims[place];
+    return { hasSeenEvent: one?.hasSeenEvent ?? false, hasMetPremise: one?.hasMetPremise ?? false };
   }
 
   /** By claim: how many memories it has had. */
@@ -112,6 +121,7 @@ export class Memories {
     if (!one || before.isViolated || events.length === 0) return before;
     const known = before.after?.get(told);
     if (known) return known;
+    one.hasSeenEvent = true;
     const next = this.remember(one, before, events);
     (before.after ??= new Map()).set(told, next);
     this.bytes += 2 * ENTRY_BYTES;
@@ -119,10 +129,10 @@ export class Memories {
   }
 
   private remember(one: Remembering, before: Remembered | null, events: readonly TraceEvent[]) {
-    const { claim, memory, keeps, known } = one;
+    const { memory, keeps, known } = one;
     const { values } = this;
     const isAsked = keeps || !memory.isAboutTheEnd;
-    const recalled = isAsked ? recall(claim, memory, [...eventsOf(before), ...events], true) : null;
+    const recalled = isAsked ? replay(one, [...eventsOf(before), ...events], true) : null;
     const isViolated = recalled?.outcome === 'violated' && !memory.isAboutTheEnd;
     let value = before?.value ?? values.of('nothing yet');
     if (isViolated) value = values.of('violated');
@@ -145,6 +155,16 @@ export class Memories {
     this.bytes += ENTRY_BYTES * 8 + 8 * each.length;
     return value;
   }
+}
+
+/**
+ * Premise counts are not part of a state. Each step from each memory is replayed once, though,
+ * so a premise that any run meets is noted here.
+ */
+function replay(one: Remembering, events: readonly TraceEvent[], cut: boolean): Recalled {
+  const recalled = recall(one.claim, one.memory, events, cut);
+  if (recalled.premises > 0) one.hasMetPremise = true;
+  return recalled;
 }
 
 function eventsOf(last: Remembered | null): TraceEvent[] {

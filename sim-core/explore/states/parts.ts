@@ -87,6 +87,8 @@ function together(one: Known, other: Known, depths: number): Known {
   return {
     ...one,
     restsAfter: rests < depths ? rests : null,
+    hasSeenEvent: one.hasSeenEvent || other.hasSeenEvent,
+    hasMetPremise: one.hasMetPremise || other.hasMetPremise,
     isUnknown: one.isUnknown || other.isUnknown,
     violation: isBetter ? b : a,
   };

@@ -68,16 +68,44 @@ export type Finding =
    * As far as the search has come. `atRest`: it can only be judged where a run is over, so of runs
    * that go on for ever, or use up their time-outs, nothing is said.
    */
-  | { readonly claim: string; readonly outcome: 'holds'; readonly atRest?: true }
+  | {
+      readonly claim: string;
+      readonly outcome: 'holds';
+      readonly atRest?: true;
+      /** Present if the claim was not exercised, so that its holding says nothing. */
+      readonly vacuity?: Vacuity;
+      /** A likely cause of that, for the claim's author. */
+      readonly hint?: string;
+    }
   /** `steps`: no shorter run within the budgets violates it; with `atRest`, none that is over. */
   | {
       readonly claim: string;
       readonly outcome: 'violated';
       readonly steps: readonly ScheduledChoice[];
       readonly atRest?: true;
+      /** A random walk found it and the search did not, so a shorter run may exist. */
+      readonly missedBySearch?: true;
     }
   /** `why` is a sentence. */
   | { readonly claim: string; readonly outcome: 'not judged'; readonly why: string };
+
+/** The reason why a search did not exercise a claim. */
+export type Vacuity = 'no event' | 'no premise' | 'hidden events';
+
+/** Explains why a claim was not exercised. */
+export function describeVacuity(vacuity: Vacuity, hint?: string): string {
+  return hint === undefined ? VACUITIES[vacuity] : `${VACUITIES[vacuity]} ${hint}`;
+}
+
+const VACUITIES: Readonly<Record<Vacuity, string>> = {
+  'no event': 'The claim saw no event in these states, so they prove nothing about it.',
+  'no premise': 'Its premise never occurs in these states, so they prove nothing about it.',
+  'hidden events': 'Its looksAt omits events that it depends on, so the search could not judge it.',
+};
+
+export const MISSED_BY_SEARCH =
+  'A random walk found this, and the search missed it: the claim’s looksAt or kept() omits ' +
+  'something that decides it.';
 
 /** A search that is done piece by piece, so that its caller can tell of progress, and stop it. */
 export interface Search {

@@ -173,7 +173,7 @@ export class StateSearch implements Search {
       outcomeAt(state, claim) {
         const path = pathOf(space, rows.movesTo(state));
         const { verdicts } = runAlong(config, path, { seed, stepper, claims: [claim] });
-        return verdicts()[0]?.outcome ?? 'unknown';
+        return verdicts()[0] ?? { outcome: 'unknown', premises: 0 };
       },
     };
   }

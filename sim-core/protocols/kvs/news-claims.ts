@@ -129,7 +129,7 @@ function onNews(
 export function watchEnded(): Claim {
   return {
     ...WATCH_ENDED,
-    memory: { looksAt: ['noticed'] },
+    memory: { looksAt: ['watches', 'noticed'] },
     monitor() {
       let watches = 0;
       let ended: Judgement | null = null;

@@ -113,9 +113,11 @@ export function deadlock(): Claim {
 
 /** Judged as it goes: the first event that is wrong is the verdict. */
 export function atOnce(claim: ClaimWords, looking: Looking<Judgement | null>, fine: string): Claim {
+  const { memory } = memoryOf(looking);
   return {
     ...claim,
-    ...memoryOf(looking),
+    // Every call is a premise, so the search has to show the claim each `begin`.
+    ...(typeof memory === 'object' ? { memory: { looksAt: ['begin', ...memory.looksAt] } } : {}),
     monitor() {
       let begun = 0;
       let found: Judgement | null = null;

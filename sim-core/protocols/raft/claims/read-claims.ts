@@ -19,8 +19,11 @@ function judge(operations: readonly HistoryOperation[]): Judgement {
     return newest ? [{ read, newest }] : [];
   });
   const broken = pairs.find(({ read, newest }) => isOlder(read, newest, writes));
-  if (!broken)
-    return holds(`${count(pairs.length, 'read')} after a write, none older.`, pairs.length);
+  if (!broken) {
+    // A deposed leader that never replies to such a read has been tested too.
+    const attempts = operations.filter((one) => one.name === 'read' && newestBefore(one, writes));
+    return holds(`${count(pairs.length, 'read')} after a write, none older.`, attempts.length);
+  }
   const { read, newest } = broken;
   const sentence =
     `${newest.node} had been told that it wrote ${shown(newest.args['value'] ?? null)}. ` +

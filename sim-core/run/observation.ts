@@ -1,0 +1,30 @@
+/**
+ * Observations: claims that report what happened in a run and promise nothing. A compare-and-swap
+ * that is rejected in some runs and not in others is working in both, so neither is a failure.
+ */
+import type { ClaimKind } from '../checkers/claim.ts';
+import type { Lesson, Variant } from './lesson.ts';
+
+/**
+ * A claim is an observation in a variant if its expectation says so, or if it only reports that a
+ * conflict was rejected or noticed. A claim that the variant promises to hold is never one.
+ */
+export function isObservation(
+  { claims, variants = [] }: Pick<Lesson, 'claims'> & Partial<Pick<Lesson, 'variants'>>,
+  variant: string | Pick<Variant, 'expect'>,
+  claim: string,
+): boolean {
+  const found = typeof variant === 'string' ? variants.find(({ id }) => id === variant) : variant;
+  const expected = found?.expect[claim];
+  if (expected?.is === 'holds') return false;
+  if (expected?.isObservation) return true;
+  const words = claims.find(({ name }) => name === claim);
+  if (!words?.conflict || words.conflict.is === 'silent') return false;
+  return words.kind === 'eventually' || words.conflict.when === 'violated';
+}
+
+/** Describes an observation that some run would violate if it were a promise. */
+export function describeObservation(kind: ClaimKind, where = 'in some runs'): string {
+  const verb = kind === 'never' ? 'happens' : 'does not happen';
+  return `${verb} ${where}, which is correct in this variant`;
+}

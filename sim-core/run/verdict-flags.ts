@@ -1,0 +1,18 @@
+/** The JSON fields that qualify a verdict's `outcome`. Each is present only where it applies. */
+import { isExercised, type Verdict } from '../checkers/claim.ts';
+import type { Lesson } from './lesson.ts';
+import { isObservation } from './observation.ts';
+
+export interface VerdictFlags {
+  /** The claim holds only because its premise never occurred. */
+  readonly exercised?: false;
+  /** The claim is not a safety property of this variant: no outcome of it is a failure. */
+  readonly observation?: true;
+}
+
+export function flagVerdict(verdict: Verdict, lesson: Lesson, variant: string): VerdictFlags {
+  return {
+    ...(isExercised(verdict) ? {} : { exercised: false }),
+    ...(isObservation(lesson, variant, verdict.claim) ? { observation: true } : {}),
+  };
+}
