@@ -218,7 +218,8 @@ function describeRecord(rows: readonly CheckRow[]): string[] {
   const row = rows.find(({ footing }) => footing !== undefined && footing.on !== 'seeds');
   if (!row) return [];
   return [
-    'On record: an earlier search stored these counts, and they do not cover later code changes.',
+    'On record: only the seeds ran now. An earlier search stored the state counts, and the ' +
+      'code may have changed since.',
     `Search the current code: lightcone explore ${row.scenario} --variant ${row.variant}`,
     `Refresh the record in a checkout: npm run update -- ${row.scenario}`,
   ];
@@ -256,9 +257,7 @@ function summary(rows: readonly CheckRow[], ink: Ink): string {
   const failed = rows.filter(({ ok }) => !ok).length;
   const untested = rows.filter(isUntested).length;
   if (failed > 0) return ink.bad(`${failed} of ${rows.length} expectations are not met.`);
-  const isOnRecord = rows.some(({ footing }) => footing !== undefined && footing.on !== 'seeds');
-  const scope = isOnRecord ? ' Only the seeds ran now; the searches are on record.' : '';
-  if (untested === 0) return ink.good(`All ${rows.length} expectations are met.`) + scope;
+  if (untested === 0) return ink.good(`All ${rows.length} expectations are met.`);
   const met = `${rows.length - untested} of ${rows.length} expectations are met`;
-  return ink.unsure(`${met}; the others were not exercised.`) + scope;
+  return ink.unsure(`${met}; the others were not exercised.`);
 }

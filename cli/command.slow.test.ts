@@ -212,8 +212,8 @@ describe.concurrent('lightcone', () => {
     const args = ['check', 'kvs/commit-merge', '--variant', 'no-merge', '--seeds', '2'];
     const { exit, out } = await lightcone(...args);
     expect(exit).toBe(0);
-    expect(out).toMatch(/\n {2}– {2}never tested .* read-your-writes/);
-    expect(out).toMatch(/\n\d+ of \d+ expectations are met; the others were never tested\.\n$/);
+    expect(out).toMatch(/\n {2}– {2}not exercised .* read-your-writes/);
+    expect(out).toMatch(/\n\d+ of \d+ expectations are met; the others were not exercised\.\n$/);
   });
 
   test('check, for people', async () => {
@@ -222,7 +222,9 @@ describe.concurrent('lightcone', () => {
     expect(out).toMatch(
       /^store\/counter, get-and-update\n {2}✓ {2}update-lost {12}sometimes {15}\S/,
     );
-    expect(out).toMatch(/ update-lost {12}holds in all \d\d states {2}Held in all 5 runs/);
+    expect(out).toMatch(
+      / update-lost {12}holds in all \d\d states \(on record\) {2}Held in all 5 runs/,
+    );
     expect(out).toMatch(/ States are those of the smallest configuration\. Budgets: no crash,/);
     expect(out).toMatch(/\nAll \d+ expectations are met\.\n$/);
   });

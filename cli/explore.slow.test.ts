@@ -68,8 +68,8 @@ test.each([
 
 test('what says little is told with the answer', () => {
   const idle = 'kvs/two-caches --claim append-stream-is-a-prefix';
-  expect(typed(idle).out).toMatch(/in all \d+ states\. What it is about does not come up/);
-  expect(typed(`${idle} --seeds 3`).out).toMatch(/not judged.*No run has put it to the test/);
+  expect(typed(idle).out).toMatch(/– not exercised .* Its premise never occurs in these states/);
+  expect(typed(`${idle} --seeds 3`).out).toMatch(/not exercised.*occurred in no run/);
 });
 
 test('a model has a size, and nodes that are alike', () => {

@@ -20,12 +20,13 @@ lightcone run <id> [--variant v] [--seed n] [--param name=value]...
 lightcone check [ids…] [--variant v] [--seeds n] [--cores n] [--json] [--shard 3/8 [--out file]]
     Runs every variant, or the one named, with the seeds 1 to n (200) and holds each claim against
     what its scenario expects: that it holds, breaks, or is violated in about the stated share of
-    the runs. A claim is never tested if what it is about did not happen in any run. The name of a
+    the runs. A claim is not exercised if its premise occurred in no run. The name of a
     family, raft, stands for all of its scenarios. Where a lesson has a table of a claim, it is made
     too, with every choice in it. It works on every core that it may use, or on as many as --cores
     says. With --shard 3/8 it does the third of eight shares of the runs, and prints what it found
-    for merge, or writes it to the file that --out names. Beside what is never to happen it says
-    what that stands on: all states of the smallest configuration, or these seeds alone, and why.`,
+    for merge, or writes it to the file that --out names. For each safety claim it shows the
+    model-checking result that is on record, or why there is none. It does not search: explore
+    does.`,
   replay: `
 lightcone replay "<link>" [--json | --transcript | --history | --recording]
     The run of a link, and whether it is the one that the link's maker saw. A whole address will
@@ -81,7 +82,7 @@ lightcone serve [--port n]
 const EXITS = {
   list: '0, all is well; 2, bad input.',
   run: `0, it ran; 2, bad input, or the run was cut off.`,
-  check: `0, every expectation is met; 1, one of them is not, or no claim of a variant was tested;
+  check: `0, every expectation is met; 1, one of them is not, or no claim of a variant was exercised;
 2, bad input. A shard exits with 0 whatever it found.`,
   replay: `0, it is the same run, or the link does not say; 1, it is another; 2, bad input,
 or the run was cut off or did not have what the link's interventions name.`,
@@ -92,8 +93,9 @@ shrunk.`,
 known than that some could not be decided.`,
   grade: `0, all that was handed in is in the table; 1, some of it could not be read, and is named;
 2, bad input, or none of it could be read.`,
-  explore: `0, no claim is violated as far as was asked; 1, one is; 2, bad input, or memory
-ran out first.`,
+  explore: `0, no claim is violated as far as was asked; 1, one is (an observation does not
+count); 2, bad input, memory ran out first, or a claim named by --claim, or every claim, was not
+exercised.`,
   merge: `0 or 1, as the command on one machine; 2, bad input, or a shard is missing,
 or the shards do not belong together.`,
   serve: '0, it was ended; 2, bad input, or there is no built page.',
@@ -115,8 +117,8 @@ ${Object.values(ABOUT)
 Exit status: 0, all is as it should be; 1, a check, a replay, a diff or a judge found otherwise,
 (explore) a claim is violated, (shrink) the run violates nothing, or (grade) some of the files could
 not be read; 2, bad input, (run, replay) a run that was cut off or did not have what its
-interventions name, (explore) memory ran out, or (judge) histories of which nothing worse is known
-than that some could not be decided. merge exits as its command would have.`;
+interventions name, (explore) memory ran out or nothing was exercised, or (judge) histories of which
+nothing worse is known than that some could not be decided. merge exits as its command would have.`;
 
 /** @typedef {keyof typeof ABOUT} Command */
 

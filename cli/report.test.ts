@@ -21,7 +21,9 @@ test('a run past its bounds is told, and the command says so', () => {
     build: (...args) => ({ ...counter.build(...args), bounds: { events: 20 } }),
   };
   const { out, errors, exit } = run(['store/counter'], [short], plain);
-  expect(out).toMatch(/✕ violated {2}run-is-bounded/);
+  expect(out).toMatch(/✕ violated +run-is-bounded/);
+  // No call has returned yet.
+  expect(out).toMatch(/– not exercised +store-is-linearizable/);
   expect(errors).toEqual([
     expect.stringMatching(/^The run was cut off after .*: it may not have more than 20 events\.$/),
   ]);

@@ -40,9 +40,24 @@ test('a failing run is shrunk, and its fix is searched', { tag: '@smoke' }, asyn
   await expect.poll(() => page.workers().length).toBeLessThanOrEqual(1);
 });
 
+test('a vacuous claim is not green, and an observation is not red', async ({ page }) => {
+  await open(page, '#/explore/store/counter?variant=compare-and-swap&seed=3');
+  const all = section(page, 'All states');
+  const claims = all.getByRole('list', { name: 'Claims' });
+  await all.getByRole('button', { name: 'Try all states' }).click();
+  await expect(all.getByRole('heading', { name: /^Never, in all \d+ states$/ })).toBeVisible();
+  await expect(claims).toContainText('conflict refused: does not happen in some runs');
+  await expect(claims).not.toContainText('violated');
+
+  await open(page, '#/explore/kvs/two-caches?seed=1&claim=append-stream-is-a-prefix');
+  await all.getByRole('button', { name: 'Try all states' }).click();
+  await expect(all.getByRole('heading', { name: 'Not exercised', exact: true })).toBeVisible();
+});
+
 test('the lab says what the never of a fix stands on', async ({ page }) => {
   await open(page, `#/${LESSON}?variant=senders&seed=3`);
   const never = page.getByText(/^never, in all \d+ states$/).first();
+  await expect(page.getByText('(on record)').first()).toBeVisible();
   await never.click();
   await expect(page.getByText(/^Budgets: no crash, no loss/).first()).toBeVisible();
   await open(page, '#/store/split-ring?variant=quorum&seed=2');

@@ -65,16 +65,19 @@ describe('a never', () => {
       const config = smallestOf(variant);
       return { ...config, nodes: config.nodes.filter(({ name }) => name === 'server') };
     });
-    expect(whyOf(scenario, fixed, 'exactly-once')).toContain('was not seen to happen');
+    expect(whyOf(scenario, fixed, 'exactly-once')).toContain('does not exercise it');
   });
 
-  it('that its lesson never puts to the test stands on all states, and says that as well', () => {
+  it('that neither states nor seeds exercise is marked as such', () => {
     const caches = scenarioOf('kvs/two-caches');
     const scenario = { ...caches, searched: searchLesson(caches).searched };
     const footings = footingsOf(scenario, caches.lesson.variants[0].id);
-    expect(footings['append-stream-is-a-prefix']).toMatchObject({ on: 'all states' });
-    expect(footingLimits(footings['append-stream-is-a-prefix'])).toContain('does not come up');
-    expect(footingLimits(footings['root-seq-never-decreases'])).not.toContain('does not come up');
+    expect(footings['append-stream-is-a-prefix']).toMatchObject({
+      on: 'all states',
+      exercised: false,
+    });
+    expect(footingLimits(footings['append-stream-is-a-prefix'])).toContain('premise never occurs');
+    expect(footings['root-seq-never-decreases']).not.toHaveProperty('exercised');
   });
 
   it('does not stand on a search that violates it', () => {

@@ -74,6 +74,10 @@ export function gatherHistory(): History {
   };
 }
 
+export function hasReply({ outcome }: HistoryOperation): boolean {
+  return outcome === 'ok' || outcome === 'fail';
+}
+
 function byNode(operations: readonly HistoryOperation[], among: Compared): Keepable {
   const nodes = new Map<NodeId, Keepable[]>();
   for (const operation of operations) {

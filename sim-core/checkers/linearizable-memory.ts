@@ -12,7 +12,7 @@
  */
 import { canonical, type Json } from '../base/json.ts';
 import { holds, violated, type Monitor } from './claim.ts';
-import { gatherHistory, type HistoryOperation } from './history.ts';
+import { gatherHistory, hasReply, type HistoryOperation } from './history.ts';
 import { asData, byKey, inAnyOrder } from './kept.ts';
 import { initialOf, type LinearizabilityOptions } from './linearizability.ts';
 import type { Memory } from './memory.ts';
@@ -49,7 +49,10 @@ function monitorOf(model: AnyModel, options: LinearizabilityOptions): Monitor {
     verdict: () =>
       isStuck()
         ? violated('No order of the calls explains every answer.', [])
-        : holds('One order of the calls explains every answer.', history.operations.length),
+        : holds(
+            'One order of the calls explains every answer.',
+            history.operations.filter(hasReply).length,
+          ),
   };
 }
 

@@ -13,7 +13,7 @@ import {
   witnessOf,
 } from './explain.ts';
 import type { InitialOf, ShownOrder } from './explain.ts';
-import type { HistoryOperation } from './history.ts';
+import { hasReply, type HistoryOperation } from './history.ts';
 import {
   checkLinearizability,
   initialOf,
@@ -65,7 +65,10 @@ export function judgeHistory(
   const found = checkLinearizability(spoken, operations, options);
   const initial: InitialOf = (key) => initialOf(model, key, options);
   const judgement = judgementOf({ model: spoken, found, initial, operations });
-  return { ...judgement, premises: operations.length };
+  // Without a reply that constrains the order, every history is linearizable.
+  const isVacuous =
+    judgement.outcome === 'holds' && (judgement.premises === 0 || !operations.some(hasReply));
+  return { ...judgement, premises: isVacuous ? 0 : operations.length };
 }
 
 interface Judged {

@@ -66,7 +66,7 @@ test('of a race whose premise was never met, it says so', () => {
   const tally = addTallies(tallyOf(1, [verdict('a', 'holds', 0)]), NO_RUNS);
   const judgementOf = (expectation: Expectation, runs: number) =>
     judgeRow(expectation, { ...tally.claims['a'], holds: { times: runs, first: 1 } }, runs);
-  const sentence = expect.stringMatching(/^Never tested: .* Its stated share is 10%\.$/);
+  const sentence = expect.stringMatching(/^Not exercised: .* Its stated share is 10%\.$/);
   expect(judgementOf(share(10, 100), 100)).toEqual({ ok: false, sentence });
   expect(judgementOf(share(10, 100), 20)).toEqual({ ok: true, sentence });
 });
@@ -103,10 +103,10 @@ describe('a claim whose premise was never met', () => {
     return checkRows(lesson, variant, tallies.reduce(addTallies, NO_RUNS));
   };
 
-  test('is said to be never tested', () => {
+  test('is said to be not exercised', () => {
     const row = rowsFor([0, 1], [0, 3]).find(({ claim }) => claim === listed);
     expect(row).toMatchObject({ ok: true, tested: 0 });
-    expect(row?.sentence).toBe('Never tested: what it is about did not happen in any of 2 runs.');
+    expect(row?.sentence).toBe('Not exercised: its premise did not occur in any of 2 runs.');
   });
 
   test('is said to be tested in those runs in which it was', () => {

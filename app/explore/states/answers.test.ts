@@ -55,6 +55,7 @@ describe('seeds', () => {
     const undecided = run({ unknown: once(3) });
     expect(told(addTallies(held, held), untested, undecided)).toEqual(['Not in 2 seeds']);
     expect(told(untested, undecided)).toEqual(['Not judged']);
+    expect(told(untested)).toEqual(['Not exercised']);
   });
 
   it('lead to the first that violates it, in whichever order they came', () => {

@@ -62,7 +62,11 @@ function correctFinding(finding: Finding, claim: Claim, walks: readonly Walk[]):
  * Finds a name in `looksAt` that never occurs, while a similar one occurs and changes the claim's
  * state. For a vacuous claim it also finds any omitted name that would exercise it.
  */
-function findLooksAtMistake(claim: Claim, walks: readonly Walk[], isVacuous: boolean): string | null {
+function findLooksAtMistake(
+  claim: Claim,
+  walks: readonly Walk[],
+  isVacuous: boolean,
+): string | null {
   const { memory } = claim;
   // A monitor that was written for the search may rely on being shown nothing else.
   if (typeof memory !== 'object' || memory.monitor) return null;
@@ -81,7 +85,8 @@ function findLooksAtMistake(claim: Claim, walks: readonly Walk[], isVacuous: boo
       return `Its looksAt names ${quoted(name)}. Did you mean ${quoted(meant)}?`;
     }
   }
-  const meeting = isVacuous && walks.find((one) => recall(claim, memory, one.events, true).premises > 0);
+  const meeting =
+    isVacuous && walks.find((one) => recall(claim, memory, one.events, true).premises > 0);
   const needed = meeting && omitted.find((name) => replay(meeting, name).premises > 0);
   return needed ? `Add ${quoted(needed)} to its looksAt.` : null;
 }
@@ -97,7 +102,11 @@ function takeWalks(config: Smallest, result: SearchAnswer, claims: readonly Clai
   const space = new Space(config, { budgets, limits, claims: [], seed });
   const stepper = remembered(standardStepper());
   return Array.from({ length: WALKS }, (_, key) => {
-    const { path, isOver } = drawPath(space, key, reach === 'all' ? LONGEST_WALK : Math.min(depth, LONGEST_WALK));
+    const { path, isOver } = drawPath(
+      space,
+      key,
+      reach === 'all' ? LONGEST_WALK : Math.min(depth, LONGEST_WALK),
+    );
     const events: TraceEvent[] = [];
     const onEvent = (event: TraceEvent): void => void events.push(event);
     const run = runAlong(config, path, { seed, claims, stepper, onEvent });
@@ -133,5 +142,7 @@ function drawPath(space: Space, key: number, longest: number): { path: Move[]; i
 }
 
 function areEqual(a: Row, b: Row): boolean {
-  return a.length === b.length && a.values.subarray(0, a.length).every((one, i) => one === b.values[i]);
+  return (
+    a.length === b.length && a.values.subarray(0, a.length).every((one, i) => one === b.values[i])
+  );
 }

@@ -1,0 +1,88 @@
+/** The terminal shows no green without evidence, and no red for correct behaviour. */
+import { describe, expect, test } from 'vitest';
+import { scenario as caches } from '../scenarios/kvs/two-caches/scenario.ts';
+import { scenario as election } from '../scenarios/raft/election/scenario.ts';
+import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
+import { scenario as owners } from '../scenarios/store/put-versus-update/scenario.ts';
+import { check } from './check.ts';
+import { explore } from './explore.ts';
+import { run } from './run.ts';
+import { shrink } from './shrink.ts';
+
+const ink = { good: String, bad: String, unsure: String, soft: String };
+const terminal = { ink, width: 300, progress: () => undefined };
+const SCENARIOS = [caches, election, counter, owners];
+
+const call = (command, line, scenarios = SCENARIOS) =>
+  command(line.split(' '), scenarios, terminal);
+const asJson = (command, line) => JSON.parse(call(command, `${line} --json`).out);
+const named = (name) => (row) => row.claim === name;
+
+const FIX = 'store/counter --variant compare-and-swap';
+
+describe('a claim that was not exercised', () => {
+  const IDLE = 'append-stream-is-a-prefix';
+
+  test.each(['', ' --seeds 2'])('is marked in explore%s, which exits with 2 if asked', (how) => {
+    const all = call(explore, `kvs/two-caches --variant ${caches.lesson.variants[1].id}${how}`);
+    expect(all.out).toMatch(new RegExp(`– not exercised +${IDLE} `));
+    expect(all.exit).toBe(0);
+    const asked = call(explore, `kvs/two-caches --claim ${IDLE}${how} --json`);
+    expect(JSON.parse(asked.out).claims).toMatchObject([{ claim: IDLE, exercised: false }]);
+    expect(asked).toMatchObject({ exit: 2, errors: [`${IDLE} was not exercised.`] });
+  });
+
+  test('makes explore exit with 2 if no claim was exercised', () => {
+    const { out, exit, errors } = call(explore, `${FIX} --depth 0`);
+    expect(out).not.toContain('✓');
+    expect(errors[0]).toMatch(/^Nothing was checked: update-lost, /);
+    expect(exit).toBe(2);
+  });
+
+  test('keeps its outcome in the JSON of a run', () => {
+    const { verdicts } = asJson(run, 'kvs/two-caches');
+    expect(verdicts.find(named(IDLE))).toMatchObject({ outcome: 'holds', exercised: false });
+    expect(verdicts.find(named('root-seq-never-decreases'))).not.toHaveProperty('exercised');
+    expect(call(run, 'kvs/two-caches').out).toMatch(new RegExp(`– not exercised +${IDLE} `));
+  });
+});
+
+describe('an observation', () => {
+  test.each(['', ' --seeds 10', ' --claim conflict-refused'])('does not fail explore%s', (how) => {
+    const { out, exit } = call(explore, FIX + how);
+    expect(out).toMatch(/○ observation +conflict-refused +does not happen in /);
+    expect(out).not.toContain('✕');
+    expect(exit).toBe(0);
+    const claim = asJson(explore, FIX + how).claims.find(named('conflict-refused'));
+    expect(claim.observation).toBe(true);
+  });
+
+  test('is no failure of a run, and nothing to shrink', () => {
+    expect(call(run, `${FIX} --seed 3`).out).toMatch(/○ not observed +conflict-refused/);
+    expect(call(shrink, '#/store/counter?variant=compare-and-swap&seed=3').exit).toBe(1);
+  });
+
+  test('is a failure where the variant promises it', () => {
+    const racing = { ...owners, smallest: () => owners.smallest('get-then-compare-and-swap') };
+    const line = 'store/put-versus-update --variant both-put --claim conflict-refused';
+    expect(call(explore, line, [racing]).exit).toBe(1);
+  });
+
+  test('is declared per variant: a split vote fails only with equal timeouts', () => {
+    const splitVote = (variant) =>
+      asJson(run, `raft/election --variant ${variant}`).verdicts.find(named('split-vote'));
+    expect(splitVote('three').observation).toBe(true);
+    expect(splitVote('equal').observation).toBeUndefined();
+  });
+});
+
+test('check says that a search is on record, and how to repeat it', async () => {
+  const checked = (line) => check(line.split(' '), [counter.lesson], terminal, 1);
+  const { out } = await checked(`${FIX} --seeds 2`);
+  expect(out).toMatch(/update-lost +holds in all \d+ states \(on record\)/);
+  expect(out).not.toMatch(/states(?! \(on record\)) {2}/);
+  expect(out).toContain(`lightcone explore ${FIX}`);
+  expect(out).toContain('npm run update -- store/counter');
+  const rows = JSON.parse((await checked(`${FIX} --seeds 2 --json`)).out);
+  expect(rows.find(named('update-lost')).footing.onRecord).toBe(true);
+});

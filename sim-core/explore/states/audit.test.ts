@@ -1,0 +1,120 @@
+/** A search is green only for a claim that it exercised, with a memory that hides nothing. */
+import { describe, expect, it } from 'vitest';
+import { holds, violated } from '../../checkers/claim.ts';
+import { firstBreach } from '../../checkers/first-breach.ts';
+import { chartOf, fact, send } from '../../kernel/chart.ts';
+import { defineNode, definePart } from '../../kernel/part.ts';
+import { auditSearch } from './audit.ts';
+import { mergedReport, partOf } from './parts.ts';
+import { searchAll, searchStates } from './search.ts';
+
+const chart = chartOf()();
+const WORDS = { name: 'in-order', kind: 'always', sentence: '', source: '' };
+
+/** A sender sends 0, 1 and 2 as datagrams. The receiver states two facts about each. */
+function model(claim) {
+  const sends = [0, 1, 2].map((n) => send(() => ({ to: 'R/part', type: 'n', payload: { n } })));
+  const state = (name) => fact((_, { n }) => ({ fact: name, value: n }));
+  const node = (name, config) => {
+    const machine = chart.createMachine({ context: {}, ...config });
+    return defineNode(name, '', [definePart({ name: 'part', machine, timers: {}, durable: [] })]);
+  };
+  return {
+    nodes: [
+      node('R', { on: { n: { actions: [state('received'), state('applied')] } } }),
+      node('S', { entry: sends }),
+    ],
+    network: { links: 'unordered', rules: [] },
+    script: [],
+    claims: [claim],
+    endless: [],
+  };
+}
+
+/** Numbers are applied in ascending order, which datagrams do not promise. */
+function inOrder({ looksAt = ['applied'], reads = 'applied', premise = reads } = {}) {
+  return firstBreach(WORDS, 'In order', () => {
+    let last = -1;
+    const see = ({ type, data }) => {
+      if (type !== reads) return type === premise ? 'fine' : null;
+      const isLate = data.value < last;
+      last = data.value;
+      return isLate ? violated('Out of order.', []) : 'fine';
+    };
+    return { looksAt, kept: () => last, see };
+  });
+}
+
+const findingOf = (claim) => auditSearch(model(claim), searchAll(model(claim))).findings[0];
+
+it('a correct claim is violated by the search itself', () => {
+  expect(findingOf(inOrder())).toEqual({
+    claim: 'in-order',
+    outcome: 'violated',
+    steps: [expect.anything(), expect.anything()],
+  });
+});
+
+describe('a claim is not exercised', () => {
+  it.each([
+    ['its looksAt is misspelt', { looksAt: ['aplied'] }, 'no event', 'Did you mean “applied”?'],
+    ['its looksAt names another fact', { looksAt: ['received'] }, 'no premise', 'Add “applied”'],
+    [
+      'one of two names is misspelt',
+      { looksAt: ['received', 'applie'], premise: 'received' },
+      'hidden events',
+      'Did you mean “applied”?',
+    ],
+  ])('if %s', (_, mistake, vacuity, hint) => {
+    expect(findingOf(inOrder(mistake))).toEqual({
+      claim: 'in-order',
+      outcome: 'holds',
+      vacuity,
+      hint: expect.stringContaining(hint),
+    });
+  });
+
+  it('if its monitor reads a misspelt name', () => {
+    expect(findingOf(inOrder({ reads: 'aplied' }))).toMatchObject({ vacuity: 'no premise' });
+  });
+
+  it('if it saw no event, even where its monitor reports a premise', () => {
+    const monitor = () => ({ see() {}, verdict: () => holds('', 1) });
+    const claim = { ...WORDS, monitor, memory: { looksAt: ['crash'] } };
+    expect(findingOf(claim)).toMatchObject({ outcome: 'holds', vacuity: 'no event' });
+  });
+
+  it('if it has no memory, and no complete run meets its premise', () => {
+    const claimWith = (premises) => ({
+      ...WORDS,
+      monitor: () => ({ see() {}, verdict: () => holds('', premises) }),
+    });
+    expect(findingOf(claimWith(0)).vacuity).toBe('no premise');
+    expect(findingOf(claimWith(1))).toEqual({ claim: 'in-order', outcome: 'holds', atRest: true });
+  });
+});
+
+it('a walk finds the violation that a forgetful kept() hides', () => {
+  const forgetful = firstBreach(WORDS, 'In order', () => {
+    const applied = [];
+    const see = ({ type, data }) => {
+      if (type !== 'applied') return null;
+      applied.push(data.value);
+      return applied.join() === '2,1,0' ? violated('Reversed.', []) : 'fine';
+    };
+    return { looksAt: ['applied'], kept: () => applied.length, see };
+  });
+  expect(searchAll(model(forgetful)).findings[0].outcome).toBe('holds');
+  expect(findingOf(forgetful)).toMatchObject({ outcome: 'violated', missedBySearch: true });
+});
+
+it('a claim is exercised if any shard exercised it', () => {
+  const config = model(inOrder());
+  const partTo = (depth) => {
+    const search = searchStates(config, { depth });
+    search.advance(Infinity);
+    return partOf(search);
+  };
+  expect(mergedReport([partTo(0)]).findings[0].vacuity).toBe('no event');
+  expect(mergedReport([partTo(0), partTo(1)]).findings[0].vacuity).toBeUndefined();
+});
