@@ -14,6 +14,15 @@ mkdirSync(join(build, 'assets'), { recursive: true });
 writeFileSync(join(build, 'index.html'), '<h1>Lightcone</h1>');
 writeFileSync(join(build, 'assets/page.js'), 'export {};');
 writeFileSync(join(folder, 'secret.txt'), 'not for you');
+for (const name of [
+  'week 1.json',
+  '\u00fcbung.json',
+  'o\u0308l.json',
+  '100%25.json',
+  'a+b#c.json',
+]) {
+  writeFileSync(join(build, name), name);
+}
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test('the files of the build are served, and nothing else', async () => {
@@ -30,11 +39,37 @@ test('the files of the build are served, and nothing else', async () => {
     '/assets',
     '/../secret.txt',
     '/%2e%2e/secret.txt',
+    '/..%2fsecret.txt',
+    '/assets%2F..%2F..%2Fsecret.txt',
+    '/..%5csecret.txt',
+    '/%252e%252e/secret.txt',
+    `/${encodeURIComponent(join(folder, 'secret.txt'))}`,
+    '/index.html%00',
     '//secret.txt',
     '/nowhere',
   ]) {
     expect({ path, ...(await answerTo(server, path)) }).toMatchObject({ path, status: 404 });
   }
+  await server.close();
+});
+
+test.each([
+  ['/week%201.json?v=%', 'week 1.json'],
+  ['/%C3%BCbung.json', '\u00fcbung.json'],
+  ['/u%CC%88bung.json', '\u00fcbung.json'],
+  ['/%C3%B6l.json', 'o\u0308l.json'],
+  ['/100%2525.json', '100%25.json'],
+  ['/a+b%23c.json', 'a+b#c.json'],
+])('the path %s is decoded', async (path, text) => {
+  const server = await opened(0);
+  expect(await answerTo(server, path)).toEqual({ status: 200, type: 'application/json', text });
+  await server.close();
+});
+
+test.each(['/%', '/100%.json', '/%FCbung.json'])('the path %s is malformed', async (path) => {
+  const server = await opened(0);
+  expect(await answerTo(server, path)).toMatchObject({ status: 400 });
+  expect(await answerTo(server, '/')).toMatchObject({ status: 200 });
   await server.close();
 });
 

@@ -1,19 +1,12 @@
-/** Serves the built page to this machine: the files of the build, and nothing else. */
-import { once } from 'node:events';
+/** An HTTP server for the built page: the files of the build, and nothing else. */
 import { readdir, readFile } from 'node:fs/promises';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import type { ServerResponse } from 'node:http';
 import { extname, join, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ok, wrong, type Result } from '../sim-core/base/result.ts';
+import { wrong, type Result } from '../sim-core/base/result.ts';
+import { listen, type Listener } from './listen.ts';
 
-export interface PageServer {
-  /** `http://localhost:4173/` */
-  readonly address: string;
-  close(): Promise<void>;
-}
-
-export const HIGHEST_PORT = 65_535;
+export type PageServer = Listener;
 
 /** Beside the folder that this file is in: `cli` among the sources, `lib` in a package. */
 const PAGE = fileURLToPath(new URL('../dist', import.meta.url));
@@ -21,37 +14,39 @@ const PAGE = fileURLToPath(new URL('../dist', import.meta.url));
 /**
  * @param port the one to take, or else the next that is free; 0: one that is free
  * @param folder the build
+ * @param host the name or IP address to listen on; by default, only this machine can connect
  */
-export async function servePage(port: number, folder = PAGE): Promise<Result<PageServer>> {
+export async function servePage(
+  port: number,
+  folder = PAGE,
+  host = 'localhost',
+): Promise<Result<PageServer>> {
   if ((await contentOf('index.html', folder)) === null) return wrong(NOT_BUILT);
-  const server = createServer(async ({ url = '/' }, response) => {
-    const [path = ''] = url.split('?');
-    const run = afterSign(url);
-    if (run !== null) return void response.writeHead(302, { location: `/#${run}` }).end();
-    const name = path === '/' ? 'index.html' : path.slice(1);
-    const content = await contentOf(name, folder);
-    const type = TYPES[content === null ? '.txt' : extname(name)] ?? 'application/octet-stream';
-    // Once it is built anew, the new one is wanted.
-    const headers = { 'content-type': type, 'cache-control': 'no-cache' };
-    response.writeHead(content === null ? 404 : 200, headers);
-    response.end(content ?? 'The page has no such file.\n');
-  });
-  for (let next = port; next <= HIGHEST_PORT; next++) {
-    try {
-      await once(server.listen(next, 'localhost'), 'listening');
-      const taken = server.address() as AddressInfo; // It listens on a port, not on a pipe.
-      return ok({ address: `http://localhost:${taken.port}/`, close });
-    } catch (error) {
-      const { code } = error as NodeJS.ErrnoException;
-      if (code !== 'EADDRINUSE') return wrong(`Port ${next} cannot be used here (${code}).`);
-    }
-  }
-  return wrong(`No port from ${port} on is free.`);
+  return listen(({ url = '/' }, response) => void respond(url, response, folder), host, port);
+}
 
-  async function close(): Promise<void> {
-    const closed = once(server, 'close');
-    server.close().closeAllConnections();
-    await closed;
+async function respond(url: string, response: ServerResponse, folder: string): Promise<void> {
+  const send = (status: number, extension: string, body: Buffer | string): void => {
+    const type = TYPES[extension] ?? 'application/octet-stream';
+    // The browser must not keep a file after the page is rebuilt.
+    response.writeHead(status, { 'content-type': type, 'cache-control': 'no-cache' }).end(body);
+  };
+  const run = afterSign(url);
+  if (run !== null) return void response.writeHead(302, { location: `/#${run}` }).end();
+  const name = decodeFileName(url);
+  if (name === null) return send(400, '.txt', 'The path has a malformed percent escape.\n');
+  const content = await contentOf(name, folder);
+  if (content === null) return send(404, '.txt', 'The page has no such file.\n');
+  send(200, extname(name), content);
+}
+
+/** Returns null if the path is not percent-encoded UTF-8. */
+function decodeFileName(url: string): string | null {
+  const [path = ''] = url.split('?');
+  try {
+    return path === '/' ? 'index.html' : decodeURIComponent(path.slice(1));
+  } catch {
+    return null;
   }
 }
 
@@ -66,8 +61,12 @@ const NOT_BUILT =
 /** Null for what is not in the build: a path is looked up there, and never followed. */
 async function contentOf(name: string, folder: string): Promise<Buffer | null> {
   try {
-    const files = await readdir(folder, { recursive: true });
-    const file = files.find((one) => one.replaceAll(sep, '/') === name);
+    const listed = await readdir(folder, { recursive: true });
+    const files = listed.map((one) => one.replaceAll(sep, '/'));
+    // A file from macOS may spell “ü” as “u” and a combining mark, while a link has one character.
+    const file = files.includes(name)
+      ? name
+      : files.find((one) => one.normalize() === name.normalize());
     return file === undefined ? null : await readFile(join(folder, file));
   } catch {
     return null; // There is no build, or it is being replaced, or this is a folder.
