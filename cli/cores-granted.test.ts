@@ -1,6 +1,6 @@
 /** Files as containers have them, and the cores that are left to a process in one. */
-import { expect, test } from 'vitest';
-import { coresGranted, quotaIn } from './cores-granted.ts';
+import { afterEach, expect, test, vi } from 'vitest';
+import { coresGranted, countWorkersInMemory, quotaIn } from './cores-granted.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -41,4 +41,53 @@ test.each<readonly [string, number, Files]>([
 
 test('here, too, there is at least one', () => {
   expect(coresGranted()).toBeGreaterThanOrEqual(1);
+});
+
+const MEBIBYTE = 2 ** 20;
+const bytes = (mebibytes: number): string => `${mebibytes * MEBIBYTE}\n`;
+
+afterEach(() => vi.restoreAllMocks());
+
+test.each<readonly [string, number, Files]>([
+  ['version 2', 3, { '/proc/self/cgroup': '0::/\n', [`${ROOT}/memory.max`]: bytes(512) }],
+  ['too little for one', 1, { '/proc/self/cgroup': '0::/\n', [`${ROOT}/memory.max`]: bytes(64) }],
+  [
+    'version 2, on a parent group',
+    2,
+    {
+      '/proc/self/cgroup': '0::/job/step\n',
+      [`${ROOT}/job/step/memory.max`]: 'max\n',
+      [`${ROOT}/job/memory.max`]: bytes(400),
+    },
+  ],
+  [
+    'version 1, mounted as the root',
+    4,
+    {
+      '/proc/self/cgroup': '5:memory:/docker/4f1c\n4:cpu:/\n0::/\n',
+      [`${ROOT}/memory/memory.limit_in_bytes`]: bytes(640),
+    },
+  ],
+  [
+    'version 1, no limit',
+    7,
+    {
+      '/proc/self/cgroup': '5:memory:/\n',
+      [`${ROOT}/memory/memory.limit_in_bytes`]: '9223372036854771712\n',
+    },
+  ],
+  ['known only to Node', 7, {}],
+])('a memory limit bounds the workers: %s', (_, workers, files) => {
+  vi.spyOn(process, 'constrainedMemory').mockReturnValue(1024 * MEBIBYTE);
+  expect(countWorkersInMemory((path) => files[path] ?? null)).toBe(workers);
+});
+
+test('Node’s 0 means that memory is not limited', () => {
+  vi.spyOn(process, 'constrainedMemory').mockReturnValue(0);
+  expect(countWorkersInMemory(() => null)).toBeGreaterThan(1);
+});
+
+test('a small memory limit leaves one worker, however many cores there are', () => {
+  vi.spyOn(process, 'constrainedMemory').mockReturnValue(200 * MEBIBYTE);
+  expect(coresGranted()).toBe(1);
 });

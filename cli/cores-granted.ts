@@ -1,12 +1,32 @@
 /**
- * How many cores this process may use. Node 20 counts those of the host; in a container their time
- * may be rationed by a quota, which its libuv has read only since 1.49.
+ * The number of worker threads that fit this process's CPU and memory limits. Node 20 counts the
+ * host's cores: its libuv has read a container's CPU quota only since 1.49. Many containers limit
+ * only memory, and the kernel kills a process that exceeds it.
  */
 import { readFileSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import { availableParallelism, totalmem } from 'node:os';
+
+const MEBIBYTE = 2 ** 20;
+
+/** Memory budgets, with a margin over the peaks in docs/many-machines.md. */
+const MAIN_THREAD_BYTES = 128 * MEBIBYTE;
+const WORKER_BYTES = 128 * MEBIBYTE;
 
 export function coresGranted(): number {
-  return Math.min(availableParallelism(), quotaIn(contentOf));
+  return Math.min(availableParallelism(), quotaIn(contentOf), countWorkersInMemory(contentOf));
+}
+
+/**
+ * The workers that fit the lowest memory limit, but at least one. Node reports the limit of the
+ * process's own control group only, while a pod or a Slurm job sets it on a parent group.
+ */
+export function countWorkersInMemory(read: Read): number {
+  const limits = listGroups(read, 'memory').map(({ folder, version }) =>
+    Number(read(`${folder}/${version === 2 ? 'memory.max' : 'memory.limit_in_bytes'}`)),
+  );
+  // “max”, a missing file, and 0 or undefined from Node all mean that there is no limit.
+  const known = [totalmem(), process.constrainedMemory(), ...limits].filter((bytes) => bytes > 0);
+  return Math.max(1, Math.floor((Math.min(...known) - MAIN_THREAD_BYTES) / WORKER_BYTES));
 }
 
 /**
@@ -20,14 +40,9 @@ export function coresGranted(): number {
  * @param read the content of a file, or null if it cannot be read
  */
 export function quotaIn(read: Read): number {
-  const groups = (read('/proc/self/cgroup') ?? '').matchAll(/^\d+:([^:]*):(\/.*)$/gm);
-  const quotas = [...groups].flatMap(([, controllers = '', group = '']) => {
-    const places = withThoseAround(group);
-    // The one group of version 2 has no controllers here.
-    if (controllers === '') return places.map((place) => rationed(read, `${ROOT}${place}`));
-    const isOfCores = controllers.split(',').includes('cpu');
-    return isOfCores ? places.map((place) => rationedBefore(read, `${ROOT}/cpu${place}`)) : [];
-  });
+  const quotas = listGroups(read, 'cpu').map(({ folder, version }) =>
+    version === 2 ? rationed(read, folder) : rationedBefore(read, folder),
+  );
   // Without a quota there is “max” or -1, and what is not there says nothing.
   const cores = quotas.filter((quota) => quota > 0).map(Math.floor);
   return Math.max(1, Math.min(...cores));
@@ -36,6 +51,23 @@ export function quotaIn(read: Read): number {
 const ROOT = '/sys/fs/cgroup';
 
 type Read = (path: string) => string | null;
+
+interface ControlGroup {
+  readonly folder: string;
+  readonly version: 1 | 2;
+}
+
+/** The process's control groups for one controller, and their ancestors. */
+function listGroups(read: Read, controller: 'cpu' | 'memory'): ControlGroup[] {
+  const lines = (read('/proc/self/cgroup') ?? '').matchAll(/^\d+:([^:]*):(\/.*)$/gm);
+  return [...lines].flatMap(([, controllers = '', group = '']): ControlGroup[] => {
+    const paths = withThoseAround(group);
+    // The line of version 2 names no controllers.
+    if (controllers === '') return paths.map((path) => ({ folder: ROOT + path, version: 2 }));
+    if (!controllers.split(',').includes(controller)) return [];
+    return paths.map((path) => ({ folder: `${ROOT}/${controller}${path}`, version: 1 }));
+  });
+}
 
 function rationed(read: Read, folder: string): number {
   const [quota, period] = (read(`${folder}/cpu.max`) ?? '').split(' ');
