@@ -4,7 +4,7 @@
  * or `npm run lightcone`. In plain JavaScript, because help and version should not wait for what
  * reads TypeScript.
  */
-import { existsSync } from 'node:fs';
+import { existsSync, fstatSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { toldAtOnce } from './cli/help.js';
 
@@ -15,22 +15,53 @@ const BROKEN = 70;
 const SOURCE = new URL('cli/main.ts', import.meta.url);
 const BUILT = new URL('lib/command.js', import.meta.url);
 
-// The reader of our output may stop reading: `lightcone list | head -1` is no fault.
-for (const stream of [process.stdout, process.stderr]) {
-  stream.on('error', (/** @type {NodeJS.ErrnoException} */ { code }) => {
-    if (code !== 'EPIPE') process.exitCode = BROKEN;
-    process.exit();
-  });
-}
+const NO_PACKAGES = 'Lightcone’s packages are not here yet: “npm ci” installs them.';
+const NOT_BUILT = `Lightcone was installed without being built.
+A git URL provides only the sources. Bun does not build them, and --ignore-scripts skips the build.
+Install the packed file instead, which needs no build:
+  1. In a clone of Lightcone, run “npm ci” and “npm pack”.
+  2. In your project, remove lightcone and add that .tgz file with npm, pnpm or Bun.
+See ${fileURLToPath(new URL('docs/install.md', import.meta.url))}`;
+
+handleWriteErrors();
 
 const args = process.argv.slice(2);
 const told = toldAtOnce(args);
 if (told !== null) process.stdout.write(`${told}\n`);
 else if (existsSync(SOURCE) && (await needsSources())) {
   if (await readsTypeScript()) await import(SOURCE.href);
-  else breakOff('Lightcone’s packages are not here yet: “npm ci” installs them.');
+  else breakOff(isDependency() ? NOT_BUILT : NO_PACKAGES);
 } else if (existsSync(BUILT)) await import(BUILT.href);
-else breakOff('Lightcone was installed without being built: npm was told to ignore scripts.');
+else breakOff(NOT_BUILT);
+
+/** A closed pipe, as in `lightcone list | head -1`, is not an error. A full disk is. */
+function handleWriteErrors() {
+  process.stdout.on('error', (/** @type {NodeJS.ErrnoException} */ { code, message }) => {
+    if (code === 'EPIPE') process.exit();
+    const text = `Lightcone could not write to standard output (${message}).\n`;
+    process.stderr.write(text, () => process.exit(BROKEN));
+  });
+  process.stderr.on('error', (/** @type {NodeJS.ErrnoException} */ { code }) => {
+    if (code !== 'EPIPE') process.exitCode = BROKEN;
+    process.exit();
+  });
+  if (process.stdout.isTTY || !fstatSync(process.stdout.fd).isFile()) return;
+  // When a disk fills during a write, Node's stream drops the rest and reports success.
+  // `writeFileSync` tries to write the rest, and so gets the error.
+  process.stdout._write = (/** @type {Buffer} */ chunk, _encoding, done) => {
+    try {
+      writeFileSync(process.stdout.fd, chunk);
+    } catch (error) {
+      return done(/** @type {Error} */ (error));
+    }
+    done();
+  };
+}
+
+/** Bun installs a git URL with all its sources, so they do not prove that this is a checkout. */
+function isDependency() {
+  return import.meta.url.includes('/node_modules/');
+}
 
 /** @param {string} sentence */
 function breakOff(sentence) {

@@ -1,0 +1,59 @@
+/** The launcher, `lightcone.js`, when its output cannot be written or its build is missing. */
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
+import { afterAll, expect, test } from 'vitest';
+import { toldAtOnce } from './help.js';
+
+const root = fileURLToPath(new URL('..', import.meta.url));
+const folder = mkdtempSync(join(tmpdir(), 'lightcone-launcher-'));
+const output = join(folder, 'output.txt');
+afterAll(() => rmSync(folder, { recursive: true }));
+
+test('output to a file is complete, and follows what the file already holds', () => {
+  const result = runShell('{ echo first; "$0" lightcone.js help; } > "$1"');
+  expect(result).toMatchObject({ status: 0, stderr: '' });
+  expect(readFileSync(output, 'utf8')).toBe(`first\n${toldAtOnce([])}\n`);
+});
+
+// A limit on the size of files acts as a full disk does: the write stops short, then fails.
+test.each([
+  ['ulimit -f 0; "$0" lightcone.js help > "$1"', 'EFBIG'],
+  ['ulimit -f 1; "$0" lightcone.js help > "$1"', 'EFBIG'],
+  ...(existsSync('/dev/full') ? [['"$0" lightcone.js help > /dev/full', 'ENOSPC']] : []),
+])('a failed write is reported: %s', (command, code) => {
+  expect(runShell(command)).toMatchObject({
+    status: 70,
+    stderr: expect.stringContaining(`Lightcone could not write to standard output (${code}: `),
+  });
+});
+
+test('a closed pipe is not an error', async () => {
+  const child = spawn(process.execPath, ['lightcone.js', 'help'], { cwd: root });
+  child.stdout.destroy();
+  expect(await Promise.all([text(child.stderr), once(child, 'close')])).toEqual(['', [0, null]]);
+});
+
+test.each([
+  ['npm with --ignore-scripts', []],
+  ['Bun, which keeps the sources', ['cli/main.ts', 'scripts/build-stamp.js']],
+])('an unbuilt install by %s says how to get a built one', (_, sources) => {
+  const installed = join(mkdtempSync(join(folder, 'project-')), 'node_modules/lightcone');
+  const packed = ['package.json', 'lightcone.js', 'cli/help.js', 'docs/install.md'];
+  for (const path of [...packed, ...sources]) cpSync(join(root, path), join(installed, path));
+  const args = [join(installed, 'lightcone.js'), 'run', 'store/counter'];
+  const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
+  expect(status).toBe(70);
+  expect(stderr).toMatch(/^Lightcone was installed without being built\..*“npm pack”/s);
+  expect(existsSync(/^See (.*)$/m.exec(stderr)?.[1] ?? '')).toBe(true);
+});
+
+/** In `command`, `$0` is Node and `$1` is the output file. */
+function runShell(command: string) {
+  const args = ['-c', command, process.execPath, output];
+  return spawnSync('sh', args, { cwd: root, encoding: 'utf8' });
+}
