@@ -4,10 +4,10 @@
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, watch } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, watch } from 'node:fs';
 import { writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
@@ -30,6 +30,7 @@ const SCHEDULERS = [
       return { command: commandIn(workflow, 'check').replaceAll('${{ matrix.shard }}', shard) };
     }),
     merge: commandIn(workflow, 'merge'),
+    output: 'shards',
   },
   {
     name: 'the Indexed Job',
@@ -37,6 +38,7 @@ const SCHEDULERS = [
       return { command: commandIn(job, 'check'), env: { JOB_COMPLETION_INDEX: String(n) } };
     }),
     merge: commandIn(mergeJob, 'merge'),
+    output: 'shards/ROUND',
   },
 ];
 
@@ -57,16 +59,21 @@ test.each(SCHEDULERS)('$name has as many shards as its command says', ({ shards 
   expect(shards).toHaveLength(Number(/\/(\d+) --out/.exec(shards[0]!.command)?.[1]));
 });
 
-describe.each(SCHEDULERS)('$name', ({ shards: all, merge }) => {
+describe.each(SCHEDULERS)('$name', ({ shards: all, merge, output }) => {
   const shards = all.map(withFewSeeds);
 
   test('answers as one machine, though a shard is killed', async () => {
     rmSync(join(folder, 'shards'), { recursive: true, force: true });
+    expect(await said({ command: merge })).toEqual({
+      exit: 2,
+      out: '',
+      error: expect.stringMatching(/There is no shard to merge\.\n$/),
+    });
     const [first, victim, ...others] = shards as [Launch, Launch, ...Launch[]];
     await killAtWork(victim);
     const spared = await Promise.all([first, ...others].map(said));
     expect(spared.map(({ exit }) => exit)).toEqual(spared.map(() => 0));
-    expect(readdirSync(join(folder, 'shards'))).toHaveLength(shards.length - 1);
+    expect(readdirSync(join(folder, output))).toHaveLength(shards.length - 1);
     const error = `Shard 2 of ${shards.length} is missing.\n`;
     expect(await said({ command: merge })).toEqual({ exit: 2, out: '', error });
 
@@ -76,6 +83,81 @@ describe.each(SCHEDULERS)('$name', ({ shards: all, merge }) => {
       expect(alone.out).toContain('store/counter');
       expect(await said({ command: merge + manner })).toEqual(alone);
     }
+  });
+});
+
+test('the merge job runs after a failed shard', () => {
+  expect(workflow).toContain('  merge:\n    needs: shard\n    if: ${{ !cancelled() }}\n');
+});
+
+test.each([
+  ['checkout', 5],
+  ['setup-node', 5],
+  ['upload-artifact', 6],
+  ['download-artifact', 7],
+])('actions/%s runs on Node 24, as it does from v%i on', (action, first) => {
+  const uses = [...workflow.matchAll(new RegExp(`actions/${action}@v(\\d+)`, 'g'))];
+  expect(uses).not.toEqual([]);
+  expect(uses.filter(([, major]) => Number(major) < first)).toEqual([]);
+});
+
+test('both Jobs have a deadline, a fresh image and a volume that is writable without root', () => {
+  for (const setting of ['activeDeadlineSeconds: ', 'imagePullPolicy: Always', 'fsGroup: ']) {
+    expect(job).toContain(setting);
+    expect(mergeJob).toContain(setting);
+  }
+});
+
+/**
+ * A stand-in for kubectl. A Job runs when it is first polled, and the second poll sees it finished.
+ * A third poll is an error, so a script that misses the end fails instead of hanging.
+ */
+const KUBECTL = `#!/bin/sh
+name=cluster/\${2#job/}
+case $1 in
+create)
+  yaml=$(cat)
+  set -C
+  echo "$yaml" > "cluster/$(echo "$yaml" | sed -n 's/^  name: //p')" ;;
+logs) cat "$name.log" ;;
+get)
+  if [ -e "$name.polled" ]; then exit 9; fi
+  if [ -e "$name.end" ]; then cat "$name.end"; touch "$name.polled"; exit; fi
+  end='SuccessCriteriaMet Complete'
+  count=$(sed -n 's/^  completions: //p' "$name")
+  for index in $(seq 0 $((\${count:-1} - 1))); do
+    if [ "$index" -ge "$HEALTHY_PODS" ]; then end='FailureTarget Failed'; break; fi
+    JOB_COMPLETION_INDEX=$index sh -c "$(grep -o 'node lightcone .*' "$name")" > "$name.log" 2>&1 ||
+      end='FailureTarget Failed'
+  done
+  echo "$end" > "$name.end" ;;
+esac`;
+
+test('a round ends when its Job fails, and does not repeat the previous answer', async () => {
+  for (const name of ['bin', 'cluster']) mkdirSync(join(folder, name));
+  const files = {
+    'bin/kubectl': KUBECTL,
+    'bin/sleep': '#!/bin/sh',
+    'round.sh': /^```bash\n(.*?)^```/ms.exec(page)?.[1] ?? '',
+    'shards.yaml': job
+      .replace('completions: 8', 'completions: 2')
+      .replace('/8 ', '/2 ')
+      .replace(/--seeds \d+/, '--seeds 5 --cores 1'),
+    'merge.yaml': mergeJob,
+  };
+  for (const [name, content] of Object.entries(files)) {
+    writeFileSync(join(folder, name), content, { mode: 0o755 });
+  }
+  const PATH = `${join(folder, 'bin')}${delimiter}${process.env['PATH']}`;
+  expect(await said({ command: './round.sh', env: { PATH, HEALTHY_PODS: '2' } })).toEqual({
+    exit: 0,
+    out: expect.stringMatching(/All \d+ expectations are met\.\n$/),
+    error: '',
+  });
+  expect(await said({ command: './round.sh', env: { PATH, HEALTHY_PODS: '1' } })).toEqual({
+    exit: 1,
+    out: 'Shard 2 of 2 is missing.\n',
+    error: '',
   });
 });
 
