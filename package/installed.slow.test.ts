@@ -5,8 +5,10 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync }
 import { writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import manifest from '../package.json' with { type: 'json' };
 import { tool } from '../scripts/command.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
@@ -49,13 +51,19 @@ describe.concurrent.each([
     expect(files.filter((file) => !existsSync(join(here, file)))).toEqual([]);
   });
 
+  test('it gets the version of XState that the page was built with', () => {
+    const installed = readFileSync(join(home, 'node_modules/xstate/package.json'), 'utf8');
+    expect(JSON.parse(installed)).toMatchObject({ version: manifest.dependencies.xstate });
+  });
+
   test('its command runs a lesson, checks one, and judges a history', async () => {
     const made = await ended(command, ['run', 'store/counter', '--seed', '1', '--json']);
     expect(JSON.parse(made.out)).toMatchObject({ fingerprint });
     const checked = await ended(command, ['check', 'store/counter', '--seeds', '5']);
     expect(checked).toMatchObject({ exit: 0, error: '' });
     expect(checked.out).toMatch(/\nAll \d+ expectations are met\.\n$/);
-    const judged = await ended(command, ['judge', join(here, 'docs/stale-read.json')]);
+    const history = partOf('docs/install.md', /^npx lightcone judge (\S+)$/m);
+    const judged = await ended(command, ['judge', history], home);
     expect(judged).toMatchObject({ exit: 1, error: '' });
   });
 
@@ -68,6 +76,14 @@ describe.concurrent.each([
     const { status, headers } = await fetch(`${address}${script}`);
     expect([status, headers.get('content-type')]).toEqual([200, 'text/javascript; charset=utf-8']);
     expect((await fetch(`${address}package.json`)).status).toBe(404);
+
+    const { port } = new URL(address);
+    const args = ['serve', '--host', '127.0.0.1', '--port', port];
+    const second = spawn(process.execPath, [join(here, 'lightcone.js'), ...args]);
+    const warning = text(second.stderr);
+    expect(String(await once(second.stdout, 'data'))).toContain('http://127.0.0.1:');
+    second.kill('SIGINT');
+    expect(await warning).toContain(`belong to port ${port} `);
     server.kill('SIGINT');
     expect(await once(server, 'close')).toEqual([0, null]);
   });
@@ -122,6 +138,8 @@ async function install(way: string, source: string): Promise<void> {
   const home = join(folder, way);
   mkdirSync(home);
   writeFileSync(join(home, 'package.json'), '{}');
+  // The opt-in that docs/install.md gives for npm 12.
+  if (way === 'git') writeFileSync(join(home, '.npmrc'), 'allow-git=root\n');
   await done('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', source], home);
 }
 

@@ -27,6 +27,12 @@ test('the lock file has the version of the package', () => {
   expect([lock.version, lock.packages['']?.version]).toEqual([manifest.version, manifest.version]);
 });
 
+test('the instructions name the packed file of this version', () => {
+  const text = readFileSync(join(ROOT, 'docs/install.md'), 'utf8');
+  const names = new Set(text.match(/lightcone-[\d.]+tgz/g));
+  expect([...names]).toEqual([`lightcone-${manifest.version}.tgz`]);
+});
+
 function readJson(path: string): unknown {
   return JSON.parse(readFileSync(join(ROOT, path), 'utf8'));
 }
