@@ -22,8 +22,8 @@ lightcone check [ids…] [--variant v] [--seeds n] [--cores n] [--json] [--shard
     what its scenario expects: that it holds, breaks, or is violated in about the stated share of
     the runs. A claim is not exercised if its premise occurred in no run. The name of a
     family, raft, stands for all of its scenarios. Where a lesson has a table of a claim, it is made
-    too, with every choice in it. It works on every core that it may use, or on as many as --cores
-    says. With --shard 3/8 it does the third of eight shares of the runs, and prints what it found
+    too, with every choice in it. It starts as many workers as its CPU and memory limits allow, or
+    --cores. With --shard 3/8 it does the third of eight shares of the runs, and prints what it found
     for merge, or writes it to the file that --out names. For each safety claim it shows the
     model-checking result that is on record, or why there is none. It does not search: explore
     does.`,
@@ -74,9 +74,10 @@ lightcone merge [--json] files…
     one machine. *.json is understood in every shell; what is no shard is named and left out. A CI
     matrix and a Kubernetes Job are in docs/many-machines.md.`,
   serve: `
-lightcone serve [--port n]
-    The page, for this machine alone: prints its address, and serves it until Ctrl+C. It is at port
-    n (4173), or at the next one that is free.`,
+lightcone serve [--port n] [--host h]
+    Serves the page until Ctrl+C, and prints its address. It uses port n (4173), or the next free
+    one; a browser keeps saved answers and courses separately for each port. By default it listens
+    on 127.0.0.1 and ::1, so only this machine can connect. --host 0.0.0.0 lets others connect.`,
 };
 
 const EXITS = {
@@ -118,7 +119,9 @@ Exit status: 0, all is as it should be; 1, a check, a replay, a diff or a judge 
 (explore) a claim is violated, (shrink) the run violates nothing, or (grade) some of the files could
 not be read; 2, bad input, (run, replay) a run that was cut off or did not have what its
 interventions name, (explore) memory ran out or nothing was exercised, or (judge) histories of which
-nothing worse is known than that some could not be decided. merge exits as its command would have.`;
+nothing worse is known than that some could not be decided. merge exits as its command would have.
+Any command exits with 70 if Lightcone is not built, has an internal error, or cannot write its
+output.`;
 
 /** @typedef {keyof typeof ABOUT} Command */
 
