@@ -7,12 +7,14 @@ import { startAutomation } from './automation/automation.ts';
 import { startPageState } from './automation/page-state.ts';
 import { startFailures } from './failures/ours.ts';
 import { wait } from './page/loads.ts';
+import { startStorage } from './page/storage.ts';
 import { startPlaying } from './lab/playing.ts';
 import { startAsking } from './session/asking.ts';
 import { startAddress } from './session/address.ts';
 import { startTitle } from './session/title.ts';
 import { startTheme } from './controls/theme.ts';
 
+startStorage();
 startTheme();
 startPlaying();
 startAsking();

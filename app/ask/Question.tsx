@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { SURENESS } from '../../sim-core/teaching/answer.ts';
 import { Prose } from '../panels/story/Prose.tsx';
 import { stepOf } from '../session/next-lesson.ts';
+import { hasPredicted, notebook } from '../session/notebook.ts';
 import { showAtOnce } from '../session/asking.ts';
 import controls from '../style/controls.module.css';
 import styles from './ask.module.css';
@@ -17,6 +18,8 @@ export function Question({ asking, way }: Pick<AskedProps, 'asking' | 'way'>) {
   const choice = useStore(chosen, (state) => given?.choice ?? state.choice);
   const { text } = stepOf(whole.lesson.id);
   const isFirst = whole.lesson.variants[0]?.id === whole.variant.id;
+  const run = { ...whole.spec, lesson: whole.spec.scenario };
+  const isRepeat = useStore(notebook, (notes) => hasPredicted(notes, run));
   return (
     <section className={styles['question']} aria-labelledby={id}>
       {text !== '' && <p className={styles['words']}>{text}</p>}
@@ -45,17 +48,34 @@ export function Question({ asking, way }: Pick<AskedProps, 'asking' | 'way'>) {
           </label>
         ))}
       </fieldset>
-      {given ? <Waiting /> : way === 'large' ? <PlayOn /> : <Sure canPlay={choice !== null} />}
+      {given ? (
+        <Waiting />
+      ) : way === 'large' ? (
+        <PlayOn />
+      ) : (
+        <Sure canPlay={choice !== null} isRepeat={isRepeat} />
+      )}
     </section>
   );
 }
 
+interface SureProps {
+  readonly canPlay: boolean;
+  /** The user has answered this question before. */
+  readonly isRepeat: boolean;
+}
+
 /** Choosing how sure one is answers: two taps, and no third button. */
-function Sure({ canPlay }: { readonly canPlay: boolean }) {
+function Sure({ canPlay, isRepeat }: SureProps) {
   return (
     <div className={styles['sure']}>
       <p id="how-sure">
-        <strong>How sure are you?</strong> <span>Your answer plays the run on.</span>
+        <strong>How sure are you?</strong>{' '}
+        <span>
+          {isRepeat
+            ? 'You have answered before, and your first answer counts.'
+            : 'Your answer plays the run on.'}
+        </span>
       </p>
       <div role="group" aria-labelledby="how-sure" className={styles['levels']}>
         {SURENESS.map((sure) => (

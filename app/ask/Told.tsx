@@ -1,6 +1,7 @@
 /** What the visitor said, what happened, and the event that made the difference. */
 import { useState } from 'react';
 import { HoldsIcon } from '../controls/icons.tsx';
+import { AnswersNotice } from '../panels/notices/AnswersNotice.tsx';
 import { Prose } from '../panels/story/Prose.tsx';
 import type { Asking } from '../run/asking.ts';
 import type { OpenRun } from '../run/open-run.ts';
@@ -39,6 +40,13 @@ export function Told({ asking }: { readonly asking: Asking }) {
           <Prose text={answer.because} />
         </p>
       </div>
+      {given?.firstChoice !== undefined && (
+        <p className={styles['second']}>
+          <strong>Your first answer counts:</strong>{' '}
+          <Prose text={choices[given.firstChoice]?.text ?? `choice ${given.firstChoice + 1}`} />
+        </p>
+      )}
+      {said !== null && <AnswersNotice />}
       {next && isFirstRun(whole) && <Second next={next} />}
     </section>
   );

@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import type { ChallengeCard } from '../../sim-core/teaching/challenge.ts';
 import { linkOfChallenge } from '../../sim-core/teaching/pack.ts';
 import { HoldsIcon, ViolatedIcon } from '../controls/icons.tsx';
+import { AnswersNotice } from '../panels/notices/AnswersNotice.tsx';
 import { Prose } from '../panels/story/Prose.tsx';
 import { notebook } from '../session/notebook.ts';
 import controls from '../style/controls.module.css';
@@ -31,6 +32,8 @@ export function Outcome({ card, grading }: OutcomeProps) {
           <Prose text={grade.sentence} />
         </span>
       </p>
+      {!isFirst && <p>Your first answer counts. This one is not recorded.</p>}
+      <AnswersNotice />
       {grade.idea !== null && (
         <p className={styles['idea']}>
           <Prose text={grade.idea} />

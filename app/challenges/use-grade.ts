@@ -1,10 +1,9 @@
 /** An attempt is run and graded; what is solved is remembered on this device. */
 import { useRef, useState } from 'react';
-import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
 import type { Attempt, ChallengeCard } from '../../sim-core/teaching/challenge.ts';
 import { askGrade, type PendingAnswer } from '../session/client.ts';
 import { failToRun } from '../session/current.ts';
-import { note, notebook } from '../session/notebook.ts';
+import { noteAttempt, notebook } from '../session/notebook.ts';
 import type { Grade } from '../worker/messages.ts';
 import { answerTo } from './progress.ts';
 
@@ -43,21 +42,10 @@ export function useGrade({ id }: Pick<ChallengeCard, 'id'>): Grading {
       .then((answer) => {
         if (!answer.ok) return setState({ ...NOTHING, trouble: answer.error });
         setState({ ...NOTHING, grade: answer.value });
-        setIsFirst(remember(given, answer.value));
+        const { solved, points } = answer.value;
+        setIsFirst(noteAttempt(solved ? { ...given, points } : given));
       })
       .catch(failToRun);
   };
   return { ...state, isFirst, tryIt, showHint: () => setHints(hints + 1), clear };
-}
-
-/**
- * What was solved before stays so, unless it is solved better now.
- * @returns whether the attempt counts
- */
-function remember(given: ChallengeAnswer, { solved, points }: Grade): boolean {
-  const before = answerTo(notebook.getState(), given.challenge);
-  if (before && given.challenge.startsWith('predict/')) return false;
-  const best = before?.points ?? 0;
-  if (!before || (solved ? points > best : best === 0)) note(solved ? { ...given, points } : given);
-  return true;
 }

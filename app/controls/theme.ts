@@ -1,7 +1,7 @@
 /** Dark or light: as the system says, unless the visitor chose; a choice is kept. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { keep, kept } from '../page/kept.ts';
+import { StoredValue } from '../page/storage.ts';
 
 export type ColourTheme = 'light' | 'dark';
 
@@ -13,7 +13,12 @@ export interface ThemeState {
   readonly fixed: ColourTheme | null;
 }
 
-const KEY = 'lightcone.theme';
+const storedTheme = new StoredValue<ColourTheme | null>({
+  key: 'lightcone.theme',
+  empty: () => null,
+  parse: (text) => themeIn(text) ?? undefined,
+  serialise: (chosen) => chosen ?? '',
+});
 
 export const theme = createStore<ThemeState>(() => ({
   system: 'light',
@@ -23,11 +28,6 @@ export const theme = createStore<ThemeState>(() => ({
 
 function shownTheme({ system, chosen, fixed }: ThemeState): ColourTheme {
   return fixed ?? chosen ?? system;
-}
-
-/** The other one than is shown. */
-function switched(state: ThemeState): Partial<ThemeState> {
-  return { chosen: shownTheme(state) === 'dark' ? 'light' : 'dark' };
 }
 
 /** As the link of an embedded run says; anywhere else the visitor alone chooses. */
@@ -45,14 +45,14 @@ export function startTheme(): void {
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const system = (): ColourTheme => (dark.matches ? 'dark' : 'light');
   theme.subscribe(show);
-  theme.setState({ system: system(), chosen: themeIn(kept(KEY)) });
+  theme.setState({ system: system(), chosen: storedTheme.getState() });
+  storedTheme.subscribe((chosen) => theme.setState({ chosen }));
   dark.addEventListener('change', () => theme.setState({ system: system() }));
 }
 
 export function switchTheme(): void {
-  theme.setState(switched);
-  const { chosen } = theme.getState();
-  if (chosen) keep(KEY, chosen);
+  const other = shownTheme(theme.getState()) === 'dark' ? 'light' : 'dark';
+  storedTheme.update(() => other);
 }
 
 function show(state: ThemeState): void {

@@ -10,6 +10,10 @@ export function save(name: string, content: Blob | string): void {
   URL.revokeObjectURL(url);
 }
 
+export function saveJson(name: string, text: string): void {
+  save(name, new Blob([text], { type: 'application/json' }));
+}
+
 /** A name that any system takes: `store-put-versus-update-both-put-7.txt`. */
 export function fileName(words: readonly (string | number)[], ending: string): string {
   const name = words

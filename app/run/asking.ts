@@ -26,6 +26,8 @@ export interface GivenChoice {
   /** From 0; null: a whole room has voted, and not on this device. */
   readonly choice: number | null;
   readonly sure: Sureness;
+  /** The stored choice, if the user had answered this question before. That one counts. */
+  readonly firstChoice?: number;
 }
 
 /** The same run as far as it had come before this event. */

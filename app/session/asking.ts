@@ -5,7 +5,7 @@ import type { Asking, GivenChoice } from '../run/asking.ts';
 import type { OpenRun } from '../run/open-run.ts';
 import { arriveByLink } from './arrive.ts';
 import { current } from './current.ts';
-import { note } from './notebook.ts';
+import { noteOften, notePrediction } from './notebook.ts';
 import { player, START, type Player } from './player.ts';
 
 /** Where a visitor stands in a run that is asked about: at its beginning, which plays. */
@@ -30,7 +30,9 @@ export function predict(given: GivenChoice, still: boolean): void {
   const { whole, question } = asking;
   const { scenario: lesson, variant, seed, parameters } = whole.spec;
   const { choice, sure } = given;
-  if (choice !== null) note({ lesson, variant, seed, parameters, choice, sure });
+  const earlier =
+    choice === null ? null : notePrediction({ lesson, variant, seed, parameters, choice, sure });
+  const recorded = earlier ? { ...given, firstChoice: earlier.choice } : given;
   const until = whole.trace.at(question.answer.shows);
   const at = whole.trace.at(question.stop);
   const moves = still || until <= at ? { at: until } : { at, playing: true, pauseAt: until };
@@ -38,7 +40,7 @@ export function predict(given: GivenChoice, still: boolean): void {
   player.setState(({ view, axis }) => {
     return { ...START, view: view && stretchTold(asking, view, axis), axis, ...moves };
   });
-  current.setState({ run: unjudged(whole), asking: { ...asking, given } });
+  current.setState({ run: unjudged(whole), asking: { ...asking, given: recorded } });
   tellWhenSeen();
 }
 
@@ -53,7 +55,7 @@ export function guessOften(often: number): void {
   const { choice = null, sure = 'guess' } = asking?.given ?? {};
   if (!asking || choice === null) return;
   const { scenario: lesson, variant, seed, parameters } = asking.whole.spec;
-  note({ lesson, variant, seed, parameters, choice, sure, often });
+  noteOften({ lesson, variant, seed, parameters, choice, sure }, often);
 }
 
 /** All of the run at once, and of those that are opened after it. */

@@ -8,7 +8,7 @@ import { parseLink } from '../../sim-core/run/link.ts';
 import type { Hidden, Pack, Step } from '../../sim-core/teaching/pack.ts';
 import { linkOfChallenge, linkOfStep } from '../../sim-core/teaching/pack.ts';
 import { nearestStep, type WhichRun } from '../../sim-core/teaching/step-meant.ts';
-import { keep, kept } from '../page/kept.ts';
+import { StoredValue } from '../page/storage.ts';
 import { hasRecipe } from '../run/open-run.ts';
 import type { ShownRun } from '../worker/messages.ts';
 import { current } from './current.ts';
@@ -30,21 +30,44 @@ export interface Course {
   readonly stops: readonly Stop[];
 }
 
-const KEY = 'lightcone.course';
+/** The course that was entered last, in any tab. A new tab starts in it. */
+const lastCourse = new StoredValue<Course | null>({
+  key: 'lightcone.course',
+  empty: () => null,
+  parse: parseCourse,
+  serialise: (open) => JSON.stringify(open),
+  merge: (base, mine, theirs) => mine ?? (theirs?.id === base?.id ? null : theirs),
+});
 
-/** Null: the visitor looks around without one. */
+/** This tab's course. Null: the visitor looks around without one. */
 export const course = createStore<{ readonly open: Course | null }>(() => ({
-  open: read(kept(KEY)),
+  open: lastCourse.getState(),
 }));
+
+/** The id of the course that this tab entered itself. Two tabs can be in different courses. */
+let enteredId: string | null = null;
+
+lastCourse.subscribe((last, before) => {
+  if ((last ?? before)?.id === enteredId) enteredId = last?.id ?? null;
+  else if (enteredId !== null) return;
+  course.setState({ open: last });
+});
 
 export function enterCourse(pack: Pack): void {
   const { id, title, steps } = pack;
   const stops = steps.flatMap((step, place) => stopOf(step, placeInCourse(id, place)) ?? []);
-  write({ id, title, stops });
+  const open = { id, title, stops };
+  lastCourse.update(() => open);
+  enteredId = id;
+  course.setState({ open });
 }
 
-export function leaveCourse(): void {
-  write(null);
+/** Leaves a course, by default this tab's. Another course that another tab entered stays stored. */
+export function leaveCourse(id = course.getState().open?.id): void {
+  lastCourse.update((last) => (last?.id === id ? null : last));
+  if (course.getState().open?.id !== id) return;
+  enteredId = null;
+  course.setState({ open: null });
 }
 
 export interface InCourse {
@@ -142,21 +165,12 @@ function stopOf(step: Step, href: string): Stop | null {
   return { title: card.title, href: linkOfStep(step), lesson: card.id, hide, text };
 }
 
-function write(open: Course | null): void {
-  course.setState({ open });
-  keep(KEY, JSON.stringify(open));
-}
-
-/** What an older page, or a hand, has left there may be anything. */
-function read(text: string | null): Course | null {
-  try {
-    const found = JSON.parse(text ?? 'null') as Partial<Course> | null;
-    const { id, title, stops } = found ?? {};
-    if (typeof id !== 'string' || typeof title !== 'string' || !Array.isArray(stops)) return null;
-    return stops.every(isStop) ? { id, title, stops } : null;
-  } catch {
-    return null;
-  }
+function parseCourse(text: string): Course | null | undefined {
+  const found = JSON.parse(text) as Partial<Course> | null;
+  if (found === null) return null;
+  const { id, title, stops } = found;
+  if (typeof id !== 'string' || typeof title !== 'string') return undefined;
+  return Array.isArray(stops) && stops.every(isStop) ? { id, title, stops } : undefined;
 }
 
 function isStop(one: unknown): one is Stop {

@@ -1,28 +1,110 @@
-/** What the visitor has answered so far. It is kept on this device, and nowhere else. */
-import { createStore } from 'zustand/vanilla';
-import { canonical } from '../../sim-core/base/json.ts';
-import type { GivenAnswer } from '../../sim-core/teaching/answer.ts';
-import { keep, kept } from '../page/kept.ts';
+/** The user's answers and name, in browser storage. The first prediction of a question counts. */
+import { fieldsOf, isObject, type Fields } from '../../sim-core/base/fields.ts';
+import { canonical, type Json } from '../../sim-core/base/json.ts';
+import type { ChallengeAnswer, GivenAnswer, LessonAnswer } from '../../sim-core/teaching/answer.ts';
+import { mergeLists, mergeText } from '../page/merge.ts';
+import { StoredValue } from '../page/storage.ts';
 
 export interface Notebook {
   /** One for each thing that was asked, the newest last. */
   readonly answers: readonly GivenAnswer[];
+  /** Stored answers that this version cannot read. They are written back unchanged. */
+  readonly unreadable: readonly unknown[];
+  /** The stored object's other fields, which a newer version may have added. */
+  readonly otherFields: Fields;
 }
 
-const KEY = 'lightcone.answers';
-const EMPTY: Notebook = { answers: [] };
+/** The fields that identify the run that a lesson's question is about. */
+type LessonRun = Pick<LessonAnswer, 'lesson' | 'variant' | 'seed' | 'parameters'>;
 
-export const notebook = createStore<Notebook>(() => read(kept(KEY)));
+export const notebook = new StoredValue<Notebook>({
+  key: 'lightcone.answers',
+  empty: () => ({ answers: [], unreadable: [], otherFields: {} }),
+  parse: parseNotebook,
+  serialise: ({ answers, unreadable, otherFields }) => {
+    return JSON.stringify({ ...otherFields, answers: [...unreadable, ...answers] });
+  },
+  merge: (base, mine, theirs) => {
+    return { ...theirs, answers: mergeAnswers(base.answers, mine.answers, theirs.answers) };
+  },
+});
 
-/** In place of what was answered to the same before. */
+export const studentName = new StoredValue<string>({
+  key: 'lightcone.name',
+  empty: () => '',
+  parse: (text) => text,
+  serialise: (name) => name,
+});
+
+/** Replaces the answer to the same question. For answers that may be revised. */
 export function note(answer: GivenAnswer): void {
-  const others = notebook.getState().answers.filter((one) => toWhat(one) !== toWhat(answer));
-  write({ answers: [...others, answer] });
+  updateAnswers((answers) => withAnswer(answers, answer));
 }
 
-/** @param isMeant left out: everything */
-export function forget(isMeant: (answer: GivenAnswer) => boolean = () => true): void {
-  write({ answers: notebook.getState().answers.filter((answer) => !isMeant(answer)) });
+/** Stores an answer only if its question has none. Returns the earlier answer, or null. */
+export function notePrediction<Answer extends GivenAnswer>(answer: Answer): Answer | null {
+  let earlier: Answer | null = null;
+  updateAnswers((answers) => {
+    earlier = findAnswer(answers, answer);
+    return earlier ? answers : [...answers, answer];
+  });
+  return earlier;
+}
+
+/** Adds the guess of how often to a lesson's prediction, unless that has one. */
+export function noteOften(answer: LessonAnswer, often: number): void {
+  updateAnswers((answers) => {
+    const first = findAnswer(answers, answer) ?? answer;
+    return first.often === undefined ? withAnswer(answers, { ...first, often }) : answers;
+  });
+}
+
+/**
+ * Stores a graded attempt. A prediction counts once; other challenges store the best attempt.
+ * @returns whether the attempt counts
+ */
+export function noteAttempt(attempt: ChallengeAnswer): boolean {
+  if (isPrediction(attempt)) return notePrediction(attempt) === null;
+  updateAnswers((answers) => {
+    const earlier = findAnswer(answers, attempt);
+    const isBetter = earlier?.points === undefined || (attempt.points ?? 0) > earlier.points;
+    return isBetter ? withAnswer(answers, attempt) : answers;
+  });
+  return true;
+}
+
+/** Stores the edit of a free-text answer from `before` to `after`. A blank text is no answer. */
+export function noteText(question: string, before: string, after: string): void {
+  updateAnswers((answers) => {
+    const stored = findAnswer(answers, { question, text: before });
+    const text = stored ? mergeText(before, after, stored.text) : after;
+    if (text.trim() === '') return answers.filter((answer) => answer !== stored);
+    return withAnswer(answers, { question, text });
+  });
+}
+
+export function updateAnswers(
+  change: (answers: readonly GivenAnswer[]) => readonly GivenAnswer[],
+): void {
+  notebook.update((stored) => {
+    const answers = change(stored.answers);
+    return answers === stored.answers ? stored : { ...stored, answers };
+  });
+}
+
+/** Finds the answer to the same question as `like`. */
+export function findAnswer<Answer extends GivenAnswer>(
+  answers: readonly GivenAnswer[],
+  like: Answer,
+): Answer | null {
+  const key = questionKey(like);
+  // Answers with the same key are of the same kind.
+  return (answers.find((answer) => questionKey(answer) === key) as Answer | undefined) ?? null;
+}
+
+export function hasPredicted({ answers }: Notebook, run: LessonRun): boolean {
+  const key = questionKey(run);
+  return answers.some((answer) => questionKey(answer) === key);
 }
 
 /** Whether a lesson's question was answered: then its end is no secret any more. */
@@ -30,13 +112,42 @@ export function hasPlayed({ answers }: Notebook, lesson: string): boolean {
   return answers.some((answer) => 'lesson' in answer && answer.lesson === lesson);
 }
 
-function write(next: Notebook): void {
-  notebook.setState(next);
-  keep(KEY, JSON.stringify(next));
+export function isPrediction({ challenge }: ChallengeAnswer): boolean {
+  return challenge.startsWith('predict/');
 }
 
-/** The run, the challenge, or the question that was answered: a course may ask of several runs. */
-function toWhat(answer: GivenAnswer): string {
+export function mergeAnswers(
+  base: readonly GivenAnswer[],
+  mine: readonly GivenAnswer[],
+  theirs: readonly GivenAnswer[],
+): readonly GivenAnswer[] {
+  return mergeLists<GivenAnswer>(base, mine, theirs, {
+    keyOf: questionKey,
+    resolve: resolveConflict,
+  });
+}
+
+/** The stored prediction stays, the better attempt wins, and free texts are combined. */
+function resolveConflict(
+  base: GivenAnswer | undefined,
+  mine: GivenAnswer,
+  theirs: GivenAnswer,
+): GivenAnswer {
+  if ('challenge' in mine && 'challenge' in theirs) {
+    return !isPrediction(mine) && (mine.points ?? 0) > (theirs.points ?? 0) ? mine : theirs;
+  }
+  if (!('question' in mine && 'question' in theirs) || theirs.choice !== undefined) return theirs;
+  const before = base && 'question' in base ? base.text : undefined;
+  return { ...theirs, text: mergeText(before ?? '', mine.text ?? '', theirs.text ?? '') };
+}
+
+function withAnswer(answers: readonly GivenAnswer[], answer: GivenAnswer): readonly GivenAnswer[] {
+  const key = questionKey(answer);
+  return [...answers.filter((other) => questionKey(other) !== key), answer];
+}
+
+/** Identifies the run, challenge or question that was answered. */
+function questionKey(answer: GivenAnswer | LessonRun): string {
   if ('lesson' in answer) {
     const { lesson, variant, seed, parameters } = answer;
     return canonical({ lesson, variant, seed, parameters });
@@ -44,20 +155,22 @@ function toWhat(answer: GivenAnswer): string {
   return 'challenge' in answer ? answer.challenge : `own ${answer.question}`;
 }
 
-/** What an older page, or a hand, has left there may be anything. */
-function read(text: string | null): Notebook {
-  try {
-    const found = JSON.parse(text ?? 'null') as Partial<Notebook> | null;
-    const answers = Array.isArray(found?.answers) ? found.answers : [];
-    return { answers: answers.filter(isAnswer) };
-  } catch {
-    return EMPTY;
-  }
+function parseNotebook(text: string): Notebook | undefined {
+  const { answers, ...otherFields } = fieldsOf(JSON.parse(text) as Json);
+  if (!Array.isArray(answers)) return undefined;
+  const items: readonly unknown[] = answers;
+  const unreadable = items.filter((item) => !isAnswer(item));
+  return { answers: items.filter(isAnswer), unreadable, otherFields };
 }
 
-function isAnswer(one: unknown): one is GivenAnswer {
-  if (typeof one !== 'object' || one === null) return false;
-  return ['lesson', 'challenge', 'question'].some((field) => {
-    return typeof (one as Record<string, unknown>)[field] === 'string';
-  });
+function isAnswer(item: unknown): item is GivenAnswer {
+  const fields = fieldsOf(item as Json);
+  const has = (name: string, type: string) => typeof fields[name] === type;
+  if ('lesson' in fields) {
+    const hasTexts = ['lesson', 'variant', 'sure'].every((name) => has(name, 'string'));
+    const hasNumbers = has('seed', 'number') && has('choice', 'number');
+    return hasTexts && hasNumbers && isObject(fields['parameters']);
+  }
+  if ('challenge' in fields) return has('challenge', 'string');
+  return has('question', 'string') && (has('text', 'string') || has('text', 'undefined'));
 }

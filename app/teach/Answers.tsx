@@ -1,17 +1,23 @@
 /** What a student handed in, opened in the page: each answer, and the run that it is about. */
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
 import { CARDS } from '../../scenarios/cards.ts';
 import { count } from '../../sim-core/base/numbers-in-words.ts';
 import { writeLink } from '../../sim-core/run/link.ts';
 import type { GivenAnswer } from '../../sim-core/teaching/answer.ts';
 import { readAnswersInLink } from '../../sim-core/teaching/read-answers.ts';
 import { Said as Quoting } from '../controls/Said.tsx';
+import { findAnswer, note, notebook } from '../session/notebook.ts';
 import { Courses } from './Courses.tsx';
 import { wayOf } from './progress.ts';
+import { hasConflict } from './restore-answers.ts';
+import { Restore } from './Restore.tsx';
+import controls from '../style/controls.module.css';
 import styles from './teach.module.css';
 
 export function Answers({ packed }: { readonly packed: string }) {
   const read = useMemo(() => readAnswersInLink(packed), [packed]);
+  const [isRestored, setIsRestored] = useState(false);
   if (!read.ok) return <Courses trouble={read.error} />;
   const { name, answers } = read.value.handed;
   return (
@@ -26,16 +32,38 @@ export function Answers({ packed }: { readonly packed: string }) {
           <Quoting text={read.value.notices.join(' ')} />
         </p>
       )}
+      {answers.length > 0 && <Restore handed={read.value.handed} onChange={setIsRestored} />}
       <ol className={styles['steps']}>
         {answers.map((answer, place) => (
           <li key={place}>
             <span className={styles['sign']}>{place + 1}</span>
             <div>
               <Said answer={answer} />
+              {isRestored && <Conflict answer={answer} />}
             </div>
           </li>
         ))}
       </ol>
+    </>
+  );
+}
+
+/** Marks an answer that was not restored. A free text is no prediction, so it may replace one. */
+function Conflict({ answer }: { readonly answer: GivenAnswer }) {
+  const { answers } = useStore(notebook);
+  if (!hasConflict(answers, answer)) return null;
+  const isText = 'question' in answer && answer.choice === undefined;
+  return (
+    <>
+      <p className={styles['soft']}>Not restored: this browser has another answer.</p>
+      {isText && (
+        <>
+          <p className={styles['own']}>{findAnswer(answers, answer)?.text}</p>
+          <button type="button" className={controls['button']} onClick={() => note(answer)}>
+            Replace it with the file’s text
+          </button>
+        </>
+      )}
     </>
   );
 }

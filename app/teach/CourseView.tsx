@@ -5,11 +5,12 @@ import type { Pack, Step } from '../../sim-core/teaching/pack.ts';
 import { Said } from '../controls/Said.tsx';
 import { course, enterCourse, leaveCourse } from '../session/course.ts';
 import { notebook } from '../session/notebook.ts';
-import { change, draftOf } from './draft.ts';
+import { draftOf, switchDraft } from './draft.ts';
 import { goTo } from './scrolling.ts';
 import { HandIn } from './HandIn.tsx';
 import { OwnQuestion } from './OwnQuestion.tsx';
 import { packs } from './packs.ts';
+import { PacksNotice } from './PacksNotice.tsx';
 import { askingSteps, isAnswered, wayOf } from './progress.ts';
 import controls from '../style/controls.module.css';
 import styles from './teach.module.css';
@@ -29,6 +30,7 @@ export function CourseView({ pack, step }: CourseViewProps) {
   const next = asking.find((one) => !isAnswered(one, pack, answers));
   return (
     <>
+      <PacksNotice />
       <Ignored pack={pack} />
       <h1>{pack.title}</h1>
       {pack.text && <p className={styles['own']}>{pack.text}</p>}
@@ -59,11 +61,11 @@ export function CourseView({ pack, step }: CourseViewProps) {
 
 /** What a later version, or a hand, has written into the pack, and this page cannot show. */
 function Ignored({ pack }: { readonly pack: Pack }) {
-  const { opened, notices } = useStore(packs);
-  if (notices.length === 0 || opened[0] !== pack) return null;
+  const { ignored } = useStore(packs);
+  if (ignored?.id !== pack.id || ignored.notices.length === 0) return null;
   return (
     <p role="status" className={styles['notice']}>
-      <Said text={notices.join(' ')} />
+      <Said text={ignored.notices.join(' ')} />
     </p>
   );
 }
@@ -163,7 +165,7 @@ function Ways({ pack }: { readonly pack: Pack }) {
   const isMine = pack.solutions !== undefined;
   const copy = () => {
     const title = `${pack.title} (copy)`;
-    change(() => (isMine ? draftOf(pack, pack.id) : draftOf({ ...pack, title })));
+    switchDraft(isMine ? draftOf(pack, pack.id) : draftOf({ ...pack, title }));
     goTo('#/teach?make');
   };
   return (

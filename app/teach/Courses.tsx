@@ -1,12 +1,13 @@
 /** The courses that there are: two that come with Lightcone, and those that were opened here. */
-import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { COURSES } from '../../scenarios/courses/all.ts';
 import { count } from '../../sim-core/base/numbers-in-words.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
+import { course, leaveCourse } from '../session/course.ts';
 import { notebook } from '../session/notebook.ts';
 import { HandIn } from './HandIn.tsx';
-import { leaveLostCourse, packs, removePack, undoRemoval } from './packs.ts';
+import { findPack, packs, removePack, undoRemoval } from './packs.ts';
+import { PacksNotice } from './PacksNotice.tsx';
 import { askingSteps, isAnswered } from './progress.ts';
 import { Trouble } from './Trouble.tsx';
 import controls from '../style/controls.module.css';
@@ -18,10 +19,11 @@ export interface CoursesProps {
 
 export function Courses({ trouble }: CoursesProps) {
   const { opened } = useStore(packs);
-  useEffect(leaveLostCourse, []);
   return (
     <>
       {trouble !== null && <Trouble sentence={trouble} />}
+      <PacksNotice />
+      <MissingCourse />
       <h1>Courses</h1>
       <p className={styles['lead']}>
         Lessons in an order that makes sense, with questions before the answers. Take one by
@@ -57,6 +59,21 @@ export function Courses({ trouble }: CoursesProps) {
   );
 }
 
+/** An open course whose pack is missing has no page of its own, so it is left from here. */
+function MissingCourse() {
+  const { open } = useStore(course);
+  const { opened } = useStore(packs);
+  if (!open || findPack(open.id, opened)) return null;
+  return (
+    <p role="status" className={styles['notice']}>
+      {`You are in the course “${open.title}”, but this browser does not have its file.`}{' '}
+      <button type="button" className={controls['button']} onClick={() => leaveCourse()}>
+        Leave the course
+      </button>
+    </p>
+  );
+}
+
 function CourseCard({ pack }: { readonly pack: Pack }) {
   const { answers } = useStore(notebook);
   const steps = askingSteps(pack);
@@ -84,7 +101,7 @@ function CourseCard({ pack }: { readonly pack: Pack }) {
 }
 
 function Removed() {
-  const isFresh = useStore(packs, ({ before }) => before !== null);
+  const isFresh = useStore(packs, ({ removal }) => removal !== null);
   return (
     <p role="status" className={styles['undo']}>
       {isFresh && (

@@ -3,17 +3,12 @@ import { useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand';
 import { count } from '../../sim-core/base/numbers-in-words.ts';
 import type { GivenAnswer } from '../../sim-core/teaching/answer.ts';
-import {
-  linkOfAnswers,
-  LONGEST_NAME,
-  writeAnswers,
-  type HandedIn,
-} from '../../sim-core/teaching/handed-in.ts';
+import { linkOfAnswers, LONGEST_NAME, type HandedIn } from '../../sim-core/teaching/handed-in.ts';
 import { LONGEST_PACKED } from '../../sim-core/teaching/in-link.ts';
 import type { Pack } from '../../sim-core/teaching/pack.ts';
-import { keep, kept } from '../page/kept.ts';
-import { fileName, save } from '../page/save.ts';
-import { forget, note, notebook } from '../session/notebook.ts';
+import { currentTime, saveAnswers, toHandIn } from '../panels/notices/save-answers.ts';
+import { StorageNotice } from '../panels/notices/StorageNotice.tsx';
+import { mergeAnswers, notebook, studentName, updateAnswers } from '../session/notebook.ts';
 import { Copied } from '../share/Copied.tsx';
 import { answersIn } from './progress.ts';
 import controls from '../style/controls.module.css';
@@ -24,27 +19,35 @@ export interface HandInProps {
   readonly pack: Pack | null;
 }
 
-const NAME = 'lightcone.name';
-
 export function HandIn({ pack }: HandInProps) {
-  const { answers } = useStore(notebook);
-  const [name, setName] = useState(() => kept(NAME) ?? '');
+  const { answers, unreadable } = useStore(notebook);
+  const name = useStore(studentName);
+  const isSaved = useStore(notebook.status, ({ problem }) => problem === null);
+  const isNameSaved = useStore(studentName.status, ({ problem }) => problem === null);
   const id = useId();
   const mine = pack ? answersIn(pack, answers) : answers;
-  const rename = (next: string) => {
-    setName(next);
-    keep(NAME, next);
-  };
+  const where = isSaved && isNameSaved ? ', kept on this device and nowhere else' : '';
   return (
     <section aria-labelledby={`${id}-title`} className={styles['hand-in']}>
       <h2 id={`${id}-title`}>Hand in</h2>
+      <StorageNotice stored={notebook} subject="Your answers" />
+      {isSaved && <StorageNotice stored={studentName} subject="Your name" />}
+      {unreadable.length > 0 && (
+        <p className={styles['notice']}>
+          {`This Lightcone cannot read ${count(unreadable.length, 'stored answer')}. ` +
+            'The data has not been deleted, but it is not handed in.'}
+        </p>
+      )}
       {mine.length === 0 ? (
-        <p className={styles['soft']}>What you answer is kept on this device, and nowhere else.</p>
+        <p className={styles['soft']}>
+          You have no answers here yet. To continue from a file that you saved, drop it onto this
+          page.
+        </p>
       ) : (
         <>
           <p className={styles['soft']}>
-            {count(mine.length, 'answer')}, kept on this device and nowhere else. You hand in a file
-            or a link yourself.
+            {`${count(mine.length, 'answer')}${where}. You hand in a file or a link yourself. ` +
+              'Browsers can clear their storage, so save a file: it also restores your answers.'}
           </p>
           <label htmlFor={id}>Your name or number, if your teacher wants one</label>
           <input
@@ -53,37 +56,23 @@ export function HandIn({ pack }: HandInProps) {
             maxLength={LONGEST_NAME}
             autoComplete="off"
             value={name}
-            onChange={({ target }) => rename(target.value)}
+            onChange={({ target }) => studentName.update(() => target.value)}
           />
-          <WaysToHandIn handed={handedIn(name, pack, mine)} />
+          <WaysToHandIn handed={toHandIn(name, mine, pack?.id)} />
         </>
       )}
-      <Forget answers={answers} name={name} rename={rename} />
+      <Forget answers={answers} />
     </section>
   );
 }
 
-function handedIn(name: string, pack: Pack | null, answers: readonly GivenAnswer[]): HandedIn {
-  const typed = name.trim();
-  return {
-    ...(typed === '' ? {} : { name: typed }),
-    ...(pack ? { pack: pack.id } : {}),
-    answers,
-  };
-}
-
 function WaysToHandIn({ handed }: { readonly handed: HandedIn }) {
-  const [saved, setSaved] = useState(now);
-  useEffect(() => notebook.subscribe(() => setSaved(now())), []);
+  const [saved, setSaved] = useState(currentTime);
+  useEffect(() => notebook.subscribe(() => setSaved(currentTime())), []);
   const link = linkOfAnswers({ ...handed, saved });
-  const download = () => {
-    const text = writeAnswers({ ...handed, saved: now() });
-    const name = fileName([handed.name ?? 'answers'], 'json');
-    save(name, new Blob([text], { type: 'application/json' }));
-  };
   return (
     <>
-      <button type="button" className={controls['primary']} onClick={download}>
+      <button type="button" className={controls['primary']} onClick={() => saveAnswers(handed)}>
         Save as a file
       </button>
       {link.length <= LONGEST_PACKED ? (
@@ -99,29 +88,21 @@ function WaysToHandIn({ handed }: { readonly handed: HandedIn }) {
   );
 }
 
-function now(): string {
-  return `${new Date().toISOString().slice(0, 19)}Z`;
-}
-
-interface ForgetProps {
-  readonly answers: readonly GivenAnswer[];
-  readonly name: string;
-  rename(next: string): void;
-}
-
 const NOTHING = { answers: [] as readonly GivenAnswer[], name: '' };
 
 /** For a device that others use too. */
-function Forget({ answers, name, rename }: ForgetProps) {
+function Forget({ answers }: { readonly answers: readonly GivenAnswer[] }) {
   const [forgotten, setForgotten] = useState(NOTHING);
   const forgetAll = () => {
-    setForgotten({ answers, name });
-    forget();
-    rename('');
+    notebook.sync();
+    studentName.sync();
+    setForgotten({ answers: notebook.getState().answers, name: studentName.getState() });
+    updateAnswers(() => []);
+    studentName.update(() => '');
   };
   const undo = () => {
-    for (const answer of forgotten.answers) note(answer);
-    rename(forgotten.name);
+    updateAnswers((stored) => mergeAnswers([], stored, forgotten.answers));
+    studentName.update((stored) => stored || forgotten.name);
     setForgotten(NOTHING);
   };
   return (

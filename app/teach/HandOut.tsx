@@ -4,7 +4,7 @@ import type { Result } from '../../sim-core/base/result.ts';
 import { LONGEST_PACKED, packText } from '../../sim-core/teaching/in-link.ts';
 import { writePack, writePackForLink, type Pack } from '../../sim-core/teaching/pack.ts';
 import { readPack, type ReadPack } from '../../sim-core/teaching/read-pack.ts';
-import { fileName, save } from '../page/save.ts';
+import { fileName, saveJson } from '../page/save.ts';
 import { Copied } from '../share/Copied.tsx';
 import { packOf, type Draft } from './draft.ts';
 import { keepPack } from './packs.ts';
@@ -92,8 +92,4 @@ function Files({ pack }: { readonly pack: Pack }) {
       </p>
     </>
   );
-}
-
-function saveJson(name: string, text: string): void {
-  save(name, new Blob([text], { type: 'application/json' }));
 }

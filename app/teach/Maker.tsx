@@ -1,18 +1,34 @@
 /** A course in the making: its title, its steps in order, and the ways to hand it out. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
+import { count } from '../../sim-core/base/numbers-in-words.ts';
 import { LONGEST } from '../../sim-core/teaching/pack.ts';
+import { SaveButton, StorageNotice } from '../panels/notices/StorageNotice.tsx';
 import { AddStep } from './AddStep.tsx';
-import { change, emptyDraft, making, undoChange, type Draft } from './draft.ts';
+import {
+  canUndo,
+  change,
+  deleteEarlierDraft,
+  draftEdits,
+  drafts,
+  emptyDraft,
+  switchDraft,
+  undoChange,
+  type Draft,
+} from './draft.ts';
 import { HandOut } from './HandOut.tsx';
+import { isBlank } from './merge-drafts.ts';
 import { Rows } from './Rows.tsx';
+import { completeDraft, savePack } from './save-course.ts';
 import controls from '../style/controls.module.css';
 import styles from './teach.module.css';
 
 export function Maker() {
-  const { draft, before } = useStore(making);
+  const { draft, earlier } = useStore(drafts);
+  const edits = useStore(draftEdits);
+  const { problem } = useStore(drafts.status);
   const [said, say] = useState('');
-  const isEmpty = draft.rows.length === 0 && draft.title === '';
+  const isEmpty = isBlank(draft);
   return (
     <>
       <h1>Make a course</h1>
@@ -20,7 +36,7 @@ export function Maker() {
         <button
           type="button"
           className={controls['button']}
-          disabled={before.length === 0}
+          disabled={!canUndo(edits, draft)}
           onClick={undoChange}
         >
           Undo
@@ -33,8 +49,20 @@ export function Maker() {
         >
           Start anew
         </button>
-        <span className={styles['soft']}>What you do here is kept on this device.</span>
+        {!isEmpty && problem === null && (
+          <span className={styles['soft']}>What you do here is kept on this device.</span>
+        )}
       </p>
+      <div className={styles['pinned']}>
+        <StorageNotice stored={drafts} subject="Your draft">
+          {!isEmpty && (
+            <SaveButton onClick={() => savePack(completeDraft(draft))}>
+              Save draft as a file
+            </SaveButton>
+          )}
+        </StorageNotice>
+      </div>
+      {earlier.length > 0 && <EarlierDrafts earlier={earlier} />}
       <About draft={draft} />
       <h2>Steps</h2>
       <p role="status" className={controls['hidden']}>
@@ -47,6 +75,31 @@ export function Maker() {
       <AddStep />
       <HandOut draft={draft} />
     </>
+  );
+}
+
+function EarlierDrafts({ earlier }: { readonly earlier: readonly Draft[] }) {
+  return (
+    <ul aria-label="Earlier drafts" className={styles['earlier']}>
+      {earlier.map((draft, index) => {
+        const title = draft.title || 'Untitled course';
+        return (
+          <li key={index} className={styles['ways']}>
+            <span>{`Earlier draft: “${title}”, ${count(draft.rows.length, 'step')}`}</span>
+            <button type="button" className={controls['link']} onClick={() => switchDraft(draft)}>
+              Open<span className={controls['hidden']}> {title}</span>
+            </button>
+            <button
+              type="button"
+              className={controls['link']}
+              onClick={() => deleteEarlierDraft(draft)}
+            >
+              Delete<span className={controls['hidden']}> {title}</span>
+            </button>
+          </li>
+        );
+      })}
+    </ul>
   );
 }
 

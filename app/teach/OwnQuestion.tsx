@@ -1,10 +1,11 @@
 /** A question of the teacher's own: answered here, and kept at once. */
-import { useId } from 'react';
-import { useStore } from 'zustand';
+import { useId, useState, type KeyboardEvent } from 'react';
+import { createStore, useStore } from 'zustand';
 import type { OwnAnswer } from '../../sim-core/teaching/answer.ts';
 import { LONGEST_ANSWER } from '../../sim-core/teaching/handed-in.ts';
 import { fullName, type OwnQuestion as Asked, type Pack } from '../../sim-core/teaching/pack.ts';
-import { forget, note, notebook } from '../session/notebook.ts';
+import { AnswersNotice } from '../panels/notices/AnswersNotice.tsx';
+import { findAnswer, note, notebook, notePrediction, noteText } from '../session/notebook.ts';
 import controls from '../style/controls.module.css';
 import styles from './teach.module.css';
 
@@ -13,66 +14,99 @@ export interface OwnQuestionProps {
   readonly question: Asked;
 }
 
+/** The full name of the question that was answered last. Storage warnings appear under it. */
+const lastAnswered = createStore<string>(() => '');
+
 export function OwnQuestion({ pack, question }: OwnQuestionProps) {
   const name = fullName(pack, question);
   const { answers } = useStore(notebook);
-  const given = answers.find(
-    (answer): answer is OwnAnswer => 'question' in answer && answer.question === name,
-  );
-  const { ask, choices } = question;
+  const given = findAnswer<OwnAnswer>(answers, { question: name })?.text;
+  const isLast = useStore(lastAnswered) === name;
   const id = useId();
-  if (!choices) {
-    return (
-      <div className={styles['question']}>
-        <label htmlFor={id}>{ask}</label>
-        <textarea
-          id={id}
-          className={controls['field']}
-          rows={3}
-          maxLength={LONGEST_ANSWER}
-          value={given?.text ?? ''}
-          onChange={({ target }) => answerWith(name, target.value)}
-        />
-      </div>
-    );
-  }
   return (
-    <fieldset className={styles['question']}>
+    <>
+      {question.choices ? (
+        <Choices pack={pack} question={question} given={given} />
+      ) : (
+        <div className={styles['question']}>
+          <label htmlFor={id}>{question.ask}</label>
+          <textarea
+            id={id}
+            className={controls['field']}
+            rows={3}
+            maxLength={LONGEST_ANSWER}
+            value={given ?? ''}
+            onChange={({ target }) => {
+              noteText(name, given ?? '', target.value);
+              lastAnswered.setState(name);
+            }}
+          />
+        </div>
+      )}
+      {isLast && <AnswersNotice />}
+    </>
+  );
+}
+
+interface ChoicesProps extends OwnQuestionProps {
+  /** The text of the stored choice. */
+  readonly given: string | undefined;
+}
+
+/** If the pack has the solution, the first choice reveals it and counts. Otherwise the last does. */
+function Choices({ pack, question, given }: ChoicesProps) {
+  const { ask, choices = [] } = question;
+  const solution = pack.solutions?.[question.question];
+  const right = choices[solution?.choice ?? -1];
+  const [retry, setRetry] = useState<string | null>(null);
+  const shown = given !== undefined && right !== undefined ? (retry ?? given) : given;
+  const id = useId();
+  const choose = (choice: number, text: string): void => {
+    const answer = { question: fullName(pack, question), choice, text };
+    if (right === undefined) note(answer);
+    else setRetry(notePrediction(answer) ? text : null);
+    lastAnswered.setState(answer.question);
+  };
+  const isFinal = right !== undefined && given === undefined;
+  return (
+    <fieldset className={styles['question']} onKeyDown={isFinal ? moveFocusOnly : undefined}>
       <legend>{ask}</legend>
       {choices.map((text, choice) => (
         <label key={text}>
           <input
             type="radio"
             name={id}
-            checked={given?.text === text}
-            onChange={() => note({ question: name, choice, text })}
+            checked={shown === text}
+            onChange={() => choose(choice, text)}
           />{' '}
           {text}
         </label>
       ))}
-      <Solved pack={pack} question={question} said={given?.text} />
+      {shown === undefined || right === undefined ? (
+        <p role="status" />
+      ) : (
+        <p role="status" className={styles['solved']}>
+          {shown === right ? 'That is right.' : `It is: ${right}.`} {solution?.text}{' '}
+          {shown !== given && <strong>{`Your first answer counts: ${given}`}</strong>}
+        </p>
+      )}
     </fieldset>
   );
 }
 
-/** An empty text is no answer. */
-function answerWith(question: string, text: string): void {
-  if (text.trim() === '') forget((one) => 'question' in one && one.question === question);
-  else note({ question, text });
-}
+const ARROW_STEPS: Readonly<Record<string, number>> = {
+  ArrowDown: 1,
+  ArrowRight: 1,
+  ArrowUp: -1,
+  ArrowLeft: -1,
+};
 
-interface SolvedProps extends OwnQuestionProps {
-  readonly said: string | undefined;
-}
-
-/** Only where the teacher has handed out the answers as well. */
-function Solved({ pack, question, said }: SolvedProps) {
-  const solution = pack.solutions?.[question.question];
-  const right = question.choices?.[solution?.choice ?? -1];
-  if (said === undefined || !solution || right === undefined) return <p role="status" />;
-  return (
-    <p role="status" className={styles['solved']}>
-      {said === right ? 'That is right.' : `It is: ${right}.`} {solution.text}
-    </p>
-  );
+/** Arrow keys select a radio button, which would answer on the way to a choice. Space selects. */
+function moveFocusOnly(event: KeyboardEvent<HTMLFieldSetElement>): void {
+  const step = ARROW_STEPS[event.key];
+  if (step === undefined || event.altKey || event.metaKey) return;
+  event.preventDefault();
+  const radios = [...event.currentTarget.querySelectorAll('input')];
+  const index = radios.findIndex((radio) => radio === event.target);
+  radios.at((index + step) % radios.length)?.focus();
 }

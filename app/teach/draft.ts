@@ -1,7 +1,9 @@
 /** A course that is being made. Every change can be undone, and it waits for the next visit. */
 import { createStore } from 'zustand/vanilla';
 import type { Pack, Solution, Step } from '../../sim-core/teaching/pack.ts';
-import { keep, kept } from '../page/kept.ts';
+import { isSameData } from '../page/merge.ts';
+import { StoredValue } from '../page/storage.ts';
+import { hasSameContent, mergeDrafts, withDraft } from './merge-drafts.ts';
 
 export interface Row {
   /** Its own as long as the draft lives, wherever it stands. */
@@ -19,37 +21,84 @@ export interface Draft {
   readonly next: number;
 }
 
-interface Making {
+export interface Drafts {
+  /** The draft that every tab edits. */
   readonly draft: Draft;
-  /** As it was before each change, the newest last. */
-  readonly before: readonly Draft[];
-  /** What was changed last: letters typed into one field are undone together. */
-  readonly last: string;
+  /** Drafts that another course replaced, the newest first. */
+  readonly earlier: readonly Draft[];
 }
 
-const KEY = 'lightcone.draft';
+interface Edit {
+  readonly before: Drafts;
+  readonly after: Drafts;
+  /** The field that was typed into, or ''. Consecutive edits of one field are undone together. */
+  readonly field: string;
+}
+
 const MOST_REMEMBERED = 100;
 
-export const making = createStore<Making>(() => ({
-  draft: read(kept(KEY)) ?? emptyDraft(),
-  before: [],
-  last: '',
-}));
+export const drafts = new StoredValue<Drafts>({
+  key: 'lightcone.draft',
+  empty: () => ({ draft: emptyDraft(), earlier: [] }),
+  parse: parseDrafts,
+  serialise: ({ draft, earlier }) => {
+    return JSON.stringify(earlier.length === 0 ? draft : { ...draft, earlier });
+  },
+  merge: mergeDrafts,
+});
 
-/** @param what names a field that is typed into; left out, the change is one by itself */
-export function change(how: (draft: Draft) => Draft, what = ''): void {
-  const { draft, before, last } = making.getState();
-  const next = how(draft);
-  if (next === draft) return;
-  const isTyping = what !== '' && what === last;
-  const remembered = isTyping ? before : [...before, draft].slice(-MOST_REMEMBERED);
-  write({ draft: next, before: remembered, last: what });
+/** This tab's edits, the newest last. Undo never reverts another tab's edit. */
+export const draftEdits = createStore<readonly Edit[]>(() => []);
+
+/** @param field names a field that is typed into; left out, the change is one by itself */
+export function change(how: (draft: Draft) => Draft, field = ''): void {
+  const shown = drafts.getState();
+  const edited = { ...shown, draft: how(shown.draft) };
+  if (edited.draft !== shown.draft) edit((stored) => mergeDrafts(shown, edited, stored), field);
+}
+
+/** Edits another draft. The current one moves to the earlier drafts. */
+export function switchDraft(next: Draft): void {
+  edit((stored) => {
+    const { draft, earlier } = stored;
+    if (hasSameContent(draft, next)) return stored;
+    // New keys prevent a merge from pairing these rows with those of the course's other draft.
+    const offset = next.id === draft.id ? draft.next : 0;
+    const rows = next.rows.map((row) => ({ ...row, key: row.key + offset }));
+    const others = earlier.filter((other) => !hasSameContent(other, next));
+    return {
+      draft: { ...next, rows, next: next.next + offset },
+      earlier: withDraft(others, draft),
+    };
+  });
+}
+
+export function deleteEarlierDraft(draft: Draft): void {
+  edit((stored) => {
+    return { ...stored, earlier: stored.earlier.filter((other) => !isSameData(other, draft)) };
+  });
+}
+
+/** False if there is no edit, or if another tab has since switched to another draft. */
+export function canUndo(edits: readonly Edit[], draft: Draft): boolean {
+  return edits.at(-1)?.after.draft.id === draft.id;
 }
 
 export function undoChange(): void {
-  const { before } = making.getState();
-  const draft = before.at(-1);
-  if (draft) write({ draft, before: before.slice(0, -1), last: '' });
+  const edits = draftEdits.getState();
+  const last = edits.at(-1);
+  if (!last) return;
+  drafts.update((stored) => {
+    const { before, after } = last;
+    // A row that another tab has removed since the edit stays removed.
+    const has = ({ draft }: Drafts, row: Row) => draft.rows.some(({ key }) => key === row.key);
+    const isSameDraft = before.draft.id === after.draft.id;
+    const rows = before.draft.rows.filter((row) => {
+      return !isSameDraft || has(stored, row) || !has(after, row);
+    });
+    return mergeDrafts(after, { ...before, draft: { ...before.draft, rows } }, stored);
+  });
+  draftEdits.setState(edits.slice(0, -1), true);
 }
 
 export function emptyDraft(): Draft {
@@ -97,36 +146,37 @@ export function rewritten(draft: Draft, next: Row): Draft {
   return { ...draft, rows: draft.rows.map((row) => (row.key === next.key ? next : row)) };
 }
 
-/** A name that no question of the draft has. */
-export function newQuestion({ rows, next }: Draft): string {
-  const taken = rows.map(({ step }) => ('question' in step ? step.question : ''));
-  let number = next + 1;
-  while (taken.includes(`q${number}`)) number++;
-  return `q${number}`;
-}
-
 /** Of its own: answers name the course by it, whatever its title is by then. */
 function newId(): string {
   const letters = Array.from({ length: 8 }, () => Math.floor(Math.random() * 36).toString(36));
   return `course-${letters.join('')}`;
 }
 
-function write(next: Making): void {
-  making.setState(next);
-  keep(KEY, JSON.stringify(next.draft));
+function edit(how: (stored: Drafts) => Drafts, field = ''): void {
+  drafts.update((before) => {
+    const after = how(before);
+    if (after === before) return before;
+    const edits = draftEdits.getState();
+    const last = edits.at(-1);
+    const isTyping = field !== '' && last?.field === field && isSameData(last.after, before);
+    const next = isTyping
+      ? edits.with(-1, { ...last, after })
+      : [...edits, { before, after, field }];
+    draftEdits.setState(next.slice(-MOST_REMEMBERED), true);
+    return after;
+  });
 }
 
-/** What an older page, or a hand, has left there may be anything. */
-function read(text: string | null): Draft | null {
-  try {
-    const found = JSON.parse(text ?? 'null') as Partial<Draft> | null;
-    const { id, title, text: about, rows, next } = found ?? {};
-    const isText = [id, title, about].every((one) => typeof one === 'string');
-    const isWhole = isText && typeof next === 'number' && Array.isArray(rows) && rows.every(isRow);
-    return isWhole ? (found as Draft) : null;
-  } catch {
-    return null;
-  }
+function parseDrafts(text: string): Drafts | undefined {
+  const { earlier = [], ...draft } = JSON.parse(text) as { readonly earlier?: unknown };
+  const isReadable = Array.isArray(earlier) && earlier.every(isDraft);
+  return isReadable && isDraft(draft) ? { draft, earlier } : undefined;
+}
+
+function isDraft(found: unknown): found is Draft {
+  const { id, title, text, rows, next } = (found ?? {}) as Partial<Draft>;
+  const hasTexts = [id, title, text].every((one) => typeof one === 'string');
+  return hasTexts && typeof next === 'number' && Array.isArray(rows) && rows.every(isRow);
 }
 
 function isRow(one: unknown): one is Row {

@@ -1,18 +1,51 @@
 /** Courses that were opened here, what of them is answered, and that one can get rid of them. */
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LessonAnswer } from '../../sim-core/teaching/answer.ts';
-import type { Pack } from '../../sim-core/teaching/pack.ts';
+import { writePack, type Pack } from '../../sim-core/teaching/pack.ts';
 import { asInCourse, course, enterCourse, leaveCourse } from '../session/course.ts';
+import { installStorage, type FakeStorage } from '../testing/fake-storage.ts';
 import { SAMPLE, shownSample } from '../testing/sample-run.ts';
-import { keepPack, leaveLostCourse, packs, removePack } from './packs.ts';
+import { keepPack, packFiles, packs, removePack, undoRemoval } from './packs.ts';
 import { answersIn, isAnswered } from './progress.ts';
 
 const { scenario: lesson, variant } = SAMPLE;
 const PACK: Pack = { id: 'mine', title: 'Mine', steps: [{ lesson, hide: ['text', 'verdicts'] }] };
 
+let storage: FakeStorage;
+
+beforeEach(() => {
+  storage = installStorage(packFiles);
+});
+
 afterEach(() => {
   leaveCourse();
-  packs.setState({ opened: [], before: null, notices: [] });
+  vi.unstubAllGlobals();
+});
+
+const openedIds = () => packs.getState().opened.map(({ id }) => id);
+const storedFiles = () => JSON.parse(storage.getItem('lightcone.packs')!) as unknown[];
+
+test('adding a course drops no other, however many there are and whatever they hold', () => {
+  const files = Array.from({ length: 30 }, (_, n) =>
+    writePack({ ...PACK, id: `p${n}` }, 'without'),
+  );
+  const others = [...files, '{"format":"lightcone-pack","version":2}', { future: true }];
+  storage.setItem('lightcone.packs', JSON.stringify(others));
+  keepPack(PACK);
+  expect(openedIds()).toHaveLength(31);
+  expect(storedFiles().slice(1)).toEqual(others);
+});
+
+test('undoing a removal keeps what another tab added and removed since', () => {
+  keepPack({ ...PACK, id: 'old' });
+  keepPack(PACK);
+  removePack(PACK);
+  storage.setItem(
+    'lightcone.packs',
+    JSON.stringify([writePack({ ...PACK, id: 'new' }, 'without')]),
+  );
+  undoRemoval();
+  expect(openedIds().toSorted()).toEqual(['mine', 'new']);
 });
 
 test('a course that is removed hides nothing any more, and another one stays open', () => {
@@ -26,16 +59,6 @@ test('a course that is removed hides nothing any more, and another one stays ope
   expect(course.getState().open?.id).toBe('mine');
   removePack(PACK);
   expect(asInCourse(shown)).toBe(shown);
-});
-
-test('a course whose pack was not kept is left where the courses are', () => {
-  enterCourse(PACK);
-  leaveLostCourse();
-  expect(course.getState().open).toBeNull();
-  keepPack(PACK);
-  enterCourse(PACK);
-  leaveLostCourse();
-  expect(course.getState().open?.id).toBe('mine');
 });
 
 test('an answer is to one step of a course, however often its lesson is there', () => {

@@ -6,28 +6,44 @@ import { wrong, type Result } from '../../sim-core/base/result.ts';
 import { unpackText } from '../../sim-core/teaching/in-link.ts';
 import { LARGEST_PACK, writePack, type Pack } from '../../sim-core/teaching/pack.ts';
 import { readPack, type ReadPack } from '../../sim-core/teaching/read-pack.ts';
-import { keep, kept } from '../page/kept.ts';
-import { course, leaveCourse } from '../session/course.ts';
+import { mergeLists } from '../page/merge.ts';
+import { StoredValue } from '../page/storage.ts';
+import { leaveCourse } from '../session/course.ts';
 import { onOwnHost } from './own-host.ts';
-
-const KEY = 'lightcone.packs';
-/** The oldest gives way. */
-const MOST_KEPT = 20;
 
 export interface Packs {
   /** The newest first. */
   readonly opened: readonly Pack[];
-  /** As they were before one was removed, as long as that can be undone. */
-  readonly before: readonly Pack[] | null;
-  /** What was ignored in the pack that was opened last, in sentences. */
-  readonly notices: readonly string[];
+  /** The stored files before and after the last removal, while it can be undone. */
+  readonly removal: { readonly before: Files; readonly after: Files } | null;
+  /** The id of the pack that was opened last, and messages about its ignored fields. */
+  readonly ignored: { readonly id: string; readonly notices: readonly string[] } | null;
 }
 
+/** The text of each pack. Entries that this version cannot read are written back unchanged. */
+type Files = readonly unknown[];
+
+/** Parsing is cached, so a pack stays the same object until its text changes. */
+const parsed = new Map<string, Pack | null>();
+
+export const packFiles = new StoredValue<Files>({
+  key: 'lightcone.packs',
+  empty: () => [],
+  parse: (text) => {
+    const files: unknown = JSON.parse(text);
+    return Array.isArray(files) ? files : undefined;
+  },
+  serialise: (files) => JSON.stringify(files),
+  merge: (base, mine, theirs) => mergeLists(base, mine, theirs, { keyOf, resolve: (_, my) => my }),
+});
+
 export const packs = createStore<Packs>(() => ({
-  opened: read(kept(KEY)),
-  before: null,
-  notices: [],
+  opened: parseFiles(packFiles.getState()),
+  removal: null,
+  ignored: null,
 }));
+
+packFiles.subscribe((files) => packs.setState({ opened: parseFiles(files) }));
 
 export function findPack(id: string, opened: readonly Pack[]): Pack | null {
   return [...opened, ...COURSES].find((pack) => pack.id === id) ?? null;
@@ -35,35 +51,38 @@ export function findPack(id: string, opened: readonly Pack[]): Pack | null {
 
 /** In place of an older one of the same name: what was answered to its questions is kept. */
 export function keepPack(pack: Pack, notices: readonly string[] = []): void {
-  const others = packs.getState().opened.filter(({ id }) => id !== pack.id);
-  write([pack, ...others].slice(0, MOST_KEPT));
-  packs.setState({ notices });
+  const file = writePack(pack, 'with solutions');
+  // Indentation can push the text over the size limit for reading.
+  const readable = parseFile(file) ? file : JSON.stringify(JSON.parse(file));
+  packFiles.update((files) => [readable, ...files.filter((other) => keyOf(other) !== pack.id)]);
+  packs.setState({ removal: null, ignored: { id: pack.id, notices } });
 }
 
 /** Its visitor leaves it, too: else lessons would go on hiding what it hides. */
-export function removePack(pack: Pack): void {
-  if (course.getState().open?.id === pack.id) leaveCourse();
-  const before = packs.getState().opened;
-  write(
-    before.filter((one) => one !== pack),
-    before,
-  );
-}
-
-/** One whose pack is gone, as where there was no room to keep it, can be left nowhere else. */
-export function leaveLostCourse(): void {
-  const { open } = course.getState();
-  if (open && !findPack(open.id, packs.getState().opened)) leaveCourse();
+export function removePack({ id }: Pack): void {
+  leaveCourse(id);
+  packFiles.update((before) => {
+    const after = before.filter((file) => keyOf(file) !== id);
+    packs.setState({ removal: { before, after }, ignored: null });
+    return after;
+  });
 }
 
 export function undoRemoval(): void {
-  const { before } = packs.getState();
-  if (before) write(before);
+  const { removal } = packs.getState();
+  if (!removal) return;
+  packFiles.update((files) => {
+    return mergeLists(removal.after, removal.before, files, {
+      keyOf,
+      resolve: (_, __, its) => its,
+    });
+  });
+  packs.setState({ removal: null });
 }
 
-function write(opened: readonly Pack[], before: readonly Pack[] | null = null): void {
-  packs.setState({ opened, before, notices: [] });
-  keep(KEY, JSON.stringify(opened.map((pack) => writePack(pack, 'with solutions'))));
+/** The packs that exist only in this tab, because storage is full or blocked. */
+export function unsavedPacks(): readonly Pack[] {
+  return parseFiles(packFiles.getState().filter((file) => !packFiles.getSaved().includes(file)));
 }
 
 export function packInLink(packed: string): Result<ReadPack> {
@@ -91,15 +110,19 @@ export async function fetchPack(path: string): Promise<Result<ReadPack>> {
 const ELSEWHERE =
   'This page opens packs only from its own host. Download that one, and drop it onto the page.';
 
-function read(text: string | null): readonly Pack[] {
-  try {
-    const written: unknown = JSON.parse(text ?? '[]');
-    const files = Array.isArray(written) ? written.filter((one) => typeof one === 'string') : [];
-    return files.flatMap((file) => {
-      const found = readPack(file);
-      return found.ok ? [found.value.pack] : [];
-    });
-  } catch {
-    return [];
+function parseFiles(files: Files): readonly Pack[] {
+  return files.flatMap((file) => parseFile(file) ?? []);
+}
+
+function parseFile(file: unknown): Pack | null {
+  if (typeof file !== 'string') return null;
+  if (!parsed.has(file)) {
+    const read = readPack(file);
+    parsed.set(file, read.ok ? read.value.pack : null);
   }
+  return parsed.get(file) ?? null;
+}
+
+function keyOf(file: unknown): string {
+  return parseFile(file)?.id ?? `unreadable ${JSON.stringify(file)}`;
 }

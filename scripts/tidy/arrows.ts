@@ -78,8 +78,8 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
 
   // React's elements; every text among others has an element of its own.
   'app/jsx': ['react'],
-  // The window: the one animation-frame loop, what is fetched later, sizes, focus, keys.
-  'app/page': ['react'],
+  // The window: the one animation-frame loop, what is fetched later, sizes, focus, keys, storage.
+  'app/page': ['react', 'zustand'],
   // Colours and what buttons look like.
   'app/style': [],
   // What fails stays in its section.

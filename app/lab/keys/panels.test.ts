@@ -8,7 +8,7 @@ const PLAIN: Panels = {
   tables: { size: null, open: null },
 };
 
-beforeEach(() => panels.setState(PLAIN));
+beforeEach(() => panels.update(() => PLAIN));
 
 it('keeps a panel within its limits, and folds one that is pulled shut', () => {
   resize('story', 1e6);
@@ -27,7 +27,6 @@ it('reads back what was kept', () => {
 });
 
 it.each([
-  null,
   'no json',
   'null',
   '[]',

@@ -3,8 +3,8 @@
  * until the visitor says otherwise; what they said is kept for their next visit.
  */
 import { flushSync } from 'react-dom';
-import { createStore } from 'zustand/vanilla';
-import { keep, kept } from '../../page/kept.ts';
+import { mergeFields } from '../../page/merge.ts';
+import { StoredValue } from '../../page/storage.ts';
 
 export const PANELS = ['story', 'inspector', 'tables'] as const;
 export type PanelName = (typeof PANELS)[number];
@@ -28,11 +28,14 @@ export const LIMITS: Readonly<
 };
 
 const PLAIN: Panel = { size: null, open: null };
-const KEY = 'lightcone.panels';
 
-export const panels = createStore<Panels>(
-  () => readPanels(kept(KEY)) ?? { story: PLAIN, inspector: PLAIN, tables: PLAIN },
-);
+export const panels = new StoredValue<Panels>({
+  key: 'lightcone.panels',
+  empty: () => ({ story: PLAIN, inspector: PLAIN, tables: PLAIN }),
+  parse: (text) => readPanels(text) ?? undefined,
+  serialise: (value) => JSON.stringify(value),
+  merge: mergeFields,
+});
 
 /** Pulled to less than half of its least size, a panel folds. */
 export function resize(name: PanelName, size: number): void {
@@ -50,13 +53,15 @@ export function openPanel(name: PanelName, open = true): void {
   flushSync(() => change(name, { open }));
 }
 
-/** What was kept, if it can be believed. */
-export function readPanels(text: string | null): Panels | null {
-  if (text === null) return null;
+/**
+ * Parses the stored panels, and preserves fields that a newer version added.
+ * @internal
+ */
+export function readPanels(text: string): Panels | null {
   try {
     const read = JSON.parse(text) as Partial<Record<PanelName, unknown>> | null;
     const [story, inspector, tables] = PANELS.map((name) => readPanel(name, read?.[name]));
-    return story && inspector && tables ? { story, inspector, tables } : null;
+    return story && inspector && tables ? { ...read, story, inspector, tables } : null;
   } catch {
     return null;
   }
@@ -68,10 +73,9 @@ function readPanel(name: PanelName, read: unknown): Panel | null {
   const { least, most } = LIMITS[name];
   const isSize = size === null || (typeof size === 'number' && least <= size && size <= most);
   const isOpen = open === null || typeof open === 'boolean';
-  return isSize && isOpen ? { size, open } : null;
+  return isSize && isOpen ? { ...read, size, open } : null;
 }
 
 function change(name: PanelName, by: Partial<Panel>): void {
-  panels.setState((state) => ({ [name]: { ...state[name], ...by } }));
-  keep(KEY, JSON.stringify(panels.getState()));
+  panels.update((state) => ({ ...state, [name]: { ...state[name], ...by } }));
 }

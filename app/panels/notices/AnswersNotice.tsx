@@ -1,0 +1,18 @@
+/** The storage warning for answers, shown wherever the user gives one. */
+import { useStore } from 'zustand';
+import { notebook, studentName } from '../../session/notebook.ts';
+import { saveAnswers, toHandIn } from './save-answers.ts';
+import { SaveButton, StorageNotice } from './StorageNotice.tsx';
+
+export function AnswersNotice() {
+  const { answers } = useStore(notebook);
+  return (
+    <StorageNotice stored={notebook} subject="Your answers">
+      {answers.length > 0 && (
+        <SaveButton onClick={() => saveAnswers(toHandIn(studentName.getState(), answers))}>
+          Save answers as a file
+        </SaveButton>
+      )}
+    </StorageNotice>
+  );
+}

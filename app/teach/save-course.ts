@@ -1,0 +1,25 @@
+/** Downloads of a course or a draft that browser storage cannot hold. */
+import { writePack, type Pack, type Step } from '../../sim-core/teaching/pack.ts';
+import { fileName, saveJson } from '../page/save.ts';
+import { packOf, type Draft } from './draft.ts';
+
+export function savePack(pack: Pack): void {
+  const words = [pack.title.toLowerCase(), ...(pack.solutions ? ['answers'] : [])];
+  saveJson(fileName(words, 'json'), writePack(pack, 'with solutions'));
+}
+
+/** Fills required fields that are still blank, so that an unfinished draft's file opens again. */
+export function completeDraft(draft: Draft): Pack {
+  const pack = packOf(draft);
+  return { ...pack, title: pack.title || 'Untitled course', steps: pack.steps.map(completeStep) };
+}
+
+function completeStep(step: Step): Step {
+  if ('heading' in step) return { ...step, heading: step.heading || 'Untitled heading' };
+  if (!('question' in step)) return step;
+  const choices = step.choices?.map((text, index, all) => {
+    const isUsable = text !== '' && all.indexOf(text) === index;
+    return isUsable ? text : `${text} (choice ${index + 1})`.trim();
+  });
+  return { ...step, ask: step.ask || 'Untitled question', ...(choices ? { choices } : {}) };
+}
