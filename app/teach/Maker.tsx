@@ -50,7 +50,7 @@ export function Maker() {
           Start anew
         </button>
         {!isEmpty && problem === null && (
-          <span className={styles['soft']}>What you do here is kept on this device.</span>
+          <span className={styles['soft']}>Your draft is kept on this device.</span>
         )}
       </p>
       <div className={styles['pinned']}>

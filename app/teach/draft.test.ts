@@ -91,9 +91,8 @@ test('two tabs that edit one step keep both edits', () => {
   change((draft) => added(draft, QUESTION));
   changeElsewhere(withStep({ ...QUESTION, ask: 'Who? Be brief.', choices: ['Ada', 'B', 'C'] }));
   change(withStep({ ...QUESTION, ask: 'Who knew?', choices: ['A', 'Bob'], text: 'Vote.' }));
-  const [step] = steps();
-  expect(step).toMatchObject({ choices: ['Ada', 'Bob', 'C'], text: 'Vote.' });
-  expect(JSON.stringify(step)).toMatch(/Be brief\..*knew\?/);
+  const merged = { ask: 'Who knew? Be brief.', choices: ['Ada', 'Bob', 'C'], text: 'Vote.' };
+  expect(steps()).toEqual([{ ...QUESTION, ...merged }]);
 });
 
 test('undo reverts only this tab’s edit', () => {
