@@ -53,7 +53,7 @@ interface ChoicesProps extends OwnQuestionProps {
   readonly given: string | undefined;
 }
 
-/** If the pack has the solution, the first choice reveals it and counts. Otherwise the last does. */
+/** If the pack has the solution, the first choice reveals it and counts. If not, the last does. */
 function Choices({ pack, question, given }: ChoicesProps) {
   const { ask, choices = [] } = question;
   const solution = pack.solutions?.[question.question];

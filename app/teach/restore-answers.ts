@@ -65,7 +65,7 @@ export function restoreAnswers({ name, answers }: HandedIn, grade: PointsGrader)
   return { added, graded: gradeAll(), undo };
 }
 
-/** Whether the question has another stored answer. Points and the guess of how often are ignored. */
+/** Whether the question has another stored answer, apart from points and `often`. */
 export function hasConflict(stored: Answers, answer: GivenAnswer): boolean {
   const other = findAnswer(stored, answer);
   const content = (one: GivenAnswer) => canonical({ ...one, points: undefined, often: undefined });

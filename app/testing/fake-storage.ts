@@ -1,4 +1,4 @@
-/** An in-memory `localStorage` for unit tests. A test writes to it directly to act as another tab. */
+/** An in-memory `localStorage` for unit tests. Direct writes to it act as another tab. */
 import { vi } from 'vitest';
 
 export class FakeStorage {

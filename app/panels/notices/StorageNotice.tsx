@@ -21,8 +21,8 @@ export function StorageNotice({ stored, subject, children }: StorageNoticeProps)
       {problem !== null && (
         <div role="alert" className={styles['notice']}>
           <p>
-            <strong>{`${subject} cannot be saved: this browser’s storage is ${problem}.`}</strong>{' '}
-            Unsaved changes are lost when you close or reload this tab.
+            <strong>{`${subject} cannot be saved: browser storage is ${problem}.`}</strong> Unsaved
+            changes are lost when you close or reload this tab.
           </p>
           {children}
         </div>
