@@ -33,6 +33,7 @@ export function Answers({ packed }: { readonly packed: string }) {
         </p>
       )}
       {answers.length > 0 && <Restore handed={read.value.handed} onChange={setIsRestored} />}
+      <h2 className={controls['hidden']}>Answers</h2>
       <ol className={styles['steps']}>
         {answers.map((answer, place) => (
           <li key={place}>
