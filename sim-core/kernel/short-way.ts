@@ -7,9 +7,10 @@
  *     exit of the old state, actions of the transition, entry of the new one; then `always`,
  *     until none is taken
  *
- * Whatever else a chart can do (states within states, regions, final states, raised inputs, guards
- * by name, a whole chart that is entered anew) is left to XState: the fast path gives up, and
- * nothing has happened, since guards and rules are pure. The reference stepper is its test.
+ * Everything else is left to XState: nested, parallel and final states, raised inputs, named
+ * guards, `and`, `or`, `not` and `stateIn`, re-entering the whole chart, and any rule that throws.
+ * The fast path then gives up without effect, since rules are pure. The reference stepper is its
+ * test.
  */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
 import { EFFECT_ACTIONS } from './chart.ts';
@@ -30,7 +31,7 @@ interface Args {
 type Rule<Out> = (args: Args) => Out;
 
 interface Turn {
-  /** Null: it is always taken. */
+  /** Null: it is always taken, or it is left to XState together with `acts`. */
   readonly guard: Rule<boolean> | null;
   /** Null: left to XState. */
   readonly acts: readonly Act[] | null;
@@ -67,13 +68,21 @@ export function fastPathOf(machine: AnyStateMachine, translate: Translate): Fast
   const states = Object.values<AnyStateNode>(root.states as Record<string, AnyStateNode>);
   if ((root.type !== 'compound' && root.type !== 'atomic') || hasWildcards(root)) return null;
   if (states.some((state) => state.type !== 'atomic' || hasWildcards(state))) return null;
-  const actsOf = (actions: readonly unknown[]) => all(actions.map((one) => actOf(one, translate)));
+  if (Number.isFinite(machine.options?.maxIterations)) return null;
+  const actsOf = (actions: readonly unknown[]) =>
+    all(actions.map((one) => actOf(one, machine, translate)));
   const leaves = new Map(states.map((state) => [state.key, leafOf(state, root, actsOf)]));
   const only = states.length === 0 ? leafOf(root, root, actsOf) : null;
   const chart = { leaves, translate };
   return (state, input) => {
     const leaf = only ?? leaves.get(state.value as string);
-    return leaf === undefined ? null : new Walk(chart, leaf, state, input).step();
+    if (leaf === undefined) return null;
+    try {
+      return new Walk(chart, leaf, state, input).step();
+    } catch {
+      // The rule may need `self` or `spawn`, which only XState passes. If not, it throws there too.
+      return null;
+    }
   };
 }
 
@@ -194,7 +203,11 @@ function leafOf(state: AnyStateNode, root: AnyStateNode, actsOf: ActsOf): Leaf {
     always: nodes.flatMap(({ always = [] }) => always).map(turn),
     entry: actsOf(state.entry),
     exit: actsOf(state.exit),
-    place: { value: state.key, _nodes: nodes.toReversed(), tags: new Set(state.tags) },
+    place: {
+      value: state.key,
+      _nodes: nodes.toReversed(),
+      tags: new Set(nodes.toReversed().flatMap(({ tags }) => tags)),
+    },
   };
 }
 
@@ -202,19 +215,22 @@ type Definition = NonNullable<AnyStateNode['always']>[number];
 
 function turnOf(definition: Definition, root: AnyStateNode, actsOf: ActsOf): Turn {
   const { guard, target, source, reenter, actions } = definition;
-  const isPlain = guard === undefined || typeof guard === 'function';
+  // XState's own guards are functions that must not be called: it evaluates their `check`.
+  const isRule = typeof guard === 'function' && !('check' in guard);
+  const isPlain = guard === undefined || isRule;
   const [goal, another] = target ?? [];
   // A way to the state itself stays there, unless it says that it comes in anew.
   const enters = goal === undefined || (goal === source && !reenter) ? null : goal.key;
   const isOne = another === undefined && !(source === root && reenter) && goal !== root;
   return {
-    guard: typeof guard === 'function' ? (guard as unknown as Rule<boolean>) : null,
+    guard: isRule ? (guard as unknown as Rule<boolean>) : null,
     acts: isPlain && isOne ? actsOf(actions) : null,
     enters,
   };
 }
 
-function actOf(action: unknown, translate: Translate): Act | null {
+function actOf(action: unknown, machine: AnyStateMachine, translate: Translate): Act | null {
+  const { actions, delays } = machine.implementations;
   const { type, assignment, params, event, id, delay, sendId } = action as {
     readonly type?: string;
     readonly assignment?: unknown;
@@ -228,14 +244,23 @@ function actOf(action: unknown, translate: Translate): Act | null {
     return typeof assignment === 'function' ? { assign: assignment as Rule<object> } : null;
   }
   // What a state with an `after` does on its way in and out.
-  if (type === 'xstate.raise' && delay !== undefined) {
-    return same(translate({ type, params: { event, id, delay } }));
+  if (type === 'xstate.raise' && isOfAfter(id) && typeof event === 'object') {
+    const isFixed = typeof (typeof delay === 'string' ? delays[delay] : delay) === 'number';
+    return isFixed ? same(translate({ type, params: { event, id, delay } })) : null;
   }
-  if (type === 'xstate.cancel') return same(translate({ type, params: { sendId } }));
+  if (type === 'xstate.cancel' && isOfAfter(sendId)) {
+    return same(translate({ type, params: { sendId } }));
+  }
   const isEffect = (EFFECT_ACTIONS as readonly (string | undefined)[]).includes(type);
   if (!isEffect || type === undefined || typeof action !== 'object') return null;
+  // `setup` or `provide` has bound the effect's name to one of XState's own actions.
+  if ('resolve' in (actions[type] ?? {})) return null;
   if (params === undefined) return { type, params: null };
   return typeof params === 'function' ? { type, params: params as Rule<unknown> } : null;
+}
+
+function isOfAfter(id: unknown): boolean {
+  return typeof id === 'string' && id.startsWith('xstate.after.');
 }
 
 function same(effect: Effect | null): Act | null {

@@ -233,9 +233,11 @@ function timerOf(id: string, fires: string): ChartTimer {
   return timer;
 }
 
-/** Whether a chart has a transition, in any of its states, for inputs of this type. */
+/** Whether any state has a transition that names this type, in full or as a prefix: `link.*`. */
 export function takes(machine: AnyStateMachine, type: string): boolean {
-  return machine.events.includes(type);
+  return machine.events.some((name: string) =>
+    name.endsWith('.*') ? type.startsWith(name.slice(0, -1)) : name === type,
+  );
 }
 
 /** The tag of a state in which a part's thread takes only what the state awaits. */
