@@ -53,7 +53,13 @@ export class Accounts {
   /** @param timer `part/timer` */
   ofTimer(node: string, timer: string): number {
     const [name, most] = [`${node}/${timer}`, mostTimeouts(this.budgets, node, timer)];
-    return most === Infinity ? FREE : this.account(name, (counts) => oneMore(counts, name, most));
+    if (most === Infinity) return FREE;
+    return this.account(`${name} ${most}`, (counts) => oneMore(counts, name, most));
+  }
+
+  /** An account's name, which includes a timer's budget. */
+  describe(account: number): string {
+    return this.accounts[account]?.name ?? 'free';
   }
 
   /** What is spent after one more from this account, or `USED_UP`. */

@@ -33,12 +33,14 @@ export interface Move {
   readonly turn: number;
   /** What it is paid from (`accounts.ts`). */
   readonly account: number;
-  /** What came of it before, by the node's state and its surroundings. Null: it is taken back. */
-  readonly steps: Map<number, LocalStep | null>;
+  /** What came of it before, by the node's state and its surroundings. */
+  readonly steps: Map<number, LocalStep>;
 }
 
 /** A step that looks at one node and changes no other. */
 export interface LocalStep {
+  readonly isLocal: true;
+  readonly isTakenBack: boolean;
   readonly node: number;
   readonly surroundings: number;
   readonly sent: readonly number[];

@@ -36,6 +36,8 @@ export interface SearchReport {
   /** The steps of a violation are those of a run with this seed. */
   readonly seed: number;
   readonly isSymmetric: boolean;
+  /** Present if the nodes declared `alike` are not: a sentence that names the difference. */
+  readonly asymmetry?: string;
   /** Distinct states, and the steps that were taken from them. */
   readonly states: number;
   readonly steps: number;

@@ -6,9 +6,12 @@
  *       for each message that can arrive, each timer that is set, each fault within its budget
  *         the state after it: if it is new, keep it with its parent, and judge it
  *
+ * A search with symmetry checks it at every step, and starts again without it if the check fails.
+ *
  * Everything is counted and nothing is timed: the answer is the same on every machine.
  */
 import { assert } from '../../base/assert.ts';
+import type { Claim } from '../../checkers/claim.ts';
 import { remembered } from '../../kernel/remembered.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
 import { NO_FAULTS, type Budgets } from '../../run/budgets.ts';
@@ -22,6 +25,7 @@ import { MOST_BYTES, type Reach, type Search } from './report.ts';
 import type { SearchOptions, SearchReport } from './report.ts';
 import { newRow, NO_PARENT, Rows, type Row } from './rows.ts';
 import { newPossible, Space } from './space.ts';
+import { SymmetryCheck } from './symmetry-check.ts';
 import { alikeWithin, Symmetry } from './symmetry.ts';
 import { mostVarying } from './varying.ts';
 
@@ -42,12 +46,16 @@ const STATES_A_SHARD = 32;
 
 export class StateSearch implements Search {
   readonly space: Space;
-  readonly rows: Rows;
-  readonly findings: Findings;
+  rows: Rows;
+  findings: Findings;
   /** By depth, the states that are first met there; the last may not be complete. */
-  readonly widths: number[] = [1];
+  widths: number[] = [1];
   private readonly budgets: Budgets;
-  private readonly symmetry: Symmetry | null;
+  private readonly claims: readonly Claim[];
+  private symmetry: Symmetry | null;
+  private check: SymmetryCheck | null;
+  /** The reason why symmetry was discarded. */
+  private asymmetry: string | null = null;
   private reach: Reach = 'under way';
   private steps = 0;
   /** The state that was gone on from last, how many there were of its depth, and that depth. */
@@ -74,11 +82,11 @@ export class StateSearch implements Search {
     this.space = new Space(config, { budgets, limits, claims: claims.filter(isJudged), seed });
     const alike = symmetry ? alikeWithin(config, budgets) : [];
     this.symmetry = alike.length > 0 ? new Symmetry(this.space, config, alike) : null;
+    this.check = this.symmetry && new SymmetryCheck(this.space, this.symmetry, claims);
+    this.claims = claims;
     this.rows = new Rows(this.symmetry ? 2 : 1);
     this.findings = new Findings(claims, this.space, this.paths(seed));
-    this.space.first(this.next);
-    this.meet(NO_PARENT, 0);
-    this.beginDepth();
+    this.begin();
   }
 
   advance(states: number): boolean {
@@ -87,6 +95,7 @@ export class StateSearch implements Search {
     for (let left = states; left > 0 && this.reach === 'under way'; left--) {
       if (options.endsAtViolation && this.findings.areAllViolated) this.end('violation');
       else if (!rows.makeRoom(mostBytes - space.bytes) || !this.goOn()) this.end('memory');
+      else if (this.check?.asymmetry) this.restartWithoutSymmetry(this.check.asymmetry);
       else if (++this.done === this.widths[this.depth]) {
         this.depth++;
         this.beginDepth();
@@ -104,6 +113,7 @@ export class StateSearch implements Search {
       budgets,
       seed: options.seed ?? 0,
       isSymmetric: this.symmetry !== null,
+      ...(this.asymmetry === null ? {} : { asymmetry: this.asymmetry }),
       states: rows.count,
       steps,
       depth: widths.length - 1,
@@ -116,6 +126,27 @@ export class StateSearch implements Search {
       hasPrompt: this.config.keepsPrompt === true && (this.config.prompt ?? []).length > 0,
       findings: this.findings.known.map(findingOf),
     };
+  }
+
+  private begin(): void {
+    const { check, next } = this;
+    this.space.first(next);
+    check?.checkFirst(next);
+    if (!check?.asymmetry) this.meet(NO_PARENT, 0);
+    if (check?.asymmetry) this.restartWithoutSymmetry(check.asymmetry);
+    else this.beginDepth();
+  }
+
+  /** Only the space's memoized steps survive, since they do not depend on symmetry. */
+  private restartWithoutSymmetry(asymmetry: string): void {
+    this.asymmetry = asymmetry;
+    this.symmetry = this.check = null;
+    this.rows = new Rows(1);
+    this.findings = new Findings(this.claims, this.space, this.paths(this.options.seed ?? 0));
+    this.widths = [1];
+    this.state = NO_PARENT;
+    this.steps = this.depth = 0;
+    this.begin();
   }
 
   /** All states of this depth have been met. */
@@ -136,7 +167,7 @@ export class StateSearch implements Search {
 
   /** Takes every move of the next state. False if one leads to more messages than a row holds. */
   private goOn(): boolean {
-    const { rows, space, row, next, possible, depth, widths } = this;
+    const { rows, space, row, next, possible, depth, widths, check } = this;
     const state = (this.state = this.state === NO_PARENT ? 0 : rows.after(this.state));
     const { shard } = this.options;
     if (shard && depth === this.sharedAt && this.done % shard.of !== shard.part - 1) return true;
@@ -145,7 +176,11 @@ export class StateSearch implements Search {
     const before = rows.count;
     for (let i = 0; i < possible.count; i++) {
       const move = possible.moves[i];
-      if (move) space.take(row, move, possible.places[i] ?? 0, next);
+      if (!move) break;
+      const place = possible.places[i] ?? 0;
+      const step = space.take(row, move, place, next);
+      check?.checkStep(row, move, place, step);
+      if (check?.asymmetry) return true;
       if (next.length < 0) return false;
       this.meet(state, i);
     }
@@ -158,7 +193,9 @@ export class StateSearch implements Search {
     const { symmetry, next, key } = this;
     symmetry?.least(next, key);
     const state = this.rows.add(symmetry ? key : next, next, parent, move);
-    if (state >= 0) this.findings.see(state, next);
+    if (state < 0) return;
+    this.findings.see(state, next);
+    this.check?.checkVerdicts(next);
   }
 
   private paths(seed: number): Paths {

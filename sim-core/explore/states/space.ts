@@ -32,6 +32,13 @@ export interface Possible {
   count: number;
 }
 
+/** A step that may read or change any piece. It has all pieces of the next state. */
+interface WideStep extends Pieces, Pick<LocalStep, 'isTakenBack' | 'told'> {
+  readonly isLocal: false;
+}
+
+export type Step = LocalStep | WideStep;
+
 export function newPossible(): Possible {
   return { moves: [], places: [], count: 0 };
 }
@@ -43,13 +50,13 @@ export class Space {
   readonly values = new Values();
   readonly stage: Stage;
   readonly memories: Memories;
+  readonly accounts: Accounts;
   readonly isOrdered: boolean;
   /** Places in a row. The nodes are before the surroundings, in order of name. */
   readonly surroundings: number;
   readonly memory: number;
   readonly messages: number;
   private readonly spentAt: number;
-  private readonly accounts: Accounts;
   private readonly keepsMessages: boolean;
   private readonly takesBack: NonNullable<Smallest['takesBack']>;
   private stepsKept = 0;
@@ -77,7 +84,8 @@ export class Space {
   /** Writes the state in which all nodes have started. */
   first(into: Row): void {
     into.values[this.spentAt] = this.accounts.nothing;
-    this.write(this.stage.first, this.memories.first, into);
+    const { stage, memories } = this;
+    this.write({ ...stage.first, told: memories.tell(stage.first.events) }, memories.first, into);
   }
 
   /** Finds the moves of a state, in an order that depends on the state alone. */
@@ -121,35 +129,65 @@ export class Space {
     return memory;
   }
 
-  /** Writes the state after a move. A row that has no room for its messages gets the length -1. */
-  take(row: Row, move: Move, place: number, into: Row): void {
-    const { values } = row;
-    const spent = values[this.spentAt] ?? 0;
-    const { n } = this.stage.surroundings.get(values[this.surroundings] ?? 0);
-    const key = (values[Math.max(0, move.node)] ?? 0) + n * NODE_VALUES;
-    const step = move.steps.get(key);
-    if (step === null) return copy(row, into);
-    if (step) this.apply(row, step, { move, place }, into);
-    else {
-      const taken = this.stage.take(this.piecesOf(row), move, place - this.messages);
-      if (taken.events.some(this.takesBack)) {
-        if (taken.isLocal) move.steps.set(key, null);
-        return copy(row, into);
-      }
-      if (taken.isLocal) this.apply(row, this.keep(taken, move, key), { move, place }, into);
-      else this.write(this.withKept(taken, row, place), values[this.memory] ?? 0, into);
+  /**
+   * Writes the state after a move, and returns the step that led there. A row that has no room for
+   * its messages gets the length -1.
+   */
+  take(row: Row, move: Move, place: number, into: Row): Step {
+    const step = this.findStep(row, move, place);
+    if (step.isTakenBack) {
+      copy(row, into);
+      return step;
     }
+    if (step.isLocal) this.apply(row, step, { move, place }, into);
+    else this.write(step, row.values[this.memory] ?? 0, into);
+    const spent = row.values[this.spentAt] ?? 0;
     into.values[this.spentAt] =
       move.account === FREE ? spent : this.accounts.after(spent, move.account);
+    return step;
+  }
+
+  /** The result of a move: memoized if the step is local, and otherwise computed by the kernel. */
+  findStep(row: Row, move: Move, place: number): Step {
+    const { values } = row;
+    const { n } = this.stage.surroundings.get(values[this.surroundings] ?? 0);
+    const key = (values[Math.max(0, move.node)] ?? 0) + n * NODE_VALUES;
+    return move.steps.get(key) ?? this.computeStep(row, move, place, key);
+  }
+
+  /** The moves of the piece with this value, at this place of a row. */
+  movesAt(place: number, value: number): readonly Move[] {
+    const { nodes, surroundings, messages } = this.stage;
+    if (place < this.surroundings) return nodes.get(value).moves;
+    return (place < this.messages ? surroundings : messages).get(value).moves;
+  }
+
+  /** A datagram that never arrives is not part of any state. */
+  isDropped(message: number): boolean {
+    const { moves, saved } = this.stage.messages.get(message);
+    return !this.isOrdered && moves.length === 0 && !saved.held;
+  }
+
+  private computeStep(row: Row, move: Move, place: number, key: number): Step {
+    const taken = this.stage.take(this.piecesOf(row), move, place - this.messages);
+    const { nodes, surroundings, sent, events, isLocal } = taken;
+    const isTakenBack = events.some(this.takesBack);
+    const told = this.memories.tell(isTakenBack ? [] : events);
+    if (!isLocal) {
+      const { messages } = this.withKept(taken, row, place);
+      return { isLocal, isTakenBack, nodes, surroundings, messages, told };
+    }
+    const step = { isLocal, isTakenBack, node: nodes[move.node] ?? 0, surroundings, sent, told };
+    move.steps.set(key, step);
+    this.stepsKept++;
+    return step;
   }
 
   /** Puts a message among those of a row: behind those of its link, or where its hash belongs. */
   private insert(message: number, row: Row): void {
     const { values } = row;
     if (row.length < 0 || row.length === values.length) return void (row.length = -1);
-    const { moves, saved } = this.stage.messages.get(message);
-    // A datagram that never arrives is as good as none.
-    if (!this.isOrdered && moves.length === 0 && !saved.held) return;
+    if (this.isDropped(message)) return;
     if (this.keepsMessages && values.subarray(this.messages, row.length).includes(message)) return;
     const rank = this.rankOf(message);
     let place = row.length++;
@@ -167,18 +205,15 @@ export class Space {
 
   /** All moves of a state's pieces. Gives the soonest turn of those that a budget allows. */
   private gather(row: Row, into: Possible): number {
-    const { nodes, surroundings, messages } = this.stage;
     const { values, length } = row;
     let soonest: number = TURN.badLuck;
     into.count = 0;
     for (let place = 0; place < length; place++) {
       if (place === this.spentAt || place === this.memory) continue;
       const value = values[place] ?? 0;
-      const pieces =
-        place < this.surroundings ? nodes : place < this.messages ? surroundings : messages;
       const isBehind = this.isOrdered && place > this.messages;
       if (isBehind && this.rankOf(value) === this.rankOf(values[place - 1] ?? 0)) continue;
-      for (const move of pieces.get(value).moves) {
+      for (const move of this.movesAt(place, value)) {
         into.moves[into.count] = move;
         into.places[into.count++] = place;
         if (move.turn < soonest && this.isWithinBudget(row, move)) soonest = move.turn;
@@ -189,14 +224,6 @@ export class Space {
 
   private isWithinBudget({ values }: Row, { account }: Move): boolean {
     return account === FREE || this.accounts.after(values[this.spentAt] ?? 0, account) !== USED_UP;
-  }
-
-  private keep({ nodes, surroundings, sent, events }: Taken, move: Move, key: number): LocalStep {
-    const told = this.memories.tell(events);
-    const step = { node: nodes[move.node] ?? 0, surroundings, sent, told };
-    move.steps.set(key, step);
-    this.stepsKept++;
-    return step;
   }
 
   private apply(row: Row, step: LocalStep, made: { move: Move; place: number }, into: Row): void {
@@ -218,10 +245,11 @@ export class Space {
     return { ...taken, messages: [...taken.messages, values[place] ?? 0] };
   }
 
-  private write({ nodes, surroundings, messages, events }: Taken, memory: number, into: Row): void {
+  private write(step: Pieces & { readonly told: number }, memory: number, into: Row): void {
+    const { nodes, surroundings, messages, told } = step;
     into.values.set(nodes);
     into.values[this.surroundings] = surroundings;
-    into.values[this.memory] = this.memories.after(memory, this.memories.tell(events));
+    into.values[this.memory] = this.memories.after(memory, told);
     into.length = this.messages;
     for (const message of messages) this.insert(message, into);
   }

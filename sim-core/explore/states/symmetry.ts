@@ -2,7 +2,7 @@
  * States that differ only in the names of nodes that are alike count as one (Ip and Dill, "Better
  * verification through symmetry", 1996). Of all renamings of a state, the one whose pieces' hashes
  * have the least sum stands for them all. It is only compared: a search goes on from the state as
- * it met it, so every path is a run.
+ * it met it, so every path is a run. `symmetry-check.ts` verifies that the nodes really are alike.
  */
 import { assert } from '../../base/assert.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
@@ -13,7 +13,9 @@ import type { Row } from './rows.ts';
 import type { Space } from './space.ts';
 import { mixed, type Rename } from './values.ts';
 
-interface Renaming {
+export interface Renaming {
+  /** The new name of each node that is declared alike. */
+  readonly names: ReadonlyMap<NodeId, NodeId>;
   readonly rename: Rename;
   /** By a node's place, the place of the one whose name it gets. */
   readonly places: readonly number[];
@@ -26,7 +28,8 @@ interface Renaming {
 const MOST_RENAMINGS = 720;
 
 export class Symmetry {
-  private readonly renamings: readonly Renaming[];
+  /** The whole permutation group. The first is the identity. */
+  readonly renamings: readonly Renaming[];
   private readonly ranks: number[] = [];
 
   constructor(
@@ -41,6 +44,7 @@ export class Symmetry {
     const words = named.map((name) => name.replace(/\W/g, '\\$&')).join('|');
     const pattern = new RegExp(`(?<![A-Za-z0-9])(${words})(?![A-Za-z0-9])`, 'g');
     this.renamings = renamingsOf(alike).map((other) => ({
+      names: other,
       rename: (text) => text.replace(pattern, (name) => other.get(name) ?? name),
       places: names.map((name) => names.indexOf(other.get(name) ?? name)),
       done: new Map(),
@@ -78,7 +82,8 @@ export class Symmetry {
     return sum;
   }
 
-  private write({ values, length }: Row, renaming: Renaming, into: Row): void {
+  /** Writes the renamed row. */
+  write({ values, length }: Row, renaming: Renaming, into: Row): void {
     const { surroundings, messages, isOrdered, stage } = this.space;
     const { places } = renaming;
     const { ranks } = this;
@@ -101,7 +106,7 @@ export class Symmetry {
     }
   }
 
-  private renamed(value: number, renaming: Renaming): number {
+  renamed(value: number, renaming: Renaming): number {
     const known = value < renaming.values.length ? (renaming.values[value] ?? -1) : -1;
     if (known >= 0) return known;
     if (value >= renaming.values.length) {

@@ -1,0 +1,35 @@
+/** The sentence with which a search reports that a declared symmetry does not hold. */
+import type { Json } from '../../base/json.ts';
+import { allOf } from '../../base/numbers-in-words.ts';
+import type { Fault } from '../../run/spec.ts';
+import { describeFault } from '../../run/words.ts';
+import type { Move } from './moves.ts';
+import type { Renaming } from './symmetry.ts';
+
+/**
+ * @param renaming the one that shows the difference; null if the check could not be made
+ * @param difference a clause
+ */
+export function describeAsymmetry(renaming: Renaming | null, difference: string): string {
+  const moved = [...(renaming?.names ?? [])].filter(([name, other]) => name !== other);
+  const nodes = renaming ? allOf(moved.map(([name]) => name)) : 'Some nodes';
+  return `${nodes} are declared alike, but ${difference}. The search ran without symmetry.`;
+}
+
+const FATES = { deliver: 'delivery', lose: 'loss', duplicate: 'duplication' } as const;
+
+/** A noun phrase: "the delivery of RequestVote from S1/raft to S3/raft". */
+export function describeMove({ does, text }: Move): string {
+  if ('fault' in does) return `the fault “${describeFault(does.fault)}”`;
+  // `textOf` wrote this text, from `describeMessage`, `describeEntry` or `describePlanned`.
+  const subject = JSON.parse(text) as Json;
+  if ('fate' in does) {
+    const [from, to, type] = subject as readonly string[];
+    return `the ${FATES[does.fate]} of ${type} from ${from} to ${to}`;
+  }
+  if (typeof subject === 'string') return `the timeout ${subject}`;
+  if (Array.isArray(subject)) return `the step ${text}`;
+  const fields = subject as object;
+  if ('type' in fields) return `the fault “${describeFault(fields as Fault)}”`;
+  return `the reconnection of ${allOf(Object.keys(fields).map((name) => name.slice(1, -1)))}`;
+}

@@ -1,0 +1,232 @@
+/**
+ * Verification of a declared symmetry, during the search. The reduction is sound if, for every
+ * state s that the search expands and every renaming p:
+ *
+ *     p(first state) = first state
+ *     moves of p(s)  = p(moves of s)
+ *     step(p(s), p(move)) = p(step(s, move)), including the claims' memory
+ *     verdicts of p(s) = verdicts of s
+ *
+ * By induction every reachable state is then a renaming of one that was judged, and the stage has
+ * the renamed pieces that the next check needs. Generators of the group would not be enough: the
+ * search expands one state of each class, so a generator leads only to that state's neighbours.
+ *
+ * Each piece, memoized step and memory transition is checked once. A step that is not memoized is
+ * checked each time, and so costs as much as it does without symmetry.
+ */
+import { assert } from '../../base/assert.ts';
+import type { Json } from '../../base/json.ts';
+import type { Claim } from '../../checkers/claim.ts';
+import { describeAsymmetry, describeMove } from './asymmetry-words.ts';
+import { isJudged } from './findings.ts';
+import type { Move } from './moves.ts';
+import { newRow, type Row } from './rows.ts';
+import { newPossible, type Space, type Step } from './space.ts';
+import type { Renaming, Symmetry } from './symmetry.ts';
+import { ENTRY_BYTES } from './values.ts';
+
+/** The events that claims see of one step, under each renaming. */
+interface RenamedEvents {
+  readonly told: readonly number[];
+  readonly checkedMemories: Set<number>;
+}
+
+/** A move, with the place in a row of the piece that it belongs to. */
+interface PlacedMove {
+  readonly move: Move;
+  readonly place: number;
+}
+
+export class SymmetryCheck {
+  /** A sentence about the first difference that was found. */
+  asymmetry: string | null = null;
+  private readonly claims: readonly Claim[];
+  private readonly identity: Renaming;
+  private readonly checkedSteps = new Map<Step, RenamedEvents>();
+  private readonly checkedPieces = new Set<number>();
+  private readonly events = new Map<string, RenamedEvents>();
+  private readonly signatures = new Map<Move, number>();
+  private readonly twinRow = newRow();
+  private readonly scratch = newPossible();
+
+  constructor(
+    private readonly space: Space,
+    private readonly symmetry: Symmetry,
+    claims: readonly Claim[],
+  ) {
+    const [identity] = symmetry.renamings;
+    assert(identity !== undefined, 'a group has an identity');
+    this.identity = identity;
+    this.claims = claims.filter(isJudged);
+  }
+
+  checkFirst(row: Row): void {
+    const { space, symmetry, identity } = this;
+    const opaque = this.claims.find(({ memory }) => memory === undefined);
+    // Only a whole run can judge such a claim, so its verdicts cannot be compared by state.
+    if (opaque) return this.fail(null, `the claim ${opaque.name} declares no memory to compare`);
+    const { first } = space.stage;
+    const step: Step = { ...first, isLocal: false, isTakenBack: false, told: -1 };
+    const memory = row.values[space.memory] ?? 0;
+    for (const renaming of symmetry.renamings) {
+      if (this.describeResult(step, renaming) !== this.describeResult(step, identity)) {
+        return this.fail(renaming, this.describeFirstDifference(renaming));
+      }
+      if (symmetry.renamed(memory, renaming) !== memory) {
+        return this.fail(renaming, 'the claims record their start differently');
+      }
+    }
+    this.checkPieces(step);
+  }
+
+  /** @param step the result of the move in this row */
+  checkStep(row: Row, move: Move, place: number, step: Step): void {
+    const events = this.checkedSteps.get(step) ?? this.checkNewStep(row, { move, place }, step);
+    const memory = row.values[this.space.memory] ?? 0;
+    if (!events || events.checkedMemories.has(memory)) return;
+    events.checkedMemories.add(memory);
+    const { space, symmetry } = this;
+    space.values.bytes += ENTRY_BYTES;
+    const after = space.memories.after(memory, step.told);
+    const different = symmetry.renamings.find((renaming, n) => {
+      const twin = space.memories.after(symmetry.renamed(memory, renaming), events.told[n] ?? -1);
+      return twin !== symmetry.renamed(after, renaming);
+    });
+    if (!different) return;
+    const words = describeMove(move);
+    this.fail(different, `the claims treat ${words} differently from ${different.rename(words)}`);
+  }
+
+  /** Compares the verdicts of a state in which a run is over. Other verdicts are in the memory. */
+  checkVerdicts(row: Row): void {
+    const { space, symmetry, twinRow, claims } = this;
+    if (claims.length === 0 || !space.isAtRest(row, this.scratch)) return;
+    const own = space.closed(row);
+    for (const renaming of symmetry.renamings) {
+      symmetry.write(row, renaming, twinRow);
+      const twin = space.closed(twinRow);
+      const claim = claims.find((_, place) => {
+        return space.memories.atRest(own, place) !== space.memories.atRest(twin, place);
+      });
+      if (claim) return this.fail(renaming, `the claim ${claim.name} judges them differently`);
+    }
+  }
+
+  /** Takes the step under every renaming. Returns null if a result differs. */
+  private checkNewStep(row: Row, own: PlacedMove, step: Step): RenamedEvents | null {
+    const { space, symmetry, identity, twinRow } = this;
+    const told = [step.told];
+    for (const renaming of symmetry.renamings.slice(1)) {
+      symmetry.write(row, renaming, twinRow);
+      const { move, place } = this.findTwinMove(row, own, renaming);
+      const twin = space.findStep(twinRow, move, place);
+      if (this.describeResult(step, renaming) !== this.describeResult(twin, identity)) {
+        const [one, other] = [own.move, move].map(describeMove);
+        const where = one === other ? 'depends on their names' : `differs from that of ${other}`;
+        this.fail(renaming, `the result of ${one} ${where}`);
+        return null;
+      }
+      told.push(twin.told);
+    }
+    if (!step.isTakenBack) this.checkPieces(step);
+    const key = told.join();
+    const events = this.events.get(key) ?? { told, checkedMemories: new Set<number>() };
+    this.events.set(key, events);
+    if (step.isLocal) this.checkedSteps.set(step, events);
+    return events;
+  }
+
+  /** The renamed move in `twinRow`. It exists, because `checkPieces` has compared the moves. */
+  private findTwinMove(row: Row, own: PlacedMove, renaming: Renaming): PlacedMove {
+    const { space, symmetry } = this;
+    const piece = symmetry.renamed(row.values[own.place] ?? 0, renaming);
+    const place = this.twinRow.values.indexOf(piece);
+    const signature = symmetry.renamed(this.signatureOf(own.move), renaming);
+    const move = space.movesAt(place, piece).find((one) => this.signatureOf(one) === signature);
+    assert(move !== undefined, 'a renamed piece has the renamed moves');
+    return { move, place };
+  }
+
+  private checkPieces(step: Step): void {
+    const { space } = this;
+    const { nodes, messages } = this.piecesAfter(step);
+    for (const node of nodes) this.checkMoves(0, node);
+    this.checkMoves(space.surroundings, step.surroundings);
+    for (const message of messages) this.checkMoves(space.messages, message);
+  }
+
+  /** @param place any place in a row for a piece of this kind */
+  private checkMoves(place: number, piece: number): void {
+    const { space, symmetry, identity } = this;
+    if (this.checkedPieces.has(piece)) return;
+    this.checkedPieces.add(piece);
+    const own = space.movesAt(place, piece);
+    const findUnmatched = (moves: readonly Move[], by: Renaming, others: Set<number>) =>
+      moves.find((move) => !others.has(symmetry.renamed(this.signatureOf(move), by)));
+    const signatures = (moves: readonly Move[], by: Renaming) =>
+      new Set(moves.map((move) => symmetry.renamed(this.signatureOf(move), by)));
+    for (const renaming of symmetry.renamings) {
+      const twins = space.movesAt(place, symmetry.renamed(piece, renaming));
+      const move =
+        findUnmatched(own, renaming, signatures(twins, identity)) ??
+        findUnmatched(twins, identity, signatures(own, renaming));
+      if (move) return this.fail(renaming, `${describeMove(move)} has no renamed counterpart`);
+    }
+  }
+
+  /** A value that identifies a move within its piece, with its priority and its budget. */
+  private signatureOf(move: Move): number {
+    const known = this.signatures.get(move);
+    if (known !== undefined) return known;
+    const { does, text, turn, account } = move;
+    const subject = text === '' ? null : (JSON.parse(text) as Json);
+    const fate = 'fate' in does ? does.fate : null;
+    const { values, accounts } = this.space;
+    const signature = values.of({ move: [subject, fate, turn, accounts.describe(account)] });
+    this.signatures.set(move, signature);
+    return signature;
+  }
+
+  /** The renamed result of a step, as text. Messages keep their order only on an ordered link. */
+  private describeResult(step: Step, renaming: Renaming): string {
+    if (step.isTakenBack) return `taken back ${step.isLocal}`;
+    const { space, symmetry } = this;
+    const rename = (value: number): number => symmetry.renamed(value, renaming);
+    const rank = (message: number): number => {
+      if (!space.isOrdered) return rename(message);
+      const { from, to } = space.stage.messages.get(message);
+      return (renaming.places[from] ?? 0) * space.surroundings + (renaming.places[to] ?? 0);
+    };
+    const pieces = this.piecesAfter(step);
+    const nodes = pieces.nodes.map(rename).sort((a, b) => a - b);
+    const messages = pieces.messages.sort((a, b) => rank(a) - rank(b)).map(rename);
+    return [step.isLocal, rename(step.surroundings), ...nodes, ...messages].join();
+  }
+
+  private piecesAfter(step: Step): { nodes: readonly number[]; messages: number[] } {
+    const messages = step.isLocal ? step.sent : step.messages;
+    return {
+      nodes: step.isLocal ? [step.node] : step.nodes,
+      messages: messages.filter((message) => !this.space.isDropped(message)),
+    };
+  }
+
+  private describeFirstDifference(renaming: Renaming): string {
+    const { symmetry, space } = this;
+    const { nodes, surroundings } = space.stage.first;
+    const node = nodes.find((value) => !nodes.includes(symmetry.renamed(value, renaming)));
+    if (node !== undefined) {
+      const { name } = space.stage.nodes.get(node).saved.node.of;
+      const other = renaming.rename(name);
+      if (other === name) return `the initial state of ${name} tells them apart`;
+      return `the initial states of ${name} and ${other} differ`;
+    }
+    return symmetry.renamed(surroundings, renaming) === surroundings
+      ? 'the messages that are sent at the start tell them apart'
+      : 'the script or the network tells them apart';
+  }
+
+  private fail(renaming: Renaming | null, difference: string): void {
+    this.asymmetry ??= describeAsymmetry(renaming, difference);
+  }
+}
