@@ -57,7 +57,7 @@ export function statesAnswer(found: Found, telling: Telling): Answer {
   const how = { smallest: telling.subject.isSmallest, isSymmetric, hasReadings, hasPrompt };
   const { endless } = telling.subject.config;
   const all = { ...what, reach, states, depth, widths, budgets, endless, ...how, claims };
-  return answer(json(all), exit);
+  return answer(json({ ...all, asymmetry: found.asymmetry }), exit);
 }
 
 function toldOf(finding: Finding, { seed }: Found, { asked, subject }: Telling): Told {
@@ -126,6 +126,7 @@ function factsOf(found: Found, telling: Telling): (readonly [string, string])[] 
     ['patient', patient.length > 0 && `${allOf(patient)}: only when nothing else can happen`],
     ['prompt', hasPrompt && 'some messages and timers come at once, and in no other order'],
     ['alike', isSymmetric && alikeWithin(telling.subject.config, budgets).map(allOf).join('; ')],
+    ['not alike', found.asymmetry ?? false],
     ['script', script.length > 0 && 'its faults strike at any moment after what they wait for'],
     ['readings', hasReadings && 'where a step reads a clock or luck, one value was tried'],
   ];

@@ -22,7 +22,7 @@ import { tallyRuns } from './tally.ts';
 
 export interface SearchedLesson {
   readonly searched: SearchedVariants;
-  /** Where a search and the lesson disagree about a *never*, as sentences. */
+  /** Where a search and the lesson disagree about a *never* or about symmetry, as sentences. */
   readonly differences: readonly string[];
 }
 
@@ -66,7 +66,10 @@ export function searchLesson(scenario: Scenario): SearchedLesson {
   });
   return {
     searched: Object.fromEntries(all.map((one) => [one.variant, recordOf(lesson, one, all)])),
-    differences: all.flatMap((one) => differencesOf(lesson, one)),
+    differences: all.flatMap((one) => [
+      ...(one.report.asymmetry ? [`${one.variant}: ${one.report.asymmetry}`] : []),
+      ...differencesOf(lesson, one),
+    ]),
   };
 }
 

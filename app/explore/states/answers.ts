@@ -113,8 +113,9 @@ export function grantedWords({ hasScript, endless, patient }: Configuration): re
 
 /** What else "all" is to be taken with. */
 export function provisoWords(report: SearchReport): readonly string[] {
-  const { isSymmetric, hasReadings, hasPrompt } = report;
+  const { isSymmetric, asymmetry, hasReadings, hasPrompt } = report;
   return [
+    ...(asymmetry === undefined ? [] : [asymmetry]),
     ...(isSymmetric
       ? ['States that differ only in the names of nodes that are alike count as one.']
       : []),
