@@ -71,13 +71,50 @@ describe('the test that it writes', () => {
     await ((await import(path)) as { done: () => Promise<void> }).done();
   }
 
+  const withOptions = (source: string, options: string): string =>
+    source.replace('\n  });', `\n  }, ${options});`);
+
   test('passes', () => executed(text));
 
-  test('fails in the mended variant, and passes there once it is turned round', async () => {
+  test('passes in the fixed variant only after the advice of its failures is followed', async () => {
     const variant = /as in the variant ('[\w-]+')/.exec(text)![1]!;
     const mended = text.replace("'both-update'", variant);
     await expect(executed(mended)).rejects.toThrow(/silent-conflict: holds\..*found nothing/);
-    await executed(mended.replace('isViolated, true', 'isViolated, false'));
+    const inverted = mended.replace('isViolated, true', 'isViolated, false');
+    const message = await executed(inverted).catch((error: Error) => error.message);
+    const option = /\{ mayMiss: .*?\] \}/.exec(message ?? '')![0];
+    const accepted = withOptions(inverted, option);
+    await expect(executed(accepted)).rejects.toThrow('not exercised');
+    await executed(accepted.replace('steps: [', 'goesOn: true, steps: ['));
+  });
+
+  test('fails if a step no longer fits, even while the claim is violated', async () => {
+    const extra = "steps: [{ take: 'A>server:gone#0~0' },";
+    const once = text.replace('steps: [', extra);
+    await expect(executed(once)).rejects.toThrow('{ mayMiss: ["A>server:gone#0~0"] }');
+    const accepted = withOptions(once, "{ mayMiss: ['A>server:gone#0~0'] }");
+    await executed(accepted);
+    await expect(executed(accepted.replace('steps: [', extra))).rejects.toThrow('no longer fit');
+  });
+
+  test('fails if the claim was not exercised', async () => {
+    const empty = text
+      .replace(/^ +\{ take: .*\n/gm, '')
+      .replace('isViolated, true', 'isViolated, false');
+    await expect(executed(empty)).rejects.toThrow(/not exercised.*goesOn: true/);
+  });
+
+  test('is inconclusive if an intervention does not apply', async () => {
+    const message = { from: 'A', to: 'server', type: 'gone', n: 0, copy: 0 };
+    const interventions = [{ do: 'drop', ...message }] as const;
+    const spec = { scenario: 'store/put-versus-update', variant: 'both-update', interventions };
+    const followed = await follow('silent-conflict', spec);
+    expect(followed).toMatchObject({ isExercised: true, isConclusive: false, missed: [] });
+  });
+
+  test('rejects a mayMiss that is not a list of names', async () => {
+    const options = { mayMiss: true } as never;
+    await expect(follow('silent-conflict', LINK, options)).rejects.toThrow('list of the names');
   });
 
   test('still passes where messages and timers have other numbers', () =>

@@ -1,12 +1,12 @@
 /** Loose replay of a run's steps, for the test that `lightcone shrink --test` prints. */
 import { allOf } from '../sim-core/base/numbers-in-words.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
-import type { Step } from '../sim-core/kernel/interventions.ts';
+import type { Intervention, Step } from '../sim-core/kernel/interventions.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
 import { runBuilt } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
 import { stepsOf, stepsRun } from '../sim-core/run/steps.ts';
-import { notAppliedWords } from '../sim-core/run/words.ts';
+import { describeIntervention, describeStep, notAppliedWords } from '../sim-core/run/words.ts';
 import { InputError, valueOf } from './input-error.ts';
 import { loadScenarios } from './load.ts';
 import { linkOf, runOf, type Run, type RunSpec } from './runs.ts';
@@ -14,10 +14,22 @@ import { linkOf, runOf, type Run, type RunSpec } from './runs.ts';
 export interface FollowOptions {
   /** The `SCENARIOS` of a family that is not built in. */
   readonly among?: readonly { readonly lesson: { readonly id: string } }[] | undefined;
+  /**
+   * Steps and interventions that may find nothing to act on, because a fix has removed them. The
+   * `sentence` of an inconclusive result gives the list to copy.
+   */
+  readonly mayMiss?: readonly string[] | undefined;
 }
 
 export interface Followed {
   readonly isViolated: boolean;
+  /** False if the run had no event that the claim is about. */
+  readonly isExercised: boolean;
+  /**
+   * True if `isViolated` can be trusted: the claim was exercised, and every step and intervention
+   * was applied or is listed in `mayMiss`.
+   */
+  readonly isConclusive: boolean;
   /** The verdict, the steps that no longer fit, and a link to the run: for a test that fails. */
   readonly sentence: string;
   /** Steps that found nothing of their kind. */
@@ -29,8 +41,11 @@ export interface Followed {
 export async function followSteps(
   claim: string,
   what: RunSpec | string,
-  { among }: FollowOptions,
+  { among, mayMiss = [] }: FollowOptions,
 ): Promise<Followed> {
+  if (!Array.isArray(mayMiss) || mayMiss.some((name) => typeof name !== 'string')) {
+    throw new InputError('mayMiss should be a list of the names of steps.');
+  }
   const asked = linkOf(what).spec;
   // What a scenario is made of is private: a family's author has it from `scenariosOf`.
   const scenarios =
@@ -40,17 +55,55 @@ export async function followSteps(
   const own = stepsOf(spec);
   const found = followed?.taken.flatMap((one) => one?.step ?? []) ?? [];
   const exact = own ? stepsRun(spec, found, own) : spec;
-  const run = runOf({ spec: exact, view: {} }, runBuilt(built, exact));
-  const verdict = run.verdicts.find((one) => one.claim === claim);
+  const result = runBuilt(built, exact);
+  const run = runOf({ spec: exact, view: {} }, result);
+  const verdict = result.verdicts.find((one) => one.claim === claim);
   if (!verdict) {
     const names = allOf(built.claims.map(({ name }) => name));
     throw new InputError(`This run has no claim ${quoted(claim)}. There are ${names}.`);
   }
-  const told = [`${claim}: ${verdict.outcome}.`, verdict.sentence];
+  const isViolated = verdict.outcome === 'violated';
+  const isExercised = isViolated || verdict.premises > 0;
+  const missedNames = notApplied.flatMap(nameParts);
+  const doFit = areAllListed(missedNames, mayMiss);
+  const sentences = [
+    `${claim}: ${verdict.outcome}.`,
+    verdict.sentence,
+    ...notApplied.map(notAppliedWords),
+    ...(doFit ? [] : [adviseOnMissed(missedNames)]),
+    ...(isExercised ? [] : [own && !own.goesOn ? `${UNEXERCISED} ${GO_ON}` : UNEXERCISED]),
+    `The run: ${run.link}`,
+  ];
   return {
-    isViolated: verdict.outcome === 'violated',
-    sentence: [...told, ...notApplied.map(notAppliedWords), `The run: ${run.link}`].join(' '),
+    isViolated,
+    isExercised,
+    isConclusive: isExercised && doFit,
+    sentence: sentences.join(' '),
     missed: stepsOf({ interventions: notApplied })?.steps ?? [],
     run,
   };
+}
+
+const UNEXERCISED = 'The claim was not exercised, so this run says nothing about it.';
+const GO_ON = 'To let the run continue after its last step, add goesOn: true beside the steps.';
+
+function nameParts(intervention: Intervention): string[] {
+  if (intervention.do === 'steps') return intervention.steps.map(describeStep);
+  return [describeIntervention(intervention)];
+}
+
+/** A name that is missed twice has to be listed twice. */
+function areAllListed(missed: readonly string[], listed: readonly string[]): boolean {
+  const occurrences = (names: readonly string[], name: string): number =>
+    names.filter((one) => one === name).length;
+  return missed.every((name) => occurrences(missed, name) <= occurrences(listed, name));
+}
+
+function adviseOnMissed(missed: readonly string[]): string {
+  return [
+    'The steps no longer fit the protocol.',
+    'If your fix has removed these steps, accept that with this option of follow:',
+    `{ mayMiss: ${JSON.stringify(missed)} }.`,
+    'Otherwise print a new test with “lightcone shrink --test”.',
+  ].join(' ');
 }

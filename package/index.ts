@@ -54,7 +54,8 @@ export async function trace(what: RunSpec | string): Promise<Trace> {
  * Follows the steps of a run, and says whether they violate a claim: what the test calls that
  * `lightcone shrink --test` prints. They are followed loosely, so that they are of use after the
  * protocol has changed, and in another variant: one that finds nothing of its name takes the
- * soonest of its kind, and one that finds none of these is passed over, and told of.
+ * soonest of its kind, and one that finds none of these is passed over, and told of. A test
+ * should assert `isConclusive` as well as `isViolated`, since missed steps can hide a violation.
  *
  * @param claim its name: `two-leaders-in-a-term`
  * @param what as for `run`

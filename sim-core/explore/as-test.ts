@@ -13,7 +13,7 @@ const MOST_LINES = 50;
 
 /**
  * The text of a test file, in JavaScript that is TypeScript too. It passes as long as the run
- * violates the claim, and says how it is turned round once the mistake is mended.
+ * violates the claim and all its steps apply. A comment says how to invert it after a fix.
  * @param spec of a run that violates the claim; best one that goes by steps
  * @param family the module with the `SCENARIOS` of a family that is not built in, as it is imported
  */
@@ -37,9 +37,11 @@ export function testText(
     ...(family === undefined ? [] : [`import { SCENARIOS } from ${source(family)};`]),
     '',
     `test(${source(`${spec.scenario}: ${claim}`)}, async () => {`,
-    `  const { isViolated, sentence } = await ${call};`,
-    `  // Where the mistake is mended${or}, this is false.`,
+    `  const { isViolated, isConclusive, sentence } = await ${call};`,
+    `  // Once the bug is fixed${or}, expect false here.`,
     '  assert.equal(isViolated, true, sentence);',
+    '  // This fails if a step no longer fits, or if the claim was not exercised.',
+    '  assert.ok(isConclusive, sentence);',
     '});',
   ].join('\n');
 }

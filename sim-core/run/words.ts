@@ -110,7 +110,7 @@ export function notAppliedWords(one: Intervention): string {
 }
 
 /** "A>server:put#0~0", "lose A>server:put#0~0", "S1 crashes": as it stands in a file. */
-function describeStep(step: Step): string {
+export function describeStep(step: Step): string {
   if ('fault' in step) return describeFault(step.fault);
   return step.fate ? `${step.fate} ${step.take}` : step.take;
 }
