@@ -50,6 +50,11 @@ export async function allScenarios(): Promise<readonly Scenario[]> {
   return [...(await everyScenario()), ...(await foreignScenarios())];
 }
 
+/** The folder of the outside family, if the command has one. */
+export function familyFolder(): string | undefined {
+  return process.env[FOLDER];
+}
+
 /** The file that has a scenario which stands elsewhere; null for one that is built in. */
 export function foreignFileOf({ family }: Scenario): string | null {
   const folder = process.env[FOLDER];

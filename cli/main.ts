@@ -15,7 +15,7 @@ import { openTerminal } from './terminal.ts';
 const BROKEN = 70;
 
 try {
-  const { out, errors, exit } = await answerTo(process.argv.slice(2));
+  const { out, errors, exit } = await answerDeterministically(process.argv.slice(2));
   process.exitCode = exit;
   if (out !== '') process.stdout.write(`${out}\n`);
   for (const sentence of errors) process.stderr.write(`${sentence}\n`);
@@ -23,6 +23,23 @@ try {
   process.exitCode = BROKEN;
   const what = error instanceof Error ? error.message : String(error);
   process.stderr.write(`Lightcone has a fault, and could not do this. ${what}\n`);
+}
+
+/** An outside family that reads a clock or a random number is bad input, whatever the command. */
+async function answerDeterministically(args: readonly string[]): Promise<Answer> {
+  if (!namesFamily(args) && !('LIGHTCONE_FAMILY' in process.env)) return answerTo(args);
+  const { guardFamily, NONDETERMINISM } = await import('./family-guard.ts');
+  try {
+    return await guardFamily(() => answerTo(args));
+  } catch (error) {
+    // A worker's error is a copy, so its class is lost.
+    if (error instanceof Error && error.name === NONDETERMINISM) return refusal(error.message);
+    throw error;
+  }
+}
+
+function namesFamily(args: readonly string[]): boolean {
+  return args.some((arg) => arg.startsWith('--family'));
 }
 
 async function answerTo([command = '', ...typed]: readonly string[]): Promise<Answer> {
@@ -85,7 +102,7 @@ async function lessons() {
 
 /** What loads lessons is not loaded for `judge` and `serve`. */
 async function withoutFamily(args: readonly string[]): Promise<Result<readonly string[]>> {
-  if (!args.some((arg) => arg.startsWith('--family'))) return ok(args);
+  if (!namesFamily(args)) return ok(args);
   return (await import('./library.ts')).takeFamily(args);
 }
 

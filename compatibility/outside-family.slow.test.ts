@@ -1,6 +1,6 @@
 /** A family written outside the repository for an earlier release still works, unchanged. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -38,9 +38,50 @@ test('explore finds 804 states and no bug in log', () => {
   expect(status).toBe(0);
 });
 
+test.each([
+  {
+    command: 'run twopc/crash',
+    file: 'protocol.ts',
+    before: 'c.votes.length ===',
+    insert: 'Math.random() < 2 && ',
+    call: 'Math.random',
+  },
+  {
+    // A rule that catches the error, in a worker thread.
+    command: 'check twopc/crash --cores 2',
+    file: 'claims.ts',
+    before: 'first ??=',
+    insert: 'try { Date.now(); } catch {} ',
+    call: 'Date.now',
+  },
+  {
+    command: 'explore twopc/crash',
+    file: 'scenarios.ts',
+    before: 'const lesson',
+    insert: "import { randomUUID as id } from 'node:crypto'; export const ID = id(); ",
+    call: 'crypto.randomUUID',
+  },
+])('$command rejects $call and names its line', ({ command, file, before, insert, call }) => {
+  const family = command.split(' ')[0];
+  cpSync(join(folder, 'twopc'), join(folder, family), { recursive: true });
+  const path = join(folder, family, file);
+  const source = readFileSync(path, 'utf8');
+  writeFileSync(path, source.replace(before, insert + before));
+  const line = source.slice(0, source.indexOf(before)).split('\n').length;
+  const { status, stdout, stderr } = spawn(`${command} --family ${family}`);
+  expect(stderr).toContain(`The family calls ${call} at ${join(family, file)}:${line}, so`);
+  expect(stderr).toContain('Declare reads:');
+  expect(stderr).not.toContain('has a fault');
+  expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
+});
+
 function lightcone(line, env = {}) {
-  const options = { cwd: folder, env: { ...process.env, ...env }, encoding: 'utf8' };
-  const result = spawnSync(process.execPath, ['clone/lightcone.js', ...line.split(' ')], options);
+  const result = spawn(line, env);
   expect(result.stderr).toBe('');
   return result;
+}
+
+function spawn(line, env = {}) {
+  const options = { cwd: folder, env: { ...process.env, ...env }, encoding: 'utf8' };
+  return spawnSync(process.execPath, ['clone/lightcone.js', ...line.split(' ')], options);
 }

@@ -239,6 +239,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'app/*',
     ...['cli/answer.ts', 'cli/arguments.ts', 'cli/shard-file.ts', 'cli/soak-answer.ts'],
     'cli/cores-granted.ts',
+    'cli/nondeterminism.ts',
     'node:',
     'oxfmt',
     'vite',

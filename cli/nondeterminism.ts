@@ -1,0 +1,72 @@
+/** Interception of the platform's clocks and random numbers, which no replay can repeat. */
+import nodeCrypto from 'node:crypto';
+import { syncBuiltinESMExports } from 'node:module';
+
+export interface NondeterministicCall {
+  /** As a programmer writes it: `Math.random`, `new Date()`. */
+  readonly name: string;
+  readonly reads: 'clock' | 'random';
+  /** The callers, innermost first. */
+  readonly stack: readonly NodeJS.CallSite[];
+}
+
+type Callable = (...args: unknown[]) => unknown;
+
+/** A rule and its helpers are at most this many calls deep. */
+const STACK_DEPTH = 100;
+
+const NODE_RANDOM = ['randomUUID', 'randomBytes', 'randomInt', 'randomFill', 'randomFillSync'];
+
+/**
+ * Patches this thread's globals for good. References that were taken earlier are not affected.
+ * @param inspect runs before each call, and throws to forbid it
+ */
+export function interceptNondeterminism(inspect: (call: NondeterministicCall) => void): void {
+  const intercept = (home: object, owner: string, key: string, reads: 'clock' | 'random'): void => {
+    const apply = (target: Callable, _self: unknown, args: unknown[]): unknown => {
+      inspect({ name: `${owner}.${key}`, reads, stack: captureStack(apply) });
+      return Reflect.apply(target, home, args);
+    };
+    replace(home, key, new Proxy(Reflect.get(home, key) as Callable, { apply }));
+  };
+  intercept(Math, 'Math', 'random', 'random');
+  for (const key of ['randomUUID', 'getRandomValues']) intercept(crypto, 'crypto', key, 'random');
+  for (const key of NODE_RANDOM) intercept(nodeCrypto, 'crypto', key, 'random');
+  intercept(Date, 'Date', 'now', 'clock');
+  intercept(performance, 'performance', 'now', 'clock');
+  intercept(process.hrtime, 'process.hrtime', 'bigint', 'clock');
+  for (const key of ['hrtime', 'uptime']) intercept(process, 'process', key, 'clock');
+  replace(globalThis, 'Date', interceptDate(inspect));
+  syncBuiltinESMExports();
+}
+
+/** `new Date(2012, 5, 12)` and `Date.UTC` are deterministic. Only the current time is not. */
+function interceptDate(inspect: (call: NondeterministicCall) => void): DateConstructor {
+  const construct = (target: DateConstructor, args: unknown[], made: Callable): object => {
+    if (args.length === 0) {
+      inspect({ name: 'new Date()', reads: 'clock', stack: captureStack(construct) });
+    }
+    return Reflect.construct(target, args, made) as object;
+  };
+  const apply = (target: DateConstructor): string => {
+    inspect({ name: 'Date()', reads: 'clock', stack: captureStack(apply) });
+    return target();
+  };
+  return new Proxy(Date, { construct, apply });
+}
+
+/** The callers of a function, as V8's call sites: formatting a stack as text is slow. */
+function captureStack(below: (...args: never[]) => unknown): readonly NodeJS.CallSite[] {
+  const { stackTraceLimit, prepareStackTrace } = Error;
+  const holder = { stack: [] };
+  Error.stackTraceLimit = STACK_DEPTH;
+  Error.prepareStackTrace = (_, calls) => calls;
+  Error.captureStackTrace(holder, below);
+  const { stack } = holder;
+  Object.assign(Error, { stackTraceLimit, prepareStackTrace });
+  return stack;
+}
+
+function replace(home: object, key: string, value: unknown): void {
+  Object.defineProperty(home, key, { value, configurable: true, writable: true });
+}
