@@ -76,7 +76,7 @@ describe('the test that it writes', () => {
 
   test('passes', () => executed(text));
 
-  test('passes in the fixed variant only after the advice of its failures is followed', async () => {
+  test('passes in the fixed variant only after its advice is followed', async () => {
     const variant = /as in the variant ('[\w-]+')/.exec(text)![1]!;
     const mended = text.replace("'both-update'", variant);
     await expect(executed(mended)).rejects.toThrow(/silent-conflict: holds\..*found nothing/);
