@@ -190,17 +190,21 @@ export class SymmetryCheck {
   /** The renamed result of a step, as text. Messages keep their order only on an ordered link. */
   private describeResult(step: Step, renaming: Renaming): string {
     if (step.isTakenBack) return `taken back ${step.isLocal}`;
-    const { space, symmetry } = this;
-    const rename = (value: number): number => symmetry.renamed(value, renaming);
-    const rank = (message: number): number => {
-      if (!space.isOrdered) return rename(message);
-      const { from, to } = space.stage.messages.get(message);
-      return (renaming.places[from] ?? 0) * space.surroundings + (renaming.places[to] ?? 0);
-    };
+    const { symmetry } = this;
     const pieces = this.piecesAfter(step);
-    const nodes = pieces.nodes.map(rename).sort((a, b) => a - b);
-    const messages = pieces.messages.sort((a, b) => rank(a) - rank(b)).map(rename);
-    return [step.isLocal, rename(step.surroundings), ...nodes, ...messages].join();
+    const nodes = pieces.nodes.map((node) => symmetry.renamed(node, renaming));
+    const messages = pieces.messages
+      .sort((a, b) => this.rankMessage(a, renaming) - this.rankMessage(b, renaming))
+      .map((message) => symmetry.renamed(message, renaming));
+    const surroundings = symmetry.renamed(step.surroundings, renaming);
+    return [step.isLocal, surroundings, ...nodes.sort((a, b) => a - b), ...messages].join();
+  }
+
+  private rankMessage(message: number, renaming: Renaming): number {
+    const { space, symmetry } = this;
+    if (!space.isOrdered) return symmetry.renamed(message, renaming);
+    const { from, to } = space.stage.messages.get(message);
+    return (renaming.places[from] ?? 0) * space.surroundings + (renaming.places[to] ?? 0);
   }
 
   private piecesAfter(step: Step): { nodes: readonly number[]; messages: number[] } {
