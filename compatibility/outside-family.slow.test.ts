@@ -31,6 +31,18 @@ test('explore finds the bug in no-log', () => {
   expect(status).toBe(1);
 });
 
+test('explore is not green for a claim with a misspelt looksAt', () => {
+  cpSync(join(folder, 'twopc'), join(folder, 'misspelt'), { recursive: true });
+  const file = join(folder, 'misspelt/claims.ts');
+  writeFileSync(file, readFileSync(file, 'utf8').replace("['decided']", "['decide']"));
+  const args = ['clone/lightcone.js', 'explore', 'twopc/crash', '--family', 'misspelt', '--json'];
+  const { status, stdout } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
+  expect(JSON.parse(stdout).claims).toMatchObject([
+    { outcome: 'holds', exercised: false, hint: expect.stringContaining('“decided”') },
+  ]);
+  expect(status).toBe(2);
+});
+
 test('explore finds 804 states and no bug in log', () => {
   const env = { LIGHTCONE_FAMILY: join(folder, 'twopc') };
   const { status, stdout } = lightcone('explore twopc/crash --variant log --json', env);

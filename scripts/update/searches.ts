@@ -1,6 +1,6 @@
 /** Each lesson's `searched.json`: the stored result of model checking its minimal models. */
 import { isDeepStrictEqual } from 'node:util';
-import type { SearchedLesson } from '../../sim-core/explore/search-lesson.ts';
+import { isToFail, type SearchedLesson } from '../../sim-core/explore/search-lesson.ts';
 import { isVacuous, type Footing } from '../../sim-core/run/footing.ts';
 import { footingsOf } from '../../sim-core/run/footings.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
@@ -18,6 +18,7 @@ export async function searchLessons(
   const pool = await openSearchPool();
   const footings: Footing[] = [];
   let isConsistent = true;
+  let unchallenged = 0;
   const searchOne = async (scenario: Scenario): Promise<void> => {
     const { id } = scenario.lesson;
     const { searched, differences } = await pool.search(id);
@@ -25,6 +26,7 @@ export async function searchLessons(
     const stale = `The stored result differs. Run “npm run update -- ${id}”.`;
     const problems = [...differences, ...(isStale ? [stale] : [])];
     footings.push(...reportSearch({ ...scenario, searched }));
+    unchallenged += countUnchallenged(scenario, searched);
     for (const problem of problems) say(`  ✕ ${problem}`);
     if (problems.length > 0) isConsistent = false;
     if (mode === 'write') await writeSearch(id, searched);
@@ -40,7 +42,13 @@ export async function searchLessons(
   say(
     `${checked} of ${footings.length} safety claims that should hold are model-checked; ${others}.`,
   );
+  say(`${unchallenged} of the unexercised claims have no variant that is meant to violate them.`);
   return isConsistent;
+}
+
+function countUnchallenged({ lesson }: Scenario, searched: SearchedLesson['searched']): number {
+  const idle = Object.values(searched).flatMap((one) => one.idle ?? []);
+  return idle.filter((claim) => !isToFail(lesson, claim)).length;
 }
 
 /** Long searches start first, so that no core is left alone with one at the end. */

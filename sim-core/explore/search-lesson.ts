@@ -98,7 +98,7 @@ function outcomeOf({ report }: Found, claim: string) {
 }
 
 /** Whether some variant is expected to violate it. */
-function isToFail({ variants }: Lesson, claim: string): boolean {
+export function isToFail({ variants }: Lesson, claim: string): boolean {
   return variants.some(({ expect }) => (expect[claim]?.is ?? 'holds') !== 'holds');
 }
 

@@ -10,7 +10,7 @@ import { sortedByName, type NodeId } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
 import type { Payload } from './effects.ts';
 import { refuseImpure } from './refuse.ts';
-import { isInputType, type Input } from './stepper.ts';
+import { isInputType, statesOf, type Input } from './stepper.ts';
 
 /** How long a timer runs. The kernel draws; the chart never does. */
 export type TimerRange = Range | ((context: { readonly [field: string]: Json }) => Range);
@@ -117,7 +117,19 @@ export function definePart(part: Part): Part {
   }
   assert(new Set(recorded).size === recorded.length, `${part.name}: no field is in two records`);
   refuseImpure(part.name, part.machine, Object.keys(part.timers));
-  return part;
+  return declareDelays(part);
+}
+
+/** XState fires an undeclared delay at once. The length is a placeholder, as in `chartOf`. */
+function declareDelays(part: Part): Part {
+  const { machine } = part;
+  const awaited = statesOf(machine.root).flatMap(({ after }) =>
+    after.map(({ delay }) => String(delay)),
+  );
+  const undeclared = awaited.filter((name) => machine.implementations.delays[name] === undefined);
+  if (undeclared.length === 0) return part;
+  const delays = Object.fromEntries(undeclared.map((name) => [name, 1]));
+  return { ...part, machine: machine.provide({ delays }) };
 }
 
 /**

@@ -132,12 +132,6 @@ describe('a part is refused by name', () => {
   });
 });
 
-it('a part is rejected if its chart does not declare a timer that it waits for', () => {
-  const machine = plain.createMachine({ after: { soon: {} } } as never);
-  const part = { name: 'clerk', machine, timers: { soon: { low: 1, high: 1 } }, durable: [] };
-  expect(() => definePart(part)).toThrow('clerk: the chart does not declare the timer "soon"');
-});
-
 describe('a chart is let through', () => {
   it('that assigns, raises at once and names effects', () => {
     const machine = setup({ actions: { persist: () => {} } }).createMachine({

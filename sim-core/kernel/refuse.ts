@@ -8,7 +8,7 @@ const PURE = ['xstate.assign', 'xstate.raise', 'xstate.cancel', ...EFFECT_ACTION
 
 /**
  * Throws, naming the part and what is wrong: an action that is no effect, an invoked or spawned
- * actor, a delay without a range or that the chart does not declare.
+ * actor, a delay without a range.
  */
 export function refuseImpure(
   part: string,
@@ -26,11 +26,6 @@ export function refuseImpure(
       assert(
         known,
         `${part}: state "${state.key}" waits for "${String(delay)}", which has no range`,
-      );
-      // XState would take the transition at once, without a timer.
-      assert(
-        machine.implementations.delays[delay] !== undefined,
-        `${part}: the chart does not declare the timer "${delay}". Pass its name to chartOf()`,
       );
     }
   }

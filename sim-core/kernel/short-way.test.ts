@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { and, assign, cancel, enqueueActions, not, or, raise, setup, stateIn } from 'xstate';
 import { walk } from '../testing/walk.ts';
 import { note } from './chart.ts';
+import { definePart } from './part.ts';
 import { referenceStepper, standardStepper, takes } from './stepper.ts';
 
 const START = { self: { node: 'A', part: 'p' }, peers: [], restored: null, key: '', opened: {} };
@@ -78,6 +79,19 @@ test.each([standardStepper(), referenceStepper()])('a step keeps the tags of the
   const machine = machineWith({ tags: 'own' }, { tags: 'root' });
   const { state } = steps.step(machine, steps.start(machine, START).state, { type: 'other' });
   expect([...state.tags]).toEqual(['root', 'own']);
+});
+
+test.each([standardStepper(), referenceStepper()])('a part’s undeclared timer is set', (steps) => {
+  const timers = { soon: { low: 1, high: 1 } };
+  const flat = setup({}).createMachine({
+    context: {},
+    initial: 'idle',
+    states: { idle: { on: { go: 'waiting' } }, waiting: { after: { soon: 'idle' } } },
+  });
+  const { machine } = definePart({ name: 'p', machine: flat, timers, durable: [] });
+  const { state, effects } = steps.step(machine, steps.start(machine, START).state, { type: 'go' });
+  expect(state.value).toBe('waiting');
+  expect(effects).toMatchObject([{ type: 'setTimer' }]);
 });
 
 test('maxIterations ends a loop of eventless transitions', () => {
