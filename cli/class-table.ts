@@ -2,7 +2,9 @@
 import { count } from '../sim-core/base/numbers-in-words.ts';
 import { printable } from '../sim-core/base/quoted.ts';
 import type { Marked } from '../sim-core/teaching/mark.ts';
+import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 import type { Asked, GradedStudent, Misconception } from './class.ts';
+import { isSimilarName } from './grade/owner.ts';
 import { indented, table, type Ink, type Terminal } from './terminal.ts';
 
 export interface Class {
@@ -19,6 +21,7 @@ export function classTable(graded: Class, terminal: Terminal): string {
     title === null ? head : `${printable(title)}: ${head}`,
     ...marksOf(graded, terminal),
     SIGNS.map(([mark, sign]) => `${terminal.ink[INKS[mark]](sign)} ${mark}`).join('   '),
+    ...listOtherEngines(graded, terminal),
     questionsOf(graded, terminal),
     ...commonestOf(graded, terminal),
     ...textsOf(graded, terminal),
@@ -29,12 +32,6 @@ export function classTable(graded: Class, terminal: Terminal): string {
 export function sumOf({ marks }: GradedStudent) {
   const right = marks.filter((marked) => marked?.mark === 'right').length;
   return { right, of: marks.filter((marked) => marked?.mark !== 'unread').length };
-}
-
-/** What a student is called in the table. */
-export function nameOf({ name, files }: GradedStudent): string {
-  const [file = ''] = files;
-  return name ?? `(${file.replace(/^.*[\\/]/, '').replace(/\.json$/i, '')})`;
 }
 
 const SIGNS = [
@@ -62,7 +59,7 @@ const LONGEST_NAME = 28;
 
 /** As many columns as fit, then the rest below, with the names again. */
 function marksOf({ asked, students }: Class, { ink, width }: Terminal): readonly string[] {
-  const names = students.map((student) => shortened(nameOf(student)));
+  const names = labelStudents(students);
   const sums = students.map((student) => {
     const { right, of } = sumOf(student);
     return `${right} of ${of}`;
@@ -125,11 +122,12 @@ function commonestOf({ commonest }: Class, { width }: Terminal): readonly string
 
 /** Answers in the students' own words, under each question. */
 function textsOf({ asked, students }: Class, { width }: Terminal): readonly string[] {
+  const names = labelStudents(students);
   return asked.flatMap((_, place) => {
-    const texts = students.flatMap((student) => {
+    const texts = students.flatMap((student, index) => {
       const marked = student.marks[place];
       const isText = marked?.mark === 'unread' && marked.said !== '';
-      return isText ? [{ marked, name: shortened(nameOf(student)) }] : [];
+      return isText ? [{ marked, name: names[index] ?? '' }] : [];
     });
     const first = texts[0]?.marked;
     if (!first) return [];
@@ -146,6 +144,29 @@ function textsOf({ asked, students }: Class, { width }: Terminal): readonly stri
 /** Without the signs for identifiers and values. */
 function plain(text: string): string {
   return text.replaceAll(/[`*]/g, '');
+}
+
+function listOtherEngines({ students }: Class, { width }: Terminal): readonly string[] {
+  const rows = students
+    .filter(({ otherEngines }) => otherEngines.length > 0)
+    .map(({ called, otherEngines }) => [called, `engine ${otherEngines.join(', ')}`]);
+  if (rows.length === 0) return [];
+  const title = `Answered with another engine, and marked with engine ${ENGINE_FORMAT}:`;
+  return [`${title}\n${indented(table(rows, width - 2), 2)}`];
+}
+
+/**
+ * Shortens long names, unless two would become the same text. A typed name follows in brackets if
+ * it has nothing in common with the listed one.
+ */
+function labelStudents(students: readonly GradedStudent[]): readonly string[] {
+  const short = students.map(({ called }) => shortened(called));
+  return students.map(({ called, typedName }, index) => {
+    const label = short[index]!;
+    const name = short.indexOf(label) === short.lastIndexOf(label) ? label : called;
+    const isOther = typedName !== null && !isSimilarName(called, typedName);
+    return isOther && !called.startsWith(typedName) ? `${name} [${shortened(typedName)}]` : name;
+  });
 }
 
 function shortened(name: string): string {

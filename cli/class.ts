@@ -1,7 +1,6 @@
 /** A class: what was asked, what each student answered, and which wrong answers are common. */
 import { canonical } from '../sim-core/base/json.ts';
 import { compareNames } from '../sim-core/base/names.ts';
-import { printable } from '../sim-core/base/quoted.ts';
 import type { Result } from '../sim-core/base/result.ts';
 import type { Lesson } from '../sim-core/run/lesson.ts';
 import type { GivenAnswer } from '../sim-core/teaching/answer.ts';
@@ -9,7 +8,10 @@ import type { ChallengeCard } from '../sim-core/teaching/challenge.ts';
 import type { Marked } from '../sim-core/teaching/mark.ts';
 import { fullName, type Pack, type Step } from '../sim-core/teaching/pack.ts';
 import { answerToStep } from '../sim-core/teaching/step-meant.ts';
-import type { FoundAnswers } from './handed-in.ts';
+import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
+import { describeOwner, isSameName } from './grade/owner.ts';
+import { groupByStudent, sortByTime, type Group } from './grade/students.ts';
+import type { Submission } from './handed-in.ts';
 
 /** What there is to ask about. */
 export interface Catalogue {
@@ -29,9 +31,17 @@ export interface Asked {
 }
 
 export interface Student {
-  /** Null: none was typed. */
+  /** The typed name, or else the one from the row or the folder; null if there is neither. */
   readonly name: string | null;
+  /** The name in the table, which no other student has. A course platform's name goes first. */
+  readonly called: string;
+  readonly typedName: string | null;
+  readonly id: string | null;
+  readonly email: string | null;
   readonly files: readonly string[];
+  /** The engines, other than this one, that made any of the answers that count. */
+  readonly otherEngines: readonly number[];
+  readonly submissions: Group;
   readonly answers: readonly GivenAnswer[];
 }
 
@@ -50,42 +60,66 @@ export interface Misconception {
 }
 
 /**
- * Files with one name are one student's, who has used two devices or handed in once a week: where
- * both answer the same, the newer counts.
+ * A student may use two devices, or hand in once a week. If two hand-ins answer the same question,
+ * the newer one counts.
  */
-export function studentsOf(handed: readonly FoundAnswers[]): readonly Student[] {
-  const byName = new Map<string, FoundAnswers[]>();
-  for (const [place, one] of handed.entries()) {
-    const name = tidyName(one);
-    const key = name === '' ? `${place}` : `name ${name.toLowerCase()}`;
-    byName.set(key, [...(byName.get(key) ?? []), one]);
-  }
-  const students = [...byName.values()].map((files) => {
-    const inTime = files.toSorted((a, b) => compareNames(a.saved ?? '', b.saved ?? ''));
-    const newest = new Map<string, GivenAnswer>();
-    for (const answer of inTime.flatMap(({ answers }) => answers)) {
-      // Taken out first, so that the newest is the last.
-      newest.delete(toRun(answer));
-      newest.set(toRun(answer), answer);
-    }
-    const name = tidyName(files[0]!);
-    return {
-      name: name === '' ? null : name,
-      files: inTime.map(({ from }) => from),
-      answers: [...newest.values()],
-    };
+export function studentsOf(handed: readonly Submission[]): readonly Student[] {
+  const students = groupByStudent(handed)
+    .toSorted((a, b) => a[0]!.order - b[0]!.order)
+    .map(mergeSubmissions);
+  // Students with equal names get the first detail that differs between all of them.
+  return students.toSorted(byNames).map((student) => {
+    const namesakes = students.filter(({ called }) => isSameName(called, student.called));
+    if (namesakes.length === 1) return student;
+    const details: readonly ((one: Student) => string | null | undefined)[] = [
+      ({ id }) => id,
+      ({ email }) => email,
+      ({ submissions }) => submissions[0]?.owner.speaker,
+      ({ submissions }) => submissions[0]?.label,
+      ({ files }) => files[0],
+    ];
+    const detail = details.find((read) => new Set(namesakes.map(read)).size === namesakes.length);
+    const suffix = detail ? detail(student) : namesakes.indexOf(student) + 1;
+    if (!suffix) return student;
+    const isPath = student.name === null && detail === details.at(-1);
+    return { ...student, called: isPath ? `(${suffix})` : `${student.called} (${suffix})` };
   });
-  return students.toSorted(byNames);
 }
 
-function tidyName({ name = '' }: FoundAnswers): string {
-  return printable(name.normalize('NFC').replaceAll(/\s+/g, ' ').trim());
+function mergeSubmissions(group: Group): Student {
+  const submissions = sortByTime(group);
+  const newest = new Map<string, { readonly answer: GivenAnswer; readonly engine: number }>();
+  for (const { answers, engine = ENGINE_FORMAT } of submissions) {
+    for (const answer of answers) {
+      // Taken out first, so that the newest is the last.
+      newest.delete(toRun(answer));
+      newest.set(toRun(answer), { answer, engine });
+    }
+  }
+  const first = (read: (one: Submission) => string | undefined) => {
+    return group.map(read).find((value) => value !== undefined) ?? null;
+  };
+  const typedName = first((one) => one.typedName);
+  const listedName = first(({ owner }) => owner.name);
+  const name = typedName ?? listedName ?? first(({ owner }) => describeOwner(owner));
+  const engines = new Set([...newest.values()].map(({ engine }) => engine));
+  return {
+    name,
+    called: listedName ?? name ?? `(${submissions[0]!.label})`,
+    typedName,
+    id: first(({ owner }) => owner.id) ?? first(({ owner }) => owner.localId),
+    email: first(({ owner }) => owner.email),
+    files: [...new Set(submissions.map(({ from }) => from))],
+    otherEngines: [...engines].filter((engine) => engine !== ENGINE_FORMAT),
+    submissions,
+    answers: [...newest.values()].map(({ answer }) => answer),
+  };
 }
 
 /** As a class list has them, 9 before 10; those without a name at the end. */
 function byNames(a: Student, b: Student): number {
   if (a.name === null || b.name === null) return Number(a.name === null) - Number(b.name === null);
-  return a.name.localeCompare(b.name, 'en', { numeric: true, sensitivity: 'base' });
+  return a.called.localeCompare(b.called, 'en', { numeric: true, sensitivity: 'base' });
 }
 
 /** What a pack asks, in its order; without one, what was answered, in the catalogue's. */

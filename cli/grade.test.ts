@@ -195,7 +195,65 @@ describe('what is handed in', () => {
   });
 });
 
+describe('the report', () => {
+  test('as CSV has one row per student, and no text that a spreadsheet evaluates', async () => {
+    const folder = folderOf({
+      a: { name: '=1+1', answers: [said(1)] },
+      b: { name: 'Roe, "Zoë"', answers: [said(0)] },
+      c: { name: '-5', answers: [] },
+    });
+    writeFileSync(join(folder, 'd.json'), '');
+    const { out, errors, exit } = await graded('--csv', folder);
+    expect(`${out}\n`.replaceAll(join(folder, '/'), '').split('\r\n')).toEqual([
+      '\ufeffName,ID,Email,Right,Out of,1. Put versus update (both-update),' +
+        'Typed name,Other engine,Source',
+      "'-5,,,0,1,,'-5,,c.json",
+      "'=1+1,,,1,1,1,'=1+1,,a.json",
+      '"Roe, ""Zoë""",,,0,1,0,"Roe, ""Zoë""",,b.json',
+      '',
+    ]);
+    expect(errors).toEqual([expect.stringMatching(/d\.json: This file is empty/)]);
+    expect(exit).toBe(1);
+  });
+
+  test('names a row without a link, on standard error and in JSON', async () => {
+    const file = join(folderOf({}), 'class.csv');
+    writeFileSync(file, `Name,Link\nAda,${linkOfAnswers({ answers: [said(1)] })}\nBob,\n`);
+    const { out, errors, exit } = await graded('--json', file);
+    expect(errors).toEqual([`In ${file}, line 3 (Bob): There is no hand-in link.`]);
+    expect(JSON.parse(out)).toMatchObject({
+      students: [{ name: 'Ada', right: 1 }],
+      unreadable: [{ from: `${file}, line 3`, name: 'Bob' }],
+    });
+    expect(exit).toBe(1);
+  });
+
+  test('never shortens two names to the same text', async () => {
+    const [a, b] = ['Maria de los Angeles Fernandez Ruiz', 'Maria de los Angeles Fernandez Soto'];
+    const c = 'Wolfgang Amadeus Theophilus Mozart';
+    const answers = [said(1)];
+    const { out } = await graded(
+      folderOf({ a: { name: a, answers }, b: { name: b, answers }, c: { name: c, answers } }),
+    );
+    const names = out.match(/^.*?(?= +1 of 1 +✓)/gm);
+    expect(names).toEqual([a, b, 'Wolfgang Amadeus Theophilus…']);
+  });
+
+  test('lists answers that were made with another engine', async () => {
+    const folder = folderOf({ bob: { name: 'Bob', answers: [said(1)] } });
+    const old = writeAnswers({ name: 'Ada', answers: [said(1)] });
+    writeFileSync(join(folder, 'ada.json'), old.replace(/"engine": \d+/, '"engine": 1'));
+    const { out, errors, exit } = await graded(folder);
+    expect(out).toMatch(/another engine.*\n {2}Ada {2}engine 1\n\n/);
+    expect(errors).toEqual([expect.stringMatching(/^Ada answered with engine 1/)]);
+    expect(exit).toBe(0);
+    const { students } = JSON.parse((await graded('--json', folder)).out);
+    expect(students).toMatchObject([{ otherEngines: [1] }, { otherEngines: [] }]);
+  });
+});
+
 test.each([
+  [['--csv', '--json', 'a.json'], /either --json or --csv/],
   [[], /Whose answers\?/],
   [['nowhere/*.json'], /There is no file nowhere\/\*\.json\./],
   [['--pack', 'nowhere', 'a.json'], /In nowhere: There is no such file/],

@@ -9,11 +9,12 @@ import type { Scenario } from '../sim-core/run/scenario.ts';
 import type { GivenAnswer } from '../sim-core/teaching/answer.ts';
 import type { Graded } from '../sim-core/teaching/challenge.ts';
 import { lessonMarker, markAttempt, markOwn } from '../sim-core/teaching/mark.ts';
-import { fullName, LARGEST_PACK, type Pack } from '../sim-core/teaching/pack.ts';
+import { fullName, type Pack } from '../sim-core/teaching/pack.ts';
 import { readPack } from '../sim-core/teaching/read-pack.ts';
+import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 import { answer, json, refusal, type Answer } from './answer.ts';
 import { readArguments } from './arguments.ts';
-import { classTable, nameOf, sumOf, type Class } from './class-table.ts';
+import { classTable, sumOf, type Class } from './class-table.ts';
 import {
   askedOf,
   commonest,
@@ -24,8 +25,10 @@ import {
   type Mark,
   type Student,
 } from './class.ts';
-import { gather, type Gathered } from './handed-in.ts';
-import { readSmall } from './input.ts';
+import { writeGradebook } from './grade/gradebook.ts';
+import { readText } from './grade/read-file.ts';
+import { describeUnreadable, listWarnings } from './grade/warnings.ts';
+import { gather, type Gathered, type Unreadable } from './handed-in.ts';
 import type { Terminal } from './terminal.ts';
 
 /** What can be run is loaded only where a student has answered about it. */
@@ -40,14 +43,16 @@ export async function grade(
   library: Library,
   terminal: Terminal,
 ): Promise<Answer> {
-  const read = readArguments(args, { switches: ['json'], values: ['pack'] });
+  const read = readArguments(args, { switches: ['json', 'csv'], values: ['pack'] });
   if (!read.ok) return refusal(read.error);
   const { names, switches, values } = read.value;
   if (names.length === 0) return refusal('Whose answers? Name files or links, such as *.json.');
+  if (switches.has('json') && switches.has('csv')) return refusal('Choose either --json or --csv.');
   const gathered = gather(names);
   const pack = packFor(values.get('pack'), gathered);
   if (!pack.ok) return refusal(pack.error);
-  const { broken, notices, handed } = gathered;
+  const { unreadable, notices, handed } = gathered;
+  const broken = unreadable.map(describeUnreadable).map(printable);
   if (handed.length === 0) {
     const none = broken.length > 0 ? broken : ['There are no answers in these files.'];
     return { out: '', errors: none, exit: 2 };
@@ -64,9 +69,12 @@ export async function grade(
   terminal.progress('');
   const title = pack.value?.title ?? null;
   const whole = { title, asked, students: graded, commonest: commonest(graded, asked) };
-  const out = switches.has('json') ? json(asJson(whole)) : classTable(whole, terminal);
-  const errors = [...broken, ...twice(students), ...notices, ...complaints];
-  return { ...answer(out, broken.length > 0 ? 1 : 0), errors: errors.map(printable) };
+  const write = (): string => {
+    if (switches.has('csv')) return writeGradebook(whole);
+    return switches.has('json') ? json(asJson(whole, unreadable)) : classTable(whole, terminal);
+  };
+  const errors = [...broken, ...listWarnings(graded), ...notices, ...complaints];
+  return { ...answer(write(), broken.length > 0 ? 1 : 0), errors: errors.map(printable) };
 }
 
 /** The one that is named, else one that lies among the answers, else the course they all name. */
@@ -77,7 +85,7 @@ function packFor(named: string | undefined, { packs, handed }: Gathered): Result
     const known = COURSES.find(({ id }) => theirs.size === 1 && theirs.has(id));
     return ok(solved ?? known ?? null);
   }
-  const text = readSmall(named, LARGEST_PACK);
+  const text = readText(named);
   const course = COURSES.find(({ id }) => id === named);
   if (!text.ok && course) return ok(course);
   const read = text.ok ? readPack(text.value) : text;
@@ -125,24 +133,18 @@ function markerFor(
   };
 }
 
-/** Two files may also be of two students who are called the same. */
-function twice(students: readonly Student[]): readonly string[] {
-  return students
-    .filter(({ files }) => files.length > 1)
-    .map(({ name, files }) => {
-      const counts = 'Taken as one student, whose newer answers count.';
-      return `${name ?? ''} is the name in ${files.join(' and ')}. ${counts}`;
-    });
-}
-
-function asJson({ title, asked, students, commonest }: Class) {
+function asJson({ title, asked, students, commonest }: Class, unreadable: readonly Unreadable[]) {
   return {
     title,
+    engine: ENGINE_FORMAT,
     questions: asked.map(({ id, variant, title }) => ({ id, variant, title })),
     students: students.map((student) => ({
       name: student.name,
-      called: nameOf(student),
+      called: student.called,
+      id: student.id,
+      email: student.email,
       files: student.files,
+      otherEngines: student.otherEngines,
       ...sumOf(student),
       marks: student.marks.map((marked) => marked?.mark ?? null),
       said: student.marks.map((marked) => marked?.said ?? null),
@@ -151,5 +153,6 @@ function asJson({ title, asked, students, commonest }: Class) {
       const { ask, said, right, link } = marked;
       return { id, variant, ask, said, right, link, students, sure };
     }),
+    unreadable,
   };
 }

@@ -1,95 +1,213 @@
 /**
- * What was handed in: files, links, and texts with links in them, such as a table that a course
- * platform saves. What is broken is told of, and keeps nothing else from being read.
+ * Collection of hand-ins from files, folders and links. Every row and link ends up either as a
+ * submission or as an unreadable entry, and one that is unreadable does not stop the others.
  */
+import { existsSync } from 'node:fs';
+import { dirname, parse, resolve } from 'node:path';
 import { printable } from '../sim-core/base/quoted.ts';
-import { ok, type Result } from '../sim-core/base/result.ts';
-import { LARGEST_ANSWERS, type HandedIn } from '../sim-core/teaching/handed-in.ts';
-import { LARGEST_PACK, PACK_FORMAT, type Pack } from '../sim-core/teaching/pack.ts';
-import {
-  packedAnswersIn,
-  readAnswers,
-  readAnswersInLink,
-} from '../sim-core/teaching/read-answers.ts';
+import { wrong } from '../sim-core/base/result.ts';
+import type { HandedIn } from '../sim-core/teaching/handed-in.ts';
+import { PACK_FORMAT, type Pack } from '../sim-core/teaching/pack.ts';
+import { packedAnswersIn } from '../sim-core/teaching/read-answers.ts';
 import { readPack } from '../sim-core/teaching/read-pack.ts';
-import { readSmall } from './input.ts';
-import { filesMeant } from './wildcard.ts';
+import { detectFormat } from '../sim-core/teaching/reading.ts';
+import { readCells, type Entry } from './grade/entry.ts';
+import { indexPaths, listFiles, type PathOwner } from './grade/folders.ts';
+import { hasAddress, hasHandInLink, type HandIn } from './grade/links.ts';
+import {
+  describeOwner,
+  isGenericLabel,
+  isOnePerson,
+  isSimilarName,
+  splitWords,
+  tidyName,
+  type Owner,
+} from './grade/owner.ts';
+import { isOwnFormat, readEntries, readText } from './grade/read-file.ts';
+import { isFolder } from './input.ts';
+import { pathsMeant } from './wildcard.ts';
 
 export interface Gathered {
-  readonly handed: readonly FoundAnswers[];
-  /** Packs that lay among them. */
+  readonly handed: readonly Submission[];
+  /** Packs that were among the files. */
   readonly packs: readonly Pack[];
-  /** What could not be read, in sentences. */
-  readonly broken: readonly string[];
+  readonly unreadable: readonly Unreadable[];
   readonly notices: readonly string[];
 }
 
-export interface FoundAnswers extends HandedIn {
-  /** The file, or the beginning of the link. */
+export interface Submission extends HandedIn {
+  /** The file and the row, or the beginning of the link. */
   readonly from: string;
+  /** A short form of `from`, which labels a student who has no name. */
+  readonly label: string;
+  /** The absolute path; '' for a link on the command line. */
+  readonly file: string;
+  readonly isLink: boolean;
+  /** The position among all hand-ins. The later one counts if the times are equal. */
+  readonly order: number;
+  readonly owner: Owner;
+  readonly typedName: string | undefined;
+  /** The table or download in which `owner.localId` is valid. */
+  readonly scope: string;
+  readonly row: string | undefined;
+  /** Equal for `week1.json` and `week2.json` in one student's folder. */
+  readonly series: string | undefined;
+  /** Equal for copies of one hand-in. */
+  readonly content: string;
 }
 
-/** @param names as they were typed: files, links, and names with stars */
+export interface Unreadable {
+  readonly from: string;
+  readonly name: string | null;
+  readonly error: string;
+}
+
+/** @param names as they were typed: files, folders, links, and names with stars */
 export function gather(names: readonly string[]): Gathered {
-  const found = {
-    handed: [] as FoundAnswers[],
-    packs: [] as Pack[],
-    broken: [] as string[],
-    notices: [] as string[],
-  };
-  const take = (from: string, read: Result<Found>): void => {
-    if (!read.ok) found.broken.push(`In ${from}: ${read.error}`);
-    else if (read.value.pack) found.packs.push(read.value.pack);
-    else if (read.value.handed) found.handed.push({ ...read.value.handed, from });
-    const notices = read.ok ? read.value.notices : [];
-    found.notices.push(...notices.map((notice) => `In ${from}: ${notice}`));
-  };
-  for (const name of names) {
-    const packed = packedAnswersIn(name);
-    if (packed !== null) {
-      take(`the link ${name.slice(0, 40)}…`, readAnswersInLink(packed));
-      continue;
-    }
-    const files = filesMeant(name);
-    if (files.length === 0) found.broken.push(`There is no file ${printable(name)}.`);
-    for (const file of files) for (const one of readFile(file)) take(printable(one.from), one.read);
-  }
-  return found;
-}
-
-interface Found {
-  readonly handed?: HandedIn;
-  readonly pack?: Pack;
-  readonly notices: readonly string[];
-}
-
-interface FoundIn {
-  readonly from: string;
-  readonly read: Result<Found>;
-}
-
-function readFile(file: string): readonly FoundIn[] {
-  const text = readSmall(file, 4 * Math.max(LARGEST_ANSWERS, LARGEST_PACK));
-  if (!text.ok) return [{ from: file, read: text }];
-  const lines = text.value.split('\n');
-  const links = /^\s*[{[/]/.test(text.value.replace('\ufeff', '')) ? [] : linksIn(lines);
-  if (links.length > 0) {
-    return links.map(({ line, packed }) => {
-      return { from: `${file}, line ${line}`, read: readAnswersInLink(packed) };
-    });
-  }
-  const isPack = text.value.slice(0, 1000).includes(PACK_FORMAT);
-  return [{ from: file, read: isPack ? readPack(text.value) : asFound(readAnswers(text.value)) }];
-}
-
-function asFound(read: ReturnType<typeof readAnswers>): Result<Found> {
-  return read.ok ? ok(read.value) : read;
-}
-
-function linksIn(lines: readonly string[]) {
-  return lines.flatMap((text, place) => {
-    // Each cell of a table by itself: a line may hold more than one.
-    const cells = text.split(/[\s",;<>]+/).flatMap((cell) => packedAnswersIn(cell) ?? []);
-    return cells.map((packed) => ({ line: place + 1, packed }));
+  const [packs, notices, unreadable]: [Pack[], string[], Unreadable[]] = [[], [], []];
+  const seen = new Set<string>();
+  const sources = names.flatMap((name, index): readonly Source[] => {
+    if (isLink(name)) return [readLinkArgument(name, index + 1)];
+    const paths = pathsMeant(name);
+    if (paths.length === 0) return [fail(name, `There is no file ${printable(name)}.`)];
+    return paths
+      .flatMap((path) => listFiles(path, seen))
+      .flatMap((file) => {
+        return readSource(file, packs, notices);
+      });
   });
+  const findPathOwner = indexOwners(sources);
+  const handed: Submission[] = [];
+  for (const source of sources) {
+    const path = findPathOwner(source);
+    for (const entry of source.entries) {
+      const from = entry.where === '' ? source.from : `${source.from}, ${entry.where}`;
+      if (entry.notice !== undefined) notices.push(`In ${from}: ${entry.notice}`);
+      for (const read of entry.handIns) {
+        if (!read.ok) {
+          const name = describeOwner({ ...path.owner, ...entry.owner }) ?? null;
+          unreadable.push({ from, name, error: read.error });
+          continue;
+        }
+        notices.push(...read.value.notices.map((notice) => `In ${from}: ${notice}`));
+        const found = toSubmission(read.value.handed, entry, source, path);
+        handed.push({ ...found, from, order: handed.length });
+      }
+    }
+  }
+  return { handed, packs, unreadable, notices };
+}
+
+interface Source {
+  readonly from: string;
+  readonly label: string;
+  readonly file: string;
+  readonly entries: readonly Entry[];
+}
+
+function isLink(name: string): boolean {
+  if (packedAnswersIn(name) !== null) return true;
+  return !existsSync(name) && (hasHandInLink(name) || hasAddress(name));
+}
+
+function readLinkArgument(link: string, position: number): Source {
+  const label = `link ${position}`;
+  const entries = [{ where: '', owner: {}, handIns: readCells([link]) }];
+  return { from: `${label} (${printable(link.slice(0, 40))}…)`, label, file: '', entries };
+}
+
+/** A pack is added to `packs`, and is not a source of answers. */
+function readSource(file: string, packs: Pack[], notices: string[]): readonly Source[] {
+  if (isFolder(file)) return [fail(file, 'This folder is empty or cannot be read.')];
+  const text = readText(file);
+  if (!text.ok) return [fail(file, text.error)];
+  if (detectFormat(text.value) !== PACK_FORMAT || !isOwnFormat(text.value)) {
+    return [toSource(file, readEntries(text.value, file))];
+  }
+  const read = readPack(text.value);
+  if (!read.ok) return [fail(file, read.error)];
+  packs.push(read.value.pack);
+  notices.push(...read.value.notices.map((notice) => `In ${printable(file)}: ${notice}`));
+  return [];
+}
+
+function fail(file: string, error: string): Source {
+  return toSource(file, [{ where: '', owner: {}, handIns: [wrong(error)] }]);
+}
+
+function toSource(file: string, entries: readonly Entry[]): Source {
+  const label = printable(parse(file).base.replace(/\.json$/i, ''));
+  return { from: printable(file), label, file: resolve(file), entries };
+}
+
+/** A path identifies a student only if its file, or its folder, has no work of other students. */
+function indexOwners(sources: readonly Source[]): (source: Source) => PathOwner {
+  const files = sources.filter(({ file }) => file !== '' && existsSync(file));
+  const findOwner = indexPaths(files.map(({ file }) => file));
+  const owners = new Map(files.map((source) => [source, findOwner(source.file)]));
+  const typedIn = (source: Source) => listTypedNames(source.entries.flatMap((one) => one.handIns));
+  const typedByFolder = new Map<string, string[]>();
+  for (const [source, { folder }] of owners) {
+    typedByFolder.set(folder, [...(typedByFolder.get(folder) ?? []), ...typedIn(source)]);
+  }
+  return (source) => {
+    const path = owners.get(source);
+    const nobody = { owner: {}, scope: source.file, folder: '' };
+    if (!path) return nobody;
+    const isList = source.entries.filter(({ row }) => row !== undefined).length > 1;
+    const typed = path.folder === '' ? typedIn(source) : (typedByFolder.get(path.folder) ?? []);
+    const hasSeveralLinks = source.entries.filter(({ handIns }) => handIns[0]?.ok).length > 1;
+    const isShared = isList || !isOnePerson(typed) || (path.folder !== '' && hasSeveralLinks);
+    return isShared ? nobody : path;
+  };
+}
+
+function toSubmission(
+  handed: HandedIn,
+  entry: Entry,
+  source: Source,
+  path: PathOwner,
+): Omit<Submission, 'from' | 'order'> {
+  const typedName = tidyName(handed.name ?? '') || undefined;
+  const listed = entry.owner.name ?? '';
+  // A row with the links of several students belongs only to the one that it names.
+  const isGuest =
+    !isOnePerson(listTypedNames(entry.handIns)) && !isSimilarName(listed, typedName ?? listed);
+  const owner = isGuest ? {} : { ...path.owner, ...entry.owner };
+  const { name = '', saved, pack, engine, answers } = handed;
+  return {
+    ...handed,
+    label: entry.where === '' ? source.label : `${source.label}, ${entry.where}`,
+    file: source.file,
+    isLink: source.file === '' || entry.where !== '',
+    owner: isFullerName(owner.alias, typedName) ? { name: owner.alias, ...owner } : owner,
+    typedName,
+    scope: path.owner.localId === undefined ? source.file : path.scope,
+    row: entry.row,
+    series: path.folder === '' ? undefined : findSeries(source, path),
+    content: JSON.stringify([name, saved, pack, engine, answers]),
+  };
+}
+
+/** Numbered weeks or attempts, in the name of the file or of a folder. Copies are no series. */
+function findSeries({ label }: Source, { owner, folder }: PathOwner): string | undefined {
+  const isCopy = /\(\d+\)$/.test(label) || /^(?:answers?|students?)?[ _-]?\d+$/i.test(label);
+  if (isCopy || !isGenericLabel(label)) return undefined;
+  const parents = dirname(folder).split(/[\\/]/);
+  // Class A and class B may each have a folder “Alex”. Week 1 and week 2 have the same Alex.
+  const isWeek = (name: string) =>
+    isGenericLabel(name) && !/class|group|section|course/i.test(name);
+  return [...parents.filter((name) => !isWeek(name)), owner.alias].join('/');
+}
+
+/** “Alex Kim” as a folder or a cell is the full name of a student who typed “Alex”. */
+function isFullerName(alias: string | undefined, typed: string | undefined): alias is string {
+  if (alias === undefined || typed === undefined) return false;
+  const extra = splitWords(alias).filter((word) => !splitWords(typed).includes(word));
+  const isName = /^\p{Lu}[\p{L}\p{M}'’.-]*(?:,? [\p{L}\p{M}'’.-]+)+$/u.test(alias);
+  return isName && isSimilarName(alias, typed) && extra.some((word) => !isGenericLabel(word));
+}
+
+function listTypedNames(handIns: readonly HandIn[]): readonly string[] {
+  return handIns.flatMap((read) => (read.ok && tidyName(read.value.handed.name ?? '')) || []);
 }

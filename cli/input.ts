@@ -33,14 +33,25 @@ export function isFile(name: string): boolean {
   }
 }
 
+export function isFolder(name: string): boolean {
+  try {
+    return statSync(name).isDirectory();
+  } catch {
+    return false;
+  }
+}
+
 /** A small file, at once. */
 export function readSmall(file: string, most: number): Result<string> {
+  // In UTF-16 a text has twice the bytes.
+  const bytes = readBytes(file, 2 * most + 2, `It has more than ${most} bytes.`);
+  return bytes.ok ? decoded(bytes.value) : bytes;
+}
+
+/** @param tooLarge the error for a file of more than `most` bytes */
+export function readBytes(file: string, most: number, tooLarge: string): Result<Buffer> {
   try {
-    const { size } = statSync(file);
-    // In UTF-16 a text has twice the bytes.
-    return size <= 2 * most + 2
-      ? decoded(readFileSync(file))
-      : wrong(`It has more than ${most} bytes.`);
+    return statSync(file).size <= most ? ok(readFileSync(file)) : wrong(tooLarge);
   } catch (error) {
     return wrong(whyUnread(error));
   }

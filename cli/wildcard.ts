@@ -9,10 +9,19 @@ import { isFile } from './input.ts';
 
 /** In the order of their names; what has no star in it is itself, whether it exists or not. */
 export function filesMeant(written: string): readonly string[] {
+  return expand(written, isFile);
+}
+
+/** Like `filesMeant`, but folders match too. */
+export function pathsMeant(written: string): readonly string[] {
+  return expand(written, existsSync);
+}
+
+function expand(written: string, isWanted: (path: string) => boolean): readonly string[] {
   if (!/[*?]/.test(written) || existsSync(written)) return [written];
   const { root } = parse(written);
   const names = written.slice(root.length).split(sep === '\\' ? /[\\/]+/ : /\/+/);
-  return matching(root, names).filter(isFile);
+  return matching(root, names).filter(isWanted);
 }
 
 function matching(folder: string, [name, ...deeper]: readonly string[]): readonly string[] {

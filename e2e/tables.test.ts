@@ -36,6 +36,27 @@ test.describe('with a clipboard', () => {
     expect(rows[0]).toMatch(/^[\d.]+ ms\tserver\tserver received update .*\t\d+$/);
   });
 
+  test('copied text that looks like a formula stays text in a spreadsheet', async ({ page }) => {
+    const notes = ['=1+1', '"open', '-5'].map((node, at) => ({
+      at,
+      kind: 'note',
+      node,
+      data: 'x',
+    }));
+    const recording = { format: 'lightcone-recording', version: 1, events: notes };
+    await open(page, '#/');
+    await page.getByLabel('File with a run').setInputFiles({
+      name: 'formulas.json',
+      mimeType: 'application/json',
+      buffer: Buffer.from(JSON.stringify(recording)),
+    });
+    await page.getByRole('tab', { name: /Events/ }).click();
+    await page.getByRole('button', { name: 'Copy 3 rows' }).click();
+    await expect(page.getByText('Copied 3 rows.')).toBeVisible();
+    const rows = (await clipboardOf(page)).split('\n').slice(1);
+    expect(rows.map((row) => row.split('\t')[1])).toEqual(["'=1+1", '"""open"', '-5']);
+  });
+
   test('by keyboard alone: complete, pick, copy, walk cells', async ({ page }) => {
     await open(page, EVENTS);
     await page.keyboard.press('/');

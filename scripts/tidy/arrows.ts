@@ -224,7 +224,7 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     ...['@fontsource-variable/inter', '@fontsource-variable/jetbrains-mono'],
   ],
 
-  cli: ['sim-core/*', 'scenarios', 'node:', 'package.json'],
+  cli: ['sim-core/*', 'scenarios', 'node:', 'package.json', 'csv-parse', 'entities'],
   // What others may import. It runs in Node and in a browser.
   package: ['sim-core/*', 'scenarios'],
   'package/playwright': ['cli/page-server.ts', '@playwright/test'],

@@ -119,6 +119,7 @@ it('is opened by the page from the address, with all that is in the file', () =>
   expect(unpackText(packed, LARGEST_PACK)).toEqual({ ok: true, value: whole });
   const answers = linkOfFile(writeAnswers({ answers: ANSWERS }));
   expect(answers.ok && packedAnswersIn(answers.value)).toMatch(/^1\./);
+  expect(linkOfFile(writeAnswers({ name: 'lightcone-pack', answers: ANSWERS })).ok).toBe(true);
   expect(linkOfFile('{"format":"lightcone-pack"}').ok).toBe(false);
 });
 

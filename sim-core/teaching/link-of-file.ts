@@ -4,10 +4,11 @@ import { packText } from './in-link.ts';
 import { PACK_FORMAT } from './pack.ts';
 import { readAnswers } from './read-answers.ts';
 import { readPack } from './read-pack.ts';
+import { detectFormat } from './reading.ts';
 
 /** What follows the address of the page, from the `#` on, however long. */
 export function linkOfFile(text: string): Result<string> {
-  const isPack = text.includes(`"${PACK_FORMAT}"`);
+  const isPack = detectFormat(text) === PACK_FORMAT;
   const read = isPack ? readPack(text) : readAnswers(text);
   // As it is: what is ignored in it is said there.
   return read.ok ? ok(`#/teach?${isPack ? 'packed' : 'answers'}=${packText(text)}`) : read;

@@ -34,6 +34,14 @@ const OTHERS: Readonly<Record<string, string>> = {
   'lightcone-history': 'It is a history of calls, for “lightcone judge”.',
 };
 
+/**
+ * The first Lightcone format that a text declares, even if the text is damaged; null if none. A
+ * mention within a string does not match, because its quotes are escaped.
+ */
+export function detectFormat(text: string): string | null {
+  return /"format"\s*:\s*"\s*(lightcone-[a-z]+)\s*"/i.exec(text)?.[1]?.toLowerCase() ?? null;
+}
+
 /** The file's object, if it is of this kind and of a version that can be read. */
 export function openObject(text: string, kind: FileKind): Result<Fields> {
   const { format, version, called, largest } = kind;

@@ -1,6 +1,7 @@
 /** Rows as text: by the keyboard's own copying those that are picked, by a button all of them. */
 import { useState, type ClipboardEvent } from 'react';
 import { count as counted } from '../../../sim-core/base/numbers-in-words.ts';
+import { spreadsheetCell } from '../../../sim-core/base/spreadsheet.ts';
 import { copyText } from '../../page/clipboard.ts';
 import { CopyIcon } from '../icons.tsx';
 import type { GridProps } from './grid-props.ts';
@@ -66,12 +67,12 @@ function tabbed(
 ): string {
   const lines = [columns.map(({ title }) => title)];
   for (let row = first; row <= Math.min(last, first + MOST - 1); row++) lines.push([...text(row)]);
-  return lines.map((cells) => cells.map(inOneLine).join('\t')).join('\n');
+  return lines.map((cells) => cells.map(toCell).join('\t')).join('\n');
 }
 
-/** A tab or an end of line within a cell would begin another one. */
-function inOneLine(text: string): string {
-  return text.replaceAll(/[\t\r\n]+/g, ' ');
+/** Each row stays on one line, so that it also pastes into a text editor. */
+function toCell(text: string): string {
+  return spreadsheetCell(text.replaceAll(/[\t\r\n]+/g, ' '), '\t', { keepsNumbers: true });
 }
 
 function copiedWords({ first, last }: RowRange): string {

@@ -1,0 +1,87 @@
+/** CSV input: detects the separator, and splits a text into rows. */
+import { CsvError, parse } from 'csv-parse/sync';
+import { classifyHeading } from './columns.ts';
+import type { Entry } from './entry.ts';
+import { hasHandInLink } from './links.ts';
+import { findHeader, readTable, type Row } from './table.ts';
+import { isChatLog } from './text.ts';
+
+const SEPARATORS = ['\t', ';', ',', '|'];
+
+/**
+ * Returns null if the text is not a table.
+ *
+ * @param isDeclared whether the file's extension says that it is one
+ */
+export function readCsv(text: string, isDeclared: boolean): readonly Entry[] | null {
+  const [directive = '', stated] = /^"?sep=(.)"?[^\n]*/i.exec(text) ?? [];
+  const body = text.slice(directive.length);
+  if (stated !== undefined) return readTable(splitRows(body, stated), stated);
+  const [best] = SEPARATORS.filter((separator) => separator === ',' || body.includes(separator))
+    .map((separator) => {
+      const rows = splitRows(body, separator);
+      return { separator, rows, score: scoreRows(rows) };
+    })
+    .toSorted((a, b) => b.score - a.score);
+  if (!best) return null;
+  // The lines of a chat log are regular too, and may have a comma after the date.
+  const isTable = isDeclared || best.score > 1 || (best.score > 0 && !isChatLog(body));
+  return isTable ? readTable(best.rows, best.separator) : null;
+}
+
+/** Above 1 for known headings, up to 1 for regular rows, and 0 for no sign of a table. */
+function scoreRows(rows: readonly Row[]): number {
+  const filled = rows.filter(({ cells }) => cells.some((cell) => cell.trim() !== ''));
+  const headings = findHeader(filled)?.cells ?? [];
+  const linked = filled.filter(({ cells }) => cells.some(hasHandInLink));
+  const isSplit = linked.length === 0 || linked.some(({ cells }) => cells.length > 1);
+  if (headings.length > 1 && isSplit) return 1 + headings.filter(classifyHeading).length;
+  // In prose a comma may precede a link, but the link is not a cell of its own.
+  const isLinkCell = (cell: string) => /^[^\s<>]+$/.test(cell.trim()) && hasHandInLink(cell);
+  const regular = linked.filter(({ cells }) => {
+    return cells.length > 1 && cells.some(isLinkCell) && !cells.some((cell) => /<http/.test(cell));
+  });
+  const width = regular[0]?.cells.length;
+  const share = filled.filter(({ cells }) => cells.length === width).length / filled.length;
+  return 2 * regular.length > linked.length && share >= 0.5 ? share : 0;
+}
+
+function splitRows(text: string, separator: string): readonly Row[] {
+  let line = 1;
+  return parseRecords(text, separator).map((cells, index) => {
+    // An editor shows lines and a spreadsheet shows rows. They differ after a multi-line cell.
+    const where = line === index + 1 ? `line ${line}` : `line ${line} (row ${index + 1})`;
+    line += cells.join('').split('\n').length;
+    return { where, cells };
+  });
+}
+
+/** An unbalanced quote would swallow the rows after it, so such a text is read line by line. */
+function parseRecords(text: string, separator: string): readonly (readonly string[])[] {
+  const whole = tryParse(text, separator, false);
+  if (Array.isArray(whole)) return whole;
+  const relaxed = whole.code === 'INVALID_OPENING_QUOTE' ? tryParse(text, separator, true) : null;
+  if (Array.isArray(relaxed) && !relaxed.flat().some((cell) => /^"[^]*\n/.test(cell))) {
+    return relaxed;
+  }
+  return text.split('\n').map((line) => {
+    const records = line.includes('"') ? tryParse(line, separator, true) : null;
+    return (Array.isArray(records) && records[0]) || line.replaceAll('"', '').split(separator);
+  });
+}
+
+function tryParse(text: string, separator: string, isRelaxed: boolean): string[][] | CsvError {
+  try {
+    return parse(text, {
+      delimiter: separator,
+      record_delimiter: '\n',
+      relax_column_count: true,
+      relax_quotes: isRelaxed,
+      // Trimming would remove empty cells between tabs.
+      trim: separator !== '\t',
+    });
+  } catch (error) {
+    if (error instanceof CsvError) return error;
+    throw error;
+  }
+}

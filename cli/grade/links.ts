@@ -1,0 +1,152 @@
+/** Link search: finds the hand-in links in a text, and the links that are something else. */
+import { printable } from '../../sim-core/base/quoted.ts';
+import { wrong, type Result } from '../../sim-core/base/result.ts';
+import { readAnswersInLink, type ReadAnswers } from '../../sim-core/teaching/read-answers.ts';
+import { unwrapLinks } from './unwrap-link.ts';
+
+export type HandIn = Result<ReadAnswers>;
+
+export interface FoundLink {
+  /** The index of its first line, and of its last if it is wrapped. */
+  readonly first: number;
+  readonly last: number;
+  /** False: an address of something else. `read` is then an error that quotes it. */
+  readonly isHandIn: boolean;
+  /** The packed answers of a hand-in, or else the address. */
+  readonly text: string;
+  readonly read: HandIn;
+}
+
+/** Beside a hand-in, links to other sites are ignored: they are wrappers, profiles and such. */
+export function findLinks(lines: readonly string[]): readonly FoundLink[] {
+  const text = lines.map(unwrapLinks).join('\n');
+  const spans = findHandIns(text);
+  const lineAt = countLines(text);
+  const handIns = spans.map(({ start, end, packed, read }) => {
+    return { first: lineAt(start), last: lineAt(end), isHandIn: true, text: packed, read };
+  });
+  const taken = new Set(handIns.flatMap(({ first, last }) => [first, last]));
+  const others = [...text.matchAll(ADDRESS)].flatMap(({ 0: address, index }) => {
+    const line = lineAt(index);
+    if (taken.has(line) && !isOtherPage(address)) return [];
+    const next = spans.find(({ start }) => start > index);
+    if (next && isWrappedAddress(address, text.slice(index + address.length, next.start)))
+      return [];
+    taken.add(line);
+    return [{ first: line, last: line, isHandIn: false, text: address, read: reject(address) }];
+  });
+  const all = [...withoutRepeats(handIns), ...withoutRepeats(others)];
+  return all.toSorted((a, b) => a.first - b.first);
+}
+
+/** The links of one row or record, whose lines all belong to one student. */
+export function findLinksInCell(text: string): readonly FoundLink[] {
+  const links = findLinks(text.split('\n'));
+  const relevant = links.filter((link) => link.isHandIn || isOtherPage(link.text));
+  if (relevant.length === 0) return links.slice(0, 1);
+  return withoutRepeats(relevant.map((link) => ({ ...link, first: 0 })));
+}
+
+/** Whether an address leads to a page of Lightcone, and is not a shortened hand-in link. */
+function isOtherPage(address: string): boolean {
+  const route = /#\/[\w/?=&-]*/.exec(address)?.[0];
+  if (route === undefined || address.search(PACKED) >= 0) return false;
+  return !'#/teach?answers='.startsWith(route);
+}
+
+/** A quick test, which does not unpack the answers. */
+export function hasHandInLink(text: string): boolean {
+  return unwrapLinks(text).search(PACKED) >= 0;
+}
+
+export function hasAddress(text: string): boolean {
+  return unwrapLinks(text).search(ADDRESS) >= 0;
+}
+
+/** The second form finds the answers even if the address before them is damaged. */
+const PACKED = /answers=(\d*\.?[\w-]*)|1\.[\w-]{40,}/g;
+const ADDRESS = /(?:\b(?:https?|file):\/\/|\bwww\.|#\/)[^\s<>"|,;\]]*/gi;
+
+interface Span {
+  readonly start: number;
+  readonly end: number;
+  readonly packed: string;
+  readonly read: HandIn;
+}
+
+function findHandIns(text: string): readonly Span[] {
+  const spans: Span[] = [];
+  for (const { 0: whole, 1: labelled, index: start } of text.matchAll(PACKED)) {
+    if (start < (spans.at(-1)?.end ?? 0)) continue;
+    const packed = labelled ?? whole;
+    const span = { start, end: start + whole.length, packed, read: readPacked(packed) };
+    const best = span.read.ok ? span : (rejoin(span, text) ?? span);
+    // Without `answers=` before it, text that cannot be unpacked may be anything.
+    if (best.read.ok || labelled !== undefined) spans.push(best);
+  }
+  return spans;
+}
+
+/** `_` and `-` are both base64url digits and punctuation, as in Markdown's `_link_`. */
+function readPacked(packed: string): HandIn {
+  const read = readAnswersInLink(packed);
+  for (let cut = 1; !read.ok && cut <= 4 && /[_-]/.test(packed.at(-cut) ?? ''); cut++) {
+    const shorter = readAnswersInLink(packed.slice(0, -cut));
+    if (shorter.ok) return shorter;
+  }
+  return read;
+}
+
+/** Enough for the longest link that the page offers, at 30 characters a line. */
+const MOST_PIECES = 200;
+
+/** Appends the following words until the answers are complete. Null if they never are. */
+function rejoin(span: Span, text: string): Span | null {
+  const piece = /=?\s[\s>]*(\d*\.?[\w-]*)/y;
+  piece.lastIndex = span.end;
+  let { packed } = span;
+  for (let pieces = 0; pieces < MOST_PIECES; pieces++) {
+    const next = piece.exec(text)?.[1];
+    if (!next) break;
+    packed += next;
+    const read = readPacked(packed);
+    if (read.ok) return { start: span.start, end: piece.lastIndex, packed, read };
+  }
+  return null;
+}
+
+/** Whether an address is the beginning of a hand-in link that continues on the next lines. */
+function isWrappedAddress(address: string, gap: string): boolean {
+  const isAnother = gap.includes('://') || (address.includes('#') && gap.includes('#'));
+  return !isAnother && gap.startsWith('\n') && !/\s/.test(gap.replaceAll(/\n[> ]*/g, ''));
+}
+
+/** A link often appears twice on a line, as target and as text, and the text may be shortened. */
+function withoutRepeats(links: readonly FoundLink[]): readonly FoundLink[] {
+  return links.filter((link, index) => {
+    return !links.some((other, otherIndex) => {
+      if (other === link || other.first !== link.first) return false;
+      if (other.text === link.text) return otherIndex < index;
+      return !link.read.ok && other.text.startsWith(link.text);
+    });
+  });
+}
+
+function reject(address: string): HandIn {
+  const shown = printable(address.length > 80 ? `${address.slice(0, 79)}…` : address);
+  return wrong(`The link ${shown} is not a hand-in: ask for the link under “Hand in”.`);
+}
+
+/** Returns a function from an offset to the index of its line. */
+export function countLines(text: string): (offset: number) => number {
+  const ends = [...text.matchAll(/\n/g)].map(({ index }) => index);
+  return (offset) => {
+    let [low, high] = [0, ends.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (ends[middle]! < offset) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  };
+}

@@ -1,0 +1,77 @@
+/** The owner of a hand-in, as its row, folder or chat message identifies them. */
+import { printable } from '../../sim-core/base/quoted.ts';
+
+/** Each field is omitted if it is unknown. The name that the student typed is not part of this. */
+export interface Owner {
+  /** A full name from a course platform. It takes precedence over the typed name. */
+  readonly name?: string;
+  /** A label for a student who has no other name. It does not identify anyone. */
+  readonly alias?: string;
+  readonly email?: string;
+  /** A student number or a login, which is the same in every file. */
+  readonly id?: string;
+  /** An identifier that is valid within one table or download, such as Moodle's participant. */
+  readonly localId?: string;
+  /** The author of a chat message, who may be passing on another student's link. */
+  readonly speaker?: string;
+}
+
+/** The best name for a student who typed none. */
+export function describeOwner(owner: Owner): string | undefined {
+  return owner.name ?? owner.speaker ?? owner.email ?? owner.alias ?? owner.id ?? owner.localId;
+}
+
+export function tidyName(name: string): string {
+  const visible = name.normalize('NFC').replaceAll(/[\u200b\u200e\u200f]/g, '');
+  return printable(visible.replaceAll(/\s+/g, ' ').trim());
+}
+
+/** Ignores case and spacing, and takes “Lovelace, Ada” for “Ada Lovelace”. */
+export function isSameName(a: string | undefined, b: string | undefined): boolean {
+  return a !== undefined && b !== undefined && nameKey(a) === nameKey(b);
+}
+
+function nameKey(name: string): string {
+  return name.toLowerCase().split(', ').toReversed().join(' ');
+}
+
+/** Whether two names have a word in common, as “Ada” and “Ada Lovelace” do. */
+export function isSimilarName(a: string, b: string): boolean {
+  const words = new Set(splitWords(a));
+  return isSameName(a, b) || splitWords(b).some((word) => words.has(word));
+}
+
+/** “Ada” and “Ada Lovelace” may be one person. “Student 1” and “Student 2” are not. */
+export function isOnePerson(names: readonly string[]): boolean {
+  const words = names.map(splitWords).toSorted((a, b) => b.length - a.length);
+  return words.every((name) => name.every((word) => words[0]!.includes(word)));
+}
+
+export function splitWords(text: string): readonly string[] {
+  const unaccented = text.normalize('NFD').replaceAll(/[\u0300-\u036f]/g, '');
+  return unaccented.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+}
+
+/** Words of file names, folder names and labels that describe the work and not its author. */
+const GENERIC = new Set(
+  [
+    'answer answers link links url here my mine file files copy late final new old draft re',
+    'week weeks wk w woche semaine semana day part unit lab hw homework assignment assignments',
+    'exercise sheet blatt quiz lesson lecture session attempt version v round resubmission',
+    'submission submissions submitted attachment attachments s abgabe abgaben handed hand in ins',
+    'handin handins upload uploads download downloads desktop documents export inbox mail',
+    'class group section course students onlinetext laptop phone',
+  ].flatMap((line) => line.split(' ')),
+);
+
+/** Whether a label such as “Week 3” or “2027-03-01” says nothing about a person. */
+export function isGenericLabel(label: string): boolean {
+  if (isStudentNumber(label)) return false;
+  return splitWords(label.replaceAll(/\d+/g, ' ')).every((word) => GENERIC.has(word));
+}
+
+/** Four digits or more, perhaps after a short prefix, and neither a year nor a date. */
+export function isStudentNumber(label: string): boolean {
+  const isDate = /^\D*20[2-9]\d(?:[01]\d[0-3]\d)?$/.test(label);
+  return /^[a-z]{0,2}\d{4,}$/i.test(label) && !isDate;
+}

@@ -1,0 +1,105 @@
+/** File input for `grade`: decodes a file, detects its kind, and returns its entries. */
+import { encodingOf } from '../../sim-core/base/encoding.ts';
+import { ok, wrong, type Result } from '../../sim-core/base/result.ts';
+import { LARGEST_ANSWERS } from '../../sim-core/teaching/handed-in.ts';
+import { LARGEST_PACK } from '../../sim-core/teaching/pack.ts';
+import { readAnswers } from '../../sim-core/teaching/read-answers.ts';
+import { detectFormat } from '../../sim-core/teaching/reading.ts';
+import { readBytes } from '../input.ts';
+import { readCsv } from './csv.ts';
+import { NO_LINK, type Entry } from './entry.ts';
+import { isHtml, readHtml } from './html.ts';
+import { readJsonExport } from './json-export.ts';
+import { findLinks, type HandIn } from './links.ts';
+import { decodeQuotedPrintable, readLines, splitLines } from './text.ts';
+
+/** In bytes. A table may have the links of a whole class. */
+const LARGEST_FILE = 20_000_000;
+
+const TOO_LARGE =
+  `This file is larger than ${LARGEST_FILE / 1_000_000} MB, the limit for a table or a log. ` +
+  `A file of answers has at most ${LARGEST_ANSWERS} characters, and a pack ${LARGEST_PACK}.`;
+
+/** Reads UTF-8, UTF-16 or Windows-1252. Every line of the result ends with `\n`. */
+export function readText(file: string): Result<string> {
+  const bytes = readBytes(file, LARGEST_FILE, TOO_LARGE);
+  if (!bytes.ok) return bytes;
+  const start = bytes.value.toString('latin1', 0, 4);
+  if (start === 'PK\u0003\u0004') {
+    return wrong('This is a ZIP archive or an Office file. Unpack it, or save it as CSV or text.');
+  }
+  const text = decodeText(bytes.value).replace(/^\ufeff/, '');
+  if (start === '%PDF' || text.slice(0, 1000).includes('\0')) {
+    return wrong('This is not a text file. Ask for the file or the link under “Hand in”.');
+  }
+  return ok(text.replaceAll(/\r\n?/g, '\n'));
+}
+
+/** Whether the text is one file of Lightcone's, and not an export that contains such files. */
+export function isOwnFormat(text: string): boolean {
+  if (!/^\s*(?:\{|\/[/*])/.test(text) || /\}\s*\n\s*\{/.test(text.replaceAll(/\n[ \t]+/g, ' '))) {
+    return false;
+  }
+  try {
+    return /^\s*lightcone-/i.test(String((JSON.parse(text) as { format?: unknown }).format));
+  } catch {
+    return detectFormat(text) !== null;
+  }
+}
+
+/** The result is never empty: a file without a hand-in has one entry with an error. */
+export function readEntries(text: string, file: string): readonly Entry[] {
+  const whole = (handIn: HandIn): Entry => ({ where: '', owner: {}, handIns: [handIn] });
+  if (text.trim() === '') return [whole(wrong('This file is empty.'))];
+  if (isOwnFormat(text)) return [whole(readAnswers(text))];
+  const structured = readStructure(text, file);
+  const entries = [...structured, ...findOverlooked(text, structured)];
+  if (entries.some(({ handIns }) => handIns.length > 0)) return entries;
+  return [whole(/^\s*\{/.test(text) || /\.json$/i.test(file) ? readAnswers(text) : NO_LINK)];
+}
+
+function readStructure(encoded: string, file: string): readonly Entry[] {
+  const exported = readJsonExport(encoded);
+  if (exported) return exported;
+  const text = decodeQuotedPrintable(encoded);
+  const startsWithTag = /^\s*<[!?a-z]/i.test(text) && isHtml(text);
+  if (startsWithTag || /\.html?$/i.test(file)) return readHtml(text);
+  const table = readCsv(text, /\.[ct]sv$/i.test(file));
+  return table ?? (isHtml(text) ? readHtml(text) : readLines(splitLines(text)));
+}
+
+/** Hand-ins in parts of a file that its reader skips, such as the scripts of a saved page. */
+function findOverlooked(text: string, entries: readonly Entry[]): readonly Entry[] {
+  const toKey = (read: HandIn) => (read.ok ? JSON.stringify(read.value.handed) : '');
+  const seen = new Set(entries.flatMap(({ handIns }) => handIns.map(toKey)));
+  return findLinks(text.split('\n'))
+    .filter(({ read }) => read.ok && !seen.has(toKey(read)))
+    .map(({ first, read }) => ({ where: `line ${first + 1}`, owner: {}, handIns: [read] }));
+}
+
+/** Decodes line by line, so that one Windows-1252 row does not garble the UTF-8 names of others. */
+function decodeText(bytes: Buffer): string {
+  const encoding = detectEncoding(bytes);
+  if (encoding !== 'utf-8') return new TextDecoder(encoding).decode(bytes);
+  return bytes.toString('latin1').replaceAll(/[^\r\n]+/g, (line) => {
+    const decoded = Buffer.from(line, 'latin1').toString();
+    if (Buffer.from(decoded).toString('latin1') === line) return decoded;
+    return line.replaceAll(/[\x80-\x9f]/g, (byte) => WINDOWS_1252[byte.charCodeAt(0) - 0x80]!);
+  });
+}
+
+/** Bytes 0x80 to 0x9f. The TextDecoder of some Node versions decodes them as ISO 8859-1. */
+const WINDOWS_1252 = '€\ufffd‚ƒ„…†‡ˆ‰Š‹Œ\ufffdŽ\ufffd\ufffd‘’“”•–—˜™š›œ\ufffdžŸ';
+
+/** A table in UTF-16 may begin with letters outside ASCII, which have no zero byte. */
+function detectEncoding(bytes: Buffer): string {
+  const zero = bytes.subarray(0, 200).indexOf(0);
+  const stated = encodingOf(bytes);
+  if (stated !== 'utf-8' || zero < 0) return stated;
+  const zeros = (parity: number) => {
+    return bytes.subarray(0, 400).filter((byte, index) => byte === 0 && index % 2 === parity)
+      .length;
+  };
+  const [even, odd] = [zeros(0), zeros(1)];
+  return odd > 10 * even ? 'utf-16le' : even > 10 * odd ? 'utf-16be' : 'utf-8';
+}

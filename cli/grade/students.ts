@@ -1,0 +1,105 @@
+/**
+ * Grouping of hand-ins by student. When the evidence conflicts, hand-ins stay apart: a teacher
+ * notices a student with two rows, but not a student who has none.
+ */
+import { dirname, parse } from 'node:path';
+import { compareNames } from '../../sim-core/base/names.ts';
+import type { Submission } from '../handed-in.ts';
+import { describeOwner, isOnePerson, isSameName } from './owner.ts';
+
+/** The hand-ins of one student. */
+export type Group = readonly Submission[];
+
+export function groupByStudent(submissions: readonly Submission[]): readonly Group[] {
+  const groups: Submission[][] = [];
+  // Well-identified hand-ins go first, so that a vague one cannot join two students together.
+  for (const one of submissions.toSorted((a, b) => rank(a) - rank(b))) {
+    const sure = groups.find((group) => group.some((other) => hasSameId(one, other)));
+    const likely = groups.filter((group) => {
+      return group.some((other) => isLinked(one, other)) && !group.some((o) => conflicts(one, o));
+    });
+    const group = sure ?? chooseGroup(one, likely);
+    if (group) group.push(one);
+    else groups.push([one]);
+  }
+  return groups;
+}
+
+function rank({ owner, typedName }: Submission): number {
+  const evidence = [owner.email ?? owner.id, owner.name ?? owner.localId, typedName, owner.alias];
+  const index = evidence.findIndex((one) => one !== undefined);
+  return index < 0 ? evidence.length : index;
+}
+
+/** A hand-in that fits several students stays apart, unless it is a copy of one's answers. */
+function chooseGroup(one: Submission, groups: readonly Submission[][]): Submission[] | undefined {
+  if (groups.length <= 1) return groups[0];
+  const copy = groups.find((group) => group.some(({ content }) => content === one.content));
+  return copy ?? groups.find((group) => group.every((other) => rank(other) === rank(one)));
+}
+
+function hasSameId(a: Submission, b: Submission): boolean {
+  const [x, y] = [a.owner, b.owner];
+  // A shared mailbox or a mistyped number does not make one student of two names.
+  if (differ(x.name, y.name) && !(isSameName(x.email, y.email) && isSameName(x.id, y.id))) {
+    return false;
+  }
+  if (differ(x.id, y.id) && differ(x.email, y.email)) return false;
+  const isSameLocally = a.scope === b.scope && isSameName(x.localId, y.localId);
+  return isSameName(x.email, y.email) || isSameName(x.id, y.id) || isSameLocally;
+}
+
+function conflicts(a: Submission, b: Submission): boolean {
+  const [x, y] = [a.owner, b.owner];
+  if (differ(x.name, y.name) || differ(x.email, y.email) || differ(x.id, y.id)) return true;
+  // Anyone may repost a link that has its author's name in it.
+  const isRepost = a.content === b.content && a.typedName !== undefined;
+  if (differ(x.speaker, y.speaker) && !isRepost) return true;
+  if (isAnonymous(a) && isAnonymous(b) && a.content === b.content) return !isLinked(a, b);
+  const typed = [a.typedName ?? '', b.typedName ?? ''];
+  if (a.scope === b.scope) return differ(x.localId, y.localId) || !isOnePerson(typed);
+  return !isOnePerson(typed) && !isNamed(a, b);
+}
+
+function isAnonymous({ typedName, owner }: Submission): boolean {
+  return typedName === undefined && owner.name === undefined;
+}
+
+function isLinked(a: Submission, b: Submission): boolean {
+  if (isNamed(a, b) || isSameName(a.typedName, b.typedName)) return true;
+  if (isSameName(a.owner.speaker, b.owner.speaker)) return true;
+  if (a.series !== undefined && a.series === b.series) return true;
+  return a.content === b.content && isCopy(a, b);
+}
+
+/** Whether a listed name is the listed or typed name of the other hand-in. */
+function isNamed(a: Submission, b: Submission): boolean {
+  const [x, y] = [a.owner.name, b.owner.name];
+  return isSameName(x, y) || isSameName(x, b.typedName) || isSameName(a.typedName, y);
+}
+
+/** Whether equal answers without a typed name are one hand-in, and not two students who agree. */
+function isCopy(a: Submission, b: Submission): boolean {
+  const [x, y] = [describeOwner(a.owner), describeOwner(b.owner)];
+  if (differ(x, y)) return false;
+  if (a.file === '' || b.file === '' || a.isLink !== b.isLink) return true;
+  if (a.file === b.file && a.row !== b.row) return false;
+  if (a.file === b.file && (a.row !== undefined || isSameName(x, y))) return true;
+  // Only the time of saving shows that these are not the equal answers of two students.
+  if (a.saved === undefined) return false;
+  if (a.isLink) return true;
+  return dirname(a.file) === dirname(b.file) && stripCopyMark(a.file) === stripCopyMark(b.file);
+}
+
+/** A browser saves a second download of `answers.json` as `answers (1).json`. */
+function stripCopyMark(file: string): string {
+  return parse(file).name.replace(/ ?\(\d+\)$|(?: -)? copy(?: \d+)?$/i, '');
+}
+
+function differ(a: string | undefined, b: string | undefined): boolean {
+  return a !== undefined && b !== undefined && !isSameName(a, b);
+}
+
+export function sortByTime(group: Group): Group {
+  return group.toSorted((a, b) => compareNames(a.saved ?? '', b.saved ?? '') || a.order - b.order);
+}

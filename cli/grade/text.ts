@@ -1,0 +1,137 @@
+/** Plain-text input: chat logs, e-mails and lists of links. */
+import { wrong } from '../../sim-core/base/result.ts';
+import { classifyHeading } from './columns.ts';
+import { NO_LINK, type Entry } from './entry.ts';
+import { findLinks, hasAddress, hasHandInLink, type FoundLink } from './links.ts';
+import { isGenericLabel, tidyName, type Owner } from './owner.ts';
+
+export interface Line {
+  /** From 1. */
+  readonly number: number;
+  readonly text: string;
+}
+
+export function splitLines(text: string): readonly Line[] {
+  return text.split('\n').map((line, index) => ({ number: index + 1, text: line }));
+}
+
+/** Every link is an entry. A line without a link is one only in a list of links. */
+export function readLines(lines: readonly Line[]): readonly Entry[] {
+  const links = findLinks(lines.map(({ text }) => text));
+  const owners = findOwners(lines);
+  const enter = (index: number, handIns: Entry['handIns']): Entry => {
+    // One message with several hand-ins passes on the work of others.
+    const own = links.filter(({ first, read }) => read.ok && owners[first] === owners[index]);
+    const owner = own.every(({ text }) => text === own[0]?.text) ? owners[index] : undefined;
+    return { where: `line ${lines[index]?.number}`, owner: owner ?? {}, handIns };
+  };
+  const entries = [
+    ...links.map(({ first, read }) => ({ index: first, read })),
+    ...findGaps(lines, links).map((index) => ({ index, read: NO_LINK })),
+    ...lines.flatMap(({ text }, index) => (BASE64.test(text) ? [{ index, read: ENCODED }] : [])),
+  ]
+    .toSorted((a, b) => a.index - b.index)
+    .map(({ index, read }) => enter(index, [read]));
+  const posters = links.map(({ first }) => owners[first] ?? {});
+  return entries.length === 0 ? [] : [...entries, ...noteSilentSpeakers(owners, posters)];
+}
+
+export function isChatLog(text: string): boolean {
+  const messages = text.split('\n').filter((line) => findSpeaker(line) !== null);
+  return messages.length > 1 || messages.some(hasHandInLink);
+}
+
+/** Joins soft line breaks (RFC 2045). Empty lines are added so that line numbers stay right. */
+export function decodeQuotedPrintable(text: string): string {
+  const isEncoded = /^Content-Transfer-Encoding: *quoted-printable/im.test(text);
+  if (!isEncoded && !(text.includes('=\n') && /=(?:=\n)?3(?:=\n)?D/.test(text))) return text;
+  return text
+    .replaceAll(/^(?:.*=\n)+.*/gm, (lines) => {
+      const pieces = lines.split('=\n');
+      return pieces.join('') + '\n'.repeat(pieces.length - 1);
+    })
+    .replaceAll(/(?:=[2-9A-F][\dA-F])+/g, (bytes) => {
+      return Buffer.from(bytes.replaceAll('=', ''), 'hex').toString();
+    });
+}
+
+const BASE64 = /^Content-Transfer-Encoding: *base64/i;
+const ENCODED = wrong('This part of the e-mail is encoded. Save it as text, or its attachment.');
+
+const TIME = String.raw`(?:[\d./-]{6,10},?[ T])?\d\d?:\d\d(?::\d\d)?(?:[.\d]*Z)?(?:\s?[AP]M)?`;
+const NAME = String.raw`([^\s:<>[\]][^:<>[\]]{0,99}?)`;
+
+/** Formats with a time or a nickname: WhatsApp, Zoom, IRC, Slack, Discord and mail. */
+const SPEAKERS = [
+  String.raw`^\[?${TIME}\]?\s+(?:- )?(?:From\s+)?${NAME}(?:\s+to [^:]+?)?\s?:(?:\s|$)`,
+  String.raw`^(?:\[?${TIME}\]?\s+)?<[@+]?([\p{L}][\p{L}\d _.-]{0,40})>\s`,
+  String.raw`^${NAME}\s+(?:\[|— (?:Today at )?)${TIME}\]?:?(?:\s|$)`,
+  String.raw`^${NAME},?\s+${TIME}$`,
+  String.raw`^\[${TIME}\] ${NAME}$`,
+  String.raw`^From: "?([^"<]{1,100}?)"?\s*(?:<.*)?$`,
+].map((source) => new RegExp(source, 'iu'));
+
+function findSpeaker(line: string): string | null {
+  const start = tidyName(line.slice(0, 300));
+  for (const pattern of SPEAKERS) {
+    const name = pattern.exec(start)?.[1];
+    if (name !== undefined && !isGenericLabel(name)) return name;
+  }
+  return null;
+}
+
+/** The text before a colon or a dash, as in `Ada Lovelace: link`. */
+function findLabel(line: string): string | null {
+  const start = tidyName(line.slice(0, 300));
+  const label = /^(?:[-*•] |\d+[.)] )?([\p{L}\p{M}\d ,.'’@_-]{1,100}?)(?::| [-–—])(?: |$)/u.exec(
+    start,
+  )?.[1];
+  return label !== undefined && isName(label) ? label : null;
+}
+
+/** A sentence has lower-case words after its first. The particles of surnames are exempt. */
+function isName(label: string): boolean {
+  const isSentence = / (?!(?:van|von|der?|den|d[aiu]|l[ae]|bin|al) )\p{Ll}/u.test(label);
+  return !isSentence && !isGenericLabel(label);
+}
+
+/** A message may continue for several lines after the one that names its author. */
+function findOwners(lines: readonly Line[]): readonly Owner[] {
+  let current: Owner = {};
+  return lines.map(({ text }) => {
+    const speaker = findSpeaker(text);
+    if (speaker !== null) return (current = { speaker });
+    const alias = findLabel(text);
+    return alias === null ? current : { alias };
+  });
+}
+
+/** The indexes of the lines that lack a link, if the text is a list with one link to a line. */
+function findGaps(lines: readonly Line[], links: readonly FoundLink[]): readonly number[] {
+  const isLinked = (index: number) => links.some((one) => one.first <= index && index <= one.last);
+  const gaps = [...lines.entries()].filter(([index, { text }]) => {
+    const isTitle = /^\s*#/.test(text) || classifyHeading(text) !== null;
+    return /[\p{L}\p{N}]/u.test(text) && !isTitle && !isLinked(index) && !hasAddress(text);
+  });
+  if (links.length < 2 && gaps.length > links.length) return [];
+  const linked = links.map(({ first }) => lines[first]?.text.trim() ?? '');
+  if (links.length > gaps.length && linked.every((text) => !/\s/.test(text))) {
+    return gaps.filter(([, { text }]) => !text.trim().endsWith(':')).map(([index]) => index);
+  }
+  const labels = linked.map(findLabel);
+  if (links.length < gaps.length || labels.includes(null)) return [];
+  const isMissing = (label: string | null) => label !== null && !labels.includes(label);
+  return gaps.filter(([, { text }]) => isMissing(findLabel(text))).map(([index]) => index);
+}
+
+/** A message without a link is no error, since teachers write too. Its author is still listed. */
+export function noteSilentSpeakers(
+  owners: readonly Owner[],
+  posters: readonly Owner[],
+): readonly Entry[] {
+  const silent = new Set(owners.flatMap(({ speaker }) => speaker ?? []));
+  for (const { speaker = '' } of posters) silent.delete(speaker);
+  if (silent.size === 0) return [];
+  const notice = `No link was posted by ${[...silent].join(', ')}.`;
+  return [{ where: '', owner: {}, handIns: [], notice }];
+}

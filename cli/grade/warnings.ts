@@ -1,0 +1,58 @@
+/** The messages of `grade` for standard error: unreadable entries, and results to be checked. */
+import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
+import type { GradedStudent } from '../class.ts';
+import type { Unreadable } from '../handed-in.ts';
+import { isSameName } from './owner.ts';
+
+export function describeUnreadable({ from, name, error }: Unreadable): string {
+  if (error.includes(from)) return error;
+  return `In ${from}${name === null ? '' : ` (${name})`}: ${error}`;
+}
+
+export function listWarnings(students: readonly GradedStudent[]): readonly string[] {
+  return [
+    ...students.flatMap(warnOfMerge),
+    ...students.flatMap(warnOfEngine),
+    ...students.flatMap(warnOfOtherCourse),
+    ...warnOfCopies(students),
+  ];
+}
+
+/** Two hand-ins with one name may also come from two students. */
+function warnOfMerge({ called, typedName, files, submissions }: GradedStudent): readonly string[] {
+  if (files.length === 1) return [];
+  const sources = files.join(' and ');
+  if (new Set(submissions.map(({ content }) => content)).size === 1) {
+    return [`The same answers are in ${sources}. They count once, for ${called}.`];
+  }
+  const isTyped = submissions.every((one) => isSameName(one.typedName, typedName ?? undefined));
+  const reason = isTyped ? `${typedName} is the name in` : `${called} handed in`;
+  return [`${reason} ${sources}. Taken as one student, whose newer answers count.`];
+}
+
+function warnOfEngine({ called, otherEngines, files }: GradedStudent): readonly string[] {
+  if (otherEngines.length === 0) return [];
+  return [
+    `${called} answered with engine ${otherEngines.join(' and ')} (${files.join(' and ')}), and ` +
+      `this Lightcone marks with engine ${ENGINE_FORMAT}. The runs may differ: check these marks.`,
+  ];
+}
+
+function warnOfOtherCourse({ called, answers, marks }: GradedStudent): readonly string[] {
+  if (answers.length === 0 || marks.some((marked) => marked !== null)) return [];
+  return [`${called} answered only questions that are not in this course.`];
+}
+
+/** Honest students may agree on every answer, but not on the name or the second as well. */
+function warnOfCopies(students: readonly GradedStudent[]): readonly string[] {
+  const holders = new Map<string, Set<string>>();
+  for (const { called, submissions } of students) {
+    for (const { content, saved, typedName } of submissions) {
+      if (saved === undefined && typedName === undefined) continue;
+      holders.set(content, (holders.get(content) ?? new Set<string>()).add(called));
+    }
+  }
+  return [...holders.values()]
+    .filter(({ size }) => size > 1)
+    .map((names) => `${[...names].join(' and ')} handed in identical answers. Each is graded.`);
+}
