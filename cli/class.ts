@@ -9,7 +9,7 @@ import type { Marked } from '../sim-core/teaching/mark.ts';
 import { fullName, type Pack, type Step } from '../sim-core/teaching/pack.ts';
 import { answerToStep } from '../sim-core/teaching/step-meant.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
-import { describeOwner, isSameName } from './grade/owner.ts';
+import { describeOwner, nameKey } from './grade/owner.ts';
 import { groupByStudent, sortByTime, type Group } from './grade/students.ts';
 import type { Submission } from './handed-in.ts';
 
@@ -67,21 +67,27 @@ export function studentsOf(handed: readonly Submission[]): readonly Student[] {
   const students = groupByStudent(handed)
     .toSorted((a, b) => a[0]!.order - b[0]!.order)
     .map(mergeSubmissions);
+  const byName = new Map<string, readonly Student[]>();
+  for (const student of students) {
+    const key = nameKey(student.called);
+    byName.set(key, [...(byName.get(key) ?? []), student]);
+  }
   // Students with equal names get the first detail that differs between all of them.
   return students.toSorted(byNames).map((student) => {
-    const namesakes = students.filter(({ called }) => isSameName(called, student.called));
+    const namesakes = byName.get(nameKey(student.called))!;
     if (namesakes.length === 1) return student;
     const details: readonly ((one: Student) => string | null | undefined)[] = [
       ({ id }) => id,
       ({ email }) => email,
       ({ submissions }) => submissions[0]?.owner.speaker,
       ({ submissions }) => submissions[0]?.label,
+      ({ files }) => files[0]?.split(/[\\/]/).slice(-2).join('/'),
       ({ files }) => files[0],
     ];
     const detail = details.find((read) => new Set(namesakes.map(read)).size === namesakes.length);
-    const suffix = detail ? detail(student) : namesakes.indexOf(student) + 1;
+    const suffix = detail ? detail(student) : `${namesakes.indexOf(student) + 1}`;
     if (!suffix) return student;
-    const isPath = student.name === null && detail === details.at(-1);
+    const isPath = student.name === null && suffix.includes(student.submissions[0]!.label);
     return { ...student, called: isPath ? `(${suffix})` : `${student.called} (${suffix})` };
   });
 }

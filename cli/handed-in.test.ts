@@ -131,7 +131,7 @@ describe('a table', () => {
   });
 
   test('loses no row to a missing header or an unbalanced quote', () => {
-    expect(read({ 'a.csv': `Bob,\nAda,${NAMELESS}` })).toEqual({
+    expect(read({ 'a.csv': `Bob,forgot it\nAda,${NAMELESS}` })).toEqual({
       called: ['Ada'],
       errors: [`In a.csv, line 1 (Bob): ${NO_LINK}`],
     });
@@ -160,6 +160,8 @@ describe('an export', () => {
     ['a.jsonl', records.map((record) => toJson(record)).join('\n')],
     ['a.json', toJson({ name: 'Course', tasks: [{ name: 'Task', submissions: nested }] })],
     ['a.json', toJson({ count: 3, data: nested })],
+    ['a.json', toJson(records.map(({ name, link: text }) => ({ user: name, date: '1', text })))],
+    ['a.html', `<table>${cells.join('')}</table>`],
     ['a.json', toJson({ values: [['Name', 'Link'], ...records.map(Object.values)] })],
     ['a.json', toJson(Object.fromEntries(records.map(Object.values)))],
     ['a.html', `<a href="${PAGE}">Home</a><table><tr><th>Name<th>Link${cells.join('')}</table>`],
@@ -223,6 +225,11 @@ describe('students', () => {
       ['Ada', 'Bob'],
     ],
     [
+      'a student number in weekly tables',
+      { 'a.csv': `ID,Link\n1001,${NAMELESS}`, 'b.csv': `Student,Link\n1001,${link('', '2')}` },
+      ['1001'],
+    ],
+    [
       'two responses from one address',
       { 'a.csv': `ID,Email,Link\n1,a@example.org,${NAMELESS}\n2,A@example.org,${link('', '2')}` },
       ['a@example.org'],
@@ -268,6 +275,17 @@ describe('students', () => {
       { 'a.txt': `From: Tutor\n\n${NAMELESS}\n${link('', '2')}\nBest wishes` },
       ['(a.txt, line 3)', '(a.txt, line 4)'],
     ],
+    [
+      'in a list beside the name of the task',
+      { 'a.json': JSON.stringify({ name: 'Task', links: [NAMELESS, link('', '2')] }) },
+      ['(a, field “links”, item 1)', '(a, field “links”, item 2)'],
+    ],
+    [
+      'in folders with equal subfolders',
+      { 'Ada/db/answers.json': file(), 'Bob/db/answers.json': file() },
+      ['Ada', 'Bob'],
+    ],
+    ['who share an ID', { 'a.csv': `ID,Link\n4711,${ADA}\n4711,${BOB}` }, ['Ada', 'Bob']],
     ['in one row', { 'a.csv': `ID,Name,Link\n1,Ada,${ADA} ${BOB}` }, ['Ada', 'Bob']],
     [
       'with a placeholder for a name',

@@ -204,7 +204,7 @@ function findSeries({ label }: Source, { owner, folder }: PathOwner): string | u
 function isFullerName(alias: string | undefined, typed: string | undefined): alias is string {
   if (alias === undefined || typed === undefined) return false;
   const extra = splitWords(alias).filter((word) => !splitWords(typed).includes(word));
-  const isName = /^\p{Lu}[\p{L}\p{M}'’.-]*(?:,? [\p{L}\p{M}'’.-]+)+$/u.test(alias);
+  const isName = /^[\p{L}\p{M}'’]+(?:[ ,._-]+[\p{L}\p{M}'’]+)+\.?$/u.test(alias);
   return isName && isSimilarName(alias, typed) && extra.some((word) => !isGenericLabel(word));
 }
 

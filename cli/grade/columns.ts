@@ -1,5 +1,5 @@
 /** Column headings of course platforms and forms, and the owner that a row's cells describe. */
-import { splitWords, tidyName, type Owner } from './owner.ts';
+import { isStudentNumber, splitWords, tidyName, type Owner } from './owner.ts';
 
 export type Column = keyof typeof HEADINGS;
 
@@ -69,7 +69,10 @@ export function findOwner(fields: readonly (readonly [string, string])[]): Owner
   const known = fields
     .flatMap(([heading, cell]) => {
       const [found, value] = [lookUp(heading), tidyName(cell)];
-      return found && isIdentifying(value) ? [{ ...found, value }] : [];
+      if (!found || !isIdentifying(value)) return [];
+      return [
+        { ...found, column: found.column === 'name' ? classifyName(value) : found.column, value },
+      ];
     })
     .toSorted((a, b) => a.rank - b.rank);
   const pick = (column: Column) => known.find((one) => one.column === column)?.value;
@@ -85,6 +88,12 @@ export function findOwner(fields: readonly (readonly [string, string])[]): Owner
     ...(localId && { localId }),
     ...(speaker && { speaker }),
   };
+}
+
+/** A column “Student” may hold numbers or addresses. */
+function classifyName(value: string): Column {
+  if (/^\S+@\S+\.\S+$/.test(value)) return 'email';
+  return isStudentNumber(value) ? 'id' : 'name';
 }
 
 /** “Name” is the surname beside “Vorname”, and “Nombre” is the first name beside “Apellidos”. */

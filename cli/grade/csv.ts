@@ -34,8 +34,10 @@ function scoreRows(rows: readonly Row[]): number {
   const filled = rows.filter(({ cells }) => cells.some((cell) => cell.trim() !== ''));
   const headings = findHeader(filled)?.cells ?? [];
   const linked = filled.filter(({ cells }) => cells.some(hasHandInLink));
-  const isSplit = linked.length === 0 || linked.some(({ cells }) => cells.length > 1);
-  if (headings.length > 1 && isSplit) return 1 + headings.filter(classifyHeading).length;
+  const columns = headings.flatMap((heading) => classifyHeading(heading) ?? []);
+  const isSplit = 2 * linked.filter(({ cells }) => cells.length > 1).length >= linked.length;
+  const isTitled = columns.some((column) => column !== 'link') || columns.length > 1;
+  if (headings.length > 1 && isTitled && isSplit) return 1 + columns.length;
   // In prose a comma may precede a link, but the link is not a cell of its own.
   const isLinkCell = (cell: string) => /^[^\s<>]+$/.test(cell.trim()) && hasHandInLink(cell);
   const regular = linked.filter(({ cells }) => {
@@ -43,7 +45,9 @@ function scoreRows(rows: readonly Row[]): number {
   });
   const width = regular[0]?.cells.length;
   const share = filled.filter(({ cells }) => cells.length === width).length / filled.length;
-  return 2 * regular.length > linked.length && share >= 0.5 ? share : 0;
+  return 2 * regular.length > linked.length && (share >= 0.5 || width === headings.length)
+    ? share
+    : 0;
 }
 
 function splitRows(text: string, separator: string): readonly Row[] {

@@ -54,14 +54,19 @@ export function indexPaths(files: readonly string[]): (file: string) => PathOwne
   const [first = []] = folders;
   const differing = first.findIndex((name, depth) => folders.some((one) => one[depth] !== name));
   const shared = differing < 0 ? first.length : differing;
+  const uses = new Map<string, number>();
+  for (const name of folders.flat()) uses.set(name, (uses.get(name) ?? 0) + 1);
   return (file) => {
     const path = resolve(file);
     const named = matchPlatform(path);
     if (named) return named;
     // The folders that all files share say nothing about any one student.
     const names = dirname(path).split(sep);
-    const depth = names.findLastIndex((name, index) => index >= shared && !isGenericLabel(name));
-    if (depth < 0) return { owner: {}, scope: path, folder: '' };
+    // Of the others, a student's folder is the one with the rarest name, or else the deepest.
+    const [depth] = [...names.keys()]
+      .filter((index) => index >= shared && !isGenericLabel(names[index]!))
+      .toSorted((a, b) => uses.get(names[a]!)! - uses.get(names[b]!)! || b - a);
+    if (depth === undefined) return { owner: {}, scope: path, folder: '' };
     const alias = tidyName(names[depth]!);
     const owner = isStudentNumber(alias) ? { alias, id: alias } : { alias };
     return { owner, scope: path, folder: names.slice(0, depth + 1).join(sep) };

@@ -112,7 +112,8 @@ function isTableOfStudents(rows: readonly Row[]): boolean {
   const isForm = linked.some(({ cells }) => findHeader([{ where: '', cells: cells.slice(0, 1) }]));
   if (isForm) return false;
   if (header) return header.cells.length > 1 || rows.some(({ cells }) => cells.some(hasHandInLink));
-  return linked.length > 0 && 2 * linked.length >= wide.length;
+  const isRegular = rows.every(({ cells }) => cells.length === linked[0]?.cells.length);
+  return linked.length > 0 && (isRegular || 2 * linked.length >= wide.length);
 }
 
 function toLines(fragments: readonly Fragment[]): readonly Line[] {

@@ -12,9 +12,11 @@ import { noteSilentSpeakers } from './text.ts';
 
 /** Returns null if the text is neither JSON nor JSON Lines. */
 export function readJsonExport(text: string): readonly Entry[] | null {
-  if (!/^\s*(?:[{[]|\/[/*])/.test(text)) return null;
+  if (!/^\s*(?:[{[]|\/[/*])/.test(text) && !text.includes('\n{"')) return null;
   const whole = parseJson(text);
-  if (whole !== undefined) return hasHandIn(whole) ? readValue(whole, '') : [];
+  if (whole !== undefined) {
+    return hasHandIn(whole) || Array.isArray(whole) ? readValue(whole, '') : [];
+  }
   const lines = text.split('\n').flatMap((line, index) => {
     if (line.trim() === '') return [];
     const value = parseJson(line);
@@ -53,7 +55,8 @@ const PERSON = /^(?:user|student|author|from|sender|respondent|(?:user_)?profile
 const MESSAGE_TEXT = /^(?:text|content|message|body)$/i;
 const MESSAGE_AUTHOR = /^(?:user|author|from|sender|sender_name|user_profile)$/i;
 
-function readValue(value: Json, where: string): readonly Entry[] {
+/** @param isItem whether the value is an item of a list, and so most likely one student's record */
+function readValue(value: Json, where: string, isItem = false): readonly Entry[] {
   const within = (step: string) => (where === '' ? step : `${where}, ${step}`);
   if (Array.isArray(value)) {
     const items: readonly Json[] = value;
@@ -67,19 +70,24 @@ function readValue(value: Json, where: string): readonly Entry[] {
   });
   const linked = fields.filter((field) => hasHandIn(field.value));
   const hasOwner = Object.keys(identify(value)).some((key) => key !== 'localId');
-  if (linked.some((field) => isListOfStudents(field))) {
-    return linked.flatMap((field) => readValue(field.value, field.where));
-  }
+  const descend = () => linked.flatMap((field) => readValue(field.value, field.where));
+  if (linked.some(isListOfStudents)) return descend();
+  if (isItem) return [readRecord({ where, value })];
   const isKeyedByStudent = linked.every(({ key }) => !isGenericLabel(key) && !isStructural(key));
-  if (!hasOwner && isKeyedByStudent && 2 * linked.length >= fields.length) return readItems(fields);
-  const isEnvelope =
-    !hasOwner && where === '' && linked.every((one) => typeof one.value === 'object');
-  if (!isEnvelope) return [readRecord({ where, value })];
-  return linked.flatMap((field) => readValue(field.value, field.where));
+  const isFlat = linked.every((field) => !Array.isArray(field.value));
+  if (!hasOwner && isKeyedByStudent && (isFlat || linked.length > 1)) return readItems(fields);
+  // The `name` beside a long list is that of the course or the task.
+  const isEnvelope = linked.some(({ key, value: child }) => {
+    if (!hasOwner) return typeof child === 'object';
+    return Array.isArray(child) && child.length > 1 && !PARTS.test(key);
+  });
+  return isEnvelope ? descend() : [readRecord({ where, value })];
 }
 
 function isStructural(key: string): boolean {
-  return [LISTS, PARTS, PERSON, MESSAGE_TEXT, /url|link|href/i].some((one) => one.test(key));
+  return [LISTS, PARTS, PERSON, MESSAGE_TEXT, /url|link|href|payload|export|items|value/i].some(
+    (one) => one.test(key),
+  );
 }
 
 function isListOfStudents({ key = '', value }: Item): boolean {
@@ -101,7 +109,7 @@ function readItems(items: readonly Item[]): readonly Entry[] {
   if (rows.length === items.length) return readTable(rows);
   const entries = items.flatMap((item) => {
     const isRecord = !hasHandIn(item.value) || typeof item.value !== 'object';
-    const found = isRecord ? [readRecord(item)] : readValue(item.value, item.where);
+    const found = isRecord ? [readRecord(item)] : readValue(item.value, item.where, true);
     const alias = item.key === undefined ? {} : { alias: tidyName(item.key) };
     return found.map((entry) => ({ ...entry, owner: { ...alias, ...entry.owner } }));
   });
@@ -126,9 +134,12 @@ function readRecord({ where, value }: Item): Entry {
     return { where, owner, row: where, handIns: readCells(collectTexts(value), '\t') };
   // The addresses of avatars are not part of the message.
   const body = keys.filter((key) => MESSAGE_TEXT.test(key)).map((key) => value[key] ?? null);
+
   const speaker = owner.name ?? owner.speaker ?? owner.id;
   const handIns = readCells(collectTexts(hasHandIn(value) ? value : body), '\t');
-  return { where, owner: speaker === undefined ? {} : { speaker }, handIns };
+  // An empty text is a blank form or an uploaded file, and not conversation.
+  const isBlank = collectTexts(body).join('').trim() === '';
+  return { where, owner: speaker ? { speaker } : {}, handIns, ...(isBlank && { row: where }) };
 }
 
 /** A nested `user` or `student` goes first, since a record's own `name` may be the task's. */

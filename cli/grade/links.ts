@@ -64,7 +64,7 @@ export function hasAddress(text: string): boolean {
 }
 
 /** The second form finds the answers even if the address before them is damaged. */
-const PACKED = /answers=(\d*\.?[\w-]*)|1\.[\w-]{40,}/g;
+const PACKED = /answers=(\d*\.?[\w-]*?)(?=https?:|[^\w-]|$)|1\.[\w-]{40,}/g;
 const ADDRESS = /(?:\b(?:https?|file):\/\/|\bwww\.|#\/)[^\s<>"|,;\]]*/gi;
 
 interface Span {

@@ -31,7 +31,7 @@ export function isSameName(a: string | undefined, b: string | undefined): boolea
   return a !== undefined && b !== undefined && nameKey(a) === nameKey(b);
 }
 
-function nameKey(name: string): string {
+export function nameKey(name: string): string {
   return name.toLowerCase().split(', ').toReversed().join(' ');
 }
 

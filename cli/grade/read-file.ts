@@ -61,6 +61,13 @@ export function readEntries(text: string, file: string): readonly Entry[] {
 function readStructure(encoded: string, file: string): readonly Entry[] {
   const exported = readJsonExport(encoded);
   if (exported) return exported;
+  if (/^\s*(?:\[\s*)?\{\s*"/.test(encoded)) {
+    const error = 'This file is not valid JSON. Only its links are read, without names.';
+    const entries = readLines(splitLines(encoded));
+    return entries.length === 0
+      ? []
+      : [{ where: '', owner: {}, handIns: [wrong(error)] }, ...entries];
+  }
   const text = decodeQuotedPrintable(encoded);
   const startsWithTag = /^\s*<[!?a-z]/i.test(text) && isHtml(text);
   if (startsWithTag || /\.html?$/i.test(file)) return readHtml(text);

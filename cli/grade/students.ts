@@ -5,24 +5,35 @@
 import { dirname, parse } from 'node:path';
 import { compareNames } from '../../sim-core/base/names.ts';
 import type { Submission } from '../handed-in.ts';
-import { describeOwner, isOnePerson, isSameName } from './owner.ts';
+import { describeOwner, isOnePerson, isSameName, nameKey } from './owner.ts';
 
 /** The hand-ins of one student. */
 export type Group = readonly Submission[];
 
 export function groupByStudent(submissions: readonly Submission[]): readonly Group[] {
   const groups: Submission[][] = [];
+  const groupsByKey = new Map<string, Set<Submission[]>>();
   // Well-identified hand-ins go first, so that a vague one cannot join two students together.
   for (const one of submissions.toSorted((a, b) => rank(a) - rank(b))) {
-    const sure = groups.find((group) => group.some((other) => hasSameId(one, other)));
-    const likely = groups.filter((group) => {
-      return group.some((other) => isLinked(one, other)) && !group.some((o) => conflicts(one, o));
-    });
-    const group = sure ?? chooseGroup(one, likely);
-    if (group) group.push(one);
-    else groups.push([one]);
+    const keys = listKeys(one);
+    const near = [...new Set(keys.flatMap((key) => [...(groupsByKey.get(key) ?? [])]))];
+    const sure = near.find((group) => group.some((other) => hasSameId(one, other)));
+    const likely = near
+      .filter((group) => group.some((other) => isLinked(one, other)))
+      .filter((group) => !group.some((other) => conflicts(one, other)));
+    const group = sure ?? chooseGroup(one, likely) ?? [];
+    if (group.length === 0) groups.push(group);
+    group.push(one);
+    for (const key of keys) groupsByKey.set(key, (groupsByKey.get(key) ?? new Set()).add(group));
   }
   return groups;
+}
+
+/** Only hand-ins that share one of these can be one student's. */
+function listKeys({ owner, typedName, series, content }: Submission): readonly string[] {
+  const { email, id, localId, name, speaker } = owner;
+  const names = [email, id, localId, name, speaker, typedName, series];
+  return [...names.flatMap((one) => (one === undefined ? [] : nameKey(one))), content];
 }
 
 function rank({ owner, typedName }: Submission): number {
@@ -45,6 +56,7 @@ function hasSameId(a: Submission, b: Submission): boolean {
     return false;
   }
   if (differ(x.id, y.id) && differ(x.email, y.email)) return false;
+  if (!isNamed(a, b) && !isOnePerson([a.typedName ?? '', b.typedName ?? ''])) return false;
   const isSameLocally = a.scope === b.scope && isSameName(x.localId, y.localId);
   return isSameName(x.email, y.email) || isSameName(x.id, y.id) || isSameLocally;
 }

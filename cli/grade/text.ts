@@ -80,12 +80,12 @@ function findSpeaker(line: string): string | null {
   return null;
 }
 
-/** The text before a colon or a dash, as in `Ada Lovelace: link`. */
+/** The name in `Ada: link`, `1. Ada - link` or `Ada Lovelace link`. */
 function findLabel(line: string): string | null {
-  const start = tidyName(line.slice(0, 300));
-  const label = /^(?:[-*•] |\d+[.)] )?([\p{L}\p{M}\d ,.'’@_-]{1,100}?)(?::| [-–—])(?: |$)/u.exec(
-    start,
-  )?.[1];
+  const start = tidyName(line.slice(0, 300)).replace(/^(?:[-*•]|\d+[.)]) /, '');
+  const label =
+    /^([\p{L}\p{M}\d ,.'’@_-]{1,100}?)(?::| [-–—])(?: |$)/u.exec(start)?.[1] ??
+    /^(\p{Lu}[\p{L}\p{M}'’-]+(?: \p{Lu}[\p{L}\p{M}'’-]+)+)(?: <?https?:|$)/u.exec(start)?.[1];
   return label !== undefined && isName(label) ? label : null;
 }
 
