@@ -42,11 +42,14 @@ function rank({ owner, typedName }: Submission): number {
   return index < 0 ? evidence.length : index;
 }
 
-/** A hand-in that fits several students stays apart, unless it is a copy of one's answers. */
+/** A hand-in that fits several students stays apart, unless it has one's listed name or answers. */
 function chooseGroup(one: Submission, groups: readonly Submission[][]): Submission[] | undefined {
   if (groups.length <= 1) return groups[0];
-  const copy = groups.find((group) => group.some(({ content }) => content === one.content));
-  return copy ?? groups.find((group) => group.every((other) => rank(other) === rank(one)));
+  const copies = groups.filter((group) => group.some(({ content }) => content === one.content));
+  const pool = copies.length > 0 ? copies : groups;
+  const named = pool.filter((group) => group.some((other) => isNamed(one, other)));
+  if (named.length === 1) return named[0];
+  return copies[0] ?? groups.find((group) => group.every((other) => rank(other) === rank(one)));
 }
 
 function hasSameId(a: Submission, b: Submission): boolean {
