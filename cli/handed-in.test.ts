@@ -85,6 +85,8 @@ describe('a table', () => {
     ['carriage returns', csv(',', '\r')],
     ['a sep= line', `sep=^\n${csv('^')}`],
     ['titles and empty rows', `Week 1\n,,\n${csv(',', '\n,,\n')}`],
+    ['a stray NUL', csv(',').replace('Zoë', 'Zoë\0')],
+    ['a Markdown fence', ['```csv', csv(','), '```'].join('\n')],
     ['UTF-16 LE', utf16(`\ufeff${csv('\t')}`)],
     ['UTF-16 BE without a mark', utf16(csv('\t')).swap16()],
     ['Windows-1252', Buffer.from(csv(';').replace('Š', '\x8a'), 'latin1')],
@@ -294,6 +296,14 @@ describe('students', () => {
     ],
   ])('stay apart %s', (_, files, called) => {
     expect(read(files)).toEqual({ called, errors: [] });
+  });
+});
+
+test('answers in a part of an e-mail that cannot be read are reported', () => {
+  const mail = [ADA, 'Content-Transfer-Encoding: base64', file('Bob')].join('\n');
+  expect(read({ 'a.eml': mail })).toEqual({
+    called: ['Ada'],
+    errors: [expect.stringMatching(/line 2: .*encoded/), expect.stringMatching(/line 4: .*pasted/)],
   });
 });
 

@@ -56,8 +56,9 @@ interface Token extends Fragment {
   readonly span: number;
 }
 
-const TOKEN =
-  /<!--[^]*?-->|<(script|style)\b[^]*?<\/\1>|<![^<>]*>|<(\/?[a-z][a-z\d]*(?::[a-z]+)?)((?:\s[^<>]*)?)\/?>|[^<]+|</gi;
+const HIDDEN = String.raw`<!--[^]*?-->|<(script|style)\b[^]*?</\1>|<![^<>]*>`;
+const TAG = String.raw`<(/?[a-z][a-z\d]*(?::[a-z]+)?)((?:\s[^<>]*)?)/?>`;
+const TOKEN = new RegExp(`${HIDDEN}|${TAG}|[^<]+|<`, 'gi');
 const BLOCK = /^\/?(?:br|p|div|li|tr|table|h\d|pre|blockquote|title|dt|section|article)$/;
 
 function* tokenise(html: string): Generator<Token> {

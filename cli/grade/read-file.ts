@@ -16,6 +16,9 @@ import { decodeQuotedPrintable, readLines, splitLines } from './text.ts';
 /** In bytes. A table may have the links of a whole class. */
 const LARGEST_FILE = 20_000_000;
 
+/** More zero bytes than this at the start of a file mean UTF-16 or binary data. */
+const FEW_ZEROS = 8;
+
 const TOO_LARGE =
   `This file is larger than ${LARGEST_FILE / 1_000_000} MB, the limit for a table or a log. ` +
   `A file of answers has at most ${LARGEST_ANSWERS} characters, and a pack ${LARGEST_PACK}.`;
@@ -29,10 +32,12 @@ export function readText(file: string): Result<string> {
     return wrong('This is a ZIP archive or an Office file. Unpack it, or save it as CSV or text.');
   }
   const text = decodeText(bytes.value).replace(/^\ufeff/, '');
-  if (start === '%PDF' || text.slice(0, 1000).includes('\0')) {
+  if (start === '%PDF' || text.slice(0, 1000).split('\0').length > FEW_ZEROS) {
     return wrong('This is not a text file. Ask for the file or the link under “Hand in”.');
   }
-  return ok(text.replaceAll(/\r\n?/g, '\n'));
+  // Fixed-width exports pad with NUL, and text copied from a chat may be in a Markdown fence.
+  const plain = text.replaceAll('\0', '').replaceAll(/\r\n?/g, '\n');
+  return ok(plain.replaceAll(/^```\w*$/gm, ''));
 }
 
 /** Whether the text is one file of Lightcone's, and not an export that contains such files. */
@@ -100,13 +105,13 @@ const WINDOWS_1252 = '€\ufffd‚ƒ„…†‡ˆ‰Š‹Œ\ufffdŽ\ufffd\ufffd
 
 /** A table in UTF-16 may begin with letters outside ASCII, which have no zero byte. */
 function detectEncoding(bytes: Buffer): string {
-  const zero = bytes.subarray(0, 200).indexOf(0);
   const stated = encodingOf(bytes);
-  if (stated !== 'utf-8' || zero < 0) return stated;
+  if (stated !== 'utf-8') return stated;
   const zeros = (parity: number) => {
     return bytes.subarray(0, 400).filter((byte, index) => byte === 0 && index % 2 === parity)
       .length;
   };
   const [even, odd] = [zeros(0), zeros(1)];
+  if (even + odd <= FEW_ZEROS) return 'utf-8';
   return odd > 10 * even ? 'utf-16le' : even > 10 * odd ? 'utf-16be' : 'utf-8';
 }

@@ -1,5 +1,7 @@
 /** Plain-text input: chat logs, e-mails and lists of links. */
 import { wrong } from '../../sim-core/base/result.ts';
+import { ANSWERS_FORMAT } from '../../sim-core/teaching/handed-in.ts';
+import { detectFormat } from '../../sim-core/teaching/reading.ts';
 import { classifyHeading } from './columns.ts';
 import { NO_LINK, type Entry } from './entry.ts';
 import { findLinks, hasAddress, hasHandInLink, type FoundLink } from './links.ts';
@@ -28,7 +30,10 @@ export function readLines(lines: readonly Line[]): readonly Entry[] {
   const entries = [
     ...links.map(({ first, read }) => ({ index: first, read })),
     ...findGaps(lines, links).map((index) => ({ index, read: NO_LINK })),
-    ...lines.flatMap(({ text }, index) => (BASE64.test(text) ? [{ index, read: ENCODED }] : [])),
+    ...lines.flatMap(({ text }, index) => {
+      if (detectFormat(text) === ANSWERS_FORMAT) return [{ index, read: PASTED }];
+      return BASE64.test(text) ? [{ index, read: ENCODED }] : [];
+    }),
   ]
     .toSorted((a, b) => a.index - b.index)
     .map(({ index, read }) => enter(index, [read]));
@@ -55,6 +60,7 @@ export function decodeQuotedPrintable(text: string): string {
     });
 }
 
+const PASTED = wrong('A file of answers is pasted into this text. Save it as a file of its own.');
 const BASE64 = /^Content-Transfer-Encoding: *base64/i;
 const ENCODED = wrong('This part of the e-mail is encoded. Save it as text, or its attachment.');
 
