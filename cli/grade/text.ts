@@ -98,7 +98,8 @@ function findLabel(line: string): string | null {
 /** A sentence has lower-case words after its first. The particles of surnames are exempt. */
 function isName(label: string): boolean {
   const isSentence = / (?!(?:van|von|der?|den|d[aiu]|l[ae]|bin|al) )\p{Ll}/u.test(label);
-  return !isSentence && !isGenericLabel(label);
+  const isMailHeader = /^(?:Subject|To|Cc|Date|Content-\S+)$/i.test(label);
+  return !isSentence && !isMailHeader && !isGenericLabel(label);
 }
 
 /** A message may continue for several lines after the one that names its author. */
