@@ -50,12 +50,13 @@ lightcone judge [--model m] [--initial json] [--budget n] [--json] files…
     a share for each key (20000000). Whatever it is, half a gigabyte of memory is the most that is
     used: what cannot be decided with that is unknown.`,
   grade: `
-lightcone grade [--pack file] [--json] files…
-    What students handed in, as a table of the class, and the three commonest wrong answers with a
-    run that shows each. Files, links, or texts with links in them; *.json is understood in every
-    shell. Each answer is marked anew, by making the run that it is about. --pack names the course:
-    the file with the solutions to its own questions, ninety-minutes, or semester. One that lies
-    among the files need not be named. The format is described in docs/teaching.md.`,
+lightcone grade [--pack file] [--json | --csv] files…
+    Grades what students handed in. Prints a table of the class, and the three commonest wrong
+    answers with a run that shows each. Takes files of answers, links, folders, and tables, exports
+    or chat logs with links in them (CSV, HTML, JSON, text); *.json is understood in every shell.
+    Every row and link is graded or reported as unreadable. --csv writes one row per student for a
+    gradebook. --pack names the course: the file with the solutions to its own questions,
+    ninety-minutes, or semester. A pack among the files need not be named. See docs/teaching.md.`,
   explore: `
 lightcone explore <id> [--variant v] [--claim c]... [--json] [--memory mb] [--no-symmetry]
                        [--crashes n] [--losses n] [--duplicates n] [--timeouts [part/timer=]n]...

@@ -39,11 +39,19 @@ describe.concurrent.each([
   const here = join(home, 'node_modules/lightcone');
   const command = join(home, 'node_modules/.bin/lightcone');
 
-  test('it brings four packages, and all that it exports', () => {
+  test('it brings six packages, and all that it exports', () => {
     const packages = readdirSync(join(home, 'node_modules')).filter(
       (name) => !name.startsWith('.'),
     );
-    expect(packages).toEqual(['fflate', 'jsonc-parser', 'lightcone', 'xstate', 'zod']);
+    expect(packages).toEqual([
+      'csv-parse',
+      'entities',
+      'fflate',
+      'jsonc-parser',
+      'lightcone',
+      'xstate',
+      'zod',
+    ]);
     const { exports } = JSON.parse(readFileSync(join(here, 'package.json'), 'utf8')) as Manifest;
     const files = Object.values(exports).flatMap((door) => {
       return typeof door === 'string' ? [door] : Object.values(door);
