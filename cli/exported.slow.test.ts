@@ -9,6 +9,7 @@ import { judgeHistory } from '../sim-core/checkers/linearizable.ts';
 import { entryStore } from '../sim-core/checkers/models/entry-store.ts';
 import { anyModel } from '../sim-core/checkers/models/all.ts';
 import { parseHistory } from '../sim-core/exchange/history-file.ts';
+import { reviewHistory } from '../sim-core/exchange/history-warnings.ts';
 import type { Variant } from '../sim-core/run/lesson.ts';
 import type { Intervention, RunSpec } from '../sim-core/run/spec.ts';
 import type { NodeSpec } from '../sim-core/kernel/part.ts';
@@ -51,6 +52,9 @@ test('a run of a store has the verdict of its own claim', () => {
         const { model, initial, operations } = parsed.value;
         const { outcome } = judgeHistory(model, operations, { initial });
         expect(outcome).toBe(own?.outcome);
+        // Dropped messages can leave nothing to check, but no error name is ever in doubt.
+        const { exercised, warnings } = reviewHistory(parsed.value, outcome);
+        expect(warnings).toHaveLength(exercised ? 0 : 1);
       }),
       { numRuns: 2 },
     );

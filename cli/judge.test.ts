@@ -40,11 +40,15 @@ describe('a row per file', () => {
         operations: 2,
         milliseconds: 12.3,
         sentence: expect.stringMatching(/^[A-Z].*\.$/),
+        exercised: true,
+        warnings: [],
       },
       expect.objectContaining({ verdict: 'not linearizable', operations: 2, milliseconds: 12.3 }),
     ]);
     expect(Object.keys(JSON.parse(out)[0])).toEqual([
       ...['file', 'verdict', 'operations', 'milliseconds', 'sentence'],
+      'exercised',
+      'warnings',
     ]);
   });
 
@@ -95,6 +99,55 @@ describe('a row per file', () => {
     const { out } = await judged(file('cursor', STALE.replaceAll('"B"', '"\\u001b[2J\\n"')));
     expect(out).not.toContain('\u001b');
     expect(out).toContain('\ufffd[2J\ufffd');
+  });
+});
+
+describe('a warning', () => {
+  const typo = history([
+    ...readOf(null),
+    { ...A, type: 'invoke', operation: 'cas', args: { from: null, to: 2 } },
+    { ...A, type: 'fail', error: 'missmatch' },
+  ]).replace('register', 'cas-register');
+
+  test.each([
+    ['empty', history([]), '(not exercised)', /Nothing was checked/],
+    ['typo', typo, '(see warning)', /Did you mean “mismatch”\?/],
+  ])(
+    'replaces the green tick, and fails only with --strict: %s',
+    async (name, text, mark, warning) => {
+      const { out, errors, exit } = await judged(file(name, text));
+      expect(out).toContain(`! linearizable ${mark}`);
+      expect({ errors, exit }).toEqual({ errors: [expect.stringMatching(warning)], exit: 0 });
+      const strict = await judged('--strict', '--json', file(name, text));
+      expect(strict.exit).toBe(2);
+      expect(JSON.parse(strict.out)).toMatchObject([
+        {
+          verdict: 'linearizable',
+          exercised: name !== 'empty',
+          warnings: [expect.stringMatching(warning)],
+        },
+      ]);
+    },
+  );
+
+  test('leaves the other exit codes of --strict as they are', async () => {
+    expect((await judged('--strict', file('good', GOOD))).exit).toBe(0);
+    expect((await judged('--strict', file('typo', typo), file('stale', STALE))).exit).toBe(1);
+  });
+});
+
+describe('a wildcard', () => {
+  test('is expanded', async () => {
+    const files = [file('a.json', GOOD), file('b.json', STALE)];
+    const { out } = await judged('--json', join(folder, '*.json'));
+    expect(JSON.parse(out)).toMatchObject(files.map((name) => ({ file: name })));
+  });
+
+  test('that matches nothing is an error', async () => {
+    expect(await judged(file('good', GOOD), join(folder, '*.edn'))).toMatchObject({
+      errors: [expect.stringMatching(/^No file matches .*\*\.edn\.$/)],
+      exit: 2,
+    });
   });
 });
 

@@ -15,10 +15,12 @@ import {
   type HistoryFile,
   type HistoryOptions,
 } from '../sim-core/exchange/history-file.ts';
-import { answer, json, refusal, type Answer, type Exit } from './answer.ts';
+import { reviewHistory } from '../sim-core/exchange/history-warnings.ts';
+import { json, refusal, type Answer, type Exit } from './answer.ts';
 import { countOf, readArguments, type Arguments } from './arguments.ts';
 import { readInput, STANDARD_INPUT, type Input } from './input.ts';
 import { table, type Ink, type Terminal } from './terminal.ts';
+import { filesMeant } from './wildcard.ts';
 
 const MOST_STEPS = 1_000_000_000;
 
@@ -29,6 +31,9 @@ interface Row {
   readonly operations: number;
   readonly milliseconds: number;
   readonly sentence: string;
+  /** False if no operation has a result that the model could reject. */
+  readonly exercised: boolean;
+  readonly warnings: readonly string[];
 }
 
 /** @param clock milliseconds, from whenever */
@@ -38,7 +43,10 @@ export async function judge(
   terminal: Terminal,
   clock: () => number,
 ): Promise<Answer> {
-  const read = readArguments(args, { switches: ['json'], values: ['model', 'initial', 'budget'] });
+  const read = readArguments(args, {
+    switches: ['json', 'strict'],
+    values: ['model', 'initial', 'budget'],
+  });
   if (!read.ok) return refusal(read.error);
   const { names, switches } = read.value;
   const budget = countOf(read.value, 'budget', MOST_STEPS, USUAL_BUDGET);
@@ -47,18 +55,23 @@ export async function judge(
   if (!besides.ok) return refusal(besides.error);
   const missing = problemWithNames(names);
   if (missing !== null) return refusal(missing);
-  const histories = await readAll(names, standard, besides.value);
+  const files = expandWildcards(names);
+  if (!files.ok) return refusal(files.error);
+  const histories = await readAll(files.value, standard, besides.value);
   if (!histories.ok) return refusal(histories.error);
   const rows = histories.value.map(({ file, history }, done) => {
-    terminal.progress(`${done} of ${names.length} histories`);
+    terminal.progress(`${done} of ${files.value.length} histories`);
     return rowOf(file, history, { budget: budget.value, clock });
   });
   terminal.progress('');
-  const told = answer(switches.has('json') ? json(rows) : asText(rows, terminal), exitOf(rows));
+  const out = switches.has('json') ? json(rows) : asText(rows, terminal);
   const ignored = histories.value.flatMap(({ file, history }) =>
     history.notices.map((notice) => `In ${placeOf(file)}: ${notice}`),
   );
-  return { ...told, errors: ignored };
+  const warned = rows.flatMap(({ file, warnings }) =>
+    warnings.map((warning) => `Warning for ${placeOf(file)}: ${warning}`),
+  );
+  return { out, errors: [...ignored, ...warned], exit: exitOf(rows, switches.has('strict')) };
 }
 
 function besidesOf({ values }: Arguments): Result<HistoryOptions> {
@@ -79,6 +92,15 @@ function problemWithNames(names: readonly string[]): string | null {
   return names.filter((name) => name === STANDARD_INPUT).length > 1
     ? 'Standard input can be read once, and - is there twice.'
     : null;
+}
+
+/** Windows shells pass `*.json` on unexpanded. */
+function expandWildcards(names: readonly string[]): Result<readonly string[]> {
+  const matches = names.map((name) => filesMeant(name));
+  const unmatched = names.find((_, index) => matches[index]?.length === 0);
+  return unmatched === undefined
+    ? ok(matches.flat())
+    : wrong(`No file matches ${printable(unmatched)}.`);
 }
 
 interface Read {
@@ -121,7 +143,8 @@ function rowOf(file: string, history: HistoryFile, { budget, clock }: Means): Ro
   const sentence = `${judged.sentence}${isWorthIt ? ` Try --budget ${more}.` : ''}`;
   const milliseconds = Math.round((clock() - began) * 10) / 10;
   const verdict = VERDICTS[outcome];
-  return { file, verdict, operations: operations.length, milliseconds, sentence };
+  const review = reviewHistory(history, outcome);
+  return { file, verdict, operations: operations.length, milliseconds, sentence, ...review };
 }
 
 const VERDICTS: Readonly<Record<Judgement['outcome'], Row['verdict']>> = {
@@ -131,24 +154,29 @@ const VERDICTS: Readonly<Record<Judgement['outcome'], Row['verdict']>> = {
 };
 
 /** What is known to be wrong says more than what could not be decided. */
-function exitOf(rows: readonly Row[]): Exit {
+function exitOf(rows: readonly Row[], isStrict: boolean): Exit {
   if (rows.some(({ verdict }) => verdict === 'not linearizable')) return 1;
+  if (isStrict && rows.some(({ warnings }) => warnings.length > 0)) return 2;
   return rows.some(({ verdict }) => verdict === 'unknown') ? 2 : 0;
 }
 
 /** Names and values in it come from outside: none of them moves a terminal's cursor. */
 function asText(rows: readonly Row[], { ink, width }: Terminal): string {
-  const cells = rows.map(({ file, verdict, operations, milliseconds, sentence }) => [
-    printable(file),
-    marked(verdict, ink),
-    count(operations, 'operation'),
-    `${milliseconds} ms`,
-    printable(sentence),
+  const cells = rows.map((row) => [
+    printable(row.file),
+    marked(row, ink),
+    count(row.operations, 'operation'),
+    `${row.milliseconds} ms`,
+    printable(row.sentence),
   ]);
   return table(cells, width);
 }
 
-function marked(verdict: Row['verdict'], ink: Ink): string {
+/** Only a linearizable history without warnings gets the green tick. */
+function marked({ verdict, exercised, warnings }: Row, ink: Ink): string {
+  if (verdict === 'linearizable' && warnings.length > 0) {
+    return ink.unsure(`! ${verdict} (${exercised ? 'see warning' : 'not exercised'})`);
+  }
   const marks = { linearizable: ink.good, 'not linearizable': ink.bad, unknown: ink.unsure };
   const signs = { linearizable: '✓', 'not linearizable': '✕', unknown: '?' };
   return marks[verdict](`${signs[verdict]} ${verdict}`);

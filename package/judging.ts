@@ -11,6 +11,7 @@ import {
   type HistoryOptions,
   type HistoryFile,
 } from '../sim-core/exchange/history-file.ts';
+import { reviewHistory } from '../sim-core/exchange/history-warnings.ts';
 import { countOf, valueOf } from './input-error.ts';
 
 /** `docs/history-format.md` describes every field, and lists the models. */
@@ -32,15 +33,15 @@ export interface HistoryEvent {
   /** A call begins; it succeeded, was refused, or its outcome is unknown. */
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
   /** One of the model's: `write`. Only an `invoke` has to say it. */
-  readonly operation?: string;
+  readonly operation?: string | null;
   /** Which object; left out, it is the one called "". */
-  readonly key?: string;
-  readonly args?: { readonly [name: string]: Json };
+  readonly key?: string | number | null;
+  readonly args?: { readonly [name: string]: Json } | null;
   /** What it returned. */
   readonly value?: Json;
-  readonly error?: string;
-  /** In any unit; nothing is concluded from it. */
-  readonly time?: number;
+  readonly error?: string | number | null;
+  /** A number in any unit, as text if it exceeds 2^53, or an ISO 8601 date and time. */
+  readonly time?: number | string | null;
 }
 
 export interface JudgeOptions {
@@ -64,6 +65,10 @@ export interface Judgement {
   readonly sentence: string;
   /** Places in the history's events, from 0, that show it. */
   readonly witness: readonly number[];
+  /** False if no operation has a result that the model could reject: nothing was checked. */
+  readonly exercised: boolean;
+  /** Reasons to doubt the verdict, such as a misspelt error name. */
+  readonly warnings: readonly string[];
   /** What was ignored in the history, each thing once; left out if nothing was. */
   readonly notices?: readonly string[];
 }
@@ -72,7 +77,8 @@ const MOST_STEPS = 1_000_000_000;
 
 export function judgeHistory(history: History | string, options: JudgeOptions): Judgement {
   const budget = countOf('budget', options.budget ?? USUAL_BUDGET, MOST_STEPS);
-  const { model, initial, operations, notices } = valueOf(readHistory(history, besides(options)));
+  const file = valueOf(readHistory(history, besides(options)));
+  const { model, initial, operations, notices } = file;
   const judged = judgeOperations(model, operations, { initial, budget });
   const { outcome, sentence, witness } = judged;
   const judgement = {
@@ -80,6 +86,7 @@ export function judgeHistory(history: History | string, options: JudgeOptions): 
     operations: operations.length,
     sentence,
     witness,
+    ...reviewHistory(file, outcome),
   };
   return notices.length > 0 ? { ...judgement, notices } : judgement;
 }

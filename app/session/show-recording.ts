@@ -13,7 +13,7 @@ export async function showRecording(file: File): Promise<Result<null>> {
   try {
     const read = await askRecording(file).answer;
     if (!read.ok) return read;
-    const run = openRecording(read.value, file.name.replace(/\.json$/i, ''));
+    const run = openRecording(read.value, file.name.replace(/\.(?:jsonl?|ndjson)$/i, ''));
     // All of it is seen at once: it is not known what in it matters.
     player.setState({ ...START, at: run.trace.ends });
     current.setState({

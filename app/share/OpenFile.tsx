@@ -13,7 +13,7 @@ export function OpenFile() {
       <input
         ref={field}
         type="file"
-        accept=".json,application/json"
+        accept=".json,.jsonl,.ndjson,application/json"
         aria-label="File with a run"
         hidden
         onChange={({ target }) => {

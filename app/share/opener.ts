@@ -34,7 +34,10 @@ async function openerOf(file: File): Promise<(file: File) => Promise<Result<unkn
     if (isLarge) return async () => wrong(tooLarge(said, file.size));
     return said === 'run' ? followRun : followCourse;
   }
-  return said === 'recording' || file.size > LARGEST_RUN_FILE ? showRecording : followRun;
+  // JSON Lines and bare lists of events need not name their format.
+  const hasEvents = /"at"\s*:/.test(text) && /"kind"\s*:/.test(text);
+  const isLog = hasEvents || /\.(?:jsonl|ndjson)$/i.test(file.name);
+  return said === 'recording' || isLog || file.size > LARGEST_RUN_FILE ? showRecording : followRun;
 }
 
 /** Three bytes a character, in all but recordings. */

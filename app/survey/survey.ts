@@ -2,7 +2,7 @@
  * What a trace has to show, in an order that makes a frame cheap: found once per run, then a layout
  * of a hundred thousand events touches only what is on the screen.
  */
-import { parseAddress } from '../../sim-core/base/names.ts';
+import { parsePlace } from '../../sim-core/trace/places.ts';
 import type { Journey, Operation, Spans } from '../../sim-core/trace/spans.ts';
 import { EVENT_KINDS, type EventKind } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
@@ -127,7 +127,7 @@ function tracksOf({ nodes, data, length }: Trace): Tracks {
   });
   const lanes = new Map(nodes.map(({ name }, lane) => [name, lane]));
   const trackOf = Int16Array.from(data.places, (name) => {
-    const { node, part } = parseAddress(name);
+    const { node, part } = parsePlace(name);
     const lane = lanes.get(node) ?? -1;
     const info = nodes[lane];
     const strand = info ? strandOf(info, part) : '';

@@ -8,7 +8,7 @@
  *       ┌ first ────────┐
  *     ──●──●──────●─────┴──────┴──┴──   the lane
  */
-import { parseAddress } from '../../sim-core/base/names.ts';
+import { parsePlace } from '../../sim-core/trace/places.ts';
 import type { Spans, Stretch } from '../../sim-core/trace/spans.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { threadOf } from './strands.ts';
@@ -58,7 +58,7 @@ class Inboxes {
     const lanes = new Map(trace.nodes.map(({ name }, lane) => [name, lane]));
     const threads = new Map<string, Inbox>();
     this.places = trace.data.places.map((place) => {
-      const { node, part } = parseAddress(place);
+      const { node, part } = parsePlace(place);
       const lane = lanes.get(node) ?? -1;
       const info = trace.nodes[lane];
       const thread = `${node}/${info ? threadOf(info, part) : ''}`;

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../base/json.ts';
-import { DEEPEST, readJson } from './json-text.ts';
+import { DEEPEST, readJson, readJsonLog } from './json-text.ts';
 
 describe('what is JSON', () => {
   it('is read as the platform reads it', () => {
@@ -116,8 +116,11 @@ it('is refused where it is wrong first, however deep it goes on', () => {
   expect(readJson('[},'.repeat(100_000))).toEqual({ ok: false, error });
 });
 
-it('tells the line of each item of the watched list', () => {
-  const found = readJson('{\n"other": [\n0],\n"events": [\n{"events": [1]},\n\n 2, 3]}', 'events');
+it('tells the line of each event of a log', () => {
+  const found = readJsonLog('{\n"other": [\n0],\n"events": [\n{"events": [1]},\n\n 2, 3]}', {
+    times: [],
+    values: [],
+  });
   expect(found.ok && [0, 1, 2].map(found.value.lineOf)).toEqual([5, 7, 7]);
 });
 

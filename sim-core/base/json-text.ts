@@ -18,37 +18,67 @@ export const DEEPEST = 64;
 
 export interface JsonText {
   readonly value: Json;
-  /** The line, from 1, on which an item of the watched list begins. */
+  /** The line, from 1, on which an event of a log begins. */
   lineOf(item: number): number;
 }
 
-/** @param watched the field of the outermost object whose items are to be found again */
-export function readJson(written: string, watched = ''): Result<JsonText> {
-  const text = written.replace(/^\ufeff/, '');
-  const visitor = new Visitor(text, watched);
+/** The fields of an event log whose numbers need special treatment. */
+export interface LogSyntax {
+  /** Timestamps. A number that is not a safe integer is read as text, which preserves its digits. */
+  readonly times: readonly string[];
+  /**
+   * Fields in which a number differs from its text. An integer that would lose digits is an error
+   * there. In all other fields it is read as text.
+   */
+  readonly values: readonly string[];
+}
+
+export function readJson(written: string): Result<JsonText> {
+  return parse(new Visitor(withoutBom(written), null, false));
+}
+
+/**
+ * Reads an event log: an object with a list of `events`, a list, or a sequence of objects such as
+ * JSON Lines. A sequence is returned as a list.
+ */
+export function readJsonLog(written: string, syntax: LogSyntax): Result<JsonText> {
+  const text = withoutBom(written);
+  const visitor = new Visitor(text, syntax, false);
+  const single = parse(visitor);
+  return visitor.hasSecondObject ? parse(new Visitor(`[\n${text}\n]`, syntax, true)) : single;
+}
+
+function withoutBom(text: string): string {
+  return text.replace(/^\ufeff/, '');
+}
+
+function parse(visitor: Visitor): Result<JsonText> {
+  const { text, edits, lines } = visitor;
   try {
     visit(text, visitor, { allowTrailingComma: true });
   } catch (problem) {
     if (problem instanceof Refusal) return wrong(problem.message);
     throw problem;
   }
-  const plain = without(text, visitor.readPast);
-  return ok({ value: JSON.parse(plain) as Json, lineOf: (item) => visitor.lines[item] ?? 1 });
+  const value = JSON.parse(applyEdits(text, edits)) as Json;
+  return ok({ value, lineOf: (item) => lines[item] ?? 1 });
 }
 
-/** Blanks in its stead: all else stays where it is. */
-function without(text: string, parts: readonly Part[]): string {
+function applyEdits(text: string, edits: readonly Edit[]): string {
   let [plain, end] = ['', 0];
-  for (const { offset, length } of parts.toSorted((a, b) => a.offset - b.offset)) {
-    plain += text.slice(end, offset) + ' '.repeat(length);
+  for (const { offset, length, content = ' ' } of edits.toSorted((a, b) => a.offset - b.offset)) {
+    plain += text.slice(end, offset) + content;
     end = offset + length;
   }
   return plain + text.slice(end);
 }
 
-interface Part {
+/** A replacement that makes the text acceptable to `JSON.parse`. */
+interface Edit {
   readonly offset: number;
   readonly length: number;
+  /** A space by default. */
+  readonly content?: string;
 }
 
 /** Where a token is. The line and the column are counted from 0. */
@@ -59,32 +89,36 @@ type Place = [offset: number, length: number, line: number, column: number];
  * mend it and go on, as deep as the text goes.
  */
 class Visitor implements JSONVisitor {
-  /** On which the items of the watched list begin. */
+  /** The line on which each event of a log begins. */
   readonly lines: number[] = [];
-  private readonly text: string;
-  private readonly watched: string;
+  readonly edits: Edit[] = [];
+  /** Whether another object follows the outermost one, as in JSON Lines. */
+  hasSecondObject = false;
   /** What is open here: objects, by the names of their fields so far, and lists. */
   private readonly open: (Set<string> | null)[] = [];
   /** The field of the outermost object that is being read. */
   private field = '';
-  /** Comments, and commas that nothing follows. */
-  readonly readPast: Part[] = [];
+  /** The field of the event that is being read, or else the same as `field`. */
+  private innerField = '';
   /** The last comma, while nothing has followed it. */
   private comma: number | null = null;
   /** Whether the last value was a list or an object. */
   private isAfterGroup = false;
+  private isObjectRoot = false;
 
-  constructor(text: string, watched: string) {
-    this.text = text;
-    this.watched = watched;
-  }
+  /** @param isSequence whether the text is a sequence of objects, wrapped in `[` and `]` lines */
+  constructor(
+    readonly text: string,
+    private readonly syntax: LogSyntax | null,
+    private readonly isSequence: boolean,
+  ) {}
 
   readonly onObjectBegin = (...place: Place): void => this.enter(new Set(), place);
   readonly onArrayBegin = (...place: Place): void => this.enter(null, place);
   readonly onObjectEnd = (): void => this.leave();
   readonly onArrayEnd = (): void => this.leave();
   readonly onComment = (offset: number, length: number): void => {
-    this.readPast.push({ offset, length });
+    this.edits.push({ offset, length });
   };
   readonly onSeparator = (sign: string, offset: number): void => {
     if (sign === ',') this.comma = offset;
@@ -95,7 +129,9 @@ class Visitor implements JSONVisitor {
     const names = this.open.at(-1);
     if (names?.has(name)) this.refuse(`the field ${quoted(name)} is there twice`, place);
     names?.add(name);
-    if (this.open.length === 1) this.field = name;
+    const { length: depth } = this.open;
+    if (depth === 1) this.field = name;
+    if (depth === 1 || depth === this.eventDepth() + 1) this.innerField = name;
   };
 
   readonly onLiteralValue = (value: Json, ...place: Place): void => {
@@ -104,22 +140,51 @@ class Visitor implements JSONVisitor {
     if (typeof value !== 'number') return;
     const [offset, length] = place;
     const written = this.text.slice(offset, offset + length);
-    if (isKept(value, written)) return;
-    this.refuse(`${quoted(written)} is more than a number can hold: put it in quotes`, place);
+    if (this.isReadAsText(value, written)) {
+      this.edits.push({ offset, length, content: `"${written}"` });
+    } else if (!isKept(value, written)) {
+      this.refuse(`${quoted(written)} is more than a number can hold: put it in quotes`, place);
+    }
   };
 
   readonly onError = (code: number, ...place: Place): void => {
-    if (!this.isCommaTooMany(place)) {
-      this.refuse(PROBLEMS[printParseErrorCode(code)] ?? this.strangerAt(place), place);
+    if (this.isCommaTooMany(place)) return;
+    const [offset] = place;
+    const name = printParseErrorCode(code);
+    if (name === 'EndOfFileExpected') {
+      const next = this.text.slice(offset, offset + 100);
+      this.hasSecondObject = this.isObjectRoot && /^(?:,\s*)?\{/.test(next);
     }
+    if (this.isSequence) {
+      if (name === 'CommaExpected' && this.open.length === 1) {
+        this.edits.push({ offset, length: 0, content: ',' });
+        return;
+      }
+      if (this.isTruncated(place)) throw new Refusal(describeTruncation(this.lines.at(-1) ?? 1));
+    }
+    this.refuse(PROBLEMS[name] ?? this.strangerAt(place), place);
   };
+
+  private isReadAsText(value: number, written: string): boolean {
+    if (this.syntax === null) return false;
+    if (Number.isSafeInteger(value) && !/[.e]/i.test(written)) return false;
+    if (this.syntax.times.includes(this.innerField)) return true;
+    return !isKept(value, written) && !this.syntax.values.includes(this.innerField);
+  }
+
+  /** Whether the error is that a sequence ends inside its last object. */
+  private isTruncated([offset, length]: Place): boolean {
+    const end = this.text.slice(0, -1).trimEnd().length;
+    if (offset >= end) return true;
+    return this.open.length > 1 && offset + length >= end && this.text[offset] !== '}';
+  }
 
   /** A second comma, where no plain value can be missing before it. */
   private isCommaTooMany([offset]: Place): boolean {
     const isBetween = this.isAfterGroup || this.open.at(-1) instanceof Set;
     if (this.text[offset] !== ',' || this.comma === null || !isBetween) return false;
     // It is told of twice in an object.
-    if (this.comma !== offset) this.readPast.push({ offset: this.comma, length: 1 });
+    if (this.comma !== offset) this.edits.push({ offset: this.comma, length: 1 });
     this.comma = offset;
     return true;
   }
@@ -136,27 +201,44 @@ class Visitor implements JSONVisitor {
     if (this.open.length === DEEPEST) {
       this.refuse(`lists and objects should be within at most ${DEEPEST} others`, place);
     }
+    if (this.open.length === 0) this.isObjectRoot = names !== null;
     this.open.push(names);
   }
 
   private leave(): void {
-    if (this.comma !== null) this.readPast.push({ offset: this.comma, length: 1 });
+    if (this.comma !== null) this.edits.push({ offset: this.comma, length: 1 });
     this.comma = null;
     this.isAfterGroup = true;
     this.open.pop();
   }
 
-  /** A value begins: an item of the watched list, or another. */
+  /** A value begins: an event of a log, or another. */
   private begin([, , line]: Place): void {
     this.comma = null;
-    const isItem = this.open.length === 2 && this.open[1] === null;
-    if (isItem && this.field === this.watched) this.lines.push(line + 1);
+    if (this.open.length === this.eventDepth()) this.lines.push(this.lineNumber(line));
+  }
+
+  /** The number of lists and objects around an event; -1 outside the list of events. */
+  private eventDepth(): number {
+    if (this.open[0] === null) return 1;
+    return this.field === 'events' && this.open[1] === null ? 2 : -1;
+  }
+
+  private lineNumber(line: number): number {
+    return this.isSequence ? line : line + 1;
   }
 
   private refuse(what: string, [offset, , line, column]: Place): never {
     const end = offset < this.text.length ? '' : ', and here the text ends';
-    throw new Refusal(`Line ${line + 1}, column ${column + 1}: ${what}${end}.`);
+    throw new Refusal(`Line ${this.lineNumber(line)}, column ${column + 1}: ${what}${end}.`);
   }
+}
+
+function describeTruncation(line: number): string {
+  return (
+    `Line ${line} is incomplete: the file ends in the middle of an event. ` +
+    'If the file was truncated, delete that event to read the others.'
+  );
 }
 
 /** Never leaves this file. */

@@ -3,8 +3,9 @@
  * one operation in flight; one whose outcome is unknown (`info`) stays open for ever, and the
  * process goes on with the next as a new one.
  */
-import type { Json } from '../base/json.ts';
+import { canonical, type Json } from '../base/json.ts';
 import { nearest } from '../base/nearest.ts';
+import { count } from '../base/numbers-in-words.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, wrong, type Result } from '../base/result.ts';
 import type { HistoryOperation } from '../checkers/history.ts';
@@ -19,7 +20,9 @@ import {
   wrongField,
   type Fields,
 } from '../base/fields.ts';
+import { integerToText } from './event-file.ts';
 import type { Notices } from './recording/notices.ts';
+import { parseTimestamp, TIMESTAMP_WORDS } from './timestamp.ts';
 
 /**
  * @param lineOf the line of the text on which an event is, for the sentences
@@ -35,10 +38,16 @@ export function gatherEvents(
   const gathering = new Gathering(model, (field, index) => {
     notices.ignore(placeOf(index), `an event has no field ${quoted(field)}`);
   });
+  let faults = 0;
   for (const [index, event] of events.entries()) {
+    if (gathering.isNemesisEvent(event)) {
+      faults++;
+      continue;
+    }
     const problem = gathering.see(event, index);
     if (problem !== null) return wrong(`${placeOf(index)}: ${problem}`);
   }
+  if (faults > 0) notices.add(`Skipped ${count(faults, 'nemesis event')}: faults are not calls.`);
   return ok(gathering.operations);
 }
 
@@ -63,7 +72,7 @@ class Gathering {
   private readonly open = new Map<string, HistoryOperation | null>();
   /** How many operations of a process have an unknown outcome. */
   private readonly unknown = new Map<string, number>();
-  private latest = -Infinity;
+  private latest: { readonly ticks: bigint; readonly written: Json } | null = null;
 
   constructor(
     model: AnyModel,
@@ -72,8 +81,19 @@ class Gathering {
     this.model = model;
   }
 
-  see(event: Json, index: number): Problem {
-    if (!isObject(event)) return `an event is an object, not ${quoted(event)}.`;
+  /** Jepsen logs faults as the process `nemesis`. A client of that name still makes calls. */
+  isNemesisEvent(event: Json): boolean {
+    if (!isObject(event)) return false;
+    const { process, type, operation } = event;
+    if (typeof process !== 'string' || !/^:?nemesis(?![a-z])/i.test(process)) return false;
+    if (asWord(type, TYPES) !== 'invoke') return !this.open.get(process);
+    const names = Object.keys(this.model.operations);
+    return !names.some((name) => name === asWord(operation, names));
+  }
+
+  see(written: Json, index: number): Problem {
+    if (!isObject(written)) return `an event is an object, not ${quoted(written)}.`;
+    const event = normalizeEvent(written);
     const said = asWord(event['type'], TYPES);
     const type = TYPES.find((one) => one === said);
     if (type === undefined) return notAType(event['type']);
@@ -82,18 +102,22 @@ class Gathering {
     if (strange !== null) return strangeWords(`${of} has no field`, strange, fields);
     const process = nameOf(event['process']);
     if (process === null) return notAProcess(event['process']);
-    const late = this.tick(asWhole(event['time']));
+    const late = this.tick(event['time']);
     if (late !== null) return late;
     return type === 'invoke'
       ? this.begin(process, event, index)
       : this.end(process, type, { event, index });
   }
 
-  private tick(time: Json | undefined): Problem {
-    if (time === undefined) return null;
-    if (!isWhole(time)) return `a “time” should be a whole number, not ${quoted(time)}.`;
-    if (time < this.latest) return `time runs backwards, from ${this.latest} to ${time}.`;
-    this.latest = time;
+  private tick(written: Json | undefined): Problem {
+    if (written === undefined) return null;
+    const ticks = parseTimestamp(written)?.ticks;
+    if (ticks === undefined)
+      return `a “time” should be ${TIMESTAMP_WORDS}, not ${quoted(written)}.`;
+    if (this.latest && ticks < this.latest.ticks) {
+      return `time runs backwards, from ${String(this.latest.written)} to ${String(written)}.`;
+    }
+    this.latest = { ticks, written };
     return null;
   }
 
@@ -107,9 +131,10 @@ class Gathering {
     if (typeof name !== 'string') return `an “operation” should be a name, not ${quoted(name)}.`;
     const operation = Object.hasOwn(this.model.operations, name) && this.model.operations[name];
     if (!operation) return notAnOperation(name, this.model);
-    if (typeof key !== 'string') return `a “key” should be a text, not ${quoted(key)}.`;
+    if (typeof key !== 'string')
+      return `a “key” should be a text or a whole number, not ${quoted(key)}.`;
     if (!isObject(args)) return `“args” should be an object, not ${quoted(args)}.`;
-    const read = asTaken(operation, args);
+    const read = asTaken(operation, omitNullArguments(operation, args));
     const problem = problemWithArguments(name, operation, read);
     if (problem !== null) return problem;
     const invocation = { node: process, name, key, args: read, begun: index };
@@ -141,6 +166,40 @@ class Gathering {
   private lives(process: string): number {
     return this.unknown.get(process) ?? 0;
   }
+}
+
+/** Omits fields that are null, and converts integer keys and error codes to text. */
+function normalizeEvent(event: Fields): Fields {
+  let normal: Record<string, Json> | null = null;
+  for (const field of OURS) {
+    const value = event[field];
+    if (value === undefined) continue;
+    const read = normalizeField(field, value, event);
+    if (read === value) continue;
+    normal ??= { ...event };
+    if (read === undefined) delete normal[field];
+    else normal[field] = read;
+  }
+  return normal ?? event;
+}
+
+/** Returns undefined for a field that counts as absent. */
+function normalizeField(field: string, value: Json, { type }: Fields): Json | undefined {
+  // A completion's null is a result: a read of an empty register returns it.
+  if (value === null)
+    return field === 'value' && asWord(type, TYPES) !== 'invoke' ? null : undefined;
+  if (field === 'key') return integerToText(value);
+  if (field !== 'error') return value;
+  if (value === '') return undefined;
+  return typeof value === 'object' ? canonical(value) : integerToText(value);
+}
+
+/** A null argument counts as absent, unless the operation can take null there. */
+function omitNullArguments({ takes }: OperationModel, args: Fields): Fields {
+  if (!Object.values(args).includes(null)) return args;
+  const isPresent = ([field, value]: readonly [string, Json]): boolean =>
+    value !== null || Object.hasOwn(takes, field) || takes[`${field}?`] === 'anything';
+  return Object.fromEntries(Object.entries(args).filter(isPresent));
 }
 
 /** Arguments as the operation takes them: "1" is 1 where only a number can be meant. */
@@ -205,12 +264,8 @@ function invoked(invocation: Invocation, process: number): HistoryOperation {
 
 /** A process may be named by a number: then 0 and "0" are the same. */
 function nameOf(process: Json | undefined): string | null {
-  if (isWhole(process)) return String(process);
-  return typeof process === 'string' && process !== '' ? process : null;
-}
-
-function isWhole(value: Json | undefined): value is number {
-  return Number.isSafeInteger(value);
+  const name = integerToText(process ?? null);
+  return typeof name === 'string' && name !== '' ? name : null;
 }
 
 function notAType(type: Json | undefined): string {

@@ -166,7 +166,7 @@ describe('what is wrong with an event is said, with its place:', () => {
       [{ ...A, ...read, operation: 'toString' }],
       'the model register has no operation “toString”. It has write, read.',
     ],
-    [[{ ...A, ...read, key: 1 }], 'a “key” should be a text, not 1.'],
+    [[{ ...A, ...read, key: 1.5 }], 'a “key” should be a text or a whole number, not 1.5.'],
     [[{ ...A, ...read, args: [] }], '“args” should be an object, not this list.'],
     [[{ ...A, ...read, valeu: 1 }], 'an invocation has no field “valeu”.'],
     [[{ ...read, proces: 'A' }], 'an invocation has no field “proces”; did you mean “process”?'],
@@ -249,9 +249,9 @@ describe('what is wrong with an event is said, with its place:', () => {
     [
       [
         { ...A, ...read },
-        { ...A, type: 'fail', error: 5 },
+        { ...A, type: 'fail', error: true },
       ],
-      'an “error” should be a text, not 5.',
+      'an “error” should be a text, not this boolean.',
     ],
     [
       [
@@ -261,7 +261,10 @@ describe('what is wrong with an event is said, with its place:', () => {
       ],
       'time runs backwards, from 5 to 4.',
     ],
-    [[{ ...A, ...read, time: 0.5 }], 'a “time” should be a whole number, not 0.5.'],
+    [
+      [{ ...A, ...read, time: 'noon' }],
+      'a “time” should be a number or an ISO 8601 date and time, not “noon”.',
+    ],
   ])('%j', (events, problem) => {
     const last = events.length - 1;
     const error = `Event ${last}, on line ${last + 3}: ${problem}`;

@@ -1,7 +1,6 @@
 /**
- * A history as a file: our own format, in JSON, described in `docs/history-format.md`. It comes
- * from elsewhere: what is wrong with it is said in a sentence, with its place, and nothing of it is
- * used.
+ * A history as a file: our own format, in JSON or JSON Lines, described in
+ * `docs/history-format.md`. An invalid file is rejected whole, with the place of its first error.
  */
 import type { Json } from '../base/json.ts';
 import { readJson } from '../base/json-text.ts';
@@ -19,6 +18,7 @@ import {
   wrongField,
   type Fields,
 } from '../base/fields.ts';
+import { readEventFile, type FileLayout } from './event-file.ts';
 import { gatherEvents } from './history-events.ts';
 import { Notices } from './recording/notices.ts';
 
@@ -52,7 +52,7 @@ export interface HistoryOptions {
 
 export function parseHistory(text: string, besides: HistoryOptions = {}): Result<HistoryFile> {
   if (text.length > LONGEST_HISTORY) return wrong(TOO_LONG);
-  const read = readJson(text, 'events');
+  const read = readEventFile(text, LAYOUT);
   if (!read.ok) return read;
   const notices = new Notices();
   const head = headOf(read.value.value, notices);
@@ -93,6 +93,14 @@ export function parseInitial(text: string): Result<Initial> {
 
 const HEAD = ['format', 'version', 'model', 'initial', 'events'];
 
+const LAYOUT: FileLayout = {
+  defaults: { format: FORMAT, version: VERSION },
+  headerFields: HEAD,
+  eventFields: ['process', 'type'],
+  times: ['time'],
+  values: ['initial', 'args', 'value'],
+};
+
 function headOf(value: Json, notices: Notices): Result<Fields> {
   if (!isObject(value)) return wrong(`A history is an object, not ${quoted(value)}.`);
   const { format, version } = value;
@@ -111,9 +119,10 @@ function headOf(value: Json, notices: Notices): Result<Fields> {
 }
 
 function namedBy({ model }: Fields): Result<AnyModel> {
-  if (model === undefined) {
+  if (model === undefined || model === null) {
     const names = MODELS.map(({ name }) => name);
-    return wrong(`The history names no model, and none was given: ${names.join(', ')}.`);
+    const fix = 'Name one with --model, or in the field “model”.';
+    return wrong(`The history names no model, and none was given: ${names.join(', ')}. ${fix}`);
   }
   return typeof model === 'string'
     ? findModel(model)
@@ -124,9 +133,11 @@ function namedBy({ model }: Fields): Result<AnyModel> {
 function initialOf(given: Json, besides: Initial, model: AnyModel): Result<Initial> {
   if (!isObject(given)) return wrong(notInitial(given));
   const initial: Record<string, Json> = Object.create(null);
-  for (const [key, state] of [...Object.entries(given), ...Object.entries(besides)]) {
+  for (const [key, written] of [...Object.entries(given), ...Object.entries(besides)]) {
+    // A counter's "5" is 5. A register can hold the text, so there it stays text.
+    const state = model.holds(written) ? written : asWhole(written);
     if (!model.holds(state)) {
-      const what = quoted(state);
+      const what = quoted(written);
       return wrong(`In the “initial” of ${quoted(key)}: no object of ${model.name} holds ${what}.`);
     }
     initial[key] = state;

@@ -10,6 +10,7 @@ import type { NodeInfo, TraceData } from './columns.ts';
 import { Details } from './details.ts';
 import type { Mark } from './fingerprint.ts';
 import { bytes, Names, NarrowColumn, signedWords, Texts, words } from './growing.ts';
+import { formatPlace } from './places.ts';
 import { StateChanges } from './state-changes.ts';
 import { Values } from './values.ts';
 
@@ -98,7 +99,7 @@ class Places {
     const parts = this.known.get(node) ?? new Map<string, number>();
     const known = parts.get(part);
     if (known !== undefined) return known;
-    const number = this.names.number(node === '' && part === '' ? '' : `${node}/${part}`);
+    const number = this.names.number(node === '' && part === '' ? '' : formatPlace(node, part));
     this.known.set(node, parts.set(part, number));
     return number;
   }

@@ -1,5 +1,6 @@
 /** Reads a trace: events by number, node states by event, without running anything again. */
-import { parseAddress, type NodeId } from '../base/names.ts';
+import type { NodeId } from '../base/names.ts';
+import { parsePlace } from './places.ts';
 import type { Instant } from '../base/time.ts';
 import type { Narrow, NodeInfo, TraceData } from './columns.ts';
 import { openDetails } from './details.ts';
@@ -46,7 +47,7 @@ export interface Trace {
 export function openTrace(data: TraceData): Trace {
   const lanes = new Map<NodeId, number>(data.nodes.map(({ name }, lane) => [name, lane]));
   const places = data.places.map((place) => {
-    const { node, part } = parseAddress(place);
+    const { node, part } = parsePlace(place);
     return { node, part, lane: lanes.get(node) ?? -1 };
   });
   const text = openTexts(data.texts);

@@ -4,7 +4,7 @@
  * for all events that say the same.
  */
 import { unreachable } from '../../../sim-core/base/assert.ts';
-import { parseAddress } from '../../../sim-core/base/names.ts';
+import { parsePlace } from '../../../sim-core/trace/places.ts';
 import { quoted } from '../../../sim-core/base/quoted.ts';
 import { lightCone, relation } from '../../../sim-core/trace/causality.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
@@ -154,11 +154,11 @@ function nameTest(trace: Trace, field: NameField, value: string): Test {
   const { place, peer, type, kind, places, types } = trace.data;
   switch (field) {
     case 'node':
-      return inColumn(place, places, (name) => sameName(parseAddress(name).node, value));
+      return inColumn(place, places, (name) => sameName(parsePlace(name).node, value));
     case 'peer':
-      return inColumn(peer, places, (name) => sameName(parseAddress(name).node, value));
+      return inColumn(peer, places, (name) => sameName(parsePlace(name).node, value));
     case 'part':
-      return inColumn(place, places, (name) => sameName(parseAddress(name).part, value));
+      return inColumn(place, places, (name) => sameName(parsePlace(name).part, value));
     case 'type':
       return inColumn(type, types, (name) => sameName(name, value));
     case 'kind':

@@ -2,6 +2,7 @@
  * The future as it was before the viewer did something: what no longer happens, on the same rows
  * and at the same times. It is there to be compared and cannot be pointed at.
  */
+import { parsePlace } from '../../../sim-core/trace/places.ts';
 import { once } from '../../page/once.ts';
 import { surveyOf, type Survey } from '../../survey/survey.ts';
 import { headAt, type ArrowPath } from './arrow-path.ts';
@@ -159,7 +160,7 @@ class Before {
   }
 
   private rowOfPlace(place: number): Row | null {
-    const [node = '', part = ''] = (this.survey.trace.data.places[place] ?? '').split('/');
+    const { node, part } = parsePlace(this.survey.trace.data.places[place] ?? '');
     const info = this.survey.trace.nodes.find(({ name }) => name === node);
     const strand = info ? strandOf(info, part) : null;
     const rows = this.sheet.rows.filter(({ name }) => name === node);

@@ -12,6 +12,7 @@
  * and that B's, there is no end: clocks that drift have no such length of time, and stay.
  */
 import { timeWords, type Micros } from '../../base/time.ts';
+import { formatPlace } from '../../trace/places.ts';
 import type { Log } from './log.ts';
 import type { Notices } from './notices.ts';
 
@@ -50,7 +51,7 @@ function quickestLinks({ causes, times }: Pick<Log, 'causes' | 'times'>, nodes: 
     const [from, to] = [nodes[cause] ?? '', nodes[event] ?? ''];
     if (from === to || from === '' || to === '') return;
     const took = times[event]! - times[cause]!;
-    const key = `${from}/${to}`;
+    const key = formatPlace(from, to);
     const link = links.get(key);
     if (!link) links.set(key, { from, to, quickest: took });
     else if (took < link.quickest) link.quickest = took;

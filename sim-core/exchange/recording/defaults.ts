@@ -3,6 +3,7 @@
  * event by event, so that what the one leaves out the other fills in.
  */
 import { isInTransit, type EventKind, type TraceEvent } from '../../trace/event.ts';
+import { formatPlace } from '../../trace/places.ts';
 
 /** What the end of a message takes from its sending, and that of an operation from its call. */
 export type Inherited = Pick<
@@ -42,7 +43,7 @@ export class Defaults {
     if (isCarried(kind)) return cause?.kind === 'send' ? cause : null;
     if (kind !== 'end') return null;
     if (cause?.kind === 'begin') return cause;
-    const begun = this.begun.get(`${node}/${part}`) ?? [];
+    const begun = this.begun.get(formatPlace(node, part)) ?? [];
     while (this.ended.has(begun.at(-1)?.index ?? -1)) begun.pop();
     return begun.at(-1) ?? null;
   }
@@ -84,7 +85,7 @@ export class Defaults {
   }
 
   private begin(event: TraceEvent): void {
-    const place = `${event.node}/${event.part}`;
+    const place = formatPlace(event.node, event.part);
     const begun = this.begun.get(place);
     if (begun) begun.push(event);
     else this.begun.set(place, [event]);
@@ -97,12 +98,12 @@ type Counted = Pick<TraceEvent, 'kind' | 'node' | 'part' | 'peer' | 'peerPart' |
 function countedAs({ kind, node, part, peer, peerPart, type }: Counted): string {
   switch (kind) {
     case 'send':
-      return `send ${node}/${peer}/${type}`;
+      return `send ${formatPlace(node, formatPlace(peer, type))}`;
     case 'begin':
       return `begin ${node}`;
     case 'timerSet':
     case 'take':
-      return `${kind} ${node}/${part}/${peerPart}/${type}`;
+      return `${kind} ${formatPlace(node, part)}/${peerPart}/${type}`;
     default:
       return '';
   }

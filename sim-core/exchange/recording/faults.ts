@@ -5,7 +5,8 @@
 import type { Json } from '../../base/json.ts';
 import { fault } from '../../run/fault-schema.ts';
 import type { EventKind } from '../../trace/event.ts';
-import { isObject, type Fields } from '../../base/fields.ts';
+import { asWhole, isObject, type Fields } from '../../base/fields.ts';
+import { integerToText } from '../event-file.ts';
 import { wrongKind, type Problem } from './check.ts';
 
 /** The sentence that refuses the data of an event, or null if there is nothing wrong with it. */
@@ -14,8 +15,38 @@ export function problemWithFault(kind: EventKind, data: Json, node: string): Pro
   if (!told || (kind === 'heal' && data === null)) return null;
   if (!isObject(data)) return wrongKind('data', 'an object', data);
   if (data['type'] === 'drawn') return 'a wall that stands is no longer to be drawn by luck.';
-  const found = fault.safeParse(told(data, node));
+  const aliases = new Map<string, string>();
+  const alias = (name: Json): Json => findAlias(name, aliases);
+  const found = fault.safeParse(told(mapNodes(data, alias), String(alias(node))));
   return found.success ? null : (found.error.issues[0]?.message ?? 'this is no such fault.');
+}
+
+/** Omits null fields, and converts quoted numbers and integer node names, in a fault's data. */
+export function normalizeFault(kind: EventKind, data: Fields): Fields {
+  if (!FAULTS[kind]) return data;
+  const present = Object.entries(data).filter(([, value]) => value !== null);
+  const fields = present.map(([field, value]) => {
+    return [field, NUMBER_FIELDS.has(field) ? asWhole(value) : value] as const;
+  });
+  return mapNodes(Object.fromEntries(fields), integerToText);
+}
+
+const NUMBER_FIELDS = new Set(['by', 'ppm', 'low', 'high']);
+const NODE_FIELDS = new Set(['node', 'from', 'to', 'groups', 'sides', 'ring', 'core']);
+
+function mapNodes(data: Fields, rename: (name: Json) => Json): Fields {
+  const map = (value: Json): Json => (Array.isArray(value) ? value.map(map) : rename(value));
+  const fields = Object.entries(data).map(([field, value]) => {
+    return [field, NODE_FIELDS.has(field) ? map(value) : value] as const;
+  });
+  return Object.fromEntries(fields);
+}
+
+/** The fault schema is that of links, whose node names are short and have no slash. */
+function findAlias(name: Json, aliases: Map<string, string>): Json {
+  if (typeof name !== 'string' || name === '') return name;
+  if (!aliases.has(name)) aliases.set(name, `node ${aliases.size}`);
+  return aliases.get(name) ?? name;
 }
 
 /** The fault that an event tells of, by its kind. */

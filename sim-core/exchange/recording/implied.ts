@@ -7,7 +7,7 @@
 import { count } from '../../base/numbers-in-words.ts';
 import type { Micros } from '../../base/time.ts';
 import type { Fields } from '../../base/fields.ts';
-import type { Log } from './log.ts';
+import { compareEvents, type Log } from './log.ts';
 import type { Notices } from './notices.ts';
 
 /** @param ends when the log does: what was sent shortly before may still be underway */
@@ -67,7 +67,7 @@ function usualLatency(times: readonly Micros[], { first }: Receipts): Micros {
 }
 
 function addCopies(log: Log, sent: number, received: readonly number[]): void {
-  const [first = -1, ...again] = received.toSorted((a, b) => log.times[a]! - log.times[b]!);
+  const [first = -1, ...again] = received.toSorted((a, b) => compareEvents(log, a, b));
   again.forEach((event, number) => {
     const copy = number + 1;
     const copied = add(log, { kind: 'duplicate', at: log.times[first]!, copy }, sent);

@@ -4,37 +4,65 @@
  */
 import type { Json } from '../../base/json.ts';
 import { isObject } from '../../base/fields.ts';
+import { integerToText } from '../event-file.ts';
+import { parseTimestamp, TIMESTAMP_WORDS } from '../timestamp.ts';
 
 export interface Kind {
   /** "a whole number", as in “n” should be a whole number. */
   readonly words: string;
   readonly schema: { readonly [keyword: string]: Json };
+  readonly alternative?: Alternative;
   is(value: Json): boolean;
 }
 
+/** Another way to write a value of a kind, such as "7" for 7. */
+interface Alternative {
+  readonly schema: Kind['schema'];
+  /** Converts a value that is written this way. Other values stay unchanged. */
+  read(value: Json): Json;
+}
+
+const INTEGER_AS_NAME: Alternative = { schema: { type: 'integer' }, read: integerToText };
+
+const QUOTED_NUMBER: Alternative = {
+  schema: { type: 'string' },
+  read: (value) =>
+    isText(value) && parseTimestamp(value)?.isDate === false ? finiteOr(value) : value,
+};
+
 const LONGEST_NAME = 200;
-/** As in links, where nodes are named too. */
-const LONGEST_NODE = 64;
 const GREATEST = 0xffffffff;
 
 export const ANYTHING: Kind = { words: 'anything', schema: {}, is: () => true };
 
-export const MOMENT = wholeUpTo(Number.MAX_SAFE_INTEGER, 'a whole number of microseconds');
+export const MOMENT: Kind = {
+  words: TIMESTAMP_WORDS,
+  schema: { type: ['number', 'string'] },
+  is: (value) => typeof value === 'number' || parseTimestamp(value) !== null,
+};
+
 export const COUNT = wholeUpTo(GREATEST, `a whole number from 0 to ${GREATEST}`);
 
-export const TEXT: Kind = { words: 'a text', schema: { type: 'string' }, is: isText };
+export const TEXT: Kind = {
+  words: 'a text',
+  schema: { type: 'string' },
+  alternative: INTEGER_AS_NAME,
+  is: isText,
+};
 
 export const NAME: Kind = {
   words: `a text of at most ${LONGEST_NAME} characters`,
   schema: { type: 'string', maxLength: LONGEST_NAME },
+  alternative: INTEGER_AS_NAME,
   is: (value) => isText(value) && value.length <= LONGEST_NAME,
 };
 
-export const NODE = matching(
-  /^[^/]+$/,
-  LONGEST_NODE,
-  `a name without “/”, of at most ${LONGEST_NODE} characters`,
-);
+export const NODE: Kind = {
+  words: `a name of 1 to ${LONGEST_NAME} characters`,
+  schema: { type: 'string', minLength: 1, maxLength: LONGEST_NAME },
+  alternative: INTEGER_AS_NAME,
+  is: (value) => value !== '' && NAME.is(value),
+};
 
 export const PART = matching(
   /^[^\n\r]*$/,
@@ -46,12 +74,16 @@ export const PART = matching(
 export const ID: Kind = {
   words: `a whole number, or a text of at most ${LONGEST_NAME} characters`,
   schema: { anyOf: [{ type: 'integer' }, { type: 'string', maxLength: LONGEST_NAME }] },
-  is: (value) => Number.isSafeInteger(value) || NAME.is(value),
+  is: (value) => Number.isInteger(value) || NAME.is(value),
 };
 
 export const SWITCH: Kind = {
   words: 'true or false',
   schema: { type: 'boolean' },
+  alternative: {
+    schema: { enum: ['true', 'false'] },
+    read: (value) => (value === 'true' || value === 'false' ? value === 'true' : value),
+  },
   is: (value) => typeof value === 'boolean',
 };
 
@@ -66,6 +98,7 @@ export const OBJECT_OR_NOTHING: Kind = {
 export const NUMBER_OR_NOTHING: Kind = {
   words: 'a number or null',
   schema: { type: ['number', 'null'] },
+  alternative: QUOTED_NUMBER,
   is: (value) => value === null || typeof value === 'number',
 };
 
@@ -73,6 +106,7 @@ export const NUMBER_OR_NOTHING: Kind = {
 export const STATE: Kind = {
   words: 'a word',
   schema: { type: ['string', 'object', 'null'] },
+  alternative: INTEGER_AS_NAME,
   is: (value) => value === null || isText(value) || isObject(value),
 };
 
@@ -90,14 +124,26 @@ function listed(words: readonly string[]): string {
 
 export function listOf(kind: Kind, words: string, most: number | null = null): Kind {
   return {
+    ...(kind.alternative ? { alternative: listAlternative(kind, kind.alternative) } : {}),
     words: most === null ? words : `${words}, at most ${most}`,
     schema: { type: 'array', items: kind.schema, ...(most === null ? {} : { maxItems: most }) },
     is: (value) => isList(value) && (most === null || value.length <= most) && value.every(kind.is),
   };
 }
 
+function listAlternative(kind: Kind, { schema, read }: Alternative): Alternative {
+  return {
+    schema: { type: 'array', items: { anyOf: [kind.schema, schema] } },
+    read: (value) => (isList(value) ? value.map(read) : value),
+  };
+}
+
 function isList(value: Json | undefined): value is readonly Json[] {
   return Array.isArray(value);
+}
+
+function finiteOr(text: string): Json {
+  return Number.isFinite(Number(text)) ? Number(text) : text;
 }
 
 function isText(value: Json): value is string {
@@ -108,6 +154,7 @@ function wholeUpTo(most: number, words: string): Kind {
   return {
     words,
     schema: { type: 'integer', minimum: 0, maximum: most },
+    alternative: QUOTED_NUMBER,
     is: (value) => Number.isSafeInteger(value) && Number(value) >= 0 && Number(value) <= most,
   };
 }
@@ -116,6 +163,7 @@ function matching(pattern: RegExp, most: number, words: string): Kind {
   return {
     words,
     schema: { type: 'string', pattern: pattern.source, maxLength: most },
+    alternative: INTEGER_AS_NAME,
     is: (value) => isText(value) && value.length <= most && pattern.test(value),
   };
 }

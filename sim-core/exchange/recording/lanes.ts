@@ -6,6 +6,7 @@ import type { Json } from '../../base/json.ts';
 import type { NodeInfo } from '../../trace/columns.ts';
 import type { Fields } from '../../base/fields.ts';
 import { problemWith, wrongKind, type OnUnknownField } from './check.ts';
+import { normalize } from './normalize.ts';
 import type { Notices } from './notices.ts';
 import type { PlaceOf } from './read-events.ts';
 import { MOST_NODES } from './recording.ts';
@@ -40,7 +41,7 @@ interface Lane extends NodeInfo {
 
 /** A lane, or what is wrong with it. */
 function laneOf(node: Json, onUnknownField: OnUnknownField): Lane | string {
-  const fields = typeof node === 'string' ? { name: node } : node;
+  const fields = normalize(LANE, typeof node === 'object' ? node : { name: node });
   const problem = problemWith(LANE, fields, onUnknownField);
   if (problem !== null) return problem;
   // Each is of its kind now.

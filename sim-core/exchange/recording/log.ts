@@ -21,11 +21,19 @@ export interface Log {
   readonly after: Map<number, number>;
   /** By event: microseconds, by the clock of its node. */
   readonly times: number[];
+  /** By event: what rounding to microseconds took from its time. Absent means 0. */
+  readonly remainders: readonly number[];
   readonly ids: ReadonlyMap<string, number>;
+}
+
+/** Orders two events by their exact times, and by their place in the file if those are equal. */
+export function compareEvents({ times, remainders }: Log, a: number, b: number): number {
+  return times[a]! - times[b]! || (remainders[a] ?? 0) - (remainders[b] ?? 0) || a - b;
 }
 
 export function openLog(
   events: readonly Fields[],
+  { times, remainders }: Pick<Log, 'times' | 'remainders'>,
   placeOf: PlaceOf,
   notices: Notices,
 ): Result<Log> {
@@ -39,7 +47,8 @@ export function openLog(
     events: [...events],
     causes,
     after: new Map(),
-    times: events.map(({ at }) => Number(at)),
+    times,
+    remainders,
     ids: ids.value,
   };
   const wronged = events.findIndex((_, event) => problemWithMessage(log, event) !== null);

@@ -6,7 +6,7 @@
  */
 import { Heap } from '../../base/heap.ts';
 import { count } from '../../base/numbers-in-words.ts';
-import type { Log } from './log.ts';
+import { compareEvents, type Log } from './log.ts';
 import type { Notices } from './notices.ts';
 
 /** The events in order; of a log that has none, an event that would have to be before its cause. */
@@ -26,9 +26,10 @@ export function orderOf(log: Log, notices: Notices): Order {
 
 /** Most logs that a program has put together are, and all that Lightcone writes. */
 function isInOrder(log: Log): boolean {
-  const { times } = log;
-  return times.every((at, event) => {
-    return !(at < (times[event - 1] ?? 0)) && awaitedBy(log, event) < event;
+  return log.times.every((_, event) => {
+    return (
+      (event === 0 || compareEvents(log, event - 1, event) < 0) && awaitedBy(log, event) < event
+    );
   });
 }
 
@@ -55,7 +56,7 @@ class Merge {
 
   constructor(private readonly log: Log) {
     const { times } = log;
-    this.ready = new Heap((a, b) => times[a]! - times[b]! || a - b);
+    this.ready = new Heap((a, b) => compareEvents(log, a, b));
     this.isDone = new Uint8Array(times.length);
     this.lanes = lanesOf(log);
   }
@@ -117,15 +118,16 @@ class Merge {
  * By node, each in the order of its clock. What happens at one instant is as the file has it. What
  * was added to the file comes when it can.
  */
-function lanesOf({ events, times, written }: Log): readonly Lane[] {
-  const lanes = new Map<string, number[]>();
+function lanesOf(log: Log): readonly Lane[] {
+  const { events, written } = log;
+  const lanes = new Map<string | number, number[]>();
   events.forEach(({ node }, event) => {
-    const name = event < written ? String(node ?? '') : `/${event}`;
+    const name = event < written ? String(node ?? '') : event;
     const lane = lanes.get(name);
     if (lane) lane.push(event);
     else lanes.set(name, [event]);
   });
   return [...lanes.values()].map((lane) => {
-    return { events: lane.sort((a, b) => times[a]! - times[b]! || a - b), next: 0 };
+    return { events: lane.sort((a, b) => compareEvents(log, a, b)), next: 0 };
   });
 }

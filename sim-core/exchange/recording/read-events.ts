@@ -8,6 +8,7 @@ import { isObject, type Fields } from '../../base/fields.ts';
 import { problemWith, wrongKind, type OnUnknownField, type Problem } from './check.ts';
 import { problemWithFault } from './faults.ts';
 import type { Kind } from './kinds.ts';
+import { normalizeEvents } from './normalize.ts';
 import type { Notices } from './notices.ts';
 import { EVENTS, FACTS, PART_STATE } from './shapes.ts';
 
@@ -15,10 +16,11 @@ import { EVENTS, FACTS, PART_STATE } from './shapes.ts';
 export type PlaceOf = (event: number) => string;
 
 export function checkEvents(
-  events: readonly Json[],
+  written: readonly Json[],
   placeOf: PlaceOf,
   notices: Notices,
 ): Result<readonly Fields[]> {
+  const events = normalizeEvents(written);
   let index = 0;
   const onUnknownField: OnUnknownField = (sentence) => notices.ignore(placeOf(index), sentence);
   for (; index < events.length; index++) {

@@ -5,6 +5,7 @@ import { ok, wrong, type Result } from '../../base/result.ts';
 import type { Evidence, OrderShown } from '../../checkers/evidence.ts';
 import type { Fields } from '../../base/fields.ts';
 import { problemWith } from './check.ts';
+import { normalize } from './normalize.ts';
 import type { Notices } from './notices.ts';
 import type { RecordedVerdict } from './recording.ts';
 import { EVIDENCE, ORDER, ORDER_STEP, STUCK, VERDICT, type Shape } from './shapes.ts';
@@ -79,7 +80,8 @@ class Reader {
   }
 
   /** The fields of an object; none of one that is not as it should be. */
-  private fields(shape: Shape, value: Json): Fields {
+  private fields(shape: Shape, written: Json): Fields {
+    const value = normalize(shape, written);
     const problem = problemWith(shape, value, (field) => this.notices.ignore(this.where, field));
     this.problem ??= problem;
     return problem === null ? (value as Fields) : {};

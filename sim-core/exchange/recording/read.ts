@@ -13,12 +13,13 @@ import type { Measured } from '../../checkers/measure.ts';
 import type { LinkKind } from '../../run/spec.ts';
 import type { NodeInfo } from '../../trace/columns.ts';
 import { isObject, type Fields } from '../../base/fields.ts';
-import { readJson } from '../../base/json-text.ts';
+import { readEventFile, type FileLayout } from '../event-file.ts';
 import { problemWith } from './check.ts';
 import { settleClocks } from './clocks.ts';
 import { addImplied } from './implied.ts';
 import { lanesOf } from './lanes.ts';
 import { openLog, type Log } from './log.ts';
+import { normalize, normalizeHead } from './normalize.ts';
 import { Notices } from './notices.ts';
 import { orderOf } from './order.ts';
 import { checkEvents, type PlaceOf } from './read-events.ts';
@@ -32,13 +33,15 @@ import {
   type Recording,
 } from './recording.ts';
 import { HEAD, MEASURED } from './shapes.ts';
+import { readTimes, type TimeFields, type Times } from './times.ts';
 import { traceOf } from './trace-of.ts';
 
 export function readRecording(text: string): Result<Recording> {
   if (text.length > LARGEST_RECORDING) return wrong(tooLarge(text.length));
-  const read = readJson(text, 'events');
+  const read = readEventFile(text, LAYOUT);
   if (!read.ok) return read;
-  const { value, lineOf } = read.value;
+  const { lineOf } = read.value;
+  const value = normalizeHead(read.value.value);
   const notices = new Notices();
   const problem = problemWithHead(value, notices);
   if (problem !== null) return wrong(problem);
@@ -48,16 +51,24 @@ export function readRecording(text: string): Result<Recording> {
   if (!events.ok) return events;
   const nodes = lanesOf(head.nodes, events.value, placeOf, notices);
   if (!nodes.ok) return nodes;
-  const log = openLog(events.value, placeOf, notices);
+  const times = readTimes(head, events.value, placeOf, notices);
+  if (!times.ok) return times;
+  const log = openLog(events.value, times.value, placeOf, notices);
   if (!log.ok) return log;
-  return inOrder({ head, nodes: nodes.value, log: log.value, placeOf, notices });
+  return inOrder({ head, span: times.value, nodes: nodes.value, log: log.value, placeOf, notices });
 }
 
-interface Head {
+const LAYOUT: FileLayout = {
+  defaults: { format: FORMAT, version: VERSION },
+  headerFields: Object.keys(HEAD.fields),
+  eventFields: ['at', 'kind'],
+  times: ['at', 'begins', 'ends'],
+  values: [],
+};
+
+interface Head extends TimeFields {
   readonly title?: string;
   readonly links?: LinkKind;
-  readonly begins?: Micros;
-  readonly ends?: Micros;
   readonly nodes?: readonly Json[];
   readonly verdicts?: readonly Json[];
   readonly measured?: readonly Json[];
@@ -78,19 +89,20 @@ function problemWithHead(value: Json, notices: Notices): string | null {
 
 interface Opened {
   readonly head: Head;
+  readonly span: Pick<Times, 'begins' | 'ends'>;
   readonly nodes: readonly NodeInfo[];
   readonly log: Log;
   readonly placeOf: PlaceOf;
   readonly notices: Notices;
 }
 
-function inOrder({ head, nodes, log, placeOf, notices }: Opened): Result<Recording> {
+function inOrder({ head, span, nodes, log, placeOf, notices }: Opened): Result<Recording> {
   settleClocks(log, notices);
-  const begins = head.begins ?? leastOf(log.times);
+  const begins = span.begins ?? leastOf(log.times);
   log.times.forEach((at, event) => (log.times[event] = at - begins));
   const far = log.times.findIndex((at) => at < 0 || at > LONGEST);
   if (far >= 0) return wrong(`${placeOf(far)}: ${tooFar(log.times[far] ?? 0)}`);
-  const ends = Math.max(greatestOf(log.times), (head.ends ?? 0) - begins);
+  const ends = Math.max(greatestOf(log.times), (span.ends ?? begins) - begins);
   if (ends > LONGEST) return wrong(`The recording “ends” too late: ${tooFar(ends)}`);
   addImplied(log, ends, notices);
   const found = orderOf(log, notices);
@@ -120,10 +132,13 @@ function inOrder({ head, nodes, log, placeOf, notices }: Opened): Result<Recordi
 function tooFar(after: Micros): string {
   if (after < 0) return 'it comes before the time at which the recording “begins”.';
   const longest = `a recording is at most ${timeWords(LONGEST)} long`;
-  return `that is ${timeWords(after)} after the beginning; ${longest}. Are these microseconds?`;
+  return `that is ${timeWords(after)} after the beginning; ${longest}. ${UNIT_HINT}`;
 }
 
-function readMeasured(values: readonly Json[], notices: Notices): Result<readonly Measured[]> {
+const UNIT_HINT = 'If the times are not microseconds, set “unit”, as in "unit": "ns".';
+
+function readMeasured(written: readonly Json[], notices: Notices): Result<readonly Measured[]> {
+  const values = written.map((value) => normalize(MEASURED, value));
   for (const [place, value] of values.entries()) {
     const where = `Measure ${place}`;
     const problem = problemWith(MEASURED, value, (field) => notices.ignore(where, field));

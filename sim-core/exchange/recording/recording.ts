@@ -24,6 +24,10 @@ export const MOST_VARIABLES = 200;
 /** From the first event to the last, in microseconds: an hour and eleven minutes. */
 export const LONGEST = 0xffffffff;
 
+/** The units that the times in a file can have. */
+export const TIME_UNITS = ['s', 'ms', 'us', 'ns'] as const;
+export type TimeUnit = (typeof TIME_UNITS)[number];
+
 export interface Recording {
   /** '' for none. */
   readonly title: string;

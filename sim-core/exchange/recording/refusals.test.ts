@@ -59,10 +59,10 @@ describe('an event is refused, by its number and its line,', () => {
       { ...SEND, kind: 'receive' },
       'there is no kind of event “receive”. Most logs have send, deliver, lose, begin, end and ',
     ],
-    [{ ...NOTE, at: 17.5 }, '“at” should be a whole number of microseconds, not 17.5.'],
+    [{ ...NOTE, at: 'noon' }, '“at” should be a number or an ISO 8601 date and time, not “noon”.'],
     [{ ...NOTE, at: 5e9 }, 'that is 5000 s after the beginning; a recording is at most '],
     [{ at: 1, kind: 'note', nod: 'A', data: '' }, '“node” is missing; is it “nod”?'],
-    [{ ...NOTE, node: 'pod/7' }, '“node” should be a name without “/”, of at most 64 characters, '],
+    [{ ...NOTE, node: '' }, '“node” should be a name of 1 to 200 characters, not “”.'],
     [SEND, 'event 0 has the “id” “m1” already.'],
     [
       { ...DELIVER, node: 'C' },

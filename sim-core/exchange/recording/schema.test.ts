@@ -153,8 +153,10 @@ describe('the schema accepts', () => {
 // The schema, out of shapes and tables.
 
 function wholeSchema(): Schema {
-  const { nodes, verdicts, measured, events, ...head } = propertiesOf(HEAD.fields, inFile);
-  const lane = { anyOf: [LANE.fields['name']!.schema, objectOf(LANE, inNode)] };
+  const { nodes, verdicts, measured, events, ...head } = propertiesOf(HEAD, inFile);
+  const lane = {
+    anyOf: [LANE.fields['name']!.schema, { type: 'integer' }, objectOf(LANE, inNode)],
+  };
   return {
     $schema: 'https://json-schema.org/draft/2020-12/schema',
     title: 'Lightcone recording, version 1',
@@ -172,7 +174,11 @@ function wholeSchema(): Schema {
 }
 
 function eventSchema(): Schema {
-  const properties = propertiesOf(eventFields(), [...inEvent, ...ofCall, ...ofState]);
+  const properties = propertiesOf({ fields: eventFields(), needs: ['at', 'kind'] }, [
+    ...inEvent,
+    ...ofCall,
+    ...ofState,
+  ]);
   const part = { anyOf: [{ $ref: '#/$defs/part' }, { type: 'null' }] };
   return {
     type: 'object',
@@ -203,15 +209,16 @@ function kindsByNeed(): ReadonlyMap<string, readonly EventKind[]> {
   return groups;
 }
 
-const NAMES = { type: 'array', items: { type: 'string' } };
+const NAME = { type: ['string', 'integer'] };
+const NAMES = { type: 'array', items: NAME };
 const GROUPS = { type: 'array', items: NAMES, minItems: 2 };
 
 const WALL: Schema = {
   anyOf: Object.entries<Schema>({
     groups: { groups: GROUPS },
-    isolate: { node: { type: 'string' } },
+    isolate: { node: NAME },
     oneWay: { from: NAMES, to: NAMES },
-    bridge: { node: { type: 'string' }, sides: { ...GROUPS, maxItems: 2 } },
+    bridge: { node: NAME, sides: { ...GROUPS, maxItems: 2 } },
     majorityRing: { ring: NAMES },
   }).map(([type, fields]) => ({
     type: 'object',
@@ -227,11 +234,27 @@ const WALLED: { readonly [Kind in EventKind]?: Schema } = {
 
 function objectOf({ fields, needs }: Shape, rows: readonly Row[]): Schema {
   const required = needs.length === 0 ? {} : { required: needs };
-  return { type: 'object', ...required, properties: propertiesOf(fields, rows) };
+  return { type: 'object', ...required, properties: propertiesOf({ fields, needs }, rows) };
 }
 
-function propertiesOf(fields: Shape['fields'], rows: readonly Row[]): Record<string, Schema> {
-  const entries = Object.entries(fields).map(([field, { schema }]) => {
+/** The schema of a kind, with its alternative spelling, and with null if the field is optional. */
+function widen({ schema, alternative, is }: Kind, isNeeded: boolean): Schema {
+  const others = [
+    ...(alternative ? [alternative.schema] : []),
+    ...(isNeeded || is(null) ? [] : [{ type: 'null' }]),
+  ];
+  if (others.length === 0) return schema;
+  const types = [schema, ...others].flatMap(({ type }) => type ?? []);
+  const isSimple = 'type' in schema && others.every((one) => Object.keys(one).join() === 'type');
+  return isSimple ? { ...schema, type: types } : { anyOf: [schema, ...others] };
+}
+
+function propertiesOf(
+  { fields, needs }: Omit<Shape, 'what'>,
+  rows: readonly Row[],
+): Record<string, Schema> {
+  const entries = Object.entries(fields).map(([field, kind]) => {
+    const schema = widen(kind, needs.includes(field));
     const words = rows.find(([name]) => name === code(field))?.at(-1);
     return [field, words === undefined ? schema : { description: plain(words), ...schema }];
   });

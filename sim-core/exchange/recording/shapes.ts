@@ -19,7 +19,7 @@ import {
   TEXT,
   type Kind,
 } from './kinds.ts';
-import { FORMAT, MOST_EVENTS, MOST_NODES, VERSION } from './recording.ts';
+import { FORMAT, MOST_EVENTS, MOST_NODES, TIME_UNITS, VERSION } from './recording.ts';
 
 export interface Shape {
   /** "a node", as in “a node has no field …”. */
@@ -37,9 +37,14 @@ export const HEAD: Shape = {
   fields: {
     $schema: TEXT,
     format: oneOf([FORMAT]),
-    version: { words: String(VERSION), schema: { const: VERSION }, is: (is) => is === VERSION },
+    version: {
+      words: String(VERSION),
+      schema: { enum: [VERSION, String(VERSION)] },
+      is: (is) => is === VERSION,
+    },
     title: NAME,
     links: oneOf(['ordered', 'unordered']),
+    unit: oneOf(TIME_UNITS),
     begins: MOMENT,
     ends: MOMENT,
     nodes: listOf(ANYTHING, 'a list of nodes', MOST_NODES),

@@ -1,0 +1,119 @@
+import { describe, expect, it } from 'vitest';
+import type { Fields } from '../base/fields.ts';
+import { judgeHistory } from '../checkers/linearizable.ts';
+import { parseHistory } from './history-file.ts';
+import { reviewHistory, type HistoryReview } from './history-warnings.ts';
+
+type Call = readonly [invocation: Fields, completion?: Fields];
+
+const WRITE = { operation: 'write', args: { value: 1 } };
+const READ = { operation: 'read' };
+const CAS = { operation: 'cas', args: { from: 1, to: 2 } };
+const OK = { type: 'ok' };
+const fail = (error: string): Fields => ({ type: 'fail', error });
+const returns = (value: number | null): Fields => ({ type: 'ok', value });
+
+describe('an error name', () => {
+  it.each<readonly [string, Fields, string, string]>([
+    ['cas-register', CAS, 'missmatch', 'mismatch'],
+    ['cas-register', CAS, 'ERR_CAS_MISMATCH', 'mismatch'],
+    ['queue', { operation: 'dequeue' }, 'emtpy', 'empty'],
+    ['mutex', { operation: 'release' }, 'NotHeld', 'not_held'],
+    ['mutex', { operation: 'acquire' }, 'hold', 'held'],
+    ['entry-store', { operation: 'get' }, 'not-found', 'alias_not_found'],
+  ])('is corrected in %s: %j, %s', (model, invocation, error, meant) => {
+    const [warning] = review(model, [[invocation, fail(error)]]).warnings;
+    expect(warning).toMatch(new RegExp(`^Event 1: .*“${error}”.* Did you mean “${meant}”\\?$`));
+  });
+
+  it('that is unknown is reported once, with the names of the model', () => {
+    const call: Call = [CAS, fail('precondition-failed')];
+    expect(review('cas-register', [call, call, [READ, returns(null)]]).warnings).toEqual([
+      expect.stringMatching(/^Event 1 \(and 1 similar event\): .* write “mismatch”; otherwise/),
+    ]);
+  });
+
+  it('that is misspelt is reported before any number of unknown ones', () => {
+    const others = Array.from({ length: 20 }, (_, code): Call => [CAS, fail(`code ${code}`)]);
+    const { warnings } = review('cas-register', [...others, [CAS, fail('mismach')]]);
+    expect(warnings[0]).toContain('Did you mean');
+    expect(warnings[8]).toBe('The history has 13 more unknown errors.');
+  });
+
+  it.each<Call>([
+    [CAS, fail('MISMATCH')],
+    [CAS, fail('connection refused')],
+    [CAS, fail('timeout')],
+    [CAS, { type: 'fail' }],
+    [CAS, { type: 'info', error: 'missmatch' }],
+    [WRITE, fail('anything')],
+  ])('needs no warning: %j, %j', (...call) => {
+    const found = review('cas-register', [call, [READ, returns(null)]]);
+    expect(found).toEqual({ exercised: true, warnings: [] });
+  });
+});
+
+describe('a history is exercised', () => {
+  it.each<readonly [string, string, readonly Call[]]>([
+    ['no operations', 'register', []],
+    ['only invocations', 'register', [[WRITE], [READ]]],
+    ['unknown outcomes', 'register', [[WRITE, { type: 'info' }]]],
+    ['failures without effect', 'register', [[READ, fail('unavailable')]]],
+    [
+      'writes that nobody read',
+      'register',
+      [
+        [WRITE, OK],
+        [READ, { type: 'info' }],
+      ],
+    ],
+    ['additions without a sum', 'counter', [[{ operation: 'add', args: { by: 1 } }, OK]]],
+  ])('not by %s', (_, model, calls) => {
+    expect(review(model, calls)).toEqual({
+      exercised: false,
+      warnings: [expect.stringMatching(/^Nothing was checked: /)],
+    });
+  });
+
+  it.each<readonly [string, Call]>([
+    ['register', [READ, returns(null)]],
+    ['cas-register', [CAS, fail('mismatch')]],
+    ['mutex', [{ operation: 'acquire' }, OK]],
+    ['counter', [{ operation: 'add', args: { by: 1 } }, returns(1)]],
+  ])('by a result in %s: %j', (model, call) => {
+    expect(review(model, [call])).toEqual({ exercised: true, warnings: [] });
+  });
+});
+
+describe('a violation', () => {
+  it.each(['timeout', 'ETIMEDOUT', 'context deadline exceeded', 'Connection reset by peer'])(
+    'after a write that failed with %s gets the hint',
+    (error) => {
+      expect(
+        review('register', [
+          [WRITE, fail(error)],
+          [READ, returns(1)],
+        ]).warnings,
+      ).toEqual([expect.stringContaining('A timeout is “info”')]);
+    },
+  );
+
+  it.each<Call>([
+    [READ, fail('timeout')],
+    [WRITE, fail('connection refused')],
+  ])('gets no hint after %j, %j', (...call) => {
+    expect(review('register', [call, [READ, returns(1)]]).warnings).toEqual([]);
+  });
+});
+
+/** The calls follow each other, each by its own process. */
+function review(model: string, calls: readonly Call[]): HistoryReview {
+  const events = calls.flatMap(([invocation, completion], process) => [
+    { process, type: 'invoke', ...invocation },
+    ...(completion ? [{ process, ...completion }] : []),
+  ]);
+  const parsed = parseHistory(JSON.stringify([{ model }, ...events]));
+  if (!parsed.ok) throw new Error(parsed.error);
+  const history = parsed.value;
+  return reviewHistory(history, judgeHistory(history.model, history.operations).outcome);
+}

@@ -1,0 +1,125 @@
+/**
+ * The times of a recording, converted to the whole microseconds of a trace. The remainder of each
+ * rounding orders events within one microsecond, so rounding never changes their order.
+ */
+import type { Fields } from '../../base/fields.ts';
+import type { Json } from '../../base/json.ts';
+import { quoted } from '../../base/quoted.ts';
+import { ok, wrong, type Result } from '../../base/result.ts';
+import type { Micros } from '../../base/time.ts';
+import { parseTimestamp, TICKS_PER_UNIT, type Timestamp } from '../timestamp.ts';
+import type { Notices } from './notices.ts';
+import type { PlaceOf } from './read-events.ts';
+import type { TimeUnit } from './recording.ts';
+
+/** The fields of a recording's header that concern time. */
+export interface TimeFields {
+  readonly unit?: TimeUnit;
+  readonly begins?: Json;
+  readonly ends?: Json;
+}
+
+export interface Times {
+  /** By event. */
+  readonly times: Micros[];
+  /** By event: the exact time minus the rounded one. Empty if nothing was rounded. */
+  readonly remainders: readonly number[];
+  readonly begins: Micros | undefined;
+  readonly ends: Micros | undefined;
+}
+
+/** @param events validated events, each with a timestamp in `at` */
+export function readTimes(
+  head: TimeFields,
+  events: readonly Fields[],
+  placeOf: PlaceOf,
+  notices: Notices,
+): Result<Times> {
+  const written = [...events.map(({ at }) => at), head.begins, head.ends];
+  const unit = head.unit ?? inferUnit(written, notices);
+  const times: (Micros | undefined)[] = [];
+  const remainders: number[] = [];
+  for (const [index, time] of written.entries()) {
+    if (time === undefined || (unit === 'us' && isInteger(time))) {
+      times.push(time);
+      continue;
+    }
+    const [micros, remainder] = roundToMicros(parseTimestamp(time)!, unit);
+    if (!Number.isSafeInteger(micros)) {
+      const place = index < events.length ? placeOf(index) : 'In the recording';
+      return wrong(`${place}: the time ${quoted(time)} is too large for the unit “${unit}”.`);
+    }
+    times.push(micros);
+    while (remainders.length < index) remainders.push(0);
+    remainders.push(remainder);
+  }
+  const [begins, ends] = times.splice(events.length);
+  // Only `begins` and `ends` can be absent.
+  return ok({
+    times: times as Micros[],
+    remainders: remainders.slice(0, events.length),
+    begins,
+    ends,
+  });
+}
+
+function isInteger(time: Json): time is number {
+  return Number.isSafeInteger(time);
+}
+
+const NANOS: Readonly<Record<TimeUnit, bigint>> = {
+  s: 1_000_000_000n,
+  ms: 1_000_000n,
+  us: 1000n,
+  ns: 1n,
+};
+
+const MICROSECOND = NANOS.us * TICKS_PER_UNIT;
+
+function roundToMicros({ ticks, isDate }: Timestamp, unit: TimeUnit): [Micros, number] {
+  const shifted = ticks * NANOS[isDate ? 's' : unit] + MICROSECOND / 2n;
+  // Division of big integers rounds towards zero, and negative times must round down too.
+  const rest = ((shifted % MICROSECOND) + MICROSECOND) % MICROSECOND;
+  return [Number((shifted - rest) / MICROSECOND), Number(rest - MICROSECOND / 2n)];
+}
+
+/** Seconds since 1970 of the years 2001 to 2096. */
+const [EARLIEST, LATEST] = [1e9, 4e9];
+
+const EPOCH_UNITS = [
+  { unit: 's', name: 'seconds', perSecond: 1 },
+  { unit: 'ms', name: 'milliseconds', perSecond: 1000 },
+] as const;
+
+/**
+ * Safe integers are always microseconds, the format's default. Other numbers show their unit by
+ * their size. Every inference and every doubt is reported.
+ */
+function inferUnit(written: readonly (Json | undefined)[], notices: Notices): TimeUnit {
+  let [least, greatest, hasFraction] = [Infinity, -Infinity, false];
+  for (const time of written) {
+    // A date gives NaN, as does an absent field.
+    const number = Number(time);
+    if (Number.isNaN(number)) continue;
+    least = Math.min(least, number);
+    greatest = Math.max(greatest, number);
+    hasFraction ||= !Number.isInteger(number);
+  }
+  if (greatest > Number.MAX_SAFE_INTEGER) {
+    notices.add('The times were read as nanoseconds, and are shown to the nearest microsecond.');
+    return 'ns';
+  }
+  const epoch = EPOCH_UNITS.find(
+    ({ perSecond }) => least >= EARLIEST * perSecond && least < LATEST * perSecond,
+  );
+  if (epoch && hasFraction) {
+    notices.add(`The times were read as ${epoch.name} since 1970. If they are not, set “unit”.`);
+    return epoch.unit;
+  }
+  if (epoch || hasFraction) {
+    const { name, unit } = epoch ?? EPOCH_UNITS[0];
+    const fix = `If they are ${name}, add "unit": "${unit}" beside “format”, or in a header line.`;
+    notices.add(`The times were read as microseconds. ${fix}`);
+  }
+  return 'us';
+}
