@@ -26,6 +26,15 @@ describe('an error name', () => {
     expect(warning).toMatch(new RegExp(`^Event 1: .*“${error}”.* Did you mean “${meant}”\\?$`));
   });
 
+  it('that the modelled system has for a call without effect needs no warning', () => {
+    const get = { operation: 'get' };
+    const calls: Call[] = [
+      [get, fail('wrong_peer')],
+      [get, fail('alias_not_found')],
+    ];
+    expect(review('entry-store', calls).warnings).toEqual([]);
+  });
+
   it('that is unknown is reported once, with the names of the model', () => {
     const call: Call = [CAS, fail('precondition-failed')];
     expect(review('cas-register', [call, call, [READ, returns(null)]]).warnings).toEqual([

@@ -62,6 +62,7 @@ function warnOfUnknownErrors(model: AnyModel, dropped: readonly HistoryOperation
   const groups = new Map<string, { readonly first: HistoryOperation; times: number }>();
   for (const operation of dropped) {
     if (operation.error === '' || listRefusals(model, operation).length === 0) continue;
+    if (model.failures?.includes(operation.error)) continue;
     const id = `${operation.name} ${operation.error}`;
     const group = groups.get(id) ?? { first: operation, times: 0 };
     group.times++;
@@ -111,7 +112,7 @@ const TIMEOUT =
 
 /** Errors of the network or the cluster, which say nothing about the object. */
 const UNAVAILABLE =
-  /conn|network|socket|unreachable|unavailable|leader|primary|quorum|partition|overload|throttl|ratelimit|toomany|abort|cancel|crash|shutdown|(node|server|host)(is)?down|readonly|diskfull|nospace|unauthori|denied|notready|notsupported|internal|retry|tryagain/;
+  /conn|network|socket|unreachable|unavailable|leader|primary|quorum|partition|overload|throttl|ratelimit|toomany|abort|cancel|crash|shutdown|(node|server|host)(is)?down|readonly|diskfull|nospace|(no|outof)memory|unauthori|denied|notready|notsupported|internal|retry|tryagain/;
 
 function isInfrastructureError(error: string): boolean {
   const name = simplify(error);

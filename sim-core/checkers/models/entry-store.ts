@@ -50,6 +50,15 @@ export const entryStore: Model<Content> = {
       isNamedByAnswer: true,
     },
   },
+  failures: [
+    'no_memory',
+    'conflict',
+    'invalid_handle',
+    'unstable_hive',
+    'wrong_peer',
+    'try_again',
+    'skipped',
+  ],
   initial: null,
   apply(entry, call) {
     const content = String(argument(call, 'content'));

@@ -21,6 +21,8 @@ export interface Model<State extends Json = Json> {
   /** The source of its rules: a paper, a manual. */
   readonly source: string;
   readonly operations: { readonly [name: string]: OperationModel };
+  /** Errors of the modelled system that only mean that a call had no effect. */
+  readonly failures?: readonly string[];
   /** What an object holds before the first operation, unless a history says otherwise. */
   readonly initial: State;
   /** The state afterwards, or null if the operation cannot end as it did in this state. */
