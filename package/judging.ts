@@ -40,8 +40,8 @@ export interface HistoryEvent {
   /** What it returned. */
   readonly value?: Json;
   readonly error?: string | number | null;
-  /** A number in any unit, as text if it exceeds 2^53, or an ISO 8601 date and time. */
-  readonly time?: number | string | null;
+  /** A number in any unit, or an ISO 8601 date and time. Beyond 2^53, use text or a bigint. */
+  readonly time?: number | bigint | string | null;
 }
 
 export interface JudgeOptions {
@@ -100,9 +100,14 @@ const VERDICTS = {
 /** An object is read as a text, so that both are refused in the same words; but it has no lines. */
 function readHistory(history: History | string, more: HistoryOptions): Result<HistoryFile> {
   if (typeof history === 'string') return parseHistory(history, more);
-  const text = JSON.stringify({ format: FORMAT, version: VERSION, ...history });
+  const text = JSON.stringify({ format: FORMAT, version: VERSION, ...history }, quoteBigInt);
   const read = parseHistory(text, more);
   return read.ok ? read : wrong(read.error.replace(/, on line \d+:/, ':'));
+}
+
+/** `process.hrtime.bigint()` gives times that `JSON.stringify` rejects. */
+function quoteBigInt(field: string, value: unknown): unknown {
+  return field === 'time' && typeof value === 'bigint' ? String(value) : value;
 }
 
 function besides({ model, initial }: JudgeOptions): HistoryOptions {

@@ -115,7 +115,7 @@ function Head({ row, drag, ...props }: HeadProps) {
           if (!drag.wasMoved()) setOpen(!open);
         }}
       >
-        <span className={styles['name']}>{name}</span>
+        <LaneName name={name} />
         {pinned && <span className={styles['pinned']} aria-label="pinned" role="img" />}
       </button>
       {about && (
@@ -156,4 +156,14 @@ function useFocusKept() {
     focused.current = dataset['lane'] ?? null;
   });
   return list;
+}
+
+/** Names such as `kube-system/etcd-0` differ at their end, so they are shortened at the start. */
+function LaneName({ name }: { readonly name: string }) {
+  if (!name.includes('/')) return <span className={styles['name']}>{name}</span>;
+  return (
+    <span className={styles['name']} dir="rtl">
+      <bdi>{name}</bdi>
+    </span>
+  );
 }
