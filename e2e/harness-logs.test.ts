@@ -3,7 +3,8 @@ import { expect, type Page } from '@playwright/test';
 import { test } from './visitor.ts';
 
 const LOG = [
-  '{"at":1714644000123456789,"kind":"send","node":"default/client","peer":"default/etcd-0","type":"put","id":1}',
+  '{"at":1714644000123456789,"kind":"send","node":"default/client",' +
+    '"peer":"default/etcd-0","type":"put","id":1}',
   '{"at":"1714644000124306789","kind":"deliver","node":"default/etcd-0","cause":"1","peer":null}',
 ].join('\r\n');
 

@@ -24,7 +24,7 @@ export interface JsonText {
 
 /** The fields of an event log whose numbers need special treatment. */
 export interface LogSyntax {
-  /** Timestamps. A number that is not a safe integer is read as text, which preserves its digits. */
+  /** Timestamps. A number that is not a safe integer is read as text, with all its digits. */
   readonly times: readonly string[];
   /**
    * Fields in which a number differs from its text. An integer that would lose digits is an error

@@ -81,8 +81,8 @@ function warnOfUnknownErrors(model: AnyModel, dropped: readonly HistoryOperation
       meant === null
         ? `If the object’s state caused the failure, write ${known}; otherwise omit “error”.`
         : `Did you mean “${meant}”?`;
-    const effect = `The model ${model.name} has no such error for ${first.name}, so the call was not checked.`;
-    return `${describeFailure(first, times)} ${effect} ${advice}`;
+    const cause = `The model ${model.name} has no such error for ${first.name}`;
+    return `${describeFailure(first, times)} ${cause}, so the call was not checked. ${advice}`;
   });
   const more = suspects.length - warnings.length;
   return more > 0
@@ -107,12 +107,22 @@ function simplify(error: string): string {
 }
 
 /** Errors after which the client cannot know the outcome, as `simplify` spells them. */
-const TIMEOUT =
-  /timed?out|deadline|noresponse|noreply|indeterminate|indefinite|conn(ection)?(was)?(reset|lost|closed)|brokenpipe|epipe/;
+const TIMEOUT = matchAny([
+  'timed?out|deadline|noresponse|noreply|indeterminate|indefinite',
+  'conn(ection)?(was)?(reset|lost|closed)|brokenpipe|epipe',
+]);
 
 /** Errors of the network or the cluster, which say nothing about the object. */
-const UNAVAILABLE =
-  /conn|network|socket|unreachable|unavailable|leader|primary|quorum|partition|overload|throttl|ratelimit|toomany|abort|cancel|crash|shutdown|(node|server|host)(is)?down|readonly|diskfull|nospace|(no|outof)memory|unauthori|denied|notready|notsupported|internal|retry|tryagain/;
+const UNAVAILABLE = matchAny([
+  'conn|network|socket|unreachable|unavailable|partition|(node|server|host)(is)?down',
+  'leader|primary|quorum|readonly|notready|crash|shutdown',
+  'overload|throttl|ratelimit|toomany|diskfull|nospace|(no|outof)memory',
+  'abort|cancel|retry|tryagain|unauthori|denied|notsupported|internal',
+]);
+
+function matchAny(patterns: readonly string[]): RegExp {
+  return new RegExp(patterns.join('|'));
+}
 
 function isInfrastructureError(error: string): boolean {
   const name = simplify(error);
@@ -127,7 +137,8 @@ function warnOfTimeouts(model: AnyModel, dropped: readonly HistoryOperation[]): 
   const [first] = timeouts;
   if (!first) return [];
   return [
-    `${describeFailure(first, timeouts.length)} The type “fail” means that the call had no effect. ` +
+    `${describeFailure(first, timeouts.length)} The type “fail” means ` +
+      'that the call had no effect. ' +
       'A timeout is “info”, because the call may still have taken effect.',
   ];
 }
