@@ -43,12 +43,13 @@ lightcone shrink "<link>" [--claim c] [--seeds n] [--states n] [--json | --test]
 lightcone diff "<link>" "<link>" [--json]
     Whether two links lead to the same run, and if not, the first event in which the runs differ.`,
   judge: `
-lightcone judge [--model m] [--initial json] [--budget n] [--json] files…
-    Whether histories are linearizable, wherever they come from; - is standard input. The format
-    and the models are described in docs/history-format.md. --initial says what objects hold at
-    first, as JSON: {"key": state}. --budget is how many steps a search for an order may take, with
-    a share for each key (20000000). Whatever it is, half a gigabyte of memory is the most that is
-    used: what cannot be decided with that is unknown.`,
+lightcone judge [--model m] [--initial json] [--budget n] [--strict] [--json] files…
+    Checks whether histories are linearizable. A history is JSON or JSON Lines; - is standard input,
+    and *.json works in every shell. docs/history-format.md describes the format and the models.
+    It warns about a misspelt or unknown error name, and about a history in which nothing was
+    checked; with --strict a warning fails. --initial gives the objects' first states, as JSON:
+    {"key": state}. --budget limits the steps of the search, shared among the keys (20000000). The
+    search uses at most half a gigabyte of memory; a history that needs more is unknown.`,
   grade: `
 lightcone grade [--pack file] [--json | --csv] files…
     Grades what students handed in. Prints a table of the class, and the three commonest wrong
@@ -91,8 +92,8 @@ or the run was cut off or did not have what the link's interventions name.`,
   shrink: `0, it was shrunk; 1, the run violates nothing; 2, bad input, or a run that cannot be
 shrunk.`,
   diff: '0, it is the same run; 1, it is another; 2, bad input.',
-  judge: `0, all are linearizable; 1, one of them is not; 2, bad input, or nothing worse is
-known than that some could not be decided.`,
+  judge: `0, all are linearizable; 1, one of them is not; 2, bad input, a history that
+could not be decided, or a warning with --strict.`,
   grade: `0, all that was handed in is in the table; 1, some of it could not be read, and is named;
 2, bad input, or none of it could be read.`,
   explore: `0, no claim is violated as far as was asked; 1, one is (an observation does not
@@ -119,8 +120,8 @@ ${Object.values(ABOUT)
 Exit status: 0, all is as it should be; 1, a check, a replay, a diff or a judge found otherwise,
 (explore) a claim is violated, (shrink) the run violates nothing, or (grade) some of the files could
 not be read; 2, bad input, (run, replay) a run that was cut off or did not have what its
-interventions name, (explore) memory ran out or nothing was exercised, or (judge) histories of which
-nothing worse is known than that some could not be decided. merge exits as its command would have.
+interventions name, (explore) memory ran out or nothing was exercised, or (judge) a history that
+could not be decided, or a warning with --strict. merge exits as its command would have.
 Any command exits with 70 if Lightcone is not built, has an internal error, or cannot write its
 output.`;
 
