@@ -1,7 +1,8 @@
 /** `lightcone diff <link> <link>`: whether two links lead to the same run, and where not. */
 import { assert } from '../sim-core/base/assert.ts';
 import { ok, wrong, type Result } from '../sim-core/base/result.ts';
-import { parseLink, writeLink } from '../sim-core/run/link.ts';
+import { explainCorrection } from '../sim-core/run/explain-correction.ts';
+import { writeLink } from '../sim-core/run/link.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
 import { compareReplay } from '../sim-core/run/replay.ts';
 import { runBuilt, type RunResult } from '../sim-core/run/run.ts';
@@ -16,6 +17,7 @@ import { openTrace, type Trace } from '../sim-core/trace/trace.ts';
 import type { TraceEvent } from '../sim-core/trace/event.ts';
 import { json, refusal, type Answer } from './answer.ts';
 import { readArguments } from './arguments.ts';
+import { linkAmong } from './replay.ts';
 import { complaintsOf } from './report.ts';
 
 export function diffLinks(args: readonly string[], scenarios: readonly Scenario[]): Answer {
@@ -41,15 +43,23 @@ interface Followed {
 }
 
 function follow(text: string, scenarios: readonly Scenario[]): Result<Followed> {
-  const link = parseLink(text);
-  if (!link.ok) return link;
-  const prepared = prepareRun(scenarios, link.value.spec);
+  const named = linkAmong([text]);
+  if (!named.ok) return named;
+  const { link, where } = named.value;
+  const prepared = prepareRun(scenarios, link.spec);
   if (!prepared.ok) return wrong(prepared.error);
   const result = runBuilt(prepared.value.built, prepared.value.spec, { record: true });
   assert(result.trace !== null, 'a run that is to be compared was recorded');
-  const replay = compareReplay(link.value, result.fingerprint);
+  const replay = compareReplay(link, result.fingerprint, where);
+  const correction = replay.same ? null : explainCorrection(link, prepared.value);
   const changed = replay.same === false ? [replay.sentence] : [];
-  const complaints = [...changed, ...complaintsOf(result)];
+  const complaints = [
+    ...(link.notices ?? []),
+    ...prepared.value.skipped.map(({ sentence }) => sentence),
+    ...changed,
+    ...(correction ? [correction.sentence] : []),
+    ...complaintsOf(result),
+  ];
   return ok({ result, trace: openTrace(result.trace), complaints });
 }
 

@@ -7,7 +7,7 @@ import type { RunSpec } from '../../sim-core/run/spec.ts';
 import { player, START, type PlayerChange } from './player.ts';
 import { askRun, type PendingAnswer } from './client.ts';
 import { asInCourse } from './course.ts';
-import { failToRun, current, meetProblem } from './current.ts';
+import { addNotices, failToRun, current, meetProblem } from './current.ts';
 import { NO_HISTORY, type EditHistory } from './history.ts';
 import type { ShownRun } from '../worker/messages.ts';
 import { openRun, type OpenRun, hasRecipe } from '../run/open-run.ts';
@@ -63,6 +63,8 @@ export async function bringOther(): Promise<void> {
   try {
     const answer = await question.answer;
     asked = null;
+    const skipped = answer.ok ? answer.value.skipped : [];
+    current.setState(addNotices(skipped?.map((notice) => `In the compared run: ${notice}`)));
     if (answer.ok) current.setState({ against: openRun(asInCourse(answer.value)) });
     else current.setState({ ...meetProblem({ sentence: answer.error, ways: [] })(), beside: null });
   } catch (error) {

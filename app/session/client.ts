@@ -6,6 +6,8 @@ import type { Chances } from '../../sim-core/explore/chance.ts';
 import type { Races } from '../../sim-core/explore/races.ts';
 import type { CheckRow } from '../../sim-core/run/check-row.ts';
 import type { NodeChart, StepTaken } from '../../sim-core/run/charts.ts';
+import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
+import type { ParsedLink } from '../../sim-core/run/link.ts';
 import type { Footings } from '../../sim-core/run/footings.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 import { NotFetched, failureOf } from '../page/loads.ts';
@@ -25,6 +27,11 @@ export type Progress = (done: number, of: number) => void;
 /** @param asks the lesson's question is wanted too */
 export function askRun(spec: RunSpec, asks = false): PendingAnswer<ShownRun> {
   return ask<ShownRun>((id) => ({ ask: 'run', id, spec, asks }));
+}
+
+/** Asks which corrections changed the run of a link. The answer is null if none did. */
+export function askCorrection(link: ParsedLink): PendingAnswer<CorrectionReport | null> {
+  return ask<CorrectionReport | null>((id) => ({ ask: 'correction', id, ...link }));
 }
 
 /** Reads a file off the page: a large one takes a second or two. */
@@ -104,6 +111,8 @@ type Answer =
   | Recording
   | Grade
   | Footings
+  | CorrectionReport
+  | null
   | Races
   | Chances
   | readonly CheckRow[]
@@ -217,6 +226,9 @@ function hear(said: Tell): void {
       break;
     case 'steps':
       who.settle(ok(said.steps));
+      break;
+    case 'correction':
+      who.settle(ok(said.correction));
       break;
     case 'wrong':
       who.settle(wrong(said.error));

@@ -1,5 +1,6 @@
 /** What the visitor has before them: the gallery or a run, and what is said about it. */
 import { createStore } from 'zustand/vanilla';
+import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
 import type { Replay } from '../../sim-core/run/replay.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 import { breakDown } from '../failures/broken.ts';
@@ -26,6 +27,11 @@ export interface Wish {
   readonly history: EditHistory;
 }
 
+/** A link's run compared with the one that its maker saw, and the corrections that explain it. */
+interface LinkReplay extends Replay {
+  readonly correction?: CorrectionReport;
+}
+
 export interface Current {
   readonly place: PageName;
   /** What the address asks of the place, where that is neither the gallery nor a run. */
@@ -35,7 +41,7 @@ export interface Current {
   readonly pending: Wish | null;
   readonly problem: PageProblem | null;
   /** What became of the fingerprint in the link; null once the viewer has gone elsewhere. */
-  readonly replay: Replay | null;
+  readonly replay: LinkReplay | null;
   /** Sentences about what the link asked for and this run does not have. */
   readonly notices: readonly string[];
   readonly history: EditHistory;
@@ -105,6 +111,12 @@ export function dismissProblem(): Partial<Current> {
 
 export function dismissGhost(): Partial<Current> {
   return { ghost: null };
+}
+
+export function addNotices(added: readonly string[] = []) {
+  return (now: Current): Partial<Current> => {
+    return added.length === 0 ? now : { notices: [...new Set([...added, ...now.notices])] };
+  };
 }
 
 export function dismissNotices(): Partial<Current> {

@@ -7,23 +7,24 @@ import { wrong, type Result } from '../../sim-core/base/result.ts';
 import type { LessonCard } from '../../sim-core/run/lesson.ts';
 import { asksFirst, parseLink, type Link } from '../../sim-core/run/link.ts';
 import { nearest } from '../../sim-core/base/nearest.ts';
-import { compareReplay } from '../../sim-core/run/replay.ts';
+import { compareReplay, type Replay } from '../../sim-core/run/replay.ts';
 import { findLesson, resolveLink, resolveSpec } from '../../sim-core/run/resolve.ts';
 import type { ComparedRun } from '../../sim-core/run/schema.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 import { followGallery, isGallery } from './wanted.ts';
 import { exploredIn, pageIn } from './page-names.ts';
 import { wantsNoMotion } from '../page/motion.ts';
-import { dismissBroken } from '../failures/broken.ts';
+import { breakDown, dismissBroken } from '../failures/broken.ts';
 import { pause, player, type Player } from './player.ts';
 import { fixTheme, theme } from '../controls/theme.ts';
 import { arriveAfterIntervention, arriveByLink, arriveElsewhere, startOver } from './arrive.ts';
 import { arriveAsking, askFirstAgain, wantsAllShown } from './asking.ts';
 import { present } from './presenting.ts';
 import { besideNext, bringOther, type Beside } from './beside.ts';
-import { askRun, type PendingAnswer } from './client.ts';
+import { askCorrection, askRun, type PendingAnswer } from './client.ts';
 import { asInCourse } from './course.ts';
 import {
+  addNotices,
   beginRun,
   failToRun,
   current,
@@ -85,7 +86,29 @@ async function followLink(hash: string, place: RunPlace): Promise<void> {
   const wish = { spec: link.spec, history: NO_HISTORY };
   if (link.view.ask) askFirstAgain();
   const asks = place === 'lab' && parsed.ok && asksFirst(parsed.value) && !wantsAllShown();
-  await request(wish, (shown) => settleLink(shown, link, place), { hash, asks });
+  // Only a link that names its seed or its fingerprint can be from an earlier release.
+  const mayBeOld = parsed.ok && (parsed.value.spec.seed ?? link.fingerprint) !== undefined;
+  const before = current.getState().run?.fingerprint;
+  const arrive = (shown: ShownRun) => {
+    settleLink(shown, link, place);
+    // A link with the fingerprint of the run on the screen was edited in the address bar.
+    const isCurrent = [before, shown.fingerprint].includes(link.fingerprint ?? '');
+    if (mayBeOld && !isCurrent) explainLink(link, compareReplay(link, shown.fingerprint));
+  };
+  await request(wish, arrive, { hash, asks });
+}
+
+/** Adds the corrections that changed a link's run to its notice, once the worker has them. */
+function explainLink(link: Link, replay: Replay): void {
+  const { run, replay: shown } = current.getState();
+  const question = askCorrection(link);
+  explaining = question;
+  question.answer.then((answer) => {
+    const now = current.getState();
+    // The user may have dismissed the notice or turned to another run meanwhile.
+    if (!answer.ok || !answer.value || now.run !== run || now.replay !== shown) return;
+    current.setState({ replay: { ...replay, correction: answer.value } });
+  }, breakDown);
 }
 
 /**
@@ -189,6 +212,7 @@ export function onMoved(callback: () => void): void {
 
 let moved: () => void = () => undefined;
 let asked: PendingAnswer<ShownRun> | null = null;
+let explaining: PendingAnswer<unknown> | null = null;
 
 interface NewestWish extends Wish {
   /** The run on the screen. */
@@ -249,14 +273,20 @@ async function request(
 
 function receive(answer: Result<ShownRun>, arrive: (run: ShownRun) => void, hash: string): void {
   asked = null;
-  if (answer.ok) arrive(asInCourse(answer.value));
-  else current.setState(meetProblem(problemOf(answer.error, hash)));
+  if (!answer.ok) {
+    current.setState(meetProblem(problemOf(answer.error, hash)));
+    return;
+  }
+  arrive(asInCourse(answer.value));
+  current.setState(addNotices(answer.value.skipped));
 }
 
 /** Whatever was asked for is given up. */
 export function stopAsking(): void {
   asked?.stop();
   asked = null;
+  explaining?.stop();
+  explaining = null;
 }
 
 function settleLink(shown: ShownRun, link: Link, place: RunPlace): void {

@@ -4,8 +4,10 @@ import type { TraceData } from '../../sim-core/trace/columns.ts';
 import type { Measured } from '../../sim-core/checkers/measure.ts';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import type { NodeChart, StepTaken } from '../../sim-core/run/charts.ts';
+import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
 import type { Footings } from '../../sim-core/run/footings.ts';
 import type { Lesson } from '../../sim-core/run/lesson.ts';
+import type { ParsedLink } from '../../sim-core/run/link.ts';
 import type { PosedQuestion } from '../../sim-core/run/question.ts';
 import type { SeedOutcome } from '../../sim-core/explore/often.ts';
 import type { Chances } from '../../sim-core/explore/chance.ts';
@@ -56,6 +58,8 @@ export type Ask =
       readonly spec: RunSpec;
       readonly events: readonly number[];
     }
+  /** The corrections that changed the run of this link, and a seed that shows the bug. */
+  | ({ readonly ask: 'correction'; readonly id: number } & ParsedLink)
   /** The recording in a file. */
   | { readonly ask: 'recording'; readonly id: number; readonly file: Blob }
   /** Whether this solves its challenge. */
@@ -93,6 +97,11 @@ export type Tell =
   | { readonly tell: 'charts'; readonly id: number; readonly charts: readonly NodeChart[] }
   | { readonly tell: 'footings'; readonly id: number; readonly footings: Footings }
   | { readonly tell: 'steps'; readonly id: number; readonly steps: readonly StepTaken[] }
+  | {
+      readonly tell: 'correction';
+      readonly id: number;
+      readonly correction: CorrectionReport | null;
+    }
   | { readonly tell: 'grade'; readonly id: number; readonly grade: Grade }
   | {
       readonly tell: 'search';
@@ -124,6 +133,8 @@ export interface ShownRun {
   readonly solved: boolean;
   /** Sentences about interventions that found nothing. */
   readonly notApplied: readonly string[];
+  /** Notices about edits of a released link that were skipped. Omitted if there are none. */
+  readonly skipped?: readonly string[];
   /** What to ask before the end is shown; null where it was not wanted, or there is no moment. */
   readonly question: PosedQuestion | null;
 }

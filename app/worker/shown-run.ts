@@ -33,7 +33,7 @@ export function showRun(
   const question = asks ? questionIn(scenarios, parsed.value) : undefined;
   const prepared = prepareRun(scenarios, askedSpec(question, parsed.value));
   if (!prepared.ok) return prepared;
-  const { scenario, spec, built } = prepared.value;
+  const { scenario, spec, built, skipped } = prepared.value;
   const story = storyOf(scenario, spec.variant);
   const watch = watchStory(story);
   const goal = stepsOf(spec) ? null : watchGoal(scenario.lesson, spec);
@@ -73,6 +73,7 @@ export function showRun(
     solved:
       goal?.isReached(result.verdicts) === true && needsIntervention(scenario.lesson, built, spec),
     notApplied: result.notApplied.map(notAppliedWords),
+    ...(skipped.length > 0 && { skipped: skipped.map(({ sentence }) => sentence) }),
     question: question && played ? poseQuestion(question, played) : null,
   });
 }

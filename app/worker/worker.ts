@@ -12,6 +12,7 @@ import { buffersOf } from '../../sim-core/trace/columns.ts';
 import { checkInPieces } from './checking.ts';
 import type { Ask, Tell } from './messages.ts';
 import { tellCharts, tellSteps } from './charts.ts';
+import { explainLink } from './correcting.ts';
 import { exploreInPieces, tellEndings } from './exploring.ts';
 import { scenariosFor, tellGrade } from './grading.ts';
 import { prepare, takePrepared } from './prepared.ts';
@@ -117,6 +118,8 @@ function workOf(asked: Question, scenarios: readonly Scenario[]): Work {
       return footingsWork(asked, scenarios);
     case 'steps':
       return inOnePiece(() => tellSteps(scenarios, asked));
+    case 'correction':
+      return explainLink(scenarios, asked);
     default:
       return unreachable(asked);
   }

@@ -38,7 +38,7 @@ export function checkScript(
     if (problem !== null) return wrong(`The fault “${describeScripted(one)}” names ${problem}`);
   }
   const clash = clashIn(script);
-  return clash === null ? ok(script) : wrong(clash);
+  return clash === null ? ok(script) : wrong(clash.sentence);
 }
 
 /**
@@ -50,13 +50,34 @@ export function checkInterventions(
   cast: RunNodes,
   script: readonly ScriptedFault[] = [],
 ): Result<readonly Intervention[]> {
+  const misfit = findMisfit(interventions, cast, script);
+  return misfit === null ? ok(interventions) : wrong(misfit.sentence);
+}
+
+export interface Misfit {
+  /** Null if the script contradicts itself. */
+  readonly intervention: Intervention | null;
+  readonly sentence: string;
+}
+
+/** Finds the first intervention that names something unknown, or contradicts another fault. */
+export function findMisfit(
+  interventions: readonly Intervention[],
+  cast: RunNodes,
+  script: readonly ScriptedFault[],
+): Misfit | null {
   for (const one of interventions) {
     const problem = problemWith(one, cast);
     if (problem === null) continue;
-    return wrong(`The intervention “${describeIntervention(one)}” names ${problem}`);
+    const sentence = `The intervention “${describeIntervention(one)}” names ${problem}`;
+    return { intervention: one, sentence };
   }
   const clash = clashIn([...script, ...interventions.filter(isScripted)], interventions);
-  return clash === null ? ok(interventions) : wrong(clash);
+  if (clash === null) return null;
+  const [intervention = null] = clash.faults.flatMap((fault) => {
+    return interventions.filter((one) => one.do === 'fault' && one.fault === fault);
+  });
+  return { intervention, sentence: clash.sentence };
 }
 
 type ScriptedHand = Extract<Intervention, { readonly do: 'fault' | 'when' | 'crashAfter' }>;
@@ -192,19 +213,27 @@ interface Life {
   readonly since: Stroke | null;
 }
 
-/** The first fault by the clock that cannot strike, as a sentence. */
+interface Clash {
+  readonly sentence: string;
+  /** The fault that cannot happen, then the earlier one that prevents it. */
+  readonly faults: readonly Fault[];
+}
+
+/** Finds the first timed fault that cannot happen. */
 function clashIn(
   script: readonly ScriptedFault[],
   interventions: readonly Intervention[] = [],
-): string | null {
+): Clash | null {
   const unforeseen = unforeseenIn(script, interventions);
   const lives = new Map<NodeId, Life>();
   for (const stroke of strokesOf(script)) {
     const { node } = stroke.fault;
     if (unforeseen === 'all' || unforeseen.has(node)) continue;
     const life = lives.get(node) ?? { is: 'running', since: null };
-    const clash = clashOf(stroke, life);
-    if (clash !== null) return clash;
+    const sentence = clashOf(stroke, life);
+    if (sentence !== null) {
+      return { sentence, faults: [stroke.fault, ...(life.since ? [life.since.fault] : [])] };
+    }
     lives.set(node, { is: AFTER[stroke.fault.type], since: stroke });
   }
   return null;

@@ -6,12 +6,15 @@ import { builtOf } from './run.ts';
 import type { Built, Scenario } from './scenario.ts';
 import type { LooseSpec } from './schema.ts';
 import type { RunSpec } from './spec.ts';
+import { findStaleEdits, type SkippedEdit } from './stale-edits.ts';
 import { stepsOf } from './steps.ts';
 
 export interface Prepared {
   readonly scenario: Scenario;
   readonly spec: RunSpec;
   readonly built: Built;
+  /** Edits of a released link that no longer apply. `spec` does not contain them. */
+  readonly skipped: readonly SkippedEdit[];
 }
 
 export function prepareRun(scenarios: readonly Scenario[], asked: LooseSpec): Result<Prepared> {
@@ -27,9 +30,18 @@ export function prepareRun(scenarios: readonly Scenario[], asked: LooseSpec): Re
   const built = builtOf(scenario.value, spec.value);
   const script = checkScript(built.script, built.nodes);
   if (!script.ok) return script;
-  const interventions = checkInterventions(spec.value.interventions, built.nodes, built.script);
+  const skipped = findStaleEdits(spec.value, built);
+  const remaining = spec.value.interventions.filter((one) => {
+    return !skipped.some(({ intervention }) => intervention === one);
+  });
+  const interventions = checkInterventions(remaining, built.nodes, built.script);
   if (!interventions.ok) return interventions;
-  return ok({ scenario: scenario.value, spec: spec.value, built });
+  return ok({
+    scenario: scenario.value,
+    spec: { ...spec.value, interventions: remaining },
+    built,
+    skipped,
+  });
 }
 
 export function findScenario(id: string, scenarios: readonly Scenario[]): Result<Scenario> {

@@ -2,6 +2,7 @@
  * A run spec checked against the lessons there are: what it leaves out is filled in, what no lesson
  * has is refused with a sentence that says what would be right.
  */
+import { asWhole } from '../base/fields.ts';
 import { nearest } from '../base/nearest.ts';
 import { allOf } from '../base/numbers-in-words.ts';
 import { ok, wrong, type Result } from '../base/result.ts';
@@ -65,9 +66,11 @@ export function listed(names: readonly string[]): string {
 
 function resolveParameters(parameters: Settings, lesson: LessonCard): Result<Settings> {
   const unusual: Record<string, number | string> = {};
-  for (const [name, value] of Object.entries(parameters)) {
+  for (const [name, given] of Object.entries(parameters)) {
     const parameter = lesson.parameters.find((known) => known.name === name);
     if (!parameter) return wrong(unknownParameter(name, lesson));
+    // Only the lesson knows whether "80" in a file is a number or a text.
+    const value = parameter.unit === 'text' ? given : asWhole(given);
     const trouble = troubleBetween(parameter, value);
     if (trouble !== null) return wrong(`“${name}” (${parameter.title}) ${trouble}.`);
     if (value !== parameter.usual) unusual[name] = value;

@@ -11,10 +11,10 @@ import {
   type Fields,
 } from '../base/fields.ts';
 import { readJson } from '../base/json-text.ts';
-import type { Json } from '../base/json.ts';
 import { ok, wrong, type Result } from '../base/result.ts';
+import { repairFor } from './lenient.ts';
 import { isReserved, LONGEST_LINK, writeLink, type Link, type ParsedLink } from './link.ts';
-import { parseSpec, parseView, quoted } from './schema.ts';
+import { parseSpec, parseView, quoted, specSchema, viewSchema } from './schema.ts';
 import {
   LARGEST_RUN_FILE,
   LONGEST_TITLE,
@@ -37,15 +37,15 @@ export function readRunFile(text: string): Result<RunFile> {
   if (!read.ok) return wrong(`This file cannot be read as a run. ${read.error}`);
   const { value } = read.value;
   if (!isObject(value)) return wrong('This file is not a run: there is no JSON object in it.');
-  const file = inOurWords(value);
+  const file = normalise(value);
   const notices: string[] = [];
   const trouble = troubleWith(file, notices);
   if (trouble !== null) return wrong(trouble);
-  const spec = parseSpec(withNumbers(file['spec'], ['seed']));
+  const spec = parseSpec(repairFor(specSchema, file['spec']));
   if (!spec.ok) return spec;
   const taken = Object.keys(spec.value.parameters).find(isReserved);
   if (taken !== undefined) return wrong(`No parameter of a run can be called ${quoted(taken)}.`);
-  const view = parseView(withNumbers(file['view'] ?? {}, PLACES));
+  const view = parseView(repairFor(viewSchema, file['view'] ?? {}));
   if (!view.ok) return view;
   const link = { spec: spec.value, view: view.value, ...stampIn(file) };
   if (writeLink(link).length > LONGEST_LINK) {
@@ -54,24 +54,17 @@ export function readRunFile(text: string): Result<RunFile> {
   return ok(notices.length > 0 ? { ...link, notices } : link);
 }
 
-/** Fields of a view that are whole numbers. */
-const PLACES = ['at', 'time', 'selected', 'from', 'until', 'order'];
-
-/** "1" is 1, and the words of the format are what they are in capitals and with blanks. */
-function inOurWords(file: Fields): Fields {
-  const { format, fingerprint } = file;
+/** Reads "1" as 1 and null as omitted, and ignores case and spaces in format and fingerprint. */
+function normalise(given: Fields): Fields {
+  const file = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== null));
+  const { format, version, engine, fingerprint } = file;
   return {
-    ...(withNumbers(file, ['version', 'engine']) as Fields), // An object stays one.
+    ...file,
     ...(format === undefined ? {} : { format: asWord(format, [RUN_FORMAT]) }),
+    ...(version === undefined ? {} : { version: asWhole(version) }),
+    ...(engine === undefined ? {} : { engine: asWhole(engine) }),
     ...(typeof fingerprint === 'string' ? { fingerprint: fingerprint.trim().toLowerCase() } : {}),
   };
-}
-
-function withNumbers(value: Json | undefined, fields: readonly string[]): Json | undefined {
-  if (!isObject(value)) return value;
-  const numbers = fields.filter((field) => Object.hasOwn(value, field));
-  const read = numbers.map((field) => [field, asWhole(value[field] ?? null)] as const);
-  return { ...value, ...Object.fromEntries(read) };
 }
 
 export function tooLarge(bytes: number): string {
@@ -120,7 +113,7 @@ function isFormat(engine: number): boolean {
 
 function stampIn({ fingerprint, engine }: Fields): Pick<Link, 'fingerprint' | 'format'> {
   return {
-    ...(typeof fingerprint === 'string' ? { fingerprint } : {}),
+    ...(fingerprint === undefined ? {} : { fingerprint: String(fingerprint) }),
     ...(typeof engine === 'number' ? { format: engine } : {}),
   };
 }

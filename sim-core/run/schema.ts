@@ -104,7 +104,7 @@ const parameters = z
     }),
   );
 
-const spec = z.strictObject(
+export const specSchema = z.strictObject(
   {
     scenario: text('The scenario', SCENARIO, 'named like store/put-versus-update'),
     variant: z.exactOptional(word('The variant')),
@@ -140,7 +140,7 @@ const against = z.strictObject(
   },
 );
 
-const view = z.strictObject(
+export const viewSchema = z.strictObject(
   {
     at: z.exactOptional(counting('The event “at”')),
     time: z.exactOptional(micros('The time “time”')),
@@ -173,11 +173,11 @@ const view = z.strictObject(
 
 /** A run spec from outside: a link, a flag, a script on the page. */
 export function parseSpec(input: unknown): Result<LooseSpec> {
-  return parsed(spec, input);
+  return parsed(specSchema, input);
 }
 
 export function parseView(input: unknown): Result<LinkView> {
-  return parsed(view, input);
+  return parsed(viewSchema, input);
 }
 
 export function parseInterventions(input: unknown): Result<readonly Intervention[]> {

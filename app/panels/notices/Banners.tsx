@@ -17,7 +17,6 @@ import { hasRecipe } from '../../run/open-run.ts';
 export function Banners() {
   const problem = useStore(current, (state) => state.problem);
   const notices = useStore(current, (state) => state.notices);
-  const replay = useStore(current, (state) => state.replay);
   const embed = useStore(current, (state) => state.embed);
   const kept = useStore(current, (state) => state.run !== null && state.place === 'lab');
   return (
@@ -32,20 +31,38 @@ export function Banners() {
           <Dismiss onClick={() => current.setState(dismissProblem)} />
         </div>
       )}
-      {replay?.same === false && (
-        <div role="alert" className={styles['notice']}>
-          <p>
-            <Said text={replay.sentence} />
-          </p>
-          <Dismiss onClick={() => current.setState({ replay: null })} />
-        </div>
-      )}
+      <ChangedRun />
       {notices.length > 0 && (
         <div role="status" className={styles['notice']}>
           <Notices notices={notices} />
           <Dismiss onClick={() => current.setState(dismissNotices)} />
         </div>
       )}
+    </div>
+  );
+}
+
+/** The link's run is not the one that its maker saw: the reason, and a run that shows the bug. */
+function ChangedRun() {
+  const replay = useStore(current, (state) => state.replay);
+  const isOfRun = useStore(current, ({ place }) => place === 'lab' || place === 'explore');
+  if (!isOfRun || !replay || (replay.same !== false && !replay.correction)) return null;
+  const { sentence, correction } = replay;
+  const sentences = [
+    ...(replay.same === false ? [sentence] : []),
+    ...(correction ? [correction.sentence] : []),
+  ];
+  return (
+    <div role="alert" className={styles['notice']}>
+      <p>
+        {said(sentences)} {correction && <strong>{said([correction.advice])}</strong>}
+      </p>
+      {correction?.offer && (
+        <a className={controls['button']} href={correction.offer.link}>
+          {`Open seed ${correction.offer.seed}`}
+        </a>
+      )}
+      <Dismiss onClick={() => current.setState({ replay: null })} />
     </div>
   );
 }

@@ -1,0 +1,51 @@
+/** Standard input as a short text, for the commands that take a link or a run file. */
+import { readSync } from 'node:fs';
+import { encodingOf, NO_TEXT } from '../sim-core/base/encoding.ts';
+import { ok, wrong, type Result } from '../sim-core/base/result.ts';
+import { LARGEST_RUN_FILE } from '../sim-core/run/run-file.ts';
+
+/** A character takes at most three bytes, and so does a byte order mark. */
+const MOST_BYTES = 3 * LARGEST_RUN_FILE + 3;
+const RETRY_MS = 10;
+
+let cached: Result<string> | null = null;
+
+/** A command may run twice (see `among` in main.ts), but a pipe can be read only once. */
+export function readStandardInput(): Result<string> {
+  cached ??= read();
+  return cached;
+}
+
+function read(): Result<string> {
+  const buffer = Buffer.alloc(MOST_BYTES + 1);
+  let length = 0;
+  for (;;) {
+    const count = readPiece(buffer, length);
+    if (!count.ok) return count;
+    if (count.value === 0) break;
+    length += count.value;
+    if (length > MOST_BYTES) return wrong(`It has more than ${LARGEST_RUN_FILE} characters.`);
+  }
+  const bytes = buffer.subarray(0, length);
+  try {
+    return ok(new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes));
+  } catch {
+    return wrong(NO_TEXT);
+  }
+}
+
+/** Returns the number of bytes read, and 0 at the end. */
+function readPiece(buffer: Buffer, offset: number): Result<number> {
+  for (;;) {
+    try {
+      return ok(readSync(0, buffer, offset, buffer.length - offset, null));
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      // Windows reports the end of a pipe as an error.
+      if (code === 'EOF') return ok(0);
+      if (code !== 'EAGAIN') return wrong(`It cannot be read (${code}).`);
+      // A non-blocking pipe has no data yet.
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, RETRY_MS);
+    }
+  }
+}

@@ -1,0 +1,250 @@
+/**
+ * Every correction that changed a released run, as data. A new correction is one entry here and one
+ * row in docs/compatibility.md.
+ */
+import { ms } from '../base/time.ts';
+import type { Pattern } from '../kernel/pattern.ts';
+import { at, when, type ScriptedFault } from '../kernel/script.ts';
+import { crash, restart } from '../network/faults.ts';
+import type { RunSpec } from './spec.ts';
+
+/** A correction applies to a run that meets all of its conditions. */
+export interface Correction {
+  /** The last release with the old runs. */
+  readonly after: string;
+  readonly lessons: readonly string[];
+  /** Omitted: every variant. */
+  readonly variants?: readonly string[];
+  /** Only runs in which the link sets this parameter above this value. */
+  readonly above?: readonly [parameter: string, value: number];
+  /** Only runs that now contain one of these events. */
+  readonly events?: readonly Pattern[];
+  /** What was corrected. */
+  readonly sentence: string;
+  /** Parts that no longer exist. An old link may name them in an edit. */
+  readonly removedParts?: readonly RemovedPart[];
+  /** The lesson's own faults before the correction. An old link's edits were checked against them. */
+  readonly formerScript?: (spec: RunSpec, script: Script) => Script;
+}
+
+type Script = readonly ScriptedFault[];
+
+interface RemovedPart {
+  readonly node: string;
+  readonly name: string;
+  readonly timers: Readonly<Record<string, true>>;
+}
+
+/** What tells a link of a release from a later one, apart from its fingerprint. */
+interface Release {
+  /** Variants and parameters that corrected lessons gained later. */
+  readonly lacks: Readonly<Record<string, readonly string[]>>;
+  /** The release had no runs by steps. */
+  readonly lacksSteps?: true;
+  /** Default seeds that have changed since. */
+  readonly seeds: Readonly<Record<string, number>>;
+}
+
+export const RELEASES: Readonly<Record<string, Release>> = {
+  '45537a2': {
+    lacks: {
+      'store/lost-reply': ['breaks'],
+      'store/reply-means-done': ['evicted', 'transient'],
+      'kvs/out-of-band-trigger': ['request'],
+      'raft/duplicate-command': ['lost'],
+    },
+    lacksSteps: true,
+    seeds: {
+      'store/reply-means-done': 9,
+      'kvs/replacement-updates': 9,
+      'kvs/commit-merge': 3,
+      'raft/figure-8': 181,
+    },
+  },
+};
+
+/** The store lessons of release 45537a2. */
+const STORE = `put-versus-update shared-value client-order counter last-seat take-all aba
+  two-entries unless-otherwise-noted streaming one-writer update-delay lost-reply reply-means-done
+  put-as-lock ring-lookup migration-hole one-copy replica-read split-ring`
+  .split(/\s+/)
+  .map((name) => `store/${name}`);
+
+/** The Flux lessons of release 45537a2. */
+const KVS = `watch-chaining replacement-updates centralised-triggers notify-and-persist
+  global-notification stale-follower out-of-band-trigger out-of-order-lookups unheard-write
+  request-response commit-merge lost-setroot broker-dies slow-handler blocked-reactor two-caches`
+  .split(/\s+/)
+  .map((name) => `kvs/${name}`);
+
+const SERVES_DURING_SYNC =
+  'A store node now serves other calls while it waits for its disk; only calls for the entries ' +
+  'being written wait.';
+
+export const CORRECTIONS: readonly Correction[] = [
+  {
+    after: '45537a2',
+    lessons: ['raft/figure-8'],
+    sentence:
+      'The client now tries each server once and then sends a new command, so an overwritten ' +
+      'entry differs from the entry that replaces it. The run lasts 5 s instead of 4 s.',
+  },
+  {
+    after: '45537a2',
+    lessons: ['raft/forgotten-vote'],
+    sentence: 'A server now always crashes after it grants a vote, instead of 3 times in 10.',
+  },
+  {
+    after: '45537a2',
+    lessons: ['raft/duplicate-command'],
+    above: ['patience', 100],
+    sentence: 'With a long client timeout the run now lasts longer, so that a command can commit.',
+  },
+  {
+    after: '45537a2',
+    lessons: ['store/reply-means-done'],
+    sentence: SERVES_DURING_SYNC,
+  },
+  {
+    after: '45537a2',
+    lessons: STORE.filter((lesson) => lesson !== 'store/reply-means-done'),
+    events: [{ kind: 'slowSync' }],
+    sentence: SERVES_DURING_SYNC,
+  },
+  {
+    after: '45537a2',
+    lessons: ['store/reply-means-done'],
+    variants: ['no-memory'],
+    sentence:
+      'A full memory now evicts entries instead of rejecting a write, so this variant now has ' +
+      'an entry that is too large by itself.',
+  },
+  {
+    after: '45537a2',
+    lessons: ['store/unless-otherwise-noted'],
+    variants: ['remove-all'],
+    sentence: 'remove_all now replies only after every reachable node has removed its entries.',
+  },
+  {
+    after: '45537a2',
+    lessons: ['store/two-entries'],
+    events: [{ kind: 'end', why: 'info' }],
+    sentence:
+      'A call that gets no reply is now repeated. Before, the writer moved on and the reader ' +
+      'took the entry to be empty.',
+  },
+  {
+    after: '45537a2',
+    lessons: ['store/one-writer'],
+    variants: ['everybody'],
+    above: ['think', 20],
+    sentence: 'With a long think time the till now waits until both lists are written.',
+  },
+  {
+    after: '45537a2',
+    lessons: ['store/put-as-lock'],
+    variants: ['expiry-and-remove', 'expiry-and-remove-if'],
+    above: ['expiry', 120],
+    sentence: 'With a long expiry a waiting client now retries until the lock has expired.',
+  },
+  {
+    after: '45537a2',
+    lessons: ['store/replica-read'],
+    above: ['pause', 60],
+    sentence: 'With a long pause the run now lasts until the last read gets its reply.',
+  },
+  {
+    after: '45537a2',
+    lessons: ['store/split-ring'],
+    above: ['wall', 400],
+    sentence: 'With a long partition the clients’ timeout and the run now last longer too.',
+  },
+  {
+    after: '45537a2',
+    lessons: ['store/one-writer', 'store/lost-reply'],
+    events: [{ kind: 'timerSet', type: 'rest' }],
+    sentence: 'A client now backs off after 20 attempts without a reply.',
+  },
+  {
+    after: '45537a2',
+    lessons: [...STORE, ...KVS],
+    events: [{ kind: 'bound', why: 'repeats' }],
+    sentence: 'A run that would repeat itself forever now ends early.',
+  },
+  {
+    after: '45537a2',
+    lessons: KVS,
+    events: [
+      { kind: 'timerSet', type: 'hello' },
+      { kind: 'call', type: 'comms_error' },
+    ],
+    sentence:
+      'As in Flux, a broker that loses its parent now restarts with all brokers below it and ' +
+      'rejoins before it serves requests, and its clients reconnect and subscribe again.',
+  },
+  {
+    after: '45537a2',
+    lessons: KVS,
+    events: [{ kind: 'timerSet', type: 'subscribed' }],
+    sentence: 'A rank now subscribes to KVS events only after it has received the root.',
+  },
+  {
+    after: '45537a2',
+    lessons: KVS,
+    events: [{ kind: 'duplicate' }],
+    sentence: 'A broker now forwards a late or duplicated reply instead of dropping it.',
+  },
+  {
+    after: '45537a2',
+    lessons: ['kvs/replacement-updates', 'kvs/commit-merge'],
+    sentence: 'Rank 0 now replies to lookups while it stores a transaction, instead of afterwards.',
+  },
+  {
+    after: '45537a2',
+    lessons: ['kvs/replacement-updates'],
+    variants: ['watcher-restarts', 'appended'],
+    sentence: 'The scheduler now stays down three times as long, until the jobs are stored.',
+    formerScript: ({ parameters }) => {
+      const think = ms(Number(parameters['think'] ?? 30));
+      return [
+        at(Math.floor(think / 3), crash('scheduler')),
+        at(Math.floor((2 * think) / 3), restart('scheduler')),
+      ];
+    },
+  },
+  {
+    after: '45537a2',
+    lessons: ['kvs/stale-follower'],
+    events: [{ kind: 'timerSet', type: 'again', nth: 2 }],
+    sentence: 'The reader now keeps looking for several seconds until it reads the new value.',
+  },
+  {
+    after: '45537a2',
+    lessons: ['kvs/broker-dies'],
+    sentence:
+      'Rank 0 no longer has a heartbeat module, so the run ends when its work is done instead ' +
+      'of at a fixed time.',
+    removedParts: [{ node: 'rank0', name: 'heartbeat', timers: { period: true } }],
+  },
+  {
+    after: '45537a2',
+    lessons: ['kvs/broker-dies'],
+    variants: ['interior', 'mid-commit'],
+    sentence: 'The lesson no longer crashes rank 3 itself, and restarts rank 1 after every crash.',
+    formerScript: (_, script) => [
+      ...script,
+      when({ kind: 'linkDown', node: 'rank3', peer: 'rank1' }, crash('rank3')),
+    ],
+  },
+];
+
+/** Finds the corrections that can apply to a spec. Their `events` are not checked: that needs a run. */
+export function findCorrections(spec: RunSpec): readonly Correction[] {
+  const { scenario, variant, parameters } = spec;
+  return CORRECTIONS.filter(({ after, lessons, variants, above }) => {
+    if (!lessons.includes(scenario) || (variants && !variants.includes(variant))) return false;
+    if (above && !(Number(parameters[above[0]]) > above[1])) return false;
+    const lacks = RELEASES[after]?.lacks[scenario] ?? [];
+    return !lacks.some((name) => name === variant || Object.hasOwn(parameters, name));
+  });
+}

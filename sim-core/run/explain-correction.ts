@@ -1,0 +1,162 @@
+/**
+ * Explains why a released link now gives another run, and offers a run that shows the lesson's bug.
+ * All releases so far write `v=2`, so a link does not say which one made it. A correction is named
+ * only if it can have changed this very run.
+ */
+import { watcherFor } from '../kernel/pattern.ts';
+import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
+import { findCorrections, RELEASES, type Correction } from './corrections.ts';
+import { writeLink, type LinkView, type ParsedLink } from './link.ts';
+import { findBug, findNearestSeed, seedsAround, violates, type Bug } from './nearest-seed.ts';
+import { prepareRun, type Prepared } from './prepare.ts';
+import { run, runBuilt, type RunResult } from './run.ts';
+import type { Scenario } from './scenario.ts';
+import type { RunSpec } from './spec.ts';
+import { stepsOf } from './steps.ts';
+
+export interface CorrectionReport {
+  /** Says that the lesson was corrected, then lists the causes. */
+  readonly sentence: string;
+  readonly causes: readonly string[];
+  /** Whether the link's run shows the lesson's bug today. */
+  readonly showsBug: boolean;
+  /** Says whether the run shows the bug, and which run does. */
+  readonly advice: string;
+  /** Null if the run shows the bug, or no run was found that does. */
+  readonly offer: SeedOffer | null;
+}
+
+interface SeedOffer {
+  readonly variant: string;
+  readonly seed: number;
+  readonly claim: string;
+  readonly link: string;
+}
+
+/** Returns null if no correction explains anything about the link. */
+export function explainCorrection(link: ParsedLink, prepared: Prepared): CorrectionReport | null {
+  const pieces = explainInPieces(link, prepared);
+  for (;;) {
+    const piece = pieces.next();
+    if (piece.done) return piece.value;
+  }
+}
+
+/** As `explainCorrection`, but yields between runs, so that a worker can do other work. */
+export function* explainInPieces(
+  link: ParsedLink,
+  prepared: Prepared,
+): Generator<void, CorrectionReport | null> {
+  const { scenario, spec, skipped } = prepared;
+  const candidates = findCorrections(spec).filter((one) => mayPredate(link, prepared, one));
+  if (candidates.length === 0) return null;
+  const { result, corrections } = runWatching(prepared, candidates);
+  if (corrections.length === 0 || result.fingerprint === link.fingerprint) return null;
+  const bug = findBug(scenario.lesson, spec.variant, link.view.claim);
+  const isBuggy = bug?.variant.id === spec.variant;
+  const showsBug = isBuggy && violates(result, bug.claim);
+  // A skipped edit proves that the link is old. A default seed matters only if it lost its bug.
+  if (skipped.length === 0) {
+    if (link.fingerprint === undefined ? showsBug || !isBuggy : isEdited(link, prepared)) return null;
+  }
+  const causes = corrections.map(({ sentence }) => sentence);
+  const releases = [...new Set(corrections.map(({ after }) => after))].join(' and ');
+  const lead = `This lesson was corrected after release ${releases}, so older links to this run`;
+  const report = { sentence: `${lead} can differ. ${causes.join(' ')}`, causes, showsBug };
+  if (bug === null) return { ...report, advice: 'This lesson has no bug to show.', offer: null };
+  if (showsBug) return { ...report, advice: 'This run shows the lesson’s bug.', offer: null };
+  return { ...report, ...(yield* findOffer(scenario, spec, bug, link.view)) };
+}
+
+/** Without a fingerprint, only a skipped edit or the release's default seed dates a link. */
+function mayPredate(link: ParsedLink, { spec, skipped }: Prepared, { after }: Correction): boolean {
+  if ((link.format ?? ENGINE_FORMAT) !== ENGINE_FORMAT) return false;
+  const release = RELEASES[after];
+  if (release?.lacksSteps && stepsOf(spec)) return false;
+  if (link.fingerprint !== undefined || skipped.length > 0) return true;
+  return release?.seeds[spec.scenario] === spec.seed && link.view.ask !== true;
+}
+
+/** Makes the run, and keeps the corrections whose events occur in it. */
+function runWatching(
+  { built, spec }: Prepared,
+  candidates: readonly Correction[],
+): { readonly result: RunResult; readonly corrections: readonly Correction[] } {
+  const seen = new Set(candidates.filter(({ events }) => events === undefined));
+  const watchers = candidates.flatMap((correction) => {
+    return (correction.events ?? []).map((pattern) => ({ correction, sees: watcherFor(pattern) }));
+  });
+  const result = runBuilt(built, spec, {
+    recorder: {
+      event(event, entered) {
+        for (const { correction, sees } of watchers) if (sees(event, entered)) seen.add(correction);
+      },
+    },
+  });
+  return { result, corrections: candidates.filter((one) => seen.has(one)) };
+}
+
+/** How far a seed is assumed to be changed by hand. */
+const EDITED_SEEDS = 5;
+
+/**
+ * Detects a current link whose seed, variant or parameter was changed by hand: its fingerprint is
+ * that of a current run nearby.
+ */
+function isEdited({ fingerprint }: ParsedLink, { scenario, spec }: Prepared): boolean {
+  const { lesson } = scenario;
+  const without = (name: string) => Object.entries(spec.parameters).filter(([key]) => key !== name);
+  const changes: readonly Partial<RunSpec>[] = [
+    ...[lesson.seed, ...seedsAround(spec.seed, EDITED_SEEDS)].map((seed) => ({ seed })),
+    ...lesson.variants.map(({ id }) => ({ variant: id })),
+    ...Object.keys(spec.parameters).map((name) => {
+      return { parameters: Object.fromEntries(without(name)) };
+    }),
+  ];
+  return changes.some((change) => {
+    const other = prepareRun([scenario], { ...spec, ...change });
+    return other.ok && runBuilt(other.value.built, other.value.spec).fingerprint === fingerprint;
+  });
+}
+
+/** Edits name messages and moments of one seed, so the search runs without them. */
+function* findOffer(
+  scenario: Scenario,
+  spec: RunSpec,
+  { variant, claim }: Bug,
+  view: LinkView,
+): Generator<void, Pick<CorrectionReport, 'advice' | 'offer'>> {
+  const isOwn = variant.id === spec.variant;
+  const verdict = isOwn
+    ? 'This run does not show the lesson’s bug.'
+    : `This variant avoids the lesson’s bug, which is in “${variant.title}”.`;
+  const wanted = { ...spec, variant: variant.id, interventions: [] };
+  const attempts = [wanted];
+  if (Object.keys(spec.parameters).length > 0) attempts.push({ ...wanted, parameters: {} });
+  for (const attempt of attempts) {
+    const seed = yield* findNearestSeed(scenario, attempt, claim);
+    if (seed === null) continue;
+    const conditions = [
+      attempt === wanted ? '' : ', with the default parameters',
+      spec.interventions.length > 0 ? ', without the link’s edits' : '',
+    ];
+    return {
+      advice: `${verdict} Seed ${seed} is the nearest that shows it${conditions.join('')}.`,
+      offer: {
+        variant: variant.id,
+        seed,
+        claim,
+        link: linkTo(scenario, { ...attempt, seed }, claim, view),
+      },
+    };
+  }
+  return { advice: `${verdict} No nearby seed shows it.`, offer: null };
+}
+
+/** An embedded or projected run stays so, and a question is still asked first. */
+function linkTo(scenario: Scenario, spec: RunSpec, claim: string, old: LinkView): string {
+  const frame = Object.entries(old).filter(([name]) => /^(?:embed|theme|present|ask)$/.test(name));
+  const view = { ...(old.ask ? {} : { claim }), ...Object.fromEntries(frame) };
+  const { fingerprint } = run(scenario, spec);
+  return writeLink({ spec, view, fingerprint, format: ENGINE_FORMAT });
+}
