@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
+import { findCauses } from '../sim-core/run/explain-correction.ts';
 import { parseLink } from '../sim-core/run/link.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
 import { runBuilt } from '../sim-core/run/run.ts';
@@ -13,22 +14,23 @@ const LINKS = ['09a683c', '45537a2'].flatMap((release) => {
   });
 });
 
-test('exactly two links have no fingerprint, because they are refused', () => {
+test('the sample is complete', () => {
   expect(LINKS).toHaveLength(997);
-  const refused = LINKS.filter(({ fingerprint }) => fingerprint === null);
-  expect(refused.map(({ was }) => was)).toEqual(['28accc1edf4fccc6', '328b334b1bebee03']);
 });
 
-test.each(LINKS.filter(({ fingerprint }) => fingerprint !== null).map((one) => [one.name, one]))(
+test.each(LINKS.map((one) => [one.name, one]))(
   '%s',
-  (_, { link, fingerprint, verdicts, was = fingerprint }) => {
+  (_, { link, fingerprint, verdicts, was = fingerprint, skipped = 0 }) => {
     const parsed = parseLink(link);
     expect(parsed).toMatchObject({ ok: true, value: { fingerprint: was } });
     const { value: prepared, error } = prepareRun(SCENARIOS, parsed.value.spec);
     expect(error).toBeUndefined();
+    expect(prepared.skipped).toHaveLength(skipped);
     const result = runBuilt(prepared.built, prepared.spec);
     const outcomes = result.verdicts.map(({ claim, outcome }) => [claim, outcome]);
     expect(result.fingerprint).toBe(fingerprint);
     expect(Object.fromEntries(outcomes)).toEqual(verdicts);
+    // Every run that has changed names a correction, and no other run does.
+    expect(findCauses(parsed.value, prepared) !== null).toBe(was !== fingerprint);
   },
 );

@@ -72,6 +72,14 @@ export async function follow(hash: string): Promise<void> {
   await followLink(explored ?? hash, explored === null ? 'lab' : 'explore');
 }
 
+/** Goes to the link of a run file, and shows the notices about the file beside its run. */
+export function followFile(hash: string, notices: readonly string[] = []): void {
+  fromFile = { hash, notices };
+  location.hash = hash;
+}
+
+let fromFile: { readonly hash: string; readonly notices: readonly string[] } | null = null;
+
 /** Where a run can be looked at. */
 type RunPlace = 'lab' | 'explore';
 
@@ -91,6 +99,8 @@ async function followLink(hash: string, place: RunPlace): Promise<void> {
   const before = current.getState().run?.fingerprint;
   const arrive = (shown: ShownRun) => {
     settleLink(shown, link, place);
+    if (fromFile?.hash === hash) current.setState(addNotices(fromFile.notices));
+    fromFile = null;
     // A link with the fingerprint of the run on the screen was edited in the address bar.
     const isCurrent = [before, shown.fingerprint].includes(link.fingerprint ?? '');
     if (mayBeOld && !isCurrent) explainLink(link, compareReplay(link, shown.fingerprint));

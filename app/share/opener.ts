@@ -8,6 +8,7 @@ import { LARGEST_PACK } from '../../sim-core/teaching/pack.ts';
 import { load } from '../page/loads.ts';
 import { current, failToRun, meetProblem } from '../session/current.ts';
 import { showRecording } from '../session/show-recording.ts';
+import { followFile } from '../session/visit.ts';
 
 /** Goes to what is in the file, or says what is wrong with it. */
 export async function openWhatItIs(given: File): Promise<void> {
@@ -72,7 +73,7 @@ async function followRun(file: File): Promise<Result<null>> {
     const { readRunFile } = await fetchReader();
     const read = readRunFile(await file.text());
     if (!read.ok) return read;
-    location.hash = writeLink(shownAtOnce(read.value));
+    followFile(writeLink(shownAtOnce(read.value)), read.value.notices);
   } catch (error) {
     failToRun(error);
   }

@@ -47,6 +47,27 @@ export function* explainInPieces(
   link: ParsedLink,
   prepared: Prepared,
 ): Generator<void, CorrectionReport | null> {
+  const found = findCauses(link, prepared);
+  if (found === null) return null;
+  const { scenario, spec } = prepared;
+  const { corrections, bug, showsBug } = found;
+  const causes = corrections.map(({ sentence }) => sentence);
+  const releases = [...new Set(corrections.map(({ after }) => after))].join(' and ');
+  const lead = `This lesson was corrected after release ${releases}, so older links to this run`;
+  const report = { sentence: `${lead} can differ. ${causes.join(' ')}`, causes, showsBug };
+  if (bug === null) return { ...report, advice: 'This lesson has no bug to show.', offer: null };
+  if (showsBug) return { ...report, advice: 'This run shows the lesson’s bug.', offer: null };
+  return { ...report, ...(yield* findOffer(scenario, spec, bug, link.view)) };
+}
+
+interface Causes {
+  readonly corrections: readonly Correction[];
+  readonly bug: Bug | null;
+  readonly showsBug: boolean;
+}
+
+/** Finds the corrections that explain a link's run, without the search for a seed. @internal */
+export function findCauses(link: ParsedLink, prepared: Prepared): Causes | null {
   const { scenario, spec, skipped } = prepared;
   const candidates = findCorrections(spec).filter((one) => mayPredate(link, prepared, one));
   if (candidates.length === 0) return null;
@@ -55,17 +76,12 @@ export function* explainInPieces(
   const bug = findBug(scenario.lesson, spec.variant, link.view.claim);
   const isBuggy = bug?.variant.id === spec.variant;
   const showsBug = isBuggy && violates(result, bug.claim);
-  // A skipped edit proves that the link is old. A default seed matters only if it lost its bug.
-  if (skipped.length === 0) {
-    if (link.fingerprint === undefined ? showsBug || !isBuggy : isEdited(link, prepared)) return null;
-  }
-  const causes = corrections.map(({ sentence }) => sentence);
-  const releases = [...new Set(corrections.map(({ after }) => after))].join(' and ');
-  const lead = `This lesson was corrected after release ${releases}, so older links to this run`;
-  const report = { sentence: `${lead} can differ. ${causes.join(' ')}`, causes, showsBug };
-  if (bug === null) return { ...report, advice: 'This lesson has no bug to show.', offer: null };
-  if (showsBug) return { ...report, advice: 'This run shows the lesson’s bug.', offer: null };
-  return { ...report, ...(yield* findOffer(scenario, spec, bug, link.view)) };
+  const causes = { corrections, bug, showsBug };
+  // A skipped edit proves that the link is old.
+  if (skipped.length > 0) return causes;
+  if (link.fingerprint !== undefined) return isEdited(link, prepared) ? null : causes;
+  // A former default seed may be a coincidence. It matters only if it has lost its bug.
+  return isBuggy && !showsBug ? causes : null;
 }
 
 /** Without a fingerprint, only a skipped edit or the release's default seed dates a link. */
@@ -97,7 +113,7 @@ function runWatching(
 }
 
 /** How far a seed is assumed to be changed by hand. */
-const EDITED_SEEDS = 5;
+const EDITED_SEEDS = 2;
 
 /**
  * Detects a current link whose seed, variant or parameter was changed by hand: its fingerprint is

@@ -60,10 +60,14 @@ describe('a link', () => {
     }
   });
 
+  test('a whole number in a text is a number, where the parameter takes one', () => {
+    expect(resolve('#/store/counter?think=t.20')).toEqual(resolve('#/store/counter?think=20'));
+  });
+
   test.each([
     [
-      '#/store/counter?think=t.20',
-      '“think” (Think time) should be a whole number from 0 to 200 ms, not the text “20”.',
+      '#/store/counter?think=t.20ms',
+      '“think” (Think time) should be a whole number from 0 to 200 ms, not the text “20ms”.',
     ],
     ['#/store/counter?condition=7', '“condition” (Condition) should be a text, not the number 7.'],
     [

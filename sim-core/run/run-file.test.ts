@@ -107,6 +107,49 @@ test.each<readonly [string, string]>([
   expect(readRunFile(text)).toEqual(READ);
 });
 
+it('reads every number and switch in quotes, and keeps texts as they are', () => {
+  fc.assert(
+    fc.property(link, (written) => {
+      fc.pre(writeLink(written).length <= LONGEST_LINK);
+      const text = JSON.stringify(quoteAll(JSON.parse(writeRunFile(written, ''))));
+      expect(readRunFile(text)).toEqual({ ok: true, value: written });
+    }),
+    { numRuns: 40 },
+  );
+});
+
+test('a node named by a number stays a text, and a view takes fractions and switches', () => {
+  const file = { ...withEdit({ from: '1', n: '2' }), view: { speed: '0.5', cone: 'False' } };
+  expect(readRunFile(JSON.stringify(file)).value).toMatchObject({
+    spec: { interventions: [{ from: '1', n: 2 }] },
+    view: { speed: 0.5, cone: false },
+  });
+});
+
+test('a null field is an omitted field, except in the data of a pattern', () => {
+  const when = { kind: 'send', data: { leader: null } };
+  const fault = { type: 'crash', node: 'A' };
+  const edit = { do: 'when', when: { ...when, node: null }, fault: { ...fault, unsynced: null } };
+  const spec = { scenario: 'a/b', variant: null, seed: null, parameters: { think: null } };
+  const file = {
+    ...WHOLE,
+    title: null,
+    fingerprint: null,
+    engine: null,
+    view: { at: null, against: null },
+    spec: { ...spec, interventions: [{ ...edit, times: null, by: null }] },
+  };
+  expect(readRunFile(JSON.stringify(file)).value).toEqual({
+    spec: { scenario: 'a/b', parameters: {}, interventions: [{ do: 'when', when, fault }] },
+    view: {},
+  });
+  const bare = { ...file, view: null, spec: { ...spec, parameters: null, interventions: null } };
+  expect(readRunFile(JSON.stringify(bare)).value).toEqual({
+    spec: { scenario: 'a/b', parameters: {}, interventions: [] },
+    view: {},
+  });
+});
+
 test('a note of its author is ignored, and that is said', () => {
   const read = readRunFile(JSON.stringify({ ...WHOLE, note: 'for monday', homework: 3 }));
   expect(read).toEqual({
@@ -139,7 +182,12 @@ test.each<readonly [object | string, RegExp]>([
   [{ ...WHOLE, spec: { ...WHOLE.spec, code: 'alert(1)' } }, /A run is named by scenario/],
   [{ ...WHOLE, spec: { ...WHOLE.spec, parameters: { seed: 1 } } }, /be called “seed”/],
   [{ ...WHOLE, spec: { ...WHOLE.spec, scenario: 'javascript:alert(1)' } }, /scenario should be/],
-  [withCondition(null), /parameter should be a whole number or a text, not nothing/],
+  [withCondition(true), /parameter should be a whole number or a text, not this boolean/],
+  [withEdit({ n: 'first' }), /message number in an intervention should be .* not “first”/],
+  [withEdit({ n: '1.5' }), /message number in an intervention should be a whole number/],
+  [withEdit({ n: null }), /message number in an intervention should be a whole number/],
+  [withEdit({ by: 5 }), /A drop has no field “by”/],
+  [{ ...WHOLE, spec: { ...WHOLE.spec, interventions: [null] } }, /should say its “do”/],
   [withCondition('a\tb'), /“condition” should have no line breaks, tabs or other control/],
   [withCondition('\ud83d'), /“condition” should be whole: half of a character is missing/],
   [withCondition('x'.repeat(201)), /“condition” should have at most 200 characters, not 201/],
@@ -149,6 +197,21 @@ test.each<readonly [object | string, RegExp]>([
   const text = typeof file === 'string' ? file : JSON.stringify(file);
   expect(readRunFile(text)).toMatchObject({ ok: false, error: expect.stringMatching(sentence) });
 });
+
+/** Pattern data and parameters may be texts, so quotes would change their meaning. */
+function quoteAll(value: unknown, key = ''): unknown {
+  if (key === 'data' || key === 'parameters') return value;
+  if (typeof value !== 'object' || value === null) return String(value);
+  if (Array.isArray(value)) return value.map((one) => quoteAll(one));
+  return Object.fromEntries(
+    Object.entries(value).map(([name, one]) => [name, quoteAll(one, name)]),
+  );
+}
+
+function withEdit(fields: object): object {
+  const drop = { do: 'drop', from: 'A', to: 'B', type: 'put', n: 0, copy: 0, ...fields };
+  return { ...WHOLE, spec: { ...WHOLE.spec, interventions: [drop] } };
+}
 
 function withCondition(condition: unknown): object {
   return { ...WHOLE, spec: { ...WHOLE.spec, parameters: { condition } } };

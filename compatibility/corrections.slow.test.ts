@@ -1,0 +1,165 @@
+/** Links to corrected runs: skipped edits, the causes that are named, and the seed that is offered. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { replayLink } from '../cli/replay.ts';
+import type { Terminal } from '../cli/terminal.ts';
+import { SCENARIOS } from '../scenarios/all.ts';
+import { CORRECTIONS } from '../sim-core/run/corrections.ts';
+import { writeLink } from '../sim-core/run/link.ts';
+import type { Intervention } from '../sim-core/run/spec.ts';
+
+const ink = { good: String, bad: String, unsure: String, soft: String };
+const terminal: Terminal = { ink, width: 1000, progress: () => undefined };
+
+const OLD = 'fp=0123456789abcdef&v=2';
+const corrected = [...new Set(CORRECTIONS.flatMap(({ lessons }) => lessons))].sort();
+
+describe('the list of corrections', () => {
+  test('names only lessons, variants and parameters that exist', () => {
+    for (const { lessons, variants = [], above } of CORRECTIONS) {
+      for (const id of lessons) {
+        const { lesson } = SCENARIOS.find((one) => one.lesson.id === id);
+        expect(lesson.variants.map((one) => one.id)).toEqual(expect.arrayContaining(variants));
+        if (above) expect(lesson.parameters.map(({ name }) => name)).toContain(above[0]);
+      }
+    }
+  });
+
+  test('has every lesson whose released links changed', () => {
+    const changed = JSON.parse(read('testdata/links-45537a2.json'))
+      .filter(({ was }) => was)
+      .map(({ link }) => link.slice(2, link.indexOf('?')));
+    expect(changed.length).toBeGreaterThan(0);
+    expect(corrected).toEqual(expect.arrayContaining(changed));
+  });
+
+  test('is in the documentation, with the same lessons and sentences', () => {
+    const page = read('../docs/compatibility.md');
+    const section = page.split(/^## /m).find((one) => one.startsWith('Corrected lessons'));
+    expect([...new Set(section.match(/\b[a-z]+\/[\w-]+(?=`)/g))].sort()).toEqual(corrected);
+    for (const { sentence } of CORRECTIONS) expect(section).toContain(sentence);
+  });
+});
+
+describe('a corrected run', () => {
+  test('names its correction, and offers the nearest seed that shows the bug', () => {
+    const run = '#/raft/forgotten-vote?variant=in-memory&down=3';
+    const seeds = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12];
+    const failing = seeds.filter((seed) => violated(`${run}&seed=${seed}`).length > 0);
+    const spared = seeds.find((seed) => seed > failing[0] && !failing.includes(seed));
+    const { exit, correction } = replay(`${run}&seed=${spared}&${OLD}`);
+    expect(exit).toBe(1);
+    expect(correction).toMatchObject({
+      causes: [expect.stringContaining('always crashes after it grants a vote')],
+      showsBug: false,
+      offer: { variant: 'in-memory', seed: failing.includes(spared + 1) ? spared + 1 : spared - 1 },
+    });
+    expect(correction.offer.link).toContain('down=3');
+    expect(replay(correction.offer.link).same).toBe(true);
+    expect(violated(correction.offer.link)).toContain('two-leaders-in-a-term');
+  });
+
+  test('that still shows the bug offers nothing', () => {
+    const { correction } = replay(`#/raft/forgotten-vote?seed=1&${OLD}`);
+    expect(correction).toMatchObject({ showsBug: true, offer: null });
+  });
+
+  test('of a fixed variant offers the buggy one, in the text too', () => {
+    const link = `#/raft/forgotten-vote?variant=on-the-disk&seed=1&embed&${OLD}`;
+    const { out } = replayLink([link], SCENARIOS, terminal);
+    expect(out).toMatch(/corrected +This lesson was corrected after release 45537a2/);
+    expect(out).toMatch(/This variant avoids the lesson’s bug/);
+    expect(out).toMatch(/try +#\/raft\/forgotten-vote\?variant=in-memory&seed=1&.*&embed&/);
+  });
+
+  test('is recognised without a fingerprint by the former default seed', () => {
+    const { exit, correction } = replay('#/store/reply-means-done?seed=9');
+    expect(exit).toBe(0);
+    expect(violated(correction.offer.link)).toContain('acknowledged-write-lost');
+  });
+});
+
+test.each([
+  ['a lesson whose corrections need a fault', `#/store/counter?seed=7&${OLD}`],
+  ['a parameter below the corrected range', `#/store/replica-read?pause=60&${OLD}`],
+  ['a variant that is newer', `#/store/reply-means-done?variant=evicted&${OLD}`],
+  ['another engine', '#/raft/forgotten-vote?seed=1&fp=0123456789abcdef&v=9'],
+  ['a link without a fingerprint', '#/raft/forgotten-vote?seed=2'],
+])('no correction is blamed for %s', (_, link) => {
+  expect(Object.keys(replay(link))).toContain('fingerprint');
+  expect(replay(link).correction).toBeUndefined();
+});
+
+test('no correction is blamed for a current link that was changed by hand', () => {
+  const { link } = replay('#/raft/forgotten-vote?seed=7');
+  for (const edited of [link.replace('seed=7', 'seed=8'), `${link}&down=30`]) {
+    const { same, correction } = replay(edited);
+    expect({ same, correction }).toEqual({ same: false, correction: undefined });
+  }
+});
+
+describe('an edit of a released link', () => {
+  const fault = (type: 'crash' | 'restart', ms: number): Intervention => {
+    return { do: 'fault', at: ms * 1000, fault: { type, node: 'scheduler' } };
+  };
+  const hurry = (part: string): Intervention => {
+    return { do: 'hurry', at: 1000, node: 'rank0', part, timer: 'period', key: '', n: 0 };
+  };
+
+  test('is skipped if its part is gone, with a notice that names it', () => {
+    const { exit, errors, skipped } = replay(
+      edited('kvs/broker-dies', 'leaf', [hurry('heartbeat')]),
+    );
+    expect(exit).toBe(0);
+    expect(skipped).toMatchObject([{ intervention: hurry('heartbeat') }]);
+    expect(errors).toEqual([expect.stringMatching(/“rank0’s period fires at 1 ms” .* skipped\.$/)]);
+  });
+
+  test('is skipped if it contradicts the corrected script, and the others stay', () => {
+    const stale = [fault('crash', 25), fault('restart', 30)];
+    const valid = [fault('crash', 1), fault('restart', 2)];
+    const made = replay(edited('kvs/replacement-updates', 'appended', [...stale, ...valid]));
+    expect(made.skipped.map(({ intervention }) => intervention)).toEqual(stale);
+    expect(made.fingerprint).toBe(
+      replay(edited('kvs/replacement-updates', 'appended', valid)).fingerprint,
+    );
+  });
+
+  test('is skipped if it relied on a crash that the lesson no longer scripts', () => {
+    const restart = { do: 'fault', at: 90_000, fault: { type: 'restart', node: 'rank3' } } as const;
+    expect(replay(edited('kvs/broker-dies', 'interior', [restart])).skipped).toHaveLength(1);
+  });
+
+  test.each([
+    ['kvs/broker-dies', 'leaf', hurry('hartbeat'), /names “hartbeat”; the parts of rank0 are/],
+    [
+      'kvs/replacement-updates',
+      'appended',
+      fault('crash', 15),
+      /cannot crash at 15 ms: it is down/,
+    ],
+  ])('is an error if no release accepted it: %s', (lesson, variant, edit, error) => {
+    expect(replay(edited(lesson, variant, [edit]))).toEqual({
+      exit: 2,
+      errors: [expect.stringMatching(error)],
+    });
+  });
+});
+
+function edited(scenario: string, variant: string, interventions: readonly Intervention[]): string {
+  return writeLink({ spec: { scenario, variant, parameters: {}, interventions }, view: {} });
+}
+
+function replay(link: string) {
+  const { out, errors, exit } = replayLink([link, '--json'], SCENARIOS, terminal);
+  return { ...JSON.parse(out || '{}'), errors, exit };
+}
+
+function violated(link: string): string[] {
+  const verdicts = replay(link).verdicts.filter(({ outcome }) => outcome === 'violated');
+  return verdicts.map(({ claim }) => claim);
+}
+
+function read(path: string): string {
+  return readFileSync(new URL(path, import.meta.url), 'utf8');
+}
