@@ -176,11 +176,28 @@ export const CORRECTIONS: readonly Correction[] = [
     lessons: KVS,
     events: [
       { kind: 'timerSet', type: 'hello' },
+      { kind: 'restart', node: 'rank0' },
+    ],
+    sentence:
+      'As in Flux, a broker that loses its parent now restarts with all brokers below it, and ' +
+      'rejoins before it serves requests.',
+  },
+  {
+    after: '45537a2',
+    lessons: KVS,
+    events: [
+      { kind: 'send', type: 'state-machine.wait' },
       { kind: 'call', type: 'comms_error' },
     ],
     sentence:
-      'As in Flux, a broker that loses its parent now restarts with all brokers below it and ' +
-      'rejoins before it serves requests, and its clients reconnect and subscribe again.',
+      'A client that restarts or loses its connection now reconnects itself, and waits until its ' +
+      'broker is ready.',
+  },
+  {
+    after: '45537a2',
+    lessons: ['kvs/lost-setroot'],
+    events: [{ kind: 'linkDown', node: 'rank1', peer: 'rank0' }],
+    sentence: 'The two brokers no longer notice when their connection breaks.',
   },
   {
     after: '45537a2',
