@@ -1,4 +1,4 @@
-/** Links to corrected runs: skipped edits, the causes that are named, and the seed that is offered. */
+/** Links to corrected runs: skipped edits, the named causes, and the offered seed. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { replayLink } from '../cli/replay.ts';
@@ -70,6 +70,12 @@ describe('a corrected run', () => {
     expect(out).toMatch(/corrected +This lesson was corrected after release 45537a2/);
     expect(out).toMatch(/This variant avoids the lesson’s bug/);
     expect(out).toMatch(/try +#\/raft\/forgotten-vote\?variant=in-memory&seed=1&.*&embed&/);
+  });
+
+  test('is explained even if a newer variant has taken over its old run', () => {
+    const { link } = replay('#/store/reply-means-done?variant=evicted&seed=830&sync=20');
+    const { correction } = replay(link.replace('evicted', 'no-memory'));
+    expect(correction.sentence).toContain('A full memory now evicts entries');
   });
 
   test('is recognised without a fingerprint by the former default seed', () => {

@@ -23,7 +23,7 @@ export interface Correction {
   readonly sentence: string;
   /** Parts that no longer exist. An old link may name them in an edit. */
   readonly removedParts?: readonly RemovedPart[];
-  /** The lesson's own faults before the correction. An old link's edits were checked against them. */
+  /** The lesson's faults before the correction. An old link's edits were checked against them. */
   readonly formerScript?: (spec: RunSpec, script: Script) => Script;
 }
 
@@ -255,7 +255,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
 ];
 
-/** Finds the corrections that can apply to a spec. Their `events` are not checked: that needs a run. */
+/** Finds the corrections that can apply to a spec. Their `events` need a run to be checked. */
 export function findCorrections(spec: RunSpec): readonly Correction[] {
   const { scenario, variant, parameters } = spec;
   return CORRECTIONS.filter(({ after, lessons, variants, above }) => {

@@ -122,9 +122,13 @@ const EDITED_SEEDS = 2;
 function isEdited({ fingerprint }: ParsedLink, { scenario, spec }: Prepared): boolean {
   const { lesson } = scenario;
   const without = (name: string) => Object.entries(spec.parameters).filter(([key]) => key !== name);
+  // A variant that is newer than the corrections may have taken over the old run.
+  const variants = lesson.variants
+    .map(({ id }) => ({ variant: id }))
+    .filter((change) => findCorrections({ ...spec, ...change }).length > 0);
   const changes: readonly Partial<RunSpec>[] = [
     ...[lesson.seed, ...seedsAround(spec.seed, EDITED_SEEDS)].map((seed) => ({ seed })),
-    ...lesson.variants.map(({ id }) => ({ variant: id })),
+    ...variants,
     ...Object.keys(spec.parameters).map((name) => {
       return { parameters: Object.fromEntries(without(name)) };
     }),

@@ -1,5 +1,6 @@
 /** Sentences above what is on the screen: what failed, a wrong link, what it asked for in vain. */
 import { useStore } from 'zustand';
+import type { CorrectionReport } from '../../../sim-core/run/explain-correction.ts';
 import { NotFetched, WHY_LOST } from '../../page/loads.ts';
 import {
   current,
@@ -48,22 +49,49 @@ function ChangedRun() {
   const isOfRun = useStore(current, ({ place }) => place === 'lab' || place === 'explore');
   if (!isOfRun || !replay || (replay.same !== false && !replay.correction)) return null;
   const { sentence, correction } = replay;
-  const sentences = [
-    ...(replay.same === false ? [sentence] : []),
-    ...(correction ? [correction.sentence] : []),
-  ];
   return (
     <div role="alert" className={styles['notice']}>
-      <p>
-        {said(sentences)} {correction && <strong>{said([correction.advice])}</strong>}
-      </p>
+      {correction ? (
+        <Corrected correction={correction} differs={replay.same === false} />
+      ) : (
+        <p>{said([sentence])}</p>
+      )}
       {correction?.offer && (
-        <a className={controls['button']} href={correction.offer.link}>
+        <a className={`${controls['button']} ${controls['primary']}`} href={correction.offer.link}>
           {`Open seed ${correction.offer.seed}`}
         </a>
       )}
       <Dismiss onClick={() => current.setState({ replay: null })} />
     </div>
+  );
+}
+
+interface CorrectedProps {
+  readonly correction: CorrectionReport;
+  readonly differs: boolean;
+}
+
+/** Many causes are folded, so that they do not push the diagram off a small screen. */
+function Corrected({ correction: { sentence, causes, advice }, differs }: CorrectedProps) {
+  const lead = differs ? ['The run differs from the one in the link.'] : [];
+  const bold = <strong>{said([advice])}</strong>;
+  if (causes.length <= FEW)
+    return (
+      <p>
+        {said([...lead, sentence])} {bold}
+      </p>
+    );
+  return (
+    <details>
+      <summary>
+        {said([...lead, `This lesson was corrected in ${causes.length} ways.`])} {bold}
+      </summary>
+      <ul>
+        {causes.map((cause) => (
+          <li key={cause}>{said([cause])}</li>
+        ))}
+      </ul>
+    </details>
   );
 }
 
