@@ -1,5 +1,6 @@
 /** Sentences above what is on the screen: what failed, a wrong link, what it asked for in vain. */
 import { useStore } from 'zustand';
+import type { CorrectionReport } from '../../../sim-core/run/explain-correction.ts';
 import { NotFetched, WHY_LOST } from '../../page/loads.ts';
 import {
   current,
@@ -17,7 +18,6 @@ import { hasRecipe } from '../../run/open-run.ts';
 export function Banners() {
   const problem = useStore(current, (state) => state.problem);
   const notices = useStore(current, (state) => state.notices);
-  const replay = useStore(current, (state) => state.replay);
   const embed = useStore(current, (state) => state.embed);
   const kept = useStore(current, (state) => state.run !== null && state.place === 'lab');
   return (
@@ -32,14 +32,7 @@ export function Banners() {
           <Dismiss onClick={() => current.setState(dismissProblem)} />
         </div>
       )}
-      {replay?.same === false && (
-        <div role="alert" className={styles['notice']}>
-          <p>
-            <Said text={replay.sentence} />
-          </p>
-          <Dismiss onClick={() => current.setState({ replay: null })} />
-        </div>
-      )}
+      <ChangedRun />
       {notices.length > 0 && (
         <div role="status" className={styles['notice']}>
           <Notices notices={notices} />
@@ -47,6 +40,58 @@ export function Banners() {
         </div>
       )}
     </div>
+  );
+}
+
+/** The link's run is not the one that its maker saw: the reason, and a run that shows the bug. */
+function ChangedRun() {
+  const replay = useStore(current, (state) => state.replay);
+  const isOfRun = useStore(current, ({ place }) => place === 'lab' || place === 'explore');
+  if (!isOfRun || !replay || (replay.same !== false && !replay.correction)) return null;
+  const { sentence, correction } = replay;
+  return (
+    <div role="alert" className={styles['notice']}>
+      {correction ? (
+        <Corrected correction={correction} differs={replay.same === false} />
+      ) : (
+        <p>{said([sentence])}</p>
+      )}
+      {correction?.offer && (
+        <a className={`${controls['button']} ${controls['primary']}`} href={correction.offer.link}>
+          {`Open seed ${correction.offer.seed}`}
+        </a>
+      )}
+      <Dismiss onClick={() => current.setState({ replay: null })} />
+    </div>
+  );
+}
+
+interface CorrectedProps {
+  readonly correction: CorrectionReport;
+  readonly differs: boolean;
+}
+
+/** Many causes are folded, so that they do not push the diagram off a small screen. */
+function Corrected({ correction: { sentence, causes, advice }, differs }: CorrectedProps) {
+  const lead = differs ? ['The run differs from the one in the link.'] : [];
+  const bold = <strong>{said([advice])}</strong>;
+  if (causes.length <= FEW)
+    return (
+      <p>
+        {said([...lead, sentence])} {bold}
+      </p>
+    );
+  return (
+    <details>
+      <summary>
+        {said([...lead, `This lesson was corrected in ${causes.length} ways.`])} {bold}
+      </summary>
+      <ul>
+        {causes.map((cause) => (
+          <li key={cause}>{said([cause])}</li>
+        ))}
+      </ul>
+    </details>
   );
 }
 
