@@ -30,8 +30,9 @@ lightcone check [ids…] [--variant v] [--seeds n] [--cores n] [--json] [--shard
   replay: `
 lightcone replay "<link>" [--json | --transcript | --history | --recording]
     The run of a link, and whether it is the one that the link's maker saw. A whole address will
-    do, or what follows its #; in quotes, because a shell keeps # and & for itself. The name of a
-    run's file (lightcone-run.json) will do as well.`,
+    do, or what follows its #; in quotes, because a shell keeps # and & for itself. It also takes
+    the name of a run file (lightcone-run.json), or - to read either from standard input. If the
+    lesson was corrected since, it says how, and offers the nearest seed that shows the bug.`,
   shrink: `
 lightcone shrink "<link>" [--claim c] [--seeds n] [--states n] [--json | --test]
     The few steps of a failing run that matter, with their verdict and their link. The claim is the
@@ -41,7 +42,8 @@ lightcone shrink "<link>" [--claim c] [--seeds n] [--states n] [--json | --test]
     --test prints a test file that holds the steps. The name of a run's file will do as well.`,
   diff: `
 lightcone diff "<link>" "<link>" [--json]
-    Whether two links lead to the same run, and if not, the first event in which the runs differ.`,
+    Whether two links lead to the same run, and if not, the first event in which the runs differ.
+    Either may be a run file, or - for standard input.`,
   judge: `
 lightcone judge [--model m] [--initial json] [--budget n] [--strict] [--json] files…
     Checks whether histories are linearizable. A history is JSON or JSON Lines; - is standard input,
@@ -88,7 +90,8 @@ const EXITS = {
   check: `0, every expectation is met; 1, one of them is not, or no claim of a variant was exercised;
 2, bad input. A shard exits with 0 whatever it found.`,
   replay: `0, it is the same run, or the link does not say; 1, it is another; 2, bad input,
-or the run was cut off or did not have what the link's interventions name.`,
+or the run was cut off or did not have what the link's interventions name. An edit of a released
+link that no longer applies is skipped, and gives 0 or 1.`,
   shrink: `0, it was shrunk; 1, the run violates nothing; 2, bad input, or a run that cannot be
 shrunk.`,
   diff: '0, it is the same run; 1, it is another; 2, bad input.',

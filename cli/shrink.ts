@@ -43,26 +43,33 @@ export function shrink(
   const { spec, view } = named.value.link;
   const prepared = prepareRun(scenarios, spec);
   if (!prepared.ok) return refusal(prepared.error);
-  const { scenario } = prepared.value;
+  const { scenario, skipped } = prepared.value;
+  const errors = skipped.map(({ sentence }) => sentence);
   const begin = (more: ShortestOptions) => {
     return shortening(scenario, prepared.value.spec, { ...more, ...options.value });
   };
   // The claim that is lit in the link, if that is one that fails.
   const lit = view.claim === undefined ? null : begin({ claim: view.claim });
   const begun = lit?.ok ? lit : begin({});
-  if (!begun.ok) return { ...refusal(begun.error), exit: begun.error === NOTHING_FAILS ? 1 : 2 };
+  if (!begun.ok) {
+    return {
+      out: '',
+      errors: [...errors, begun.error],
+      exit: begun.error === NOTHING_FAILS ? 1 : 2,
+    };
+  }
   while (begun.value.advance()) terminal.progress(progressWords(begun.value.report()));
   terminal.progress('');
   const shortest = begun.value.report();
   if (!read.value.switches.has('test')) {
     const told = tell(scenario, shortest);
-    return answer(read.value.switches.has('json') ? json(told) : asText(told, terminal));
+    const out = read.value.switches.has('json') ? json(told) : asText(told, terminal);
+    return { ...answer(out), errors };
   }
   const file = family(scenario);
   const from = file === null ? undefined : `./${relative('.', file).replaceAll(sep, '/')}`;
-  return answer(
-    testText(scenario, shortest.spec, shortest.claim, from?.replace(/^\.\/\.\./, '..')),
-  );
+  const test = testText(scenario, shortest.spec, shortest.claim, from?.replace(/^\.\/\.\./, '..'));
+  return { ...answer(test), errors };
 }
 
 function optionsIn(read: Arguments): Result<ShortestOptions> {

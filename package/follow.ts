@@ -50,7 +50,7 @@ export async function followSteps(
   // What a scenario is made of is private: a family's author has it from `scenariosOf`.
   const scenarios =
     (among as readonly Scenario[] | undefined) ?? (await loadScenarios(asked.scenario));
-  const { built, spec, scenario } = valueOf(prepareRun(scenarios, asked));
+  const { built, spec, scenario, skipped } = valueOf(prepareRun(scenarios, asked));
   const { followed, notApplied } = runBuilt(built, spec, { isLoose: true });
   const own = stepsOf(spec);
   const found = followed?.taken.flatMap((one) => one?.step ?? []) ?? [];
@@ -65,7 +65,7 @@ export async function followSteps(
   const isViolated = verdict.outcome === 'violated';
   // An undecided run is no evidence either.
   const isExercised = isViolated || (verdict.outcome === 'holds' && verdict.premises > 0);
-  const missedNames = notApplied.flatMap(nameParts);
+  const missedNames = [...skipped.map((one) => one.intervention), ...notApplied].flatMap(nameParts);
   const doFit = areAllListed(missedNames, mayMiss);
   const sentences = [
     `${claim}: ${verdict.outcome}.`,

@@ -7,6 +7,7 @@ import { lessonRows, lotsOf } from '../sim-core/explore/lesson-rows.ts';
 import { tallyRuns } from '../sim-core/explore/tally.ts';
 import type { Intervention } from '../sim-core/kernel/interventions.ts';
 import type { CheckRow } from '../sim-core/run/check-row.ts';
+import { findCauses } from '../sim-core/run/explain-correction.ts';
 import { CHECKED_SEEDS, withFootings } from '../sim-core/run/footings.ts';
 import type { Lesson } from '../sim-core/run/lesson.ts';
 import { parseLink, writeLink, type ParsedLink } from '../sim-core/run/link.ts';
@@ -14,7 +15,6 @@ import { findScenario, prepareRun } from '../sim-core/run/prepare.ts';
 import { compareReplay } from '../sim-core/run/replay.ts';
 import { resolveSpec } from '../sim-core/run/resolve.ts';
 import { runBuilt, type RunResult } from '../sim-core/run/run.ts';
-import type { Scenario } from '../sim-core/run/scenario.ts';
 import { parseSpec } from '../sim-core/run/schema.ts';
 import { flagVerdict, type VerdictFlags } from '../sim-core/run/verdict-flags.ts';
 import type { TraceEvent as RecordedEvent } from '../sim-core/trace/event.ts';
@@ -57,8 +57,10 @@ export interface Run {
   readonly link: string;
   /** Whether it is the run that a link was made of; null where no fingerprint was given. */
   readonly same: boolean | null;
-  /** Interventions that found nothing to act on. */
+  /** Interventions that found nothing to act on, or were skipped because they no longer apply. */
   readonly notApplied: readonly Intervention[];
+  /** The corrections since an earlier release that changed this link's run, if there are any. */
+  readonly corrections?: readonly string[];
 }
 
 /** What is said of a claim: an outcome, a sentence about this run, the events that show it. */
@@ -93,19 +95,16 @@ export interface CheckOptions {
 const MOST_SEEDS = 1_000_000;
 
 export async function makeRun(what: RunSpec | string): Promise<Run> {
-  const asked = linkOf(what);
-  const { result, lesson } = resultOf(asked, await loadScenarios(asked.spec.scenario), false);
-  return runOf(asked, result, lesson);
+  return (await execute(what, false)).run;
 }
 
 export async function traceRun(what: RunSpec | string): Promise<Trace> {
-  const asked = linkOf(what);
-  const { result, lesson } = resultOf(asked, await loadScenarios(asked.spec.scenario), true);
+  const { run, result } = await execute(what, true);
   assert(result.trace !== null, 'a run of which all is to be told was recorded');
   const trace = openTrace(result.trace);
   const events = Array.from({ length: trace.length }, (_, index) => trace.event(index));
   return {
-    run: runOf(asked, result, lesson),
+    run,
     nodes: trace.nodes.map(({ name, group }) => ({ name, group })),
     events: events.map(({ text: _, ...event }) => ({
       ...event,
@@ -142,14 +141,19 @@ function given(what: object): object {
   return Object.fromEntries(Object.entries({ ...what }).filter(([, value]) => value !== undefined));
 }
 
-function resultOf(
-  { spec }: ParsedLink,
-  scenarios: readonly Scenario[],
+async function execute(
+  what: RunSpec | string,
   record: boolean,
-): { readonly result: RunResult; readonly lesson: Lesson } {
-  const prepared = valueOf(prepareRun(scenarios, spec));
+): Promise<{ readonly run: Run; readonly result: RunResult }> {
+  const asked = linkOf(what);
+  const prepared = valueOf(prepareRun(await loadScenarios(asked.spec.scenario), asked.spec));
   const result = runBuilt(prepared.built, prepared.spec, { record });
-  return { result, lesson: prepared.scenario.lesson };
+  const run = runOf(asked, result, prepared.scenario.lesson);
+  const skipped = prepared.skipped.map(({ intervention }) => intervention);
+  const causes = run.same === false ? findCauses(asked, prepared) : null;
+  const corrections = causes?.corrections.map(({ sentence }) => sentence);
+  const notApplied = [...skipped, ...run.notApplied];
+  return { result, run: { ...run, notApplied, ...(corrections && { corrections }) } };
 }
 
 export function runOf(asked: ParsedLink, result: RunResult, lesson: Lesson): Run {

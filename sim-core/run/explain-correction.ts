@@ -66,7 +66,7 @@ interface Causes {
   readonly showsBug: boolean;
 }
 
-/** Finds the corrections that explain a link's run, without the search for a seed. @internal */
+/** Finds the corrections that explain a link's run, without the search for a seed. */
 export function findCauses(link: ParsedLink, prepared: Prepared): Causes | null {
   const { scenario, spec, skipped } = prepared;
   const candidates = findCorrections(spec).filter((one) => mayPredate(link, prepared, one));
