@@ -13,6 +13,7 @@ import { prepareRun } from '../sim-core/run/prepare.ts';
 import { run } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
 import { stepsTold, toldTrace } from '../sim-core/run/step-words.ts';
+import { flagVerdict } from '../sim-core/run/verdict-flags.ts';
 import { writeLink } from '../sim-core/run/link.ts';
 import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 import { answer, json, refusal, type Answer } from './answer.ts';
@@ -100,6 +101,7 @@ function tell(scenario: Scenario, shortest: Shortest) {
   const result = run(scenario, spec, { record: true });
   const trace = toldTrace(scenario, result);
   const { events, fingerprint, verdicts } = result;
+  const verdict = verdicts.find((one) => one.claim === claim);
   // A long wait and then a few quick steps are hard to see where time is even.
   const view = { claim, axis: 'warped' };
   return {
@@ -108,7 +110,7 @@ function tell(scenario: Scenario, shortest: Shortest) {
     steps: stepsTold(trace, steps.length).map(({ sentence, event }, place) => {
       return { step: steps[place], sentence, event, at: trace.at(event) };
     }),
-    verdict: verdicts.find((one) => one.claim === claim),
+    verdict: verdict && { ...verdict, ...flagVerdict(verdict, scenario.lesson, spec.variant) },
     shorter: {
       ...{ isProven, isGivenUp, sentence: shortest.shorter },
       ...(search && { depth: search.depth, states: search.states, budgets: search.budgets }),
@@ -132,7 +134,7 @@ function asText(told: Told, { ink, width }: Terminal): string {
     [ink.soft('shorter'), shorter.sentence + help],
     [ink.soft('link'), told.link],
   ];
-  const tables = [rows, verdict ? [verdictRow(verdict, ink)] : [], facts];
+  const tables = [rows, verdict ? [verdictRow(verdict, ink, verdict.observation)] : [], facts];
   return [
     `${told.scenario}, ${told.variant}, seed ${told.seed}`,
     ...tables.filter(({ length }) => length > 0).map((one) => indented(table(one, width - 2), 2)),
