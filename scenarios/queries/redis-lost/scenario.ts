@@ -67,8 +67,10 @@ function build(variant: string): Built {
   const { script, takes, colleague, operator, hasCopy = false } = way;
   const queries = { Q: query(forSeconds(...takes)), R: query(forSeconds(0.2)) };
   const servers = hasCopy ? { redisCopy: COPY } : {};
-  const copy: readonly NodeSpec[] = hasCopy ? [flowRedis(COPY, { master: REDIS })] : [];
-  const redis = flowRedis(REDIS, hasCopy ? { copies: [COPY] } : {});
+  // Released links depend on a replica that refuses every script.
+  const shebang = true;
+  const copy: readonly NodeSpec[] = hasCopy ? [flowRedis(COPY, { master: REDIS, shebang })] : [];
+  const redis = flowRedis(REDIS, hasCopy ? { copies: [COPY], shebang } : {});
   return {
     nodes: [
       ...flowKit(

@@ -107,12 +107,15 @@ export function tokenGrows(): Claim {
         if (believes?.about !== 'number') return null;
         const mine = { who: event.node, got: grants.of(event.node)?.index ?? -1 };
         const number = Number(believes.value);
-        const wrong = numbers.find((one) => one.got > mine.got === one.number < number);
+        const wrong = numbers.find((one) => {
+          return one.number === number || one.got > mine.got === one.number < number;
+        });
         numbers.push({ ...mine, number });
         if (!wrong) return numbers.length > 1 ? 'fine' : null;
         const [earlier, later] =
           wrong.got < mine.got ? [wrong.who, mine.who] : [mine.who, wrong.who];
-        const sentence = `${later} got the lock after ${earlier}, and has the lower number.`;
+        const which = wrong.number === number ? 'same' : 'lower';
+        const sentence = `${later} got the lock after ${earlier}, and has the ${which} number.`;
         return violated(
           sentence,
           [mine.got, wrong.got, event.index].toSorted((a, b) => a - b),

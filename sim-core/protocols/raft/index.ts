@@ -51,6 +51,7 @@ export interface RaftOptions {
   /**
    * Before it raises its term, a server asks whether it would win: for its log alone (`logs`), or
    * also whether the others hear a leader (`full`; thesis, 9.6). Usual: it does not ask.
+   * A server answers such requests whether or not it sends any.
    */
   readonly preVote?: 'logs' | 'full';
   /** While a server hears a leader it votes for no other (thesis, 4.2.3). Usual: with leases. */

@@ -40,9 +40,14 @@ export function requestVote(settings: Settings, deposed: Deposed = []) {
   ] as const;
 }
 
+/**
+ * Every server answers PreVote, as in etcd. One that sends none answers as it would vote: it
+ * considers its leader only if it also refuses votes while it hears one.
+ */
 export function preVote(settings: Settings) {
-  const answer =
-    settings.preVote === 'full' ? elections.answerPreVote : elections.answerPreVoteByLogs;
+  const considersLeader =
+    settings.preVote === null ? settings.refusesVotesWhileLed : settings.preVote === 'full';
+  const answer = considersLeader ? elections.answerPreVote : elections.answerPreVoteByLogs;
   return { actions: reply(answer) } as const;
 }
 

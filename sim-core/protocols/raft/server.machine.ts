@@ -161,7 +161,7 @@ function inAnyState(settings: Settings) {
   return {
     ...(snapshotAfter === null ? {} : { always: { guard: when(isDue), actions: compact } }),
     on: {
-      ...(settings.preVote === null ? {} : { PreVote: preVote(settings) }),
+      PreVote: preVote(settings),
       ...(asksForLeader(settings) ? forget : {}),
     },
   };

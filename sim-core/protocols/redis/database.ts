@@ -2,7 +2,7 @@
 import { unreachable } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
 import { ms, type Micros } from '../../base/time.ts';
-import { isError, type Command, type Reply } from './commands.ts';
+import { isError, isWrite, type Command, type Reply } from './commands.ts';
 
 export type Database = { readonly [key: string]: Entry };
 
@@ -16,7 +16,7 @@ type Entry = {
 /** In the order in which its fields came: so a small hash of Redis gives them back. */
 type Hash = readonly (readonly [field: string, value: string])[];
 
-/** A script runs as a whole. It calls Redis as `redis.call` does, and may fail like it. */
+/** A script is atomic. As with `redis.call`, a call that fails ends the script with its error. */
 type Script = (call: Call, keys: readonly string[], args: readonly string[]) => Reply;
 export type Call = (command: Command) => Reply;
 export type Scripts = { readonly [name: string]: Script };
@@ -32,13 +32,19 @@ const WRONGTYPE: Reply = {
   error: 'WRONGTYPE Operation against a key holding the wrong kind of value',
 };
 const NOT_A_NUMBER: Reply = { error: 'ERR value is not an integer or out of range' };
+const OVERFLOW: Reply = { error: 'ERR increment or decrement would overflow' };
+export const READONLY: Reply = { error: "READONLY You can't write against a read only replica." };
+
+/** Redis counts with signed 64-bit integers. */
+const INT64_MAX = 0x7fff_ffff_ffff_ffffn;
+const INT64_MIN = -INT64_MAX - 1n;
 
 /** @param now by the server's clock */
 export function carryOut(db: Database, command: Command, now: Micros, scripts: Scripts): Carried {
   const keeps = (reply: Reply): Carried => ({ db, reply });
   switch (command.type) {
     case 'EVAL':
-      return evaluate(db, command, now, scripts);
+      return evaluate(db, command, scripts, (data, call) => carryOut(data, call, now, scripts));
     case 'FLUSHDB':
       return { db: {}, reply: 'OK', keys: Object.keys(db) };
     case 'SETNX':
@@ -55,6 +61,21 @@ export function carryOut(db: Database, command: Command, now: Micros, scripts: S
     }
   }
 }
+
+/**
+ * A replica's reply to a client. It hides keys that have expired by its own clock, and it runs a
+ * script until the script tries to write.
+ */
+export function replyAsReplica(db: Database, command: Command, now: Micros, scripts: Scripts): Reply {
+  const live = Object.entries(db).filter(([, { until }]) => until === 0 || now < until);
+  const execute: Execute = (data, call) => {
+    if (call.type === 'EVAL') return evaluate(data, call, scripts, execute);
+    return isWrite(call) ? { db: data, reply: READONLY } : carryOut(data, call, now, scripts);
+  };
+  return execute(Object.fromEntries(live), command).reply;
+}
+
+type Execute = (db: Database, command: Command) => Carried;
 
 type OnEntry = Exclude<Command, { type: 'EVAL' | 'FLUSHDB' | 'SETNX' | 'SET' }>;
 
@@ -73,7 +94,7 @@ function onEntry(db: Database, command: OnEntry, now: Micros, entry: Entry | und
     case 'INCR':
       return increment(db, key, entry);
     case 'PTTL':
-      return keeps(entry ? (entry.until === 0 ? -1 : Math.ceil((entry.until - now) / 1000)) : -2);
+      return keeps(entry ? timeToLive(entry, now) : -2);
     case 'PEXPIRE':
       return expire(db, command, now, entry);
     case 'HGET':
@@ -109,6 +130,11 @@ function onEntry(db: Database, command: OnEntry, now: Micros, entry: Entry | und
   }
 }
 
+/** In milliseconds; −1 if the key has no deadline. */
+function timeToLive({ until }: Entry, now: Micros): number {
+  return until === 0 ? -1 : Math.max(0, Math.ceil((until - now) / 1000));
+}
+
 function fieldIn(hash: Hash, field: string): string | null {
   return hash.find(([name]) => name === field)?.[1] ?? null;
 }
@@ -128,13 +154,21 @@ function setIfNew(db: Database, { key, value }: Extract<Command, { type: 'SETNX'
   return { db: { ...db, [key]: { value, until: 0 } }, reply: 1, keys: [key] };
 }
 
+/** The reply is a decimal string if a JavaScript number cannot hold it exactly. */
 function increment(db: Database, key: string, entry: Entry | undefined): Carried {
-  const before = entry?.value ?? '0';
-  if (typeof before !== 'string' || !/^-?\d{1,15}$/.test(before))
-    return { db, reply: NOT_A_NUMBER };
-  const count = Number(before) + 1;
-  const next = { until: 0, ...entry, value: String(count) };
-  return { db: { ...db, [key]: next }, reply: count, keys: [key] };
+  const before = parseInteger(entry?.value ?? '0');
+  if (before === null) return { db, reply: NOT_A_NUMBER };
+  if (before === INT64_MAX) return { db, reply: OVERFLOW };
+  const value = String(before + 1n);
+  const reply = Number.isSafeInteger(Number(value)) ? Number(value) : value;
+  return { db: { ...db, [key]: { until: 0, ...entry, value } }, reply, keys: [key] };
+}
+
+/** Redis accepts only the canonical form: no leading zeros, no plus sign and no `-0`. */
+function parseInteger(value: Entry['value']): bigint | null {
+  if (typeof value !== 'string' || !/^(0|-?[1-9]\d*)$/.test(value)) return null;
+  const integer = BigInt(value);
+  return INT64_MIN <= integer && integer <= INT64_MAX ? integer : null;
 }
 
 function expire(
@@ -148,27 +182,34 @@ function expire(
   return { db: { ...db, [key]: { ...entry, until: now + ms(milliseconds) } }, reply: 1 };
 }
 
+/** Unwinds a script whose call has failed. */
+class FailedCall extends Error {}
+
 /** What it wrote before it failed stays written. */
 function evaluate(
   db: Database,
   { script, keys, args }: Extract<Command, { type: 'EVAL' }>,
-  now: Micros,
   scripts: Scripts,
+  execute: Execute,
 ): Carried {
   const run = Object.hasOwn(scripts, script) ? scripts[script] : undefined;
   if (!run) return { db, reply: { error: 'NOSCRIPT No matching script.' } };
   let written = db;
   const changed = new Set<string>();
-  const reply = run(
-    (command) => {
-      const carried = carryOut(written, command, now, scripts);
-      written = carried.db;
-      for (const key of carried.keys ?? []) changed.add(key);
-      return carried.reply;
-    },
-    keys,
-    args,
-  );
+  const call: Call = (command) => {
+    const carried = execute(written, command);
+    written = carried.db;
+    for (const key of carried.keys ?? []) changed.add(key);
+    if (isError(carried.reply)) throw new FailedCall(carried.reply.error);
+    return carried.reply;
+  };
+  let reply: Reply;
+  try {
+    reply = run(call, keys, args);
+  } catch (error) {
+    if (!(error instanceof FailedCall)) throw error;
+    reply = { error: error.message };
+  }
   return { db: written, reply, keys: [...changed] };
 }
 

@@ -26,18 +26,23 @@ export interface RedisOptions extends ServerOptions {
   readonly scripts?: Scripts;
   /** Whether it comes back with what it had. Usual: no, it has no file. */
   readonly keeps?: boolean;
+  /**
+   * Its scripts begin with `#!lua` and lack the flag `no-writes`, so a replica refuses all of them.
+   * Default: a replica runs a script until it tries to write.
+   */
+  readonly shebang?: boolean;
   /** How long a copy waits for its master before it takes its place. */
   readonly failover?: Range;
 }
 
 export function redisServer(name: NodeId, options: RedisOptions = {}): NodeSpec {
   const { scripts = {}, keeps = false, failover = { low: ms(200), high: ms(300) } } = options;
-  const { copies, master } = options;
+  const { copies, master, shebang } = options;
   const reads = Object.fromEntries(COMMANDS.map((type) => [type, ['clock'] as const]));
   return defineNode(name, 'databases', [
     definePart({
       name: 'redis',
-      machine: serverChart({ ...LOCK_SCRIPTS, ...scripts }, keeps),
+      machine: serverChart({ ...LOCK_SCRIPTS, ...scripts }, keeps, shebang),
       timers: {
         failover,
         expiry: (context) => untilDue(context as never),

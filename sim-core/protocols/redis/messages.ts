@@ -30,6 +30,8 @@ export interface Propagated {
   /** How many there were before it, and with it. */
   readonly offset: number;
   readonly command: Command;
+  /** The master's clock at the write, if a key has a deadline: the replica gets the same one. */
+  readonly at?: Micros;
   readonly clock: Micros;
 }
 

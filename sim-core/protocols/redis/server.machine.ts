@@ -45,6 +45,7 @@ type Input =
 const { createMachine } = chartOf<rules.Server, Input>()('failover');
 
 const wait = [
+  { guard: when(rules.isCopy), actions: reply(rules.refuseWait) },
   { guard: when(rules.isEnough), actions: reply(rules.tellHowMany) },
   {
     guard: when(rules.isTimed),
@@ -63,20 +64,26 @@ const expiry = [
   },
 ];
 
-/** @param keeps whether each write is in a file before it is answered (`appendfsync always`) */
-export function serverChart(scripts: Scripts, keeps: boolean): AnyStateMachine {
-  const { carryOut, look, copy } = rules.serving(scripts);
+/**
+ * @param keeps whether each write is in a file before it is answered (`appendfsync always`)
+ * @param shebang whether scripts declare that they write, so that a replica refuses them all
+ */
+export function serverChart(scripts: Scripts, keeps: boolean, shebang = false): AnyStateMachine {
+  const { carryOut, look, copy, answerAsReplica } = rules.serving(scripts);
   const file = keeps ? [persist()] : [];
   const write = [
-    { guard: when(rules.isCopy), actions: reply(rules.refuseWrite) },
+    { guard: when(rules.isCopy), actions: reply(shebang ? rules.refuseWrite : answerAsReplica) },
     {
       actions: [
-        ...[update(carryOut), fact(rules.committed), ...file],
+        ...[update(carryOut), update(rules.recordClientOffset), fact(rules.committed), ...file],
         ...[reply(rules.tellReply), send(rules.propagate)],
       ],
     },
   ];
-  const read = { actions: reply(look) };
+  const read = [
+    { guard: when(rules.isCopy), actions: reply(answerAsReplica) },
+    { actions: [update(rules.recordClientOffset), reply(look)] },
+  ];
   const commands = Object.fromEntries(
     COMMANDS.map((type) => [type, isWrite({ type }) ? write : read]),
   );
@@ -103,7 +110,8 @@ export function serverChart(scripts: Scripts, keeps: boolean): AnyStateMachine {
           ...file,
         ],
       },
-      'link.up': { guard: when(rules.isOwnCopy), actions: send(rules.resync) },
+      'link.up': { guard: when(rules.isOwnCopy), actions: [update(rules.markOnline), send(rules.resync)] },
+      'link.down': { actions: update(rules.forgetConnection) },
       FULLRESYNC: [
         { guard: when(rules.isCopy), actions: [update(rules.takeAll), ...file] },
         { actions: [send(rules.depose), update(rules.adopt)] },

@@ -1,12 +1,12 @@
 /** What a server does with a command: a master, or a copy of one. */
-import { address, type NodeId } from '../../base/names.ts';
+import { address, parseAddress, type NodeId } from '../../base/names.ts';
 import type { Range } from '../../base/integers.ts';
 import type { Micros } from '../../base/time.ts';
 import type { KeyedTimer, Outgoing, ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import { isError, type Command, type Reply } from './commands.ts';
-import { carryOut, expired, nextExpiry, type Database, type Scripts } from './database.ts';
+import { carryOut, expired, nextExpiry, READONLY, replyAsReplica, type Database, type Scripts } from './database.ts';
 import type {
   Acknowledged,
   Asked,
@@ -30,11 +30,16 @@ export type Server = {
   /** Its master; '' for a master. */
   readonly copies: readonly NodeId[];
   readonly master: NodeId;
-  /** By copy: how many writes it is known to have. */
+  /** By copy: how many writes it is known to have, or `OFFLINE`. */
   readonly acknowledged: { readonly [copy: string]: number };
+  /** By client node: the offset that its `WAIT` waits for. Only with replication. */
+  readonly clientOffsets?: { readonly [client: NodeId]: number };
   /** Calls of `WAIT` that are not answered yet. */
   readonly waiting: readonly Waiting[];
 };
+
+/** Below every offset, so `WAIT` never counts a disconnected replica. */
+const OFFLINE = -1;
 
 type Waiting = Pick<WaitCommand, 'replicas' | 'timeout' | 'replyTo' | 'request'> & {
   readonly offset: number;
@@ -64,6 +69,7 @@ export function initialServer({ self, opened, restored, clock = 0 }: PartInput):
   return {
     ...{ self: self.node, db, offset, reply: null, changed: [], now: clock, due: 0 },
     ...{ copies, master, acknowledged: {}, waiting: [] },
+    ...(copies.length > 0 || master !== '' ? { clientOffsets: {} } : {}),
   };
 }
 
@@ -77,8 +83,10 @@ export function serving(scripts: Scripts) {
     },
     look: (server: Server, asked: Asked): ReplyEffect =>
       answer(carryOut(server.db, commandIn(asked), asked.clock, scripts).reply),
-    copy: (server: Server, { command, offset, clock }: Propagated): Partial<Server> => {
-      const { db } = carryOut(server.db, command, clock, scripts);
+    answerAsReplica: (server: Server, asked: Asked): ReplyEffect =>
+      answer(replyAsReplica(server.db, commandIn(asked), asked.clock, scripts)),
+    copy: (server: Server, { command, offset, clock, at = clock }: Propagated): Partial<Server> => {
+      const { db } = carryOut(server.db, command, at, scripts);
       return { db, offset, now: clock };
     },
   };
@@ -110,16 +118,19 @@ export function isCopy({ master }: Server): boolean {
 }
 
 export function refuseWrite(): ReplyEffect {
-  return answer({ error: "READONLY You can't write against a read only replica." });
+  return answer(READONLY);
 }
 
 /** No client is kept waiting for it: a master that dies now takes the write with it. */
-export function propagate({ copies, offset }: Server, asked: Asked): readonly Outgoing[] {
-  const payload = { offset, command: commandIn(asked) };
+export function propagate(server: Server, asked: Asked): readonly Outgoing[] {
+  const { copies, offset } = server;
+  if (copies.length === 0) return [];
+  const time = isAnyDue(server) ? { at: asked.clock } : {};
+  const payload = { offset, command: commandIn(asked), ...time };
   return copies.map((copy) => ({ to: address(copy, 'redis'), type: 'propagate', payload }));
 }
 
-// Expiry. A copy does not let keys expire: its master tells it which are gone.
+// Expiry. A replica only hides an expired key. It deletes the key when its master says so.
 
 export function hasOtherDue({ db, due, master }: Server): boolean {
   return master === '' && nextExpiry(db) !== due;
@@ -166,17 +177,43 @@ function haveAll({ acknowledged, copies }: Server, offset: number): number {
   return copies.filter((copy) => (acknowledged[copy] ?? 0) >= offset).length;
 }
 
-export function isEnough(server: Server, { replicas }: WaitCommand): boolean {
-  return haveAll(server, server.offset) >= replicas;
+/** `WAIT` covers the writes up to the client's last command (`woff` in Redis). */
+export function recordClientOffset(server: Server, { replyTo }: Asked): Partial<Server> {
+  const { clientOffsets, offset } = server;
+  if (!clientOffsets) return {};
+  return { clientOffsets: { ...clientOffsets, [parseAddress(replyTo).node]: offset } };
 }
 
-export function tellHowMany(server: Server): ReplyEffect {
-  return answer(haveAll(server, server.offset));
+function awaitedOffset({ clientOffsets }: Server, { replyTo }: WaitCommand): number {
+  return clientOffsets?.[parseAddress(replyTo).node] ?? 0;
+}
+
+/** A client's next connection has written nothing, and a disconnected replica does not count. */
+export function forgetConnection(server: Server, { peer }: LinkChange): Partial<Server> {
+  const { clientOffsets, acknowledged, copies } = server;
+  if (copies.includes(peer)) return { acknowledged: { ...acknowledged, [peer]: OFFLINE } };
+  return clientOffsets ? { clientOffsets: { ...clientOffsets, [peer]: 0 } } : {};
+}
+
+export function markOnline({ acknowledged }: Server, { peer }: LinkChange): Partial<Server> {
+  return { acknowledged: { ...acknowledged, [peer]: 0 } };
+}
+
+export function refuseWait(): ReplyEffect {
+  return answer({ error: 'ERR WAIT cannot be used with replica instances.' });
+}
+
+export function isEnough(server: Server, asked: WaitCommand): boolean {
+  return haveAll(server, awaitedOffset(server, asked)) >= asked.replicas;
+}
+
+export function tellHowMany(server: Server, asked: WaitCommand): ReplyEffect {
+  return answer(haveAll(server, awaitedOffset(server, asked)));
 }
 
 export function park(server: Server, asked: WaitCommand): Partial<Server> {
   const { replicas, timeout, replyTo, request } = asked;
-  const waiting = { replicas, timeout, replyTo, request, offset: server.offset };
+  const waiting = { replicas, timeout, replyTo, request, offset: awaitedOffset(server, asked) };
   return { waiting: [...server.waiting, waiting] };
 }
 
