@@ -36,6 +36,6 @@ export const ZEROMQ_WORDS: PlainWords = {
   fields: {
     ...{ body: 'value', topic: 'key', read: 'for' },
     ...{ connection: '', envelope: '', identity: '', marks: '', keys: '' },
-    ...{ back: '', event: '', again: '' },
+    ...{ socketType: '', back: '', event: '', again: '' },
   },
 };

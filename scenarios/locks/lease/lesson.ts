@@ -43,6 +43,9 @@ export const lesson: Lesson = {
       before it writes. And the number has to come with the lock, in one step. If it is fetched with
       a second command, a late process can get the higher number, and then the owner of the lock is
       refused.`,
+    prose`**A Redis restart breaks the tokens.** This Redis has no persistence, so a restart erases
+      the lock and the counter, and the next token is 1 again. Two owners can then have the same
+      token, and the file accepts writes from both. Tokens need a counter that survives a crash.`,
   ],
   footnote: prose`FlowKit’s decision record says that Redis mediates, and nothing about dead owners
     or time limits. What was built has no lease: see *A query whose process dies*. *Redlock* asks

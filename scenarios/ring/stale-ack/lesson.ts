@@ -34,6 +34,14 @@ const halfInstalled: readonly Beat[] = [
   },
 ];
 
+const secondRound = {
+  kind: 'send',
+  node: 'Master',
+  type: 'SYNC',
+  data: { phase: 1, epoch: 2 },
+} as const;
+const answerArrives = { kind: 'deliver', node: 'Master', peer: 'A', type: 'SYNC' } as const;
+
 export const lesson: Lesson = {
   id: 'ring/stale-ack',
   title: 'An answer that takes a second',
@@ -64,11 +72,16 @@ export const lesson: Lesson = {
       But that is not enough. If SYNC 2, with the new list, does not reach A, and the Master gives
       up and tells all to go on, members work by two lists. So a member must not use the new list
       before it is told to go on, and it must ignore a SYNC with an old number.`,
+    prose`The variant *an epoch, over two rounds* shows the fix. D joins and leaves again, and A’s
+      answer from round 1 arrives in round 2. Only its epoch tells the Master to ignore it. In *an
+      epoch, and its rules* the Master repeats its question and needs just one round, so no answer
+      from an old round exists there.`,
   ],
   footnote: prose`Over one connection, answers arrive in order. But if the author’s client gets no
     answer, it closes its connection, and sends again over a new one. So here each answer may take
     any time. In one case of three, A’s answer comes about a second late, and in one of three it
-    comes twice. Where the Master can give up, one SYNC 2 in four is lost on its way to A. With
+    comes twice. Where the Master can give up, one SYNC 2 in four is lost on its way to A. In
+    *an epoch, over two rounds* a script delays A’s first answer in every run instead. With
     all four members, the repaired ring was checked with many seeds; with two, in all its states.`,
   advice: prose`If that fails, then it will reset its connection to the server and poll again up to a set
     number of times.`,
@@ -184,7 +197,7 @@ export const lesson: Lesson = {
     {
       id: 'epoch',
       title: 'an epoch, and its rules',
-      ends: 'resized',
+      ends: 'resized in one round',
       expect: well,
       story: [
         {
@@ -194,11 +207,37 @@ export const lesson: Lesson = {
         {
           when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 }, nth: 5 },
           text: prose`Members that have not answered are asked again, in the same round. An answer
-            that arrives twice counts once, and an answer from another round does not count.`,
+            that arrives twice counts once.`,
         },
         {
           when: { kind: 'fact', node: 'D', type: 'believes', data: { value: 'is at work' } },
           text: 'All members have the new list, and go on.',
+        },
+      ],
+    },
+    {
+      id: 'two-rounds',
+      title: 'an epoch, over two rounds',
+      ends: 'the old answer is ignored',
+      expect: well,
+      story: [
+        {
+          when: { kind: 'send', node: 'A', type: 'SYNC', data: { phase: 1, epoch: 1 } },
+          text: prose`A has stopped for round 1, in which D joins. This answer takes more than a
+            second, so the Master asks again, and A answers again.`,
+        },
+        {
+          when: secondRound,
+          text: 'D leaves again, so the Master begins round 2. Its SYNC 1 to A is delayed.',
+        },
+        {
+          when: { ...answerArrives, data: { phase: 1, epoch: 1 }, after: secondRound },
+          text: prose`A’s old answer arrives, and says that A has stopped. It has epoch 1, so the
+            Master does not count it for round 2.`,
+        },
+        {
+          when: { ...answerArrives, data: { phase: 1, epoch: 2 } },
+          text: 'This answer has epoch 2: A has now stopped for this round.',
         },
       ],
     },

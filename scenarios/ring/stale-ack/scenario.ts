@@ -21,6 +21,7 @@ import {
 } from '../../../sim-core/protocols/ring/progress-claims.ts';
 import type { Built, Scenario, Smallest } from '../../../sim-core/run/scenario.ts';
 import { claimsOf, inStates, lookUp, prose, within } from '../../vocabulary.ts';
+import { SECOND_ROUND_JOBS, secondRound, smallestSecondRound } from './second-round.ts';
 import { CONNECTIONS, D_JOINS, D_JOINS_A, JOBS, NO_SUSPICION, syncToA } from '../four-members.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
@@ -62,21 +63,27 @@ export const scenario: Scenario = {
 };
 
 function build(variant: string): Built {
-  const way = lookUp(WAYS, variant);
+  const hasTwoRounds = variant === 'two-rounds';
   return {
-    nodes: ring({ ...D_JOINS, ...way, resize: within(300, 700) }),
-    network: ANSWERS,
-    script: way.counts === 'anything' ? [] : WALL,
+    ...(hasTwoRounds ? secondRound() : oneResize(lookUp(WAYS, variant))),
     claims: claimsOf(lesson, variant, [
       stoppedBeforePhase2(),
       syncToBelowDone(),
       resumedMeetsUnsynchronised(),
       twoMemberListsAtWork(),
       executedTwice(),
-      theRingResumes(JOBS),
+      theRingResumes(hasTwoRounds ? SECOND_ROUND_JOBS : JOBS),
       theResizeBegins(),
     ]),
     ends: ms(10_000),
+  };
+}
+
+function oneResize(way: Partial<RingOptions>): Pick<Built, 'nodes' | 'network' | 'script'> {
+  return {
+    nodes: ring({ ...D_JOINS, ...way, resize: within(300, 700) }),
+    network: ANSWERS,
+    script: way.counts === 'anything' ? [] : WALL,
   };
 }
 
@@ -86,6 +93,7 @@ function build(variant: string): Built {
  */
 function smallest(variant: string): Smallest | null {
   if (variant === 'any-answer') return null;
+  if (variant === 'two-rounds') return smallestSecondRound(build(variant));
   return inStates(build(variant), {
     nodes: ring({ ...D_JOINS_A, ...WAYS[variant] }),
     network: CONNECTIONS,

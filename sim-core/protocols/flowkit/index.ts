@@ -10,7 +10,7 @@ import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/p
 import { lock } from '../locks/index.ts';
 import { connections } from '../postgres/index.ts';
 import { inProcess, redisClient, redisServer, type RedisOptions } from '../redis/index.ts';
-import { socket } from '../zeromq/index.ts';
+import { simplifiedSocket } from '../zeromq/index.ts';
 import { apiChart } from './api.machine.ts';
 import { httpChart } from './http.machine.ts';
 import { keeperChart } from './keeper.machine.ts';
@@ -122,7 +122,7 @@ function serving(options: FlowMachineOptions): readonly Part[] {
       options: { threads: serverThreads },
     }),
     action({ retriesFailed, queries }),
-    socket('router', 'ROUTER'),
+    simplifiedSocket('router', 'ROUTER'),
   ];
 }
 
@@ -142,7 +142,7 @@ export function flowApi(name: NodeId, { flowmachines, patience }: FlowApiOptions
       options: { connects },
     }),
     apiRequest(patience ?? null),
-    { ...socket('req', 'REQ'), instances: true },
+    { ...simplifiedSocket('req', 'REQ'), instances: true },
   ]);
 }
 
@@ -150,8 +150,8 @@ export function flowApi(name: NodeId, { flowmachines, patience }: FlowApiOptions
 export function flowBroker(name: NodeId, flowmachine: NodeId, patience: Range): NodeSpec {
   return defineNode(name, 'queues', [
     broker(patience),
-    socket('router', 'ROUTER'),
-    socket('req', 'REQ', { connects: [address(flowmachine, 'router')] }),
+    simplifiedSocket('router', 'ROUTER'),
+    simplifiedSocket('req', 'REQ', { connects: [address(flowmachine, 'router')] }),
   ]);
 }
 

@@ -24,6 +24,18 @@ describe('the number of a lock’s owner', () => {
     });
   });
 
+  it('is wrong if two owners have the same one, whichever states it first', () => {
+    const given = [gives('A'), learns('A'), gives('B'), learns('B')];
+    const sentence = 'B got the lock after A, and has the same number.';
+    for (const order of [
+      ['A', 'B'],
+      ['B', 'A'],
+    ]) {
+      const equal = [...given, ...order.map((owner) => has(owner, 1))];
+      expect(judged(tokenGrows(), equal)).toMatchObject({ outcome: 'violated', sentence });
+    }
+  });
+
   it('is right though its owner stood still, and learns of it after the next one', () => {
     const late = [gives('A'), gives('B'), learns('B'), has('B', 2), learns('A'), has('A', 1)];
     expect(judged(tokenGrows(), late)).toMatchObject({ outcome: 'holds', premises: 1 });

@@ -7,7 +7,7 @@ import type { NodeId } from '../../base/names.ts';
 import type { Payload } from '../../kernel/effects.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
 import { redisClient } from '../redis/index.ts';
-import { socket } from '../zeromq/index.ts';
+import { simplifiedSocket } from '../zeromq/index.ts';
 import { datagramChart } from './datagrams.machine.ts';
 import { pauseBeforeTry, sleepsFor } from './joining.ts';
 import { proxyChart } from './proxy.machine.ts';
@@ -52,10 +52,10 @@ export function component(name: NodeId, made: ComponentOptions): NodeSpec {
       durable: [],
       options: options as unknown as Payload,
     }),
-    isDatagrams ? datagrams('broadcast_sender') : socket('broadcast_sender', 'PUB'),
+    isDatagrams ? datagrams('broadcast_sender') : simplifiedSocket('broadcast_sender', 'PUB'),
     ...(['unicast_sender', 'unicast_receiver', 'broadcast_receiver'] as const).map((end) => ({
       // Which type it is, and where it connects, is said when it is opened.
-      ...(isDatagrams ? datagrams(end) : socket(end, TYPES[end])),
+      ...(isDatagrams ? datagrams(end) : simplifiedSocket(end, TYPES[end])),
       instances: true,
     })),
     ...(options.knows ? [] : [redisClient(redis)]),

@@ -7,7 +7,7 @@ import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
 import type { Work } from '../rpc/index.ts';
-import { socket } from '../zeromq/index.ts';
+import { simplifiedSocket } from '../zeromq/index.ts';
 import { HEARTBEAT_INTERVAL } from './defaults.ts';
 import type { Pattern } from './messages.ts';
 import { queueChart } from './queue.machine.ts';
@@ -42,8 +42,8 @@ export function pirateQueue(name: NodeId, options: QueueOptions = {}): NodeSpec 
       options: settings,
       ...(isParanoid ? { reads: { start: ['clock'], received: ['clock'], poll: ['clock'] } } : {}),
     }),
-    socket('frontend', 'ROUTER'),
-    socket('backend', 'ROUTER', {
+    simplifiedSocket('frontend', 'ROUTER'),
+    simplifiedSocket('backend', 'ROUTER', {
       ...(mandatory ? { mandatory } : {}),
       ...(handover ? { handover } : {}),
     }),
@@ -79,7 +79,7 @@ export function pirateWorker(name: NodeId, options: WorkerOptions): NodeSpec {
       options: settings,
       reads: { start: ['clock'], received: ['clock', 'luck'], work: ['clock'], sleep: ['clock'] },
     }),
-    socket('socket', pattern === 'simple' ? 'REQ' : 'DEALER', connection),
+    simplifiedSocket('socket', pattern === 'simple' ? 'REQ' : 'DEALER', connection),
   ]);
 }
 

@@ -5,7 +5,7 @@
 import { address, type NodeId } from '../../base/names.ts';
 import type { Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
-import { socket, type SocketOptions } from '../zeromq/index.ts';
+import { simplifiedSocket, type SocketOptions } from '../zeromq/index.ts';
 import { creditChart } from './credit.machine.ts';
 import { healthChart } from './health.machine.ts';
 import { monitorChart } from './monitor.machine.ts';
@@ -36,8 +36,12 @@ export function publisher(
   return defineNode(name, 'publishers', [
     publishing(program),
     definePart({ name: 'publisher', machine, options, ...plain }),
-    socket(NEWS, type, { opens: false, ...(type === 'XPUB' ? { verbose: true } : {}), ...set }),
-    ...(isAsked ? [socket(READY, 'REP', { opens: false })] : []),
+    simplifiedSocket(NEWS, type, {
+      opens: false,
+      ...(type === 'XPUB' ? { verbose: true } : {}),
+      ...set,
+    }),
+    ...(isAsked ? [simplifiedSocket(READY, 'REP', { opens: false })] : []),
   ]);
 }
 
@@ -62,9 +66,9 @@ export function subscriber(
     subscribing(program),
     definePart({ name: 'subscriber', machine: subscriberChart, options, ...plain }),
     credit === 0
-      ? socket(NEWS, 'SUB', { ...to(NEWS), topics: [''], ...set })
-      : socket(NEWS, 'DEALER', { ...to(NEWS), ...set }),
-    ...(reports ? [socket(READY, 'REQ', to(READY))] : []),
+      ? simplifiedSocket(NEWS, 'SUB', { ...to(NEWS), topics: [''], ...set })
+      : simplifiedSocket(NEWS, 'DEALER', { ...to(NEWS), ...set }),
+    ...(reports ? [simplifiedSocket(READY, 'REQ', to(READY))] : []),
   ]);
 }
 
@@ -111,7 +115,7 @@ export function listener(name: NodeId, options: ListenerOptions): NodeSpec {
       timers: { period: { low: period, high: period } },
       options: { monitor: address(by, 'monitor') },
     }),
-    socket(NEWS, 'SUB', {
+    simplifiedSocket(NEWS, 'SUB', {
       ...{ thread: 'io', opens: false, connects: [address(from, NEWS)], topics: [NEWS] },
     }),
   ]);

@@ -66,7 +66,12 @@ export function carryOut(db: Database, command: Command, now: Micros, scripts: S
  * A replica's reply to a client. It hides keys that have expired by its own clock, and it runs a
  * script until the script tries to write.
  */
-export function replyAsReplica(db: Database, command: Command, now: Micros, scripts: Scripts): Reply {
+export function replyAsReplica(
+  db: Database,
+  command: Command,
+  now: Micros,
+  scripts: Scripts,
+): Reply {
   const live = Object.entries(db).filter(([, { until }]) => until === 0 || now < until);
   const execute: Execute = (data, call) => {
     if (call.type === 'EVAL') return evaluate(data, call, scripts, execute);

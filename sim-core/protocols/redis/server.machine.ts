@@ -110,7 +110,10 @@ export function serverChart(scripts: Scripts, keeps: boolean, shebang = false): 
           ...file,
         ],
       },
-      'link.up': { guard: when(rules.isOwnCopy), actions: [update(rules.markOnline), send(rules.resync)] },
+      'link.up': {
+        guard: when(rules.isOwnCopy),
+        actions: [update(rules.markOnline), send(rules.resync)],
+      },
       'link.down': { actions: update(rules.forgetConnection) },
       FULLRESYNC: [
         { guard: when(rules.isCopy), actions: [update(rules.takeAll), ...file] },

@@ -6,7 +6,15 @@ import type { KeyedTimer, Outgoing, ReplyEffect } from '../../kernel/effects.ts'
 import type { Fact } from '../../kernel/facts.ts';
 import type { PartInput } from '../../kernel/part.ts';
 import { isError, type Command, type Reply } from './commands.ts';
-import { carryOut, expired, nextExpiry, READONLY, replyAsReplica, type Database, type Scripts } from './database.ts';
+import {
+  carryOut,
+  expired,
+  nextExpiry,
+  READONLY,
+  replyAsReplica,
+  type Database,
+  type Scripts,
+} from './database.ts';
 import type {
   Acknowledged,
   Asked,

@@ -73,6 +73,8 @@ export function isDeputy({ acts }: RepairedMaster): boolean {
 export interface RepairedSettings {
   /** What the ring is to be, once the operator says so. */
   readonly to: readonly NodeId[];
+  /** The list that the operator asks for after that; null if there is no second resize. */
+  readonly secondList: readonly NodeId[] | null;
   /** The Master, and deputies that may take over. */
   readonly masters: readonly NodeId[];
   /** A member that has not answered so many health checks in a row is dropped. */
@@ -136,6 +138,8 @@ export function hear(master: RepairedMaster, answer: Answer): Partial<RepairedMa
 
 /** It died after its answer, and is back. */
 function hasLostRound({ phase, epoch, heard }: RepairedMaster, answer: Answer): boolean {
+  // Without serial numbers, only a member that has restarted sends a number above 0.
+  if (answer.said === 0) return false;
   return answer.epoch < epoch && (phase > 1 || (phase === 1 && heard.includes(answer.from)));
 }
 

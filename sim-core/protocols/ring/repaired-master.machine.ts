@@ -27,7 +27,7 @@ import type { Decided, RecordCommand } from './record.ts';
 import * as rules from './repaired-master-rules.ts';
 import type { RepairedMaster, RepairedSettings, RepairedStart } from './repaired-master-rules.ts';
 
-type Timers = { readonly type: 'resize' | 'check' | 'again' | 'silence' };
+type Timers = { readonly type: 'resize' | 'secondResize' | 'check' | 'again' | 'silence' };
 type Messages = NumberedAnswer | Subscribe | Alive;
 type Input =
   | Delivered<Messages>
@@ -38,6 +38,7 @@ type Input =
 const { createMachine, createStateConfig } = chartOf<RepairedMaster, Input>()();
 
 const RESIZE = { name: 'resize', key: '' } as const;
+const SECOND_RESIZE = { name: 'secondResize', key: '' } as const;
 const CHECK = { name: 'check', key: '' } as const;
 const AGAIN = { name: 'again', key: '' } as const;
 const SILENCE = { name: 'silence', key: '' } as const;
@@ -97,11 +98,11 @@ export function repairedMasterChart(settings: RepairedSettings, start: RepairedS
       },
       releasing: {
         entry: [update(rules.decides('release')), call(rules.decideRelease)],
-        ...releasing(own),
+        ...releasing(own, settings),
         on: { answered: [{ guard: accepted('release'), actions: [update(rules.learn), ...say] }] },
       },
       // It has taken over: what was decided is said again, and not decided anew.
-      resuming: { entry: say, ...releasing(own) },
+      resuming: { entry: say, ...releasing(own, settings) },
       deputy: deputy(),
     },
     on: {
@@ -109,6 +110,7 @@ export function repairedMasterChart(settings: RepairedSettings, start: RepairedS
       'link.down': { actions: update(rules.unsubscribe) },
       SYNC: { actions: update(rules.hear) },
       resize: { actions: update(own.want) },
+      ...secondResize(settings),
       check: isAlone
         ? { actions: [awaitCheck, ...checks] }
         : [
@@ -124,8 +126,15 @@ export function repairedMasterChart(settings: RepairedSettings, start: RepairedS
   });
 }
 
-function releasing({ haveAllResumed }: rules.RepairedRules) {
-  const resized = [update(rules.end), fact(plain.isAtWork)];
+function secondResize({ secondList }: RepairedSettings) {
+  if (secondList === null) return {};
+  const wantSecondList = (): Partial<RepairedMaster> => ({ wanted: secondList });
+  return { secondResize: { actions: update(wantSecondList) } };
+}
+
+function releasing({ haveAllResumed }: rules.RepairedRules, { secondList }: RepairedSettings) {
+  const awaitOperator = secondList === null ? [] : [setTimer(() => SECOND_RESIZE)];
+  const resized = [update(rules.end), fact(plain.isAtWork), ...awaitOperator];
   return { always: { guard: when(haveAllResumed), target: 'normal', actions: resized } } as const;
 }
 

@@ -48,9 +48,15 @@ const dropped = {
   actions: update(rules.forget),
 } as const;
 
-/** @param lease rule 7: it works only as long as the Master has heard from it lately */
-export function repairedMemberChart(lease: boolean) {
-  const { says, repeated, suspends } = ways(lease);
+interface MemberSettings {
+  /** Rule 7: it works only as long as the Master has heard from it lately. */
+  readonly lease: boolean;
+  readonly serialNumbers: boolean;
+}
+
+export function repairedMemberChart(settings: MemberSettings) {
+  const { lease } = settings;
+  const { says, repeated, suspends } = ways(settings);
   const answerCheck = [update(rules.heedCheck), ...says(rules.answerCheck)];
   const untilHeard = [
     { guard: when(rules.renewsLease), target: 'resuming', actions: answerCheck },
@@ -80,14 +86,14 @@ export function repairedMemberChart(lease: boolean) {
           { target: 'out' },
         ],
       },
-      working: working(lease),
+      working: working(settings),
       idle: {
         always: { guard: when(rules.hasWork), target: 'working' },
         on: { ...suspends, SYNC: repeated(rules.ack) },
       },
       suspended: { on: { SYNC: untilHeard } },
       stopped: { on: { SYNC: repeated(rules.currentJob) } },
-      catchingUp: catchingUp(lease),
+      catchingUp: catchingUp(settings),
       settling: { always: { guard: when(rules.isOnRecord), target: 'synchronised' } },
       synchronised: {
         entry: [fact(plain.isSynchronised), ...says(rules.ack)],
@@ -119,10 +125,10 @@ export function repairedMemberChart(lease: boolean) {
 }
 
 /** What it does in many states. */
-function ways(lease: boolean) {
+function ways({ lease, serialNumbers }: MemberSettings) {
   /** With each answer a new lease begins. */
   const says = (what: typeof rules.ack) => [
-    update(rules.speak),
+    ...(serialNumbers ? [update(rules.speak)] : []),
     ...(lease ? [setTimer(rules.leaseTimer)] : []),
     send(what),
   ];
@@ -141,8 +147,8 @@ function ways(lease: boolean) {
   };
 }
 
-function working(lease: boolean) {
-  const { repeated, suspends } = ways(lease);
+function working(settings: MemberSettings) {
+  const { repeated, suspends } = ways(settings);
   return createStateConfig({
     entry: [fact(plain.works), ...begin],
     on: {
@@ -160,11 +166,11 @@ function working(lease: boolean) {
   });
 }
 
-function catchingUp(lease: boolean) {
+function catchingUp(settings: MemberSettings) {
   return createStateConfig({
     entry: begin,
     on: {
-      ...ways(lease).suspends,
+      ...ways(settings).suspends,
       work: { actions: finish },
       answered: [
         dropped,

@@ -16,6 +16,7 @@
  * The limit: a job in the hands of a member that dies, or is dropped, may be run twice. Only its
  * result is single.
  */
+import { assert } from '../../base/assert.ts';
 import type { Range } from '../../base/integers.ts';
 import type { NodeId } from '../../base/names.ts';
 import { ms, type Micros } from '../../base/time.ts';
@@ -42,6 +43,13 @@ export interface Repairs {
   readonly lease?: Micros | null;
   /** Rule 6. Usual: true. */
   readonly refuses?: boolean;
+  /**
+   * Answers have serial numbers, which the lease needs. The Master ignores an answer that a later
+   * one has overtaken, so it rarely needs the epoch to recognise an old one. Default: true.
+   */
+  readonly serialNumbers?: boolean;
+  /** The operator asks for another list, this long after the first resize. Default: none. */
+  readonly secondResize?: { readonly to: readonly NodeId[]; readonly after: Micros };
 }
 
 /** Between repetitions of what is not answered. */
@@ -52,15 +60,16 @@ const SILENCE = ms(300);
 const PATIENCE = ms(100);
 
 export function repairedMasters(ring: Ring, repairs: Repairs): readonly NodeSpec[] {
-  const { deputies = [], check = ms(200), checks = 6 } = repairs;
+  const { deputies = [], check = ms(200), checks = 6, secondResize } = repairs;
   const { clock, members, subscribers, to, resize } = ring;
   const masters = [MASTER, ...deputies];
-  const settings = { to, checks, masters };
+  const settings = { to, checks, masters, secondList: secondResize?.to ?? null };
   return masters.map((name) => {
     const acts = name === MASTER;
     const machine = repairedMasterChart(settings, { clock, members, subscribers, acts });
     const timers = {
       ...{ resize, check: exactly(check), again: exactly(AGAIN), silence: exactly(SILENCE) },
+      ...(secondResize ? { secondResize: exactly(secondResize.after) } : {}),
     };
     const part = definePart({ name: 'master', machine, timers, durable: [] });
     return defineNode(name, 'master', [part, recordLibrary(repairs)]);
@@ -70,11 +79,13 @@ export function repairedMasters(ring: Ring, repairs: Repairs): readonly NodeSpec
 /** What a member's node is made of, but for how long it works. */
 export function repairedMember({
   lease = ms(600),
+  serialNumbers = true,
   ...repairs
 }: Repairs): (start: MemberStart) => readonly Part[] {
+  assert(serialNumbers || lease === null, 'a lease needs answers with serial numbers');
   const part = definePart({
     name: 'member',
-    machine: repairedMemberChart(lease !== null),
+    machine: repairedMemberChart({ lease: lease !== null, serialNumbers }),
     timers: { work: exactly(0), subscribe: exactly(0), lease: exactly(lease ?? 0) },
     durable: [],
   });

@@ -7,6 +7,7 @@ import { at } from '../../kernel/script.ts';
 import { heal, isolate, partition, type Fault } from '../../network/faults.ts';
 import { isBelief } from './beliefs.ts';
 import { MASTER } from './index.ts';
+import { releases, synchronises } from './repaired-member-rules.ts';
 import { problemsOf } from './testing/laws.ts';
 import { outcomeOf, resized } from './testing/outcome.ts';
 import { randomRun } from './testing/random-faults.ts';
@@ -15,6 +16,14 @@ it('a member that catches up for long is not taken for dead, since it answers me
   const run = resized('4 to 3', { repairs: { lease: null } });
   expect(outcomeOf(run, '4 to 3')).toBe('normal, ABC work');
   expect(run.events.filter(({ text }) => text.includes('"about":"silence"'))).toEqual([]);
+});
+
+it('a member heeds SYNC 2 and SYNC 3 only with the epoch of its current round', () => {
+  const sync = (epoch, phase) => ({ type: 'SYNC', name: MASTER, epoch, phase, data: {} });
+  const cuts = [1, 2].map((epoch) => synchronises({ epoch: 2, heeded: 1 }, sync(epoch, 2)));
+  const ends = [1, 2].map((epoch) => releases({ epoch: 2, heeded: 2 }, sync(epoch, 3)));
+  expect(cuts).toEqual([false, true]);
+  expect(ends).toEqual([false, true]);
 });
 
 describe('a member that was dropped, and hears the Master again,', () => {

@@ -8,7 +8,7 @@ import { canonical } from '../../base/json.ts';
 import type { Address, NodeId } from '../../base/names.ts';
 import { ms, type Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
-import { socket, type SocketOptions } from '../zeromq/index.ts';
+import { simplifiedSocket, type SocketOptions } from '../zeromq/index.ts';
 import { clientChart, type Client } from './client.machine.ts';
 import { httpClientChart } from './http-client.machine.ts';
 import { httpServerChart } from './http-server.machine.ts';
@@ -81,7 +81,7 @@ export function rpcClient(name: NodeId, options: ClientOptions): NodeSpec {
         ? { reads: { think: ['clock'], patience: ['clock'], received: ['clock'] } }
         : {}),
     }),
-    socket('req', options.speaks ?? 'REQ', { linger: 0, ...options.socket, connects }),
+    simplifiedSocket('req', options.speaks ?? 'REQ', { linger: 0, ...options.socket, connects }),
   ]);
 }
 
@@ -126,7 +126,7 @@ export function rpcServer(name: NodeId, options: ServerOptions): NodeSpec {
       durable: ['effects', 'results'],
       reads: { received: ['luck', 'clock'] },
     }),
-    socket('rep', 'REP', options.socket),
+    simplifiedSocket('rep', 'REP', options.socket),
   ]);
 }
 
@@ -143,7 +143,7 @@ export function rpcStepServer(name: NodeId, steps: readonly ServerStep[], takes:
       timers: { step: takes },
       durable: ['effects', 'results'],
     }),
-    socket('rep', 'REP'),
+    simplifiedSocket('rep', 'REP'),
   ]);
 }
 
@@ -197,8 +197,8 @@ export function rpcPeer(name: NodeId, options: PeerOptions): NodeSpec {
       timers: { rest, work, patience: exactly(REQUEST_TIMEOUT) },
       durable: [],
     }),
-    socket('req', servesMeanwhile ? 'DEALER' : 'REQ', { linger: 0, connects }),
-    socket('rep', servesMeanwhile ? 'ROUTER' : 'REP'),
+    simplifiedSocket('req', servesMeanwhile ? 'DEALER' : 'REQ', { linger: 0, connects }),
+    simplifiedSocket('rep', servesMeanwhile ? 'ROUTER' : 'REP'),
   ]);
 }
 
@@ -224,7 +224,7 @@ export function rpcThreads(name: NodeId, options: ThreadsOptions): NodeSpec {
       instances: true,
       reads: { start: ['luck'] },
     }),
-    socket('router', 'ROUTER'),
+    simplifiedSocket('router', 'ROUTER'),
   ]);
 }
 

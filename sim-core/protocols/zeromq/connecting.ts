@@ -3,21 +3,12 @@
  * that binds greets back or refuses. A broken connection is tried again after `RECONNECT_IVL`.
  */
 import { parseAddress, type NodeId } from '../../base/names.ts';
-import type { KeyedTimer, Outgoing, Payload, ReplyEffect } from '../../kernel/effects.ts';
+import type { KeyedTimer, Outgoing, ReplyEffect } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
-import { NO_KEYS, refusalOf, type Keys } from './keys.ts';
+import { checkGreeting, describeSocket, hasInvalidType } from './handshake.ts';
 import type { ConnectCall, Fin, LinkChange, Ready, Refused, TimerOver } from './messages.ts';
-import { broken, changed, isOpen, type Marks, type Pipe } from './pipe.ts';
-import { eachPipe, marksOf, option, withPipe, type Socket } from './socket.ts';
-
-/** What a socket says of itself when it connects, or is connected to. */
-export type Greeting = {
-  readonly identity?: string;
-  readonly marks?: Marks;
-  readonly keys?: Keys;
-  /** Of the second greeting, which answers the first. */
-  readonly back?: true;
-};
+import { broken, changed, isOpen, type Pipe } from './pipe.ts';
+import { eachPipe, option, withPipe, type Socket } from './socket.ts';
 
 /** The connection that a message came on; none if it was closed meanwhile. */
 export function pipeOf(
@@ -52,17 +43,7 @@ function isConnecting({ connects, state }: Pipe): boolean {
 }
 
 function greeting(socket: Socket, { peer, connection }: Pipe): Outgoing {
-  return { to: peer, type: 'zmtp.ready', payload: { connection, ...aboutItself(socket) } };
-}
-
-function aboutItself(socket: Socket): Greeting & Payload {
-  const { identity, keys, sndhwm, rcvhwm } = socket.options;
-  const isMarked = sndhwm !== undefined || rcvhwm !== undefined;
-  return {
-    ...(identity === undefined ? {} : { identity }),
-    ...(keys === undefined ? {} : { keys }),
-    ...(isMarked ? { marks: marksOf(socket) } : {}),
-  };
+  return { to: peer, type: 'zmtp.ready', payload: { connection, ...describeSocket(socket) } };
 }
 
 /** The peer's node can be reached again: its sockets are tried when the interval is over. */
@@ -85,10 +66,19 @@ export function retryAt(_socket: Socket, { replyTo }: Refused | Fin): KeyedTimer
 }
 
 /** A greeting that is refused for good leaves a connection that will never stand. */
-export function giveUp(socket: Socket, refused: Refused): Partial<Socket> {
+export function giveUp(socket: Socket, refused: Refused | Ready): Partial<Socket> {
   const pipe = pipeOf(socket, refused);
   if (pipe === undefined) return {};
   return { pipes: withPipe(socket.pipes, pipe, { ...pipe, state: 'refused' }) };
+}
+
+/** The socket that binds could not check the types, because this one did not announce its own. */
+export function isInvalidPeer(socket: Socket, ready: Ready): boolean {
+  return ready.back === true && hasInvalidType(socket, ready);
+}
+
+export function hangUp(_socket: Socket, { connection }: Ready): ReplyEffect {
+  return { type: 'tcp.fin', payload: { connection } };
 }
 
 export function monitored({ self }: Socket, { event, replyTo }: Refused): string {
@@ -96,32 +86,55 @@ export function monitored({ self }: Socket, { event, replyTo }: Refused): string
 }
 
 export function connectAlso(socket: Socket, { to: peer }: ConnectCall): Partial<Socket> {
-  const connection = `${socket.self} ${socket.opened}`;
+  let connection = `${socket.self} ${socket.opened}`;
+  // An earlier connection to this address may still linger.
+  const lingering = socket.pipes.filter((one) => one.closing && one.peer === peer);
+  while (lingering.map((one) => one.connection).includes(connection)) connection += '+';
   const pipe: Pipe = { connection, peer, state: 'connecting', connects: true };
   return { pipes: [...socket.pipes, pipe] };
 }
 
 export function greetOne(socket: Socket, { to }: ConnectCall): readonly Outgoing[] {
-  return greetAgain(socket, { type: 'reconnect', key: to });
+  const pipes = socket.pipes.filter(({ closing }) => !closing);
+  return greetAgain({ ...socket, pipes }, { type: 'reconnect', key: to });
 }
 
+/** Like `close`, for one address: queued messages are still sent, as long as `LINGER` allows. */
 export function disconnectFrom(socket: Socket, { to }: ConnectCall): Partial<Socket> {
-  return eachPipe(socket, (pipe) => (pipe.peer === to ? null : pipe));
+  return eachPipe(socket, (pipe) => {
+    if (pipe.peer !== to) return pipe;
+    return outlivesDisconnect(socket, pipe) ? changed(pipe, { closing: true, inbox: [] }) : null;
+  });
 }
 
-export function finTo({ pipes }: Socket, { to }: ConnectCall): readonly Outgoing[] {
-  return pipes.filter(({ peer, state }) => peer === to && state === 'up').map(finOf);
+export function finTo(socket: Socket, { to }: ConnectCall): readonly Outgoing[] {
+  return socket.pipes
+    .filter((pipe) => pipe.peer === to && pipe.state === 'up' && !outlivesDisconnect(socket, pipe))
+    .map(finOf);
+}
+
+export function needsLingerTimer(socket: Socket, { to }: ConnectCall): boolean {
+  const lingers = (pipe: Pipe) => pipe.peer === to && outlivesDisconnect(socket, pipe);
+  return option(socket, 'linger') > 0 && socket.pipes.some(lingers);
+}
+
+export function lingerTimer(_socket: Socket, { to }: ConnectCall): KeyedTimer {
+  return { name: 'linger', key: to };
+}
+
+function outlivesDisconnect(socket: Socket, pipe: Pipe): boolean {
+  return !option(socket, 'simplified') && option(socket, 'linger') !== 0 && isToLinger(pipe);
 }
 
 // The socket that binds.
 
-export function isRefused(socket: Socket, { keys = NO_KEYS, back }: Ready): boolean {
-  return !back && refusalOf(option(socket, 'keys'), keys) !== null;
+export function isRefused(socket: Socket, ready: Ready): boolean {
+  return !ready.back && checkGreeting(socket, ready) !== null;
 }
 
-export function refuse(socket: Socket, { connection, keys = NO_KEYS }: Ready): ReplyEffect {
-  const refusal = refusalOf(option(socket, 'keys'), keys);
-  return { type: 'zmtp.error', payload: { connection, ...refusal } };
+export function refuse(socket: Socket, ready: Ready): ReplyEffect {
+  const { connection } = ready;
+  return { type: 'zmtp.error', payload: { connection, ...checkGreeting(socket, ready) } };
 }
 
 /** No socket is open here. To the other end that is a TCP connection that was refused. */
@@ -130,7 +143,7 @@ export function refuseClosed(_socket: Socket, { connection }: Ready): ReplyEffec
 }
 
 export function greetBack(socket: Socket, { connection, back }: Ready): readonly ReplyEffect[] {
-  const payload = { connection, back: true, ...aboutItself(socket) };
+  const payload = { connection, back: true, ...describeSocket(socket) };
   return back ? [] : [{ type: 'zmtp.ready', payload }];
 }
 
@@ -144,7 +157,12 @@ export function connect(socket: Socket, ready: Ready): Partial<Socket> {
     ...(marks === undefined ? {} : { marks }),
   } as const;
   const known = pipeOf(socket, ready);
-  if (known) return { tries: 0, pipes: withPipe(pipes, known, changed(known, stands)) };
+  if (known) {
+    // A ROUTER that connects names its peer once, and keeps that name (libzmq#1575).
+    const isNamedOnce = socket.type === 'ROUTER' && known.connects;
+    const name = isNamedOnce ? { identity: known.identity ?? identity ?? connection } : {};
+    return { tries: 0, pipes: withPipe(pipes, known, changed(known, { ...stands, ...name })) };
+  }
   const silent = socket.type === 'SUB' ? ({ silent: true } as const) : {};
   const named = { ...newName(socket, connection), ...stands, ...silent };
   return ready.back ? {} : { pipes: admitted(socket, { connection, peer, ...named }) };
@@ -159,24 +177,30 @@ function newName({ type, opened, breaks }: Socket, connection: string) {
   return type === 'ROUTER' && before > 0 ? { identity: `${connection}.${before}` } : {};
 }
 
-/** Of two that have one identity a socket hears the first, or the last if it allows `HANDOVER`. */
+/**
+ * Of two peers with one identity a ROUTER hears the first, or the last if it allows `HANDOVER`. A
+ * peer that has left holds its identity until its last message is read (libzmq#2010).
+ */
 function admitted(socket: Socket, pipe: Pipe): readonly Pipe[] {
-  const { pipes } = socket;
+  const { pipes, type } = socket;
   const { identity } = pipe;
-  const other = pipes.find((one) => identity && one.identity === identity && one.state === 'up');
-  if (!other) return [...pipes, pipe];
+  const holdsIdentity = ({ state }: Pipe) =>
+    state === 'up' || (state === 'gone' && !option(socket, 'simplified'));
+  const other = pipes.find((one) => identity && one.identity === identity && holdsIdentity(one));
+  if (!other || type !== 'ROUTER') return [...pipes, pipe];
   if (!option(socket, 'handover')) return [...pipes, { ...pipe, state: 'ignored' }];
-  return [...withPipe(pipes, other, { ...other, state: 'ignored' }), pipe];
+  const replaced: Pipe =
+    other.state === 'gone'
+      ? { ...other, identity: `${other.connection} replaced` }
+      : { ...other, state: 'ignored' };
+  return [...withPipe(pipes, other, replaced), pipe];
 }
 
 // A connection breaks, or ends.
 
 /** The node at the other end cannot be reached any more. */
 export function disconnect(socket: Socket, { peer }: LinkChange): Partial<Socket> {
-  return {
-    breaks: socket.breaks + 1,
-    ...eachPipe(socket, (pipe) => (isOn(pipe, peer) ? left(socket, pipe) : pipe)),
-  };
+  return { breaks: socket.breaks + 1, ...breakPipes(socket, (pipe) => isOn(pipe, peer)) };
 }
 
 /** What a connection's end takes with it: nothing where this side connects. */
@@ -187,7 +211,7 @@ export function lost({ pipes }: Socket, { peer }: LinkChange): readonly Fact[] {
 /** The other socket was closed. */
 export function finish(socket: Socket, fin: Fin): Partial<Socket> {
   const pipe = pipeOf(socket, fin);
-  return eachPipe(socket, (one) => (one === pipe ? left(socket, one) : one));
+  return breakPipes(socket, (one) => one === pipe);
 }
 
 export function lostByFin(socket: Socket, fin: Fin): readonly Fact[] {
@@ -205,18 +229,39 @@ function lostWith({ out = [], peer }: Pipe): readonly Fact[] {
   return out.map(({ about }) => ({ fact: 'dropped', to: peer, why: 'peer left', for: about }));
 }
 
+/** With `IMMEDIATE` each reconnection has a new pipe, and the old one ends like a bound one. */
+function breakPipes(socket: Socket, isBroken: (pipe: Pipe) => boolean): Partial<Socket> {
+  const rest = eachPipe(socket, (pipe) => (isBroken(pipe) ? left(socket, pipe) : pipe));
+  if (!option(socket, 'immediate')) return rest;
+  const unread = socket.pipes
+    .filter((pipe) => isBroken(pipe) && pipe.connects && pipe.state === 'up' && pipe.inbox)
+    .map(gone);
+  return { ...rest, pipes: [...rest.pipes, ...unread] };
+}
+
+/** libzmq discards the old pipes of `IMMEDIATE`, with their unread messages, at the next `send`. */
+export function discardOldPipes(socket: Socket): Partial<Socket> {
+  if (!option(socket, 'immediate')) return {};
+  return eachPipe(socket, (pipe) => (pipe.connects && pipe.state === 'gone' ? null : pipe));
+}
+
+function gone(pipe: Pipe): Pipe {
+  return changed(pipe, { state: 'gone', out: [], unread: 0, topics: [] });
+}
+
 /**
  * The side that connects keeps what waits, unless it is `IMMEDIATE`; the side that binds keeps only
  * what has come.
  */
 function left(socket: Socket, pipe: Pipe): Pipe | null {
-  const { connects, state, inbox, closing, out } = pipe;
-  if (state === 'refused') return pipe;
+  const { connection, peer, connects, state, inbox, closing, out } = pipe;
+  if (state === 'refused' || state === 'gone') return pipe;
   if (!connects) {
-    return inbox ? changed(pipe, { state: 'gone', out: [], unread: 0, topics: [] }) : null;
+    return inbox ? gone(pipe) : null;
   }
   if (closing && !out) return null;
-  return option(socket, 'immediate') ? changed(broken(pipe), { out: [] }) : broken(pipe);
+  if (!option(socket, 'immediate')) return broken(pipe);
+  return closing ? null : { connection, peer, state: 'connecting', connects };
 }
 
 function isOn({ peer }: Pipe, node: NodeId): boolean {
@@ -261,7 +306,8 @@ function isToLinger({ state, out, closing }: Pipe): boolean {
   return closing === true || (out !== undefined && (state === 'up' || state === 'connecting'));
 }
 
-/** `LINGER` is over: what has not been sent will not be. */
-export function stopLingering(socket: Socket): Partial<Socket> {
-  return eachPipe(socket, (pipe) => (pipe.closing ? null : pipe));
+/** `LINGER` is over: what has not been sent will not be. After `disconnect` the key is the peer. */
+export function stopLingering(socket: Socket, { key }: TimerOver): Partial<Socket> {
+  const isOver = ({ closing, peer }: Pipe) => closing && (key === '' || key === peer);
+  return eachPipe(socket, (pipe) => (isOver(pipe) ? null : pipe));
 }

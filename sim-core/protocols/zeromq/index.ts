@@ -10,7 +10,7 @@ import { assert } from '../../base/assert.ts';
 import type { Address } from '../../base/names.ts';
 import { definePart, type Part } from '../../kernel/part.ts';
 import type { PartCall } from '../../kernel/effects.ts';
-import type { ConnectCall, LifeCall, RecvCall, SendCall } from './messages.ts';
+import type { ConnectCall, LifeCall, RecvCall, SendCall, TopicCall } from './messages.ts';
 import { lingers, reconnectsAfter, waits, type Options, type SocketType } from './socket.ts';
 import { socketChart } from './socket.machine.ts';
 
@@ -42,6 +42,20 @@ export function socket(name: string, type: SocketType, options: SocketOptions = 
   });
 }
 
+/**
+ * The socket of the built-in protocols, whose released runs must not change. It does not announce
+ * its type, `disconnect` does not linger, a ROUTER frees an identity when its peer closes, and an
+ * XPUB reads only the subscriptions and cancels that change a connection's topics. docs/zeromq.md
+ * lists the lessons that depend on each. New protocols use `socket`.
+ */
+export function simplifiedSocket(
+  name: string,
+  type: SocketType,
+  options: SocketOptions = {},
+): Part {
+  return socket(name, type, { ...options, simplified: true });
+}
+
 type Asked<Call> = Omit<Call, 'type' | 'from'>;
 
 /** What a socket takes for a call and not for a message. */
@@ -63,6 +77,14 @@ export function recvFrom(part: string, how: Asked<RecvCall> = {}): PartCall {
 /** `zmq_connect` and `zmq_disconnect`, on a socket that is open; not answered. */
 export function connectTo(part: string, type: ConnectCall['type'], to: Address): PartCall {
   return { part, type, payload: { to } };
+}
+
+/**
+ * `ZMQ_SUBSCRIBE` and `ZMQ_UNSUBSCRIBE`, on a SUB that is open; not answered.
+ * @public
+ */
+export function setTopic(part: string, type: TopicCall['type'], topic: string): PartCall {
+  return { part, type, payload: { topic } };
 }
 
 /** `zmq_socket` again, `zmq_close`, `zmq_ctx_term`. */

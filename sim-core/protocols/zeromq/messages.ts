@@ -6,7 +6,7 @@
 import type { Json } from '../../base/json.ts';
 import type { Address, NodeId } from '../../base/names.ts';
 import type { Micros } from '../../base/time.ts';
-import type { Greeting } from './connecting.ts';
+import type { Greeting } from './handshake.ts';
 
 /** A message is a list of frames: the last one is its body, those before it its envelope. */
 export type Message = {
@@ -51,7 +51,7 @@ export interface TopicCall {
   readonly topic: string;
 }
 
-/** The queue of an address that is disconnected is thrown away, with all that waits in it. */
+/** After `disconnect`, the messages queued for that address are still sent, as `LINGER` allows. */
 export interface ConnectCall {
   readonly type: 'connect' | 'disconnect';
   readonly to: Address;
@@ -113,7 +113,7 @@ export interface Data extends OnConnection {
 
 export type Ready = OnConnection & Greeting & { readonly type: 'zmtp.ready' };
 
-/** The greeting is refused: for its keys, or since no socket is open there. */
+/** The greeting is refused: for its keys or its type, or since no socket is open there. */
 export interface Refused extends OnConnection {
   readonly type: 'zmtp.error';
   /** What a socket monitor would report. */

@@ -26,7 +26,7 @@ export type Pipe = {
   readonly state: PipeState;
   /** This end connects; the other one binds. */
   readonly connects?: true;
-  /** Its socket was closed: what waits is still sent (`LINGER`), and then it is gone. */
+  /** It was closed or disconnected: what waits is still sent (`LINGER`), and then it is gone. */
   readonly closing?: true;
   /** What a ROUTER calls it by, if not by the connection's name. */
   readonly identity?: string;

@@ -11,6 +11,7 @@ import { changed, isToReport, take, type Pipe } from './pipe.ts';
 import { nameOf } from './routing.ts';
 import { partOf } from './sending.ts';
 import { eachPipe, FOR_EVER, marksOf, option, withPipe, type Socket } from './socket.ts';
+import { hasMatch } from './topics.ts';
 
 /** A message has come on a connection. */
 export function arrive(socket: Socket, data: Data): Partial<Socket> {
@@ -45,7 +46,7 @@ export function cannotRead({ type }: Socket): boolean {
 }
 
 export function hasSome(socket: Socket): boolean {
-  return nextOf(socket) !== undefined;
+  return socket.type === 'SUB' ? hasMatch(socket) : nextOf(socket) !== undefined;
 }
 
 /** There is nothing, and the program does not want to wait. */
@@ -163,8 +164,8 @@ export function forgetReplies({ pipes }: Socket): Partial<Socket> {
   return { pipes: pipes.map((pipe) => changed(pipe, { inbox: [] })) };
 }
 
-export function isRelaxed(socket: Socket): boolean {
-  return option(socket, 'relaxed');
+export function isStrict(socket: Socket): boolean {
+  return !option(socket, 'relaxed');
 }
 
 /** The program does nothing until its request is answered. */

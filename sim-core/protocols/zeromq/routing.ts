@@ -66,18 +66,24 @@ function asRequest(socket: Socket, message: Message): Message {
 
 function back(socket: Socket, message: Message): Partial<Route> {
   const { pipes, talksTo, envelope, about } = socket;
-  const pipe = pipes.find(({ connection }) => connection === talksTo);
+  const asker = pipes.find(({ connection }) => connection === talksTo);
+  const pipe = asker?.state === 'up' ? asker : undefined;
   const answer = { ...message, envelope: [...envelope, ...message.envelope], about };
   return { ...toOne(socket, pipe, talksTo), message: answer };
 }
 
 function toTheNamed(socket: Socket, message: Message): Partial<Route> {
   const [name = '', ...envelope] = message.envelope;
-  const pipe = socket.pipes.find((one) => nameOf(one) === name && one.state === 'up');
+  const pipe = socket.pipes.find((one) => nameOf(one) === name && isRoutable(one));
   const rest = { message: { ...message, envelope } };
   if (!option(socket, 'mandatory')) return { ...toOne(socket, pipe, name), ...rest };
   if (!pipe) return { error: 'EHOSTUNREACH' };
   return isFull(pipe, marksOf(socket)) ? { blocks: true } : { to: [pipe], ...rest };
+}
+
+/** A ROUTER that connects queues for a peer that it has named, also while that peer is away. */
+function isRoutable({ state, identity, closing }: Pipe): boolean {
+  return !closing && (state === 'up' || (state === 'connecting' && identity !== undefined));
 }
 
 /** What a ROUTER calls a connection by. */
@@ -87,7 +93,7 @@ export function nameOf({ identity, connection }: Pipe): string {
 
 /** Sending succeeds in any case. */
 function toOne(socket: Socket, pipe: Pipe | undefined, name: string): Partial<Route> {
-  if (pipe?.state !== 'up') return { drops: [{ to: name, why: 'no peer' }] };
+  if (!pipe) return { drops: [{ to: name, why: 'no peer' }] };
   if (isFull(pipe, marksOf(socket))) return { drops: [{ to: pipe.peer, why: 'full' }] };
   return { to: [pipe] };
 }

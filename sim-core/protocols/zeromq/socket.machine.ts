@@ -41,6 +41,14 @@ const socketMachine = createMachine as unknown as (chart: object) => AnyStateMac
 /** A socket has one timer of each name. */
 const timer = (name: string) => () => ({ name, key: '' });
 
+/** Puts these actions before those of a transition. */
+function startingWith(...first: readonly object[]) {
+  return <Transition extends { readonly actions: object }>(transition: Transition) => ({
+    ...transition,
+    actions: [...first, transition.actions].flat(),
+  });
+}
+
 /** The connections take what waits for them. */
 const leave = [send(sending.outbox), update(sending.afterOutbox)];
 
@@ -72,7 +80,7 @@ const onSend = [
     actions: [update(sending.write), setTimer(timer('sndtimeo'))],
   },
   { actions: update(sending.write) },
-];
+].map(startingWith(update(connecting.discardOldPipes)));
 
 const onRecv = [
   { guard: when(receiving.cannotRead), actions: call(receiving.noSuchCall) },
@@ -95,7 +103,13 @@ const noRecv = { actions: call(receiving.wrongState) };
 /** What befalls the connections, even of a closed socket that still has something to send. */
 const breaks = {
   'link.up': { guard: when(connecting.isAwaited), actions: setTimer(connecting.retry) },
-  'link.down': { actions: [fact(connecting.lost), update(connecting.disconnect)] },
+  'link.down': {
+    actions: [
+      fact(connecting.lost),
+      update(topics.cancelAfterLinkDown),
+      update(connecting.disconnect),
+    ],
+  },
   reconnect: { actions: [update(connecting.countTry), send(connecting.greetAgain)] },
   'zmtp.error': [
     {
@@ -111,7 +125,8 @@ const breaks = {
       actions: [setTimer(connecting.retryAt), update(connecting.finish)],
     },
     { actions: [fact(connecting.lostByFin), update(connecting.finish)] },
-  ],
+  ].map(startingWith(update(topics.cancelAfterFin))),
+  linger: { actions: update(connecting.stopLingering) },
 };
 
 const stands = [
@@ -124,17 +139,29 @@ const close = [
   ...[clearTimer(timer('rcvtimeo')), clearTimer(timer('sndtimeo'))],
 ];
 
+const disconnect = [send(connecting.finTo), update(connecting.disconnectFrom)];
+
 /** What every open socket does, whatever its state. */
 const always = {
   ...breaks,
   'zmtp.ready': [
     { guard: when(connecting.isRefused), actions: reply(connecting.refuse) },
+    {
+      guard: when(connecting.isInvalidPeer),
+      actions: [reply(connecting.hangUp), update(connecting.giveUp)],
+    },
     { actions: stands },
   ],
   'zmtp.subscribe': { actions: update(topics.follow) },
   'zmtp.cancel': { actions: update(topics.unfollow) },
   connect: { actions: [update(connecting.connectAlso), send(connecting.greetOne)] },
-  disconnect: { actions: [send(connecting.finTo), update(connecting.disconnectFrom)] },
+  disconnect: [
+    {
+      guard: when(connecting.needsLingerTimer),
+      actions: [...disconnect, setTimer(connecting.lingerTimer)],
+    },
+    { actions: disconnect },
+  ],
   subscribe: { actions: [send(topics.tellSubscribed), update(topics.subscribe)] },
   unsubscribe: { actions: [send(topics.tellCancelled), update(topics.unsubscribe)] },
   rcvtimeo: {
@@ -181,7 +208,6 @@ const closedThenOpen = (first: string) => ({
   on: {
     ...breaks,
     open: { target: first, actions: [update(set), update(open), send(connecting.greet)] },
-    linger: { actions: update(connecting.stopLingering) },
     'zmtp.ready': [
       { guard: when(connecting.isBack), actions: stands },
       { actions: reply(connecting.refuseClosed) },
@@ -216,12 +242,9 @@ const request = socketOf({
     on: {
       ...always,
       send: [
-        {
-          guard: when(receiving.isRelaxed),
-          target: 'ready',
-          actions: update(sending.write),
-        },
-        noSend,
+        { guard: when(receiving.isStrict), ...noSend },
+        // `REQ_RELAXED` gives up on the answer, even if the new request finds no room.
+        ...onSend.map((transition) => ({ ...transition, target: 'ready' })),
       ],
       recv: onRecv,
     },
@@ -244,14 +267,20 @@ const free = socketOf({
 });
 
 const speak = [send(topics.speak), update(topics.hasSpoken)];
+const discard = [send(topics.reportDiscarded), update(topics.discardUnsubscribed)];
 
 const subscriber = socketOf({
   open: {
-    always: [{ guard: when(topics.isToSpeak), actions: speak }, write, read],
+    always: [
+      { guard: when(topics.isToSpeak), actions: speak },
+      { guard: when(topics.mustDiscard), actions: discard },
+      write,
+      read,
+    ],
     on: {
       ...always,
       send: onSend,
-      recv: onRecv.map((way) => ({ ...way, actions: [...speak, way.actions].flat() })),
+      recv: onRecv.map(startingWith(...speak, ...discard)),
     },
   },
 });

@@ -52,6 +52,8 @@ export type Options = Marks & {
   readonly keys: Keys;
   /** Whether it is open from the start. */
   readonly opens: boolean;
+  /** Not an option of libzmq: see `simplifiedSocket` in `index.ts`. */
+  readonly simplified: boolean;
 };
 
 const USUAL: Options = {
@@ -71,6 +73,7 @@ const USUAL: Options = {
   topics: [],
   keys: NO_KEYS,
   opens: true,
+  simplified: false,
 };
 
 export type Socket = {

@@ -2,11 +2,12 @@
  * Subscriptions: prefixes of a message's first frame, kept by the publisher. Until one has arrived,
  * the publisher does not know its subscriber, and sends it nothing.
  */
+import { parseAddress } from '../../base/names.ts';
 import type { Outgoing } from '../../kernel/effects.ts';
 import { pipeOf } from './connecting.ts';
-import type { Message, Ready, TopicCall, TopicCommand } from './messages.ts';
+import type { Fin, LinkChange, Message, Ready, TopicCall, TopicCommand } from './messages.ts';
 import { changed, type Pipe } from './pipe.ts';
-import { option, withPipe, type Socket } from './socket.ts';
+import { eachPipe, option, withPipe, type Socket } from './socket.ts';
 
 // SUB.
 
@@ -19,9 +20,9 @@ export function unsubscribe({ topics }: Socket, { topic }: TopicCall): Partial<S
   return { topics: topics.filter((_, n) => n !== place) };
 }
 
-/** Of topics that are subscribed to twice the publisher hears once. */
+/** Every subscription is sent, also a repeated one; of the cancels only the last is sent. */
 export function tellSubscribed(socket: Socket, { topic }: TopicCall): readonly Outgoing[] {
-  return socket.topics.includes(topic) ? [] : tell(socket, 'zmtp.subscribe', topic);
+  return tell(socket, 'zmtp.subscribe', topic);
 }
 
 export function tellCancelled(socket: Socket, { topic }: TopicCall): readonly Outgoing[] {
@@ -63,34 +64,105 @@ export function hasSpoken({ pipes }: Socket): Partial<Socket> {
   return { pipes: pipes.map(({ silent: _silent, ...pipe }) => pipe) };
 }
 
-// PUB and XPUB.
+/** A SUB filters too, when its program reads: it discards messages up to the first that matches. */
+export function discardUnsubscribed(socket: Socket): Partial<Socket> {
+  if (!hasUnsubscribed(socket)) return {};
+  return eachPipe(socket, (pipe) => {
+    const count = countUnsubscribed(socket, pipe);
+    if (count === 0) return pipe;
+    const rest = changed(pipe, { inbox: pipe.inbox?.slice(count) ?? [], read: 0 });
+    return rest.state === 'gone' && !rest.inbox ? null : rest;
+  });
+}
 
+/** Discarded messages free their places in the publisher's queue. */
+export function reportDiscarded(socket: Socket): readonly Outgoing[] {
+  return socket.pipes.flatMap((pipe) => {
+    const { state, peer, connection, read = 0 } = pipe;
+    const count = countUnsubscribed(socket, pipe);
+    if (count === 0 || state !== 'up') return [];
+    return [{ to: peer, type: 'tcp.window', payload: { connection, read: read + count } }];
+  });
+}
+
+export function mustDiscard(socket: Socket): boolean {
+  return socket.reader !== null && hasUnsubscribed(socket);
+}
+
+export function hasMatch(socket: Socket): boolean {
+  return socket.pipes.some(({ inbox }) => inbox?.some((message) => matches(socket, message)));
+}
+
+function hasUnsubscribed(socket: Socket): boolean {
+  return socket.pipes.some((pipe) => countUnsubscribed(socket, pipe) > 0);
+}
+
+function countUnsubscribed(socket: Socket, { inbox = [] }: Pipe): number {
+  const first = inbox.findIndex((message) => matches(socket, message));
+  return first < 0 ? inbox.length : first;
+}
+
+function matches({ topics }: Socket, { envelope: [topic = ''] }: Message): boolean {
+  return topics.some((prefix) => topic.startsWith(prefix));
+}
+
+// PUB and XPUB. An XPUB reads the first subscription to a topic and the last cancel as messages.
+
+/** With `XPUB_VERBOSE` it reads every subscription. */
 export function follow(socket: Socket, { topic, ...on }: TopicCommand): Partial<Socket> {
   const pipe = pipeOf(socket, on);
-  if (pipe === undefined || pipe.topics?.includes(topic)) return {};
-  const followed = { ...pipe, topics: [...(pipe.topics ?? []), topic] };
-  const isNews = !socket.pipes.some(({ topics }) => topics?.includes(topic));
-  return noted(socket, pipe, followed, isNews ? { subscribes: topic } : null);
+  if (pipe === undefined) return {};
+  const isRepeated = pipe.topics?.includes(topic) === true;
+  if (isRepeated && option(socket, 'simplified')) return {};
+  const followed = isRepeated ? pipe : { ...pipe, topics: [...(pipe.topics ?? []), topic] };
+  const isFirst = !socket.pipes.some(({ topics }) => topics?.includes(topic));
+  const isNews = isFirst || option(socket, 'verbose');
+  return { pipes: notify(socket, pipe, followed, isNews ? { subscribes: topic } : null) };
 }
 
 export function unfollow(socket: Socket, { topic, ...on }: TopicCommand): Partial<Socket> {
   const pipe = pipeOf(socket, on);
-  if (pipe === undefined) return {};
+  return pipe === undefined ? {} : { pipes: cancel(socket, pipe, topic) };
+}
+
+/** A subscriber has closed its socket, which cancels its subscriptions. */
+export function cancelAfterFin(socket: Socket, fin: Fin): Partial<Socket> {
+  const closed = pipeOf(socket, fin);
+  return cancelAll(socket, (pipe) => pipe === closed);
+}
+
+export function cancelAfterLinkDown(socket: Socket, { peer }: LinkChange): Partial<Socket> {
+  return cancelAll(socket, (pipe) => parseAddress(pipe.peer).node === peer);
+}
+
+/** A pipe that connects outlives its connection and keeps its topics, unless it is `IMMEDIATE`. */
+function cancelAll(socket: Socket, isBroken: (pipe: Pipe) => boolean): Partial<Socket> {
+  if (socket.type !== 'XPUB' || option(socket, 'simplified')) return {};
+  let { pipes } = socket;
+  for (const [place, pipe] of socket.pipes.entries()) {
+    if (!isBroken(pipe) || (pipe.connects && !option(socket, 'immediate'))) continue;
+    for (const topic of pipe.topics ?? []) {
+      pipes = cancel({ ...socket, pipes }, pipes[place] ?? pipe, topic);
+    }
+  }
+  return { pipes };
+}
+
+function cancel(socket: Socket, pipe: Pipe, topic: string): readonly Pipe[] {
   const topics = (pipe.topics ?? []).filter((one) => one !== topic);
   const isLast = !socket.pipes.some((one) => one !== pipe && one.topics?.includes(topic));
-  return noted(socket, pipe, changed(pipe, { topics }), isLast ? { cancels: topic } : null);
+  return notify(socket, pipe, changed(pipe, { topics }), isLast ? { cancels: topic } : null);
 }
 
 /**
- * An XPUB reads subscriptions as messages: the first to a topic, and the last that is cancelled;
- * `XPUB_VERBOSE` lets it read every one.
+ * Replaces the pipe, and queues the notification for an XPUB's program. Unread notifications share
+ * one inbox, so that a cancel and a later subscription to the same topic stay in order.
  */
-function noted(socket: Socket, pipe: Pipe, next: Pipe, news: Message['body']): Partial<Socket> {
-  const { type, pipes } = socket;
-  const [one] = (next.topics ?? []).filter((topic) => !pipe.topics?.includes(topic));
-  const isTold = option(socket, 'verbose') && one !== undefined;
-  const body = news ?? (isTold ? { subscribes: one } : null);
-  if (type !== 'XPUB' || body === null) return { pipes: withPipe(pipes, pipe, next) };
+function notify(socket: Socket, pipe: Pipe, next: Pipe, body: Message['body']): readonly Pipe[] {
+  const pipes = withPipe(socket.pipes, pipe, next);
+  if (socket.type !== 'XPUB' || body === null) return pipes;
+  const shared = option(socket, 'simplified') ? undefined : pipes.find(({ inbox }) => inbox);
+  const holder = shared ?? next;
   const message = { as: 'subscription', envelope: [], body, about: '' };
-  return { pipes: withPipe(pipes, pipe, { ...next, inbox: [...(next.inbox ?? []), message] }) };
+  return withPipe(pipes, holder, { ...holder, inbox: [...(holder.inbox ?? []), message] });
 }

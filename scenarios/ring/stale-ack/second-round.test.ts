@@ -1,0 +1,28 @@
+/** The fixed variant must need its epochs: without them its claims fail. */
+import { expect, it } from 'vitest';
+import type { TraceEvent } from '../../../sim-core/kernel/event.ts';
+import { looksLike, type Pattern } from '../../../sim-core/kernel/pattern.ts';
+import { run } from '../../../sim-core/run/run.ts';
+import { scenario } from './scenario.ts';
+
+const FROM_A = { kind: 'deliver', node: 'Master', peer: 'A', type: 'SYNC' } as const;
+
+it.each([1, 2, 127])('ignores an answer of round 1 in round 2 while A works, seed %i', (seed) => {
+  const events: TraceEvent[] = [];
+  const spec = { scenario: 'ring/stale-ack', variant: 'two-rounds', seed };
+  const { verdicts } = run(
+    scenario,
+    { ...spec, parameters: {}, interventions: [] },
+    { recorder: { event: (event) => void events.push(event) } },
+  );
+  const findAfter = (start: number, pattern: Pattern) =>
+    events.findIndex((event) => start < event.index && looksLike(pattern, event));
+  const asked = findAfter(0, { kind: 'send', node: 'Master', type: 'SYNC', data: { epoch: 2 } });
+  const oldAnswer = findAfter(asked, { ...FROM_A, data: { epoch: 1, phase: 1 } });
+  const stops = findAfter(asked, { kind: 'fact', node: 'A', type: 'releases' });
+
+  expect(asked).toBeGreaterThan(0);
+  expect(oldAnswer).toBeGreaterThan(asked);
+  expect(stops).toBeGreaterThan(oldAnswer);
+  expect(verdicts.filter(({ outcome }) => outcome !== 'holds')).toEqual([]);
+});

@@ -1,0 +1,81 @@
+/**
+ * The variant `two-rounds`: D joins and leaves again, and an answer of round 1 arrives in round 2.
+ * Answers have no serial numbers here, so only the epoch tells the Master that the answer is old.
+ */
+import { ms } from '../../../sim-core/base/time.ts';
+import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
+import { when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
+import type { Network, Rule } from '../../../sim-core/network/rules.ts';
+import {
+  MASTER,
+  ring,
+  TWELVE_HOURS,
+  type RingOptions,
+} from '../../../sim-core/protocols/ring/index.ts';
+import type { Built, Smallest } from '../../../sim-core/run/scenario.ts';
+import { inStates, within } from '../../vocabulary.ts';
+import { D_JOINS, D_JOINS_A, NO_SUSPICION, syncToA } from '../four-members.ts';
+
+/** Enough to keep A at work until its old answer arrives. */
+export const SECOND_ROUND_JOBS = 48;
+
+const DATAGRAMS: Network = {
+  links: 'unordered',
+  rules: [{ type: 'latency', latency: { shape: 'uniform', ...within(1, 10) } }],
+};
+
+const SLOW_ANSWER: Rule = {
+  type: 'latency',
+  latency: { shape: 'fixed', micros: ms(1300) },
+  from: 'A',
+  to: MASTER,
+};
+
+const FIRST_ANSWER: Pattern = { kind: 'send', node: 'A', type: 'SYNC', data: { phase: 1 } };
+const SECOND_ROUND: Pattern = { kind: 'step', node: MASTER, enters: 'stopping', nth: 2 };
+const TO_A = { from: MASTER, to: 'A' } as const;
+
+const SCRIPT: readonly ScriptedFault[] = [
+  // A's first answer is slow. The Master asks again, so round 1 ends without it.
+  when(syncToA(1), { type: 'weather', rules: [SLOW_ANSWER] }),
+  when(FIRST_ANSWER, { type: 'weather', rules: [] }),
+  // SYNC 1 of round 2 is slow, so A has not stopped when its old answer arrives.
+  when(SECOND_ROUND, { type: 'clog', ...TO_A }),
+  when({ kind: 'clog' }, { type: 'unclog', ...TO_A }, { after: ms(1000) }),
+];
+
+export function secondRound(): Pick<Built, 'nodes' | 'network' | 'script'> {
+  const nodes = ring(
+    resizeTwice({ ...D_JOINS, jobs: SECOND_ROUND_JOBS, resize: within(300, 700) }),
+  );
+  return { nodes, network: DATAGRAMS, script: SCRIPT };
+}
+
+/** The Master repeats one SYNC, and messages between it and A arrive in any order. */
+export function smallestSecondRound(built: Built): Smallest {
+  // After D has joined, job 1 belongs to D and job 2 to A, so A can be at work in round 2.
+  const clock = { ...TWELVE_HOURS, places: { A: 12, D: 6 } };
+  return inStates(built, {
+    nodes: ring(resizeTwice({ ...D_JOINS_A, clock })),
+    script: [],
+    endless: NO_SUSPICION,
+    budgets: { timeouts: { 'master/again': 1 } },
+    prompt: [
+      'Master>Record',
+      'Record>Master',
+      'A>Record',
+      'Record>A',
+      'D>Record',
+      'Record>D',
+      'Master>D',
+      'D>Master',
+    ],
+    keepsPrompt: true,
+  });
+}
+
+function resizeTwice(options: RingOptions): RingOptions {
+  const secondResize = { to: options.members, after: ms(50) };
+  // The Master tolerates two seconds of silence, so it does not drop A.
+  return { ...options, repairs: { serialNumbers: false, lease: null, checks: 11, secondResize } };
+}
