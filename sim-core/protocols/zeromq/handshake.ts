@@ -31,7 +31,7 @@ export function describeSocket(socket: Socket): Greeting & Payload {
   const { identity, keys, sndhwm, rcvhwm } = socket.options;
   const isMarked = sndhwm !== undefined || rcvhwm !== undefined;
   return {
-    ...(option(socket, 'simplified') ? {} : { socketType: socket.type }),
+    ...(socket.simplified ? {} : { socketType: socket.type }),
     ...(identity === undefined ? {} : { identity }),
     ...(keys === undefined ? {} : { keys }),
     ...(isMarked ? { marks: marksOf(socket) } : {}),

@@ -29,7 +29,7 @@ export function socket(name: string, type: SocketType, options: SocketOptions = 
   const { thread, ...set } = options;
   return definePart({
     name,
-    machine: socketChart(type),
+    machine: socketChart(type, 'full'),
     timers: {
       reconnect: (context) => reconnectsAfter(context as never),
       rcvtimeo: (context) => waits(context['reader'] as never),
@@ -53,7 +53,7 @@ export function simplifiedSocket(
   type: SocketType,
   options: SocketOptions = {},
 ): Part {
-  return socket(name, type, { ...options, simplified: true });
+  return { ...socket(name, type, options), machine: socketChart(type, 'simplified') };
 }
 
 type Asked<Call> = Omit<Call, 'type' | 'from'>;

@@ -7,7 +7,7 @@
 import { call, chartOf } from '../../kernel/chart.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
-import { recvFrom, sendTo, socket, type Received, type Sent } from './index.ts';
+import { recvFrom, sendTo, simplifiedSocket, type Received, type Sent } from './index.ts';
 
 const { createMachine } = chartOf<object, Sent | Received>()();
 
@@ -27,8 +27,8 @@ const proxyChart = createMachine({
 export function proxy(name: string): NodeSpec {
   return defineNode(name, 'queues', [
     definePart({ name: 'proxy', machine: proxyChart, timers: {}, durable: [] }),
-    socket('frontend', 'ROUTER'),
-    socket('backend', 'DEALER'),
+    simplifiedSocket('frontend', 'ROUTER'),
+    simplifiedSocket('backend', 'DEALER'),
   ]);
 }
 

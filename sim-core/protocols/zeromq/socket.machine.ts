@@ -82,13 +82,12 @@ const onSend = [
   { actions: update(sending.write) },
 ].map(startingWith(update(connecting.discardOldPipes)));
 
+const findNothing = [fact(receiving.resumes), update(receiving.stop), call(receiving.nothingThere)];
+
 const onRecv = [
   { guard: when(receiving.cannotRead), actions: call(receiving.noSuchCall) },
   { guard: when(receiving.hasSome), actions: update(receiving.read) },
-  {
-    guard: when(receiving.mustNotWait),
-    actions: [fact(receiving.resumes), update(receiving.stop), call(receiving.nothingThere)],
-  },
+  { guard: when(receiving.mustNotWait), actions: findNothing },
   {
     guard: when(receiving.isTimed),
     actions: [update(receiving.wait), fact(receiving.awaits), setTimer(timer('rcvtimeo'))],
@@ -218,17 +217,24 @@ const closedThenOpen = (first: string) => ({
   },
 });
 
-function socketOf(states: Readonly<Record<string, object>>): AnyStateMachine {
+type States = Readonly<Record<string, object>>;
+
+/** An instance gets its options when it is opened, so the chart says whether it is simplified. */
+function createCharts(states: States) {
+  return { full: socketOf(states, false), simplified: socketOf(states, true) };
+}
+
+function socketOf(states: States, simplified: boolean): AnyStateMachine {
   const [first = ''] = Object.keys(states);
   return socketMachine({
     id: 'socket',
-    context: ({ input }: { readonly input: PartInput }) => newSocket(input),
+    context: ({ input }: { readonly input: PartInput }) => newSocket(input, simplified),
     initial: 'closed',
     states: { ...states, ending: over, closed: closedThenOpen(first) },
   });
 }
 
-const request = socketOf({
+const request = createCharts({
   ready: {
     always: {
       ...write,
@@ -251,7 +257,7 @@ const request = socketOf({
   },
 });
 
-const response = socketOf({
+const response = createCharts({
   ready: {
     always: { ...read, target: 'working' },
     on: { ...always, send: noSend, recv: onRecv },
@@ -262,14 +268,14 @@ const response = socketOf({
   },
 });
 
-const free = socketOf({
+const free = createCharts({
   open: { always: [write, read], on: { ...always, send: onSend, recv: onRecv } },
 });
 
 const speak = [send(topics.speak), update(topics.hasSpoken)];
 const discard = [send(topics.reportDiscarded), update(topics.discardUnsubscribed)];
 
-const subscriber = socketOf({
+const subscriber = createCharts({
   open: {
     always: [
       { guard: when(topics.isToSpeak), actions: speak },
@@ -280,14 +286,17 @@ const subscriber = socketOf({
     on: {
       ...always,
       send: onSend,
-      recv: onRecv.map(startingWith(...speak, ...discard)),
+      recv: [
+        { guard: when(topics.findsOnlyUnsubscribed), actions: [...discard, ...findNothing] },
+        ...onRecv,
+      ].map(startingWith(...speak)),
     },
   },
 });
 
 /** One chart serves all sockets of a kind: a socket's type and options are told to each. */
-export function socketChart(type: SocketType): AnyStateMachine {
-  if (type === 'REQ') return request;
-  if (type === 'REP') return response;
-  return type === 'SUB' ? subscriber : free;
+export function socketChart(type: SocketType, model: 'full' | 'simplified'): AnyStateMachine {
+  if (type === 'REQ') return request[model];
+  if (type === 'REP') return response[model];
+  return type === 'SUB' ? subscriber[model] : free[model];
 }

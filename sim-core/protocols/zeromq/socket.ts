@@ -52,8 +52,6 @@ export type Options = Marks & {
   readonly keys: Keys;
   /** Whether it is open from the start. */
   readonly opens: boolean;
-  /** Not an option of libzmq: see `simplifiedSocket` in `index.ts`. */
-  readonly simplified: boolean;
 };
 
 const USUAL: Options = {
@@ -73,12 +71,13 @@ const USUAL: Options = {
   topics: [],
   keys: NO_KEYS,
   opens: true,
-  simplified: false,
 };
 
 export type Socket = {
   readonly self: Address;
   readonly type: SocketType;
+  /** See `simplifiedSocket` in `index.ts`. */
+  readonly simplified: boolean;
   /** Those that are not as usual. */
   readonly options: Partial<Options>;
   /** How often it was opened: its connections are named by it. */
@@ -129,11 +128,12 @@ export const FOR_EVER = -1;
 /** No node opens a socket as often as this in one life. */
 const LIVES = 1000;
 
-export function newSocket({ self, opened, lives = 0 }: PartInput): Socket {
+export function newSocket({ self, opened, lives = 0 }: PartInput, simplified: boolean): Socket {
   const { type, ...options } = opened as { readonly type: SocketType } & Partial<Options>;
   return {
     self: `${self.node}/${self.part}`,
     type,
+    simplified,
     options,
     // A socket of an earlier life of its node had other connections.
     opened: lives * LIVES,

@@ -5,7 +5,15 @@
 import { parseAddress } from '../../base/names.ts';
 import type { Outgoing } from '../../kernel/effects.ts';
 import { pipeOf } from './connecting.ts';
-import type { Fin, LinkChange, Message, Ready, TopicCall, TopicCommand } from './messages.ts';
+import type {
+  Fin,
+  LinkChange,
+  Message,
+  Ready,
+  RecvCall,
+  TopicCall,
+  TopicCommand,
+} from './messages.ts';
 import { changed, type Pipe } from './pipe.ts';
 import { eachPipe, option, withPipe, type Socket } from './socket.ts';
 
@@ -66,7 +74,6 @@ export function hasSpoken({ pipes }: Socket): Partial<Socket> {
 
 /** A SUB filters too, when its program reads: it discards messages up to the first that matches. */
 export function discardUnsubscribed(socket: Socket): Partial<Socket> {
-  if (!hasUnsubscribed(socket)) return {};
   return eachPipe(socket, (pipe) => {
     const count = countUnsubscribed(socket, pipe);
     if (count === 0) return pipe;
@@ -87,6 +94,11 @@ export function reportDiscarded(socket: Socket): readonly Outgoing[] {
 
 export function mustDiscard(socket: Socket): boolean {
   return socket.reader !== null && hasUnsubscribed(socket);
+}
+
+/** A `recv` that must not wait discards them too. */
+export function findsOnlyUnsubscribed(socket: Socket, { timeout }: RecvCall): boolean {
+  return timeout === 0 && hasUnsubscribed(socket) && !hasMatch(socket);
 }
 
 export function hasMatch(socket: Socket): boolean {
@@ -113,7 +125,7 @@ export function follow(socket: Socket, { topic, ...on }: TopicCommand): Partial<
   const pipe = pipeOf(socket, on);
   if (pipe === undefined) return {};
   const isRepeated = pipe.topics?.includes(topic) === true;
-  if (isRepeated && option(socket, 'simplified')) return {};
+  if (isRepeated && socket.simplified) return {};
   const followed = isRepeated ? pipe : { ...pipe, topics: [...(pipe.topics ?? []), topic] };
   const isFirst = !socket.pipes.some(({ topics }) => topics?.includes(topic));
   const isNews = isFirst || option(socket, 'verbose');
@@ -137,7 +149,7 @@ export function cancelAfterLinkDown(socket: Socket, { peer }: LinkChange): Parti
 
 /** A pipe that connects outlives its connection and keeps its topics, unless it is `IMMEDIATE`. */
 function cancelAll(socket: Socket, isBroken: (pipe: Pipe) => boolean): Partial<Socket> {
-  if (socket.type !== 'XPUB' || option(socket, 'simplified')) return {};
+  if (socket.type !== 'XPUB' || socket.simplified) return {};
   let { pipes } = socket;
   for (const [place, pipe] of socket.pipes.entries()) {
     if (!isBroken(pipe) || (pipe.connects && !option(socket, 'immediate'))) continue;
@@ -161,7 +173,7 @@ function cancel(socket: Socket, pipe: Pipe, topic: string): readonly Pipe[] {
 function notify(socket: Socket, pipe: Pipe, next: Pipe, body: Message['body']): readonly Pipe[] {
   const pipes = withPipe(socket.pipes, pipe, next);
   if (socket.type !== 'XPUB' || body === null) return pipes;
-  const shared = option(socket, 'simplified') ? undefined : pipes.find(({ inbox }) => inbox);
+  const shared = socket.simplified ? undefined : pipes.find(({ inbox }) => inbox);
   const holder = shared ?? next;
   const message = { as: 'subscription', envelope: [], body, about: '' };
   return withPipe(pipes, holder, { ...holder, inbox: [...(holder.inbox ?? []), message] });
