@@ -123,7 +123,7 @@ export function lingerTimer(_socket: Socket, { to }: ConnectCall): KeyedTimer {
 }
 
 function outlivesDisconnect(socket: Socket, pipe: Pipe): boolean {
-  return !socket.simplified && option(socket, 'linger') !== 0 && isToLinger(pipe);
+  return option(socket, 'linger') !== 0 && isToLinger(pipe);
 }
 
 // The socket that binds.
@@ -184,8 +184,7 @@ function newName({ type, opened, breaks }: Socket, connection: string) {
 function admitted(socket: Socket, pipe: Pipe): readonly Pipe[] {
   const { pipes, type } = socket;
   const { identity } = pipe;
-  const holdsIdentity = ({ state }: Pipe) =>
-    state === 'up' || (state === 'gone' && !socket.simplified);
+  const holdsIdentity = ({ state }: Pipe) => state === 'up' || state === 'gone';
   const other = pipes.find((one) => identity && one.identity === identity && holdsIdentity(one));
   if (!other || type !== 'ROUTER') return [...pipes, pipe];
   if (!option(socket, 'handover')) return [...pipes, { ...pipe, state: 'ignored' }];

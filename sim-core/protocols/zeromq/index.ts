@@ -44,9 +44,8 @@ export function socket(name: string, type: SocketType, options: SocketOptions = 
 
 /**
  * The socket of the built-in protocols, whose released runs must not change. It does not announce
- * its type, `disconnect` does not linger, a ROUTER frees an identity when its peer closes, and an
- * XPUB reads only the subscriptions and cancels that change a connection's topics. docs/zeromq.md
- * lists the lessons that depend on each. New protocols use `socket`.
+ * its type, and an XPUB reads neither a repeated subscription nor a cancel for a subscriber that
+ * has left. docs/zeromq.md lists the lessons that depend on this. New protocols use `socket`.
  */
 export function simplifiedSocket(
   name: string,
