@@ -11,7 +11,7 @@ const ON_KEY = (type) => ({ type, key: 'k' });
 const EVAL = (script, ...args) => ({ type: 'EVAL', script, keys: ['k', 'counter'], args });
 const WAIT = { type: 'WAIT', replicas: 1, timeout: 100 };
 
-/** A and B are clients of the master M, and C of the replica R. A call is `[ms, client, command]`. */
+/** A and B are clients of the master M, C of the replica R. A call is `[ms, client, command]`. */
 function collectReplies(calls, script = [], options = {}) {
   const clients = Object.entries({ A: 'M', B: 'M', C: 'R' }).map(([name, server]) => {
     const acts = calls.flatMap(([time, who, command]) =>
