@@ -194,27 +194,7 @@ export const lesson: Lesson = {
       ],
       otherwise: 'A got the new list in time.',
     },
-    {
-      id: 'epoch',
-      title: 'an epoch, and its rules',
-      ends: 'resized in one round',
-      expect: well,
-      story: [
-        {
-          when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
-          text: 'Each SYNC has the number of its round, and so has each answer.',
-        },
-        {
-          when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 }, nth: 5 },
-          text: prose`Members that have not answered are asked again, in the same round. An answer
-            that arrives twice counts once.`,
-        },
-        {
-          when: { kind: 'fact', node: 'D', type: 'believes', data: { value: 'is at work' } },
-          text: 'All members have the new list, and go on.',
-        },
-      ],
-    },
+    // The page offers the first variant without a violation as the fix.
     {
       id: 'two-rounds',
       title: 'an epoch, over two rounds',
@@ -238,6 +218,27 @@ export const lesson: Lesson = {
         {
           when: { ...answerArrives, data: { phase: 1, epoch: 2 } },
           text: 'This answer has epoch 2: A has now stopped for this round.',
+        },
+      ],
+    },
+    {
+      id: 'epoch',
+      title: 'an epoch, and its rules',
+      ends: 'resized in one round',
+      expect: well,
+      story: [
+        {
+          when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
+          text: 'Each SYNC has the number of its round, and so has each answer.',
+        },
+        {
+          when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 }, nth: 5 },
+          text: prose`Members that have not answered are asked again, in the same round. An answer
+            that arrives twice counts once.`,
+        },
+        {
+          when: { kind: 'fact', node: 'D', type: 'believes', data: { value: 'is at work' } },
+          text: 'All members have the new list, and go on.',
         },
       ],
     },

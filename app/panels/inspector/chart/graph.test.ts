@@ -31,7 +31,8 @@ it('draws an arrow for all transitions between two states, and none for those th
     'candidate > follower',
     'leader > follower',
   ]);
-  const every = [...arrowsOf(raft, 'near'), ...boxOf(raft, 'near').boxes].flatMap((one) =>
+  const root = boxOf(raft, 'near');
+  const every = [...arrowsOf(raft, 'near'), root, ...root.boxes].flatMap((one) =>
     ('labels' in one ? one.labels : one.rows).flatMap(({ turns }) => turns),
   );
   expect(every.toSorted((a, b) => a - b)).toEqual(raft.turns.map((_, number) => number));
