@@ -10,7 +10,7 @@ import { assert } from '../../base/assert.ts';
 import type { Address } from '../../base/names.ts';
 import { definePart, type Part } from '../../kernel/part.ts';
 import type { PartCall } from '../../kernel/effects.ts';
-import type { ConnectCall, LifeCall, RecvCall, SendCall } from './messages.ts';
+import type { ConnectCall, LifeCall, RecvCall, SendCall, TopicCall } from './messages.ts';
 import { lingers, reconnectsAfter, waits, type Options, type SocketType } from './socket.ts';
 import { socketChart } from './socket.machine.ts';
 
@@ -29,7 +29,7 @@ export function socket(name: string, type: SocketType, options: SocketOptions = 
   const { thread, ...set } = options;
   return definePart({
     name,
-    machine: socketChart(type),
+    machine: socketChart(type, 'full'),
     timers: {
       reconnect: (context) => reconnectsAfter(context as never),
       rcvtimeo: (context) => waits(context['reader'] as never),
@@ -40,6 +40,19 @@ export function socket(name: string, type: SocketType, options: SocketOptions = 
     options: { type, ...set },
     ...(thread === undefined ? {} : { thread }),
   });
+}
+
+/**
+ * The socket of the built-in protocols, whose released runs must not change. It does not announce
+ * its type, and an XPUB reads neither a repeated subscription nor a cancel for a subscriber that
+ * has left. docs/zeromq.md lists the lessons that depend on this. New protocols use `socket`.
+ */
+export function simplifiedSocket(
+  name: string,
+  type: SocketType,
+  options: SocketOptions = {},
+): Part {
+  return { ...socket(name, type, options), machine: socketChart(type, 'simplified') };
 }
 
 type Asked<Call> = Omit<Call, 'type' | 'from'>;
@@ -63,6 +76,14 @@ export function recvFrom(part: string, how: Asked<RecvCall> = {}): PartCall {
 /** `zmq_connect` and `zmq_disconnect`, on a socket that is open; not answered. */
 export function connectTo(part: string, type: ConnectCall['type'], to: Address): PartCall {
   return { part, type, payload: { to } };
+}
+
+/**
+ * `ZMQ_SUBSCRIBE` and `ZMQ_UNSUBSCRIBE`, on a SUB that is open; not answered.
+ * @public
+ */
+export function setTopic(part: string, type: TopicCall['type'], topic: string): PartCall {
+  return { part, type, payload: { topic } };
 }
 
 /** `zmq_socket` again, `zmq_close`, `zmq_ctx_term`. */

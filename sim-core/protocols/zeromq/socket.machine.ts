@@ -41,6 +41,14 @@ const socketMachine = createMachine as unknown as (chart: object) => AnyStateMac
 /** A socket has one timer of each name. */
 const timer = (name: string) => () => ({ name, key: '' });
 
+/** Puts these actions before those of a transition. */
+function startingWith(...first: readonly object[]) {
+  return <Transition extends { readonly actions: object }>(transition: Transition) => ({
+    ...transition,
+    actions: [...first, transition.actions].flat(),
+  });
+}
+
 /** The connections take what waits for them. */
 const leave = [send(sending.outbox), update(sending.afterOutbox)];
 
@@ -72,15 +80,14 @@ const onSend = [
     actions: [update(sending.write), setTimer(timer('sndtimeo'))],
   },
   { actions: update(sending.write) },
-];
+].map(startingWith(update(connecting.discardOldPipes)));
+
+const findNothing = [fact(receiving.resumes), update(receiving.stop), call(receiving.nothingThere)];
 
 const onRecv = [
   { guard: when(receiving.cannotRead), actions: call(receiving.noSuchCall) },
   { guard: when(receiving.hasSome), actions: update(receiving.read) },
-  {
-    guard: when(receiving.mustNotWait),
-    actions: [fact(receiving.resumes), update(receiving.stop), call(receiving.nothingThere)],
-  },
+  { guard: when(receiving.mustNotWait), actions: findNothing },
   {
     guard: when(receiving.isTimed),
     actions: [update(receiving.wait), fact(receiving.awaits), setTimer(timer('rcvtimeo'))],
@@ -95,7 +102,13 @@ const noRecv = { actions: call(receiving.wrongState) };
 /** What befalls the connections, even of a closed socket that still has something to send. */
 const breaks = {
   'link.up': { guard: when(connecting.isAwaited), actions: setTimer(connecting.retry) },
-  'link.down': { actions: [fact(connecting.lost), update(connecting.disconnect)] },
+  'link.down': {
+    actions: [
+      fact(connecting.lost),
+      update(topics.cancelAfterLinkDown),
+      update(connecting.disconnect),
+    ],
+  },
   reconnect: { actions: [update(connecting.countTry), send(connecting.greetAgain)] },
   'zmtp.error': [
     {
@@ -111,7 +124,8 @@ const breaks = {
       actions: [setTimer(connecting.retryAt), update(connecting.finish)],
     },
     { actions: [fact(connecting.lostByFin), update(connecting.finish)] },
-  ],
+  ].map(startingWith(update(topics.cancelAfterFin))),
+  linger: { actions: update(connecting.stopLingering) },
 };
 
 const stands = [
@@ -124,17 +138,29 @@ const close = [
   ...[clearTimer(timer('rcvtimeo')), clearTimer(timer('sndtimeo'))],
 ];
 
+const disconnect = [send(connecting.finTo), update(connecting.disconnectFrom)];
+
 /** What every open socket does, whatever its state. */
 const always = {
   ...breaks,
   'zmtp.ready': [
     { guard: when(connecting.isRefused), actions: reply(connecting.refuse) },
+    {
+      guard: when(connecting.isInvalidPeer),
+      actions: [reply(connecting.hangUp), update(connecting.giveUp)],
+    },
     { actions: stands },
   ],
   'zmtp.subscribe': { actions: update(topics.follow) },
   'zmtp.cancel': { actions: update(topics.unfollow) },
   connect: { actions: [update(connecting.connectAlso), send(connecting.greetOne)] },
-  disconnect: { actions: [send(connecting.finTo), update(connecting.disconnectFrom)] },
+  disconnect: [
+    {
+      guard: when(connecting.needsLingerTimer),
+      actions: [...disconnect, setTimer(connecting.lingerTimer)],
+    },
+    { actions: disconnect },
+  ],
   subscribe: { actions: [send(topics.tellSubscribed), update(topics.subscribe)] },
   unsubscribe: { actions: [send(topics.tellCancelled), update(topics.unsubscribe)] },
   rcvtimeo: {
@@ -181,7 +207,6 @@ const closedThenOpen = (first: string) => ({
   on: {
     ...breaks,
     open: { target: first, actions: [update(set), update(open), send(connecting.greet)] },
-    linger: { actions: update(connecting.stopLingering) },
     'zmtp.ready': [
       { guard: when(connecting.isBack), actions: stands },
       { actions: reply(connecting.refuseClosed) },
@@ -192,17 +217,24 @@ const closedThenOpen = (first: string) => ({
   },
 });
 
-function socketOf(states: Readonly<Record<string, object>>): AnyStateMachine {
+type States = Readonly<Record<string, object>>;
+
+/** An instance gets its options when it is opened, so the chart says whether it is simplified. */
+function createCharts(states: States) {
+  return { full: socketOf(states, false), simplified: socketOf(states, true) };
+}
+
+function socketOf(states: States, simplified: boolean): AnyStateMachine {
   const [first = ''] = Object.keys(states);
   return socketMachine({
     id: 'socket',
-    context: ({ input }: { readonly input: PartInput }) => newSocket(input),
+    context: ({ input }: { readonly input: PartInput }) => newSocket(input, simplified),
     initial: 'closed',
     states: { ...states, ending: over, closed: closedThenOpen(first) },
   });
 }
 
-const request = socketOf({
+const request = createCharts({
   ready: {
     always: {
       ...write,
@@ -216,19 +248,16 @@ const request = socketOf({
     on: {
       ...always,
       send: [
-        {
-          guard: when(receiving.isRelaxed),
-          target: 'ready',
-          actions: update(sending.write),
-        },
-        noSend,
+        { guard: when(receiving.isStrict), ...noSend },
+        // `REQ_RELAXED` gives up on the answer, even if the new request finds no room.
+        ...onSend.map((transition) => ({ ...transition, target: 'ready' })),
       ],
       recv: onRecv,
     },
   },
 });
 
-const response = socketOf({
+const response = createCharts({
   ready: {
     always: { ...read, target: 'working' },
     on: { ...always, send: noSend, recv: onRecv },
@@ -239,26 +268,35 @@ const response = socketOf({
   },
 });
 
-const free = socketOf({
+const free = createCharts({
   open: { always: [write, read], on: { ...always, send: onSend, recv: onRecv } },
 });
 
 const speak = [send(topics.speak), update(topics.hasSpoken)];
+const discard = [send(topics.reportDiscarded), update(topics.discardUnsubscribed)];
 
-const subscriber = socketOf({
+const subscriber = createCharts({
   open: {
-    always: [{ guard: when(topics.isToSpeak), actions: speak }, write, read],
+    always: [
+      { guard: when(topics.isToSpeak), actions: speak },
+      { guard: when(topics.mustDiscard), actions: discard },
+      write,
+      read,
+    ],
     on: {
       ...always,
       send: onSend,
-      recv: onRecv.map((way) => ({ ...way, actions: [...speak, way.actions].flat() })),
+      recv: [
+        { guard: when(topics.findsOnlyUnsubscribed), actions: [...discard, ...findNothing] },
+        ...onRecv,
+      ].map(startingWith(...speak)),
     },
   },
 });
 
 /** One chart serves all sockets of a kind: a socket's type and options are told to each. */
-export function socketChart(type: SocketType): AnyStateMachine {
-  if (type === 'REQ') return request;
-  if (type === 'REP') return response;
-  return type === 'SUB' ? subscriber : free;
+export function socketChart(type: SocketType, model: 'full' | 'simplified'): AnyStateMachine {
+  if (type === 'REQ') return request[model];
+  if (type === 'REP') return response[model];
+  return type === 'SUB' ? subscriber[model] : free[model];
 }
