@@ -72,7 +72,7 @@ describe('a corrected run', () => {
     expect(out).toMatch(/try +#\/raft\/forgotten-vote\?variant=in-memory&seed=1&.*&embed&/);
   });
 
-  test('is explained even if a newer variant has taken over its old run', () => {
+  test('is explained even if another variant still gives its old run', () => {
     const { link } = replay('#/store/reply-means-done?variant=evicted&seed=830&sync=20');
     const { correction } = replay(link.replace('evicted', 'no-memory'));
     expect(correction.sentence).toContain('A full memory now evicts entries');

@@ -122,18 +122,18 @@ const EDITED_SEEDS = 2;
 function isEdited({ fingerprint }: ParsedLink, { scenario, spec }: Prepared): boolean {
   const { lesson } = scenario;
   const without = (name: string) => Object.entries(spec.parameters).filter(([key]) => key !== name);
-  // A variant that is newer than the corrections may have taken over the old run.
-  const variants = lesson.variants
-    .map(({ id }) => ({ variant: id }))
-    .filter((change) => findCorrections({ ...spec, ...change }).length > 0);
   const changes: readonly Partial<RunSpec>[] = [
     ...[lesson.seed, ...seedsAround(spec.seed, EDITED_SEEDS)].map((seed) => ({ seed })),
-    ...variants,
+    ...lesson.variants.map(({ id }) => ({ variant: id })),
     ...Object.keys(spec.parameters).map((name) => {
       return { parameters: Object.fromEntries(without(name)) };
     }),
   ];
+  const own = findCorrections(spec);
   return changes.some((change) => {
+    // A run that one of these corrections did not touch may still equal the old run.
+    const others = findCorrections({ ...spec, ...change });
+    if (!own.every((one) => others.includes(one))) return false;
     const other = prepareRun([scenario], { ...spec, ...change });
     return other.ok && runBuilt(other.value.built, other.value.spec).fingerprint === fingerprint;
   });

@@ -57,7 +57,7 @@ function ChangedRun() {
         <p>{said([sentence])}</p>
       )}
       {correction?.offer && (
-        <a className={`${controls['button']} ${controls['primary']}`} href={correction.offer.link}>
+        <a className={controls['primary']} href={correction.offer.link}>
           {`Open seed ${correction.offer.seed}`}
         </a>
       )}
