@@ -33,7 +33,7 @@ test('what is to be done is not told, but done', () => {
 });
 
 test('its numbers are those that hold', () => {
-  expect(toldAtOnce(['help', 'judge'])).toContain(`each key (${USUAL_BUDGET}).`);
+  expect(toldAtOnce(['help', 'judge'])).toContain(`the keys (${USUAL_BUDGET}).`);
 });
 
 test('the version is that of the package', () => {

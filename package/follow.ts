@@ -7,9 +7,10 @@ import { runBuilt } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
 import { stepsOf, stepsRun } from '../sim-core/run/steps.ts';
 import { describeIntervention, describeStep, notAppliedWords } from '../sim-core/run/words.ts';
+import { linkOf, runOf } from './convert.ts';
 import { InputError, valueOf } from './input-error.ts';
 import { loadScenarios } from './load.ts';
-import { linkOf, runOf, type Run, type RunSpec } from './runs.ts';
+import type { Run, RunSpec } from './runs.ts';
 
 export interface FollowOptions {
   /** The `SCENARIOS` of a family that is not built in. */

@@ -9,18 +9,15 @@ import type { Intervention } from '../sim-core/kernel/interventions.ts';
 import type { CheckRow } from '../sim-core/run/check-row.ts';
 import { findCauses } from '../sim-core/run/explain-correction.ts';
 import { CHECKED_SEEDS, withFootings } from '../sim-core/run/footings.ts';
-import type { Lesson } from '../sim-core/run/lesson.ts';
-import { parseLink, writeLink, type ParsedLink } from '../sim-core/run/link.ts';
 import { findScenario, prepareRun } from '../sim-core/run/prepare.ts';
-import { compareReplay } from '../sim-core/run/replay.ts';
 import { resolveSpec } from '../sim-core/run/resolve.ts';
 import { runBuilt, type RunResult } from '../sim-core/run/run.ts';
 import { parseSpec } from '../sim-core/run/schema.ts';
-import { flagVerdict, type VerdictFlags } from '../sim-core/run/verdict-flags.ts';
+import type { VerdictFlags } from '../sim-core/run/verdict-flags.ts';
 import type { TraceEvent as RecordedEvent } from '../sim-core/trace/event.ts';
-import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 import type { NodeSnapshot } from '../sim-core/trace/states.ts';
 import { openTrace } from '../sim-core/trace/trace.ts';
+import { given, linkOf, runOf } from './convert.ts';
 import { countOf, valueOf } from './input-error.ts';
 import type { History } from './judging.ts';
 import { loadScenarios } from './load.ts';
@@ -130,17 +127,6 @@ export async function checkLesson(
   return withFootings(lessonRows(lesson, lots), scenario);
 }
 
-/** A spec is a link without a fingerprint. */
-export function linkOf(what: RunSpec | string): ParsedLink {
-  if (typeof what === 'string') return valueOf(parseLink(what));
-  return { spec: valueOf(parseSpec(given(what))), view: {} };
-}
-
-/** What is `undefined` was left out, as most programs mean it. */
-function given(what: object): object {
-  return Object.fromEntries(Object.entries({ ...what }).filter(([, value]) => value !== undefined));
-}
-
 async function execute(
   what: RunSpec | string,
   record: boolean,
@@ -154,24 +140,4 @@ async function execute(
   const corrections = causes?.corrections.map(({ sentence }) => sentence);
   const notApplied = [...skipped, ...run.notApplied];
   return { result, run: { ...run, notApplied, ...(corrections && { corrections }) } };
-}
-
-export function runOf(asked: ParsedLink, result: RunResult, lesson: Lesson): Run {
-  const { spec, events, ends, fingerprint, verdicts, measured, notApplied } = result;
-  return {
-    scenario: spec.scenario,
-    variant: spec.variant,
-    seed: spec.seed,
-    events,
-    ends,
-    fingerprint,
-    verdicts: verdicts.map((verdict) => {
-      const { claim, outcome, sentence, witness } = verdict;
-      return { claim, outcome, ...flagVerdict(verdict, lesson, spec.variant), sentence, witness };
-    }),
-    measured,
-    link: writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT }),
-    same: compareReplay(asked, fingerprint).same,
-    notApplied,
-  };
 }

@@ -38,7 +38,8 @@ export async function searchLessons(
   }
   const vacuous = footings.filter(isVacuous).length;
   const checked = footings.filter((one) => one.on !== 'seeds' && !isVacuous(one)).length;
-  const others = `${vacuous} are not exercised, and ${footings.length - checked - vacuous} are sampled`;
+  const sampled = footings.length - checked - vacuous;
+  const others = `${vacuous} are not exercised, and ${sampled} are sampled`;
   say(
     `${checked} of ${footings.length} safety claims that should hold are model-checked; ${others}.`,
   );

@@ -50,8 +50,8 @@ describe('a claim that a maker has made', () => {
 
   it('remembers no more than it is shown', () => {
     const ofA = shownOnly(noCrash, ({ node }) => node === 'A');
-    expect(recalled(ofA, 'A')).toEqual({ outcome: 'violated', kept: 'violated' });
-    expect(recalled(ofA, 'B')).toEqual({ outcome: 'holds', kept: null });
+    expect(recalled(ofA, 'A')).toEqual({ outcome: 'violated', kept: 'violated', premises: 1 });
+    expect(recalled(ofA, 'B')).toEqual({ outcome: 'holds', kept: null, premises: 0 });
   });
 });
 

@@ -8,7 +8,18 @@ import { READ_OLDER_THAN_ACKNOWLEDGED } from './claim-words.ts';
 
 /** Of one register: clients `write` values and `read` them, by the log or beside it. */
 export function readOlderThanAcknowledged(): Claim {
-  return aboutHistory(READ_OLDER_THAN_ACKNOWLEDGED, judge, { looksAt: ['begin', 'end'] });
+  const { monitor } = aboutHistory(READ_OLDER_THAN_ACKNOWLEDGED, judgeAttempts);
+  return aboutHistory(READ_OLDER_THAN_ACKNOWLEDGED, judge, { looksAt: ['begin', 'end'], monitor });
+}
+
+/**
+ * A search tries every way in which a read can end. A read that was sent after a write therefore
+ * exercises the claim, even if a deposed leader can never reply to it.
+ */
+function judgeAttempts(operations: readonly HistoryOperation[]): Judgement {
+  const writes = operations.filter(({ name }) => name === 'write');
+  const attempts = operations.filter((one) => one.name === 'read' && newestBefore(one, writes));
+  return { ...judge(operations), premises: attempts.length };
 }
 
 function judge(operations: readonly HistoryOperation[]): Judgement {
@@ -19,11 +30,8 @@ function judge(operations: readonly HistoryOperation[]): Judgement {
     return newest ? [{ read, newest }] : [];
   });
   const broken = pairs.find(({ read, newest }) => isOlder(read, newest, writes));
-  if (!broken) {
-    // A deposed leader that never replies to such a read has been tested too.
-    const attempts = operations.filter((one) => one.name === 'read' && newestBefore(one, writes));
-    return holds(`${count(pairs.length, 'read')} after a write, none older.`, attempts.length);
-  }
+  if (!broken)
+    return holds(`${count(pairs.length, 'read')} after a write, none older.`, pairs.length);
   const { read, newest } = broken;
   const sentence =
     `${newest.node} had been told that it wrote ${shown(newest.args['value'] ?? null)}. ` +

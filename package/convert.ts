@@ -1,0 +1,44 @@
+/**
+ * Conversions between the library's types and the engine's. They have a file of their own so that
+ * the engine's types stay out of the published declarations.
+ */
+import type { Lesson } from '../sim-core/run/lesson.ts';
+import { parseLink, writeLink, type ParsedLink } from '../sim-core/run/link.ts';
+import { compareReplay } from '../sim-core/run/replay.ts';
+import type { RunResult } from '../sim-core/run/run.ts';
+import { parseSpec } from '../sim-core/run/schema.ts';
+import { flagVerdict } from '../sim-core/run/verdict-flags.ts';
+import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
+import { valueOf } from './input-error.ts';
+import type { Run, RunSpec } from './runs.ts';
+
+/** A spec is a link without a fingerprint. */
+export function linkOf(what: RunSpec | string): ParsedLink {
+  if (typeof what === 'string') return valueOf(parseLink(what));
+  return { spec: valueOf(parseSpec(given(what))), view: {} };
+}
+
+/** What is `undefined` was left out, as most programs mean it. */
+export function given(what: object): object {
+  return Object.fromEntries(Object.entries({ ...what }).filter(([, value]) => value !== undefined));
+}
+
+export function runOf(asked: ParsedLink, result: RunResult, lesson: Lesson): Run {
+  const { spec, events, ends, fingerprint, verdicts, measured, notApplied } = result;
+  return {
+    scenario: spec.scenario,
+    variant: spec.variant,
+    seed: spec.seed,
+    events,
+    ends,
+    fingerprint,
+    verdicts: verdicts.map((verdict) => {
+      const { claim, outcome, sentence, witness } = verdict;
+      return { claim, outcome, ...flagVerdict(verdict, lesson, spec.variant), sentence, witness };
+    }),
+    measured,
+    link: writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT }),
+    same: compareReplay(asked, fingerprint).same,
+    notApplied,
+  };
+}
