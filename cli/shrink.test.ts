@@ -78,9 +78,9 @@ describe('the test that it writes', () => {
 
   test('passes in the fixed variant only after its advice is followed', async () => {
     const variant = /as in the variant ('[\w-]+')/.exec(text)![1]!;
-    const mended = text.replace("'both-update'", variant);
-    await expect(executed(mended)).rejects.toThrow(/silent-conflict: holds\..*found nothing/);
-    const inverted = mended.replace('isViolated, true', 'isViolated, false');
+    const fixed = text.replace("'both-update'", variant);
+    await expect(executed(fixed)).rejects.toThrow(/silent-conflict: holds\..*found nothing/);
+    const inverted = fixed.replace('isViolated, true', 'isViolated, false');
     const message = await executed(inverted).catch((error: Error) => error.message);
     const option = /\{ mayMiss: .*?\] \}/.exec(message ?? '')![0];
     const accepted = withOptions(inverted, option);

@@ -67,7 +67,7 @@ function build(variant: string): Built {
   const { script, takes, colleague, operator, hasCopy = false } = way;
   const queries = { Q: query(forSeconds(...takes)), R: query(forSeconds(0.2)) };
   const servers = hasCopy ? { redisCopy: COPY } : {};
-  // Released links depend on a replica that refuses every script.
+  // Released links depend on a replica that rejects every script.
   const shebang = true;
   const copy: readonly NodeSpec[] = hasCopy ? [flowRedis(COPY, { master: REDIS, shebang })] : [];
   const redis = flowRedis(REDIS, hasCopy ? { copies: [COPY], shebang } : {});

@@ -27,7 +27,7 @@ export interface RedisOptions extends ServerOptions {
   /** Whether it comes back with what it had. Usual: no, it has no file. */
   readonly keeps?: boolean;
   /**
-   * Its scripts begin with `#!lua` and lack the flag `no-writes`, so a replica refuses all of them.
+   * Its scripts begin with `#!lua` and lack the flag `no-writes`, so a replica rejects all of them.
    * Default: a replica runs a script until it tries to write.
    */
   readonly shebang?: boolean;
