@@ -52,7 +52,12 @@ function OfFailure({ run, verdict }: Explored) {
     act();
     said.current?.focus({ preventScroll: true });
   };
-  const title = lengthsWords(run.trace.length, short?.steps.length ?? null, report?.before.steps);
+  const title = lengthsWords(
+    nameRun(verdict),
+    run.trace.length,
+    short?.steps.length ?? null,
+    report?.before.steps,
+  );
   const hasMore = is === 'stopped' || (report?.isGivenUp === true && !search.isThorough);
   return (
     <Finding name={NAME} title={title}>
@@ -81,6 +86,11 @@ function OfFailure({ run, verdict }: Explored) {
   );
 }
 
+/** A run that shows an observation has not failed. */
+function nameRun({ isObservation }: Explored['verdict']): string {
+  return isObservation ? 'This run' : 'The run that failed';
+}
+
 function Known({ report, isRunning }: { readonly report: Report; readonly isRunning: boolean }) {
   return (
     <>
@@ -93,12 +103,12 @@ function Known({ report, isRunning }: { readonly report: Report; readonly isRunn
 function Whole({ run, verdict, report }: Explored & { readonly report: Report }) {
   const marked = report.keptEvents.length > 0 ? report.keptEvents : verdict.witness;
   const { trace, spec } = run;
-  const label = `The run that failed: ${grouped(trace.length)} events, as strokes on its lanes.`;
+  const label = `${nameRun(verdict)}: ${grouped(trace.length)} events, as strokes on its lanes.`;
   return (
     <figure className={styles['whole']}>
       <Strips trace={trace} marked={marked} label={label} />
       <figcaption>
-        <strong>The run that failed,</strong>
+        <strong>{`${nameRun(verdict)},`}</strong>
         {` ${timeWords(trace.ends)}. ${keptWords(report, spec.seed)}`}
       </figcaption>
     </figure>

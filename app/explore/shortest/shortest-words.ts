@@ -6,8 +6,13 @@ import type { Shortest } from '../../../sim-core/explore/shortest.ts';
  * @param steps null while they are not known
  * @param before the steps of the run that failed
  */
-export function lengthsWords(events: number, steps: number | null, before = Infinity): string {
-  const whole = `The run that failed has ${grouped(events)} events.`;
+export function lengthsWords(
+  subject: string,
+  events: number,
+  steps: number | null,
+  before = Infinity,
+): string {
+  const whole = `${subject} has ${grouped(events)} events.`;
   if (steps === null) return `${whole} How few steps are enough?`;
   if (steps >= before) return `${whole} None of its ${count(before, 'step')} could be left out.`;
   if (steps === 0) return `${whole} It fails without any step.`;
