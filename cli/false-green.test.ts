@@ -39,6 +39,16 @@ describe('a claim that was not exercised', () => {
     expect(exit).toBe(2);
   });
 
+  test('makes explore exit with 2 if the requested claim was not judged, or there is none', () => {
+    const shallow = call(explore, 'store/counter --depth 3 --claim lost-silently');
+    expect(shallow).toMatchObject({ exit: 2, errors: ['lost-silently was not judged.'] });
+    const empty = { ...counter, smallest: (id) => ({ ...counter.smallest(id), claims: [] }) };
+    expect(call(explore, FIX, [empty])).toMatchObject({
+      exit: 2,
+      errors: [expect.stringContaining('has no claim')],
+    });
+  });
+
   test('keeps its outcome in the JSON of a run', () => {
     const { verdicts } = asJson(run, 'kvs/two-caches');
     expect(verdicts.find(named(IDLE))).toMatchObject({ outcome: 'holds', exercised: false });

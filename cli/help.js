@@ -101,7 +101,7 @@ could not be decided, or a warning with --strict.`,
 2, bad input, or none of it could be read.`,
   explore: `0, no claim is violated as far as was asked; 1, one is (an observation does not
 count); 2, bad input, memory ran out first, or a claim named by --claim, or every claim, was not
-exercised.`,
+exercised or not judged.`,
   merge: `0 or 1, as the command on one machine; 2, bad input, or a shard is missing,
 or the shards do not belong together.`,
   serve: '0, it was ended; 2, bad input, or there is no built page.',

@@ -25,7 +25,7 @@ try {
   process.stderr.write(`Lightcone has a fault, and could not do this. ${what}\n`);
 }
 
-/** An outside family that reads a clock or a random number is bad input, whatever the command. */
+/** An outside family that reads a clock or a random number, or that throws, is bad input. */
 async function answerDeterministically(args: readonly string[]): Promise<Answer> {
   if (!namesFamily(args) && !('LIGHTCONE_FAMILY' in process.env)) return answerTo(args);
   const { guardFamily, NONDETERMINISM } = await import('./family-guard.ts');
@@ -34,7 +34,9 @@ async function answerDeterministically(args: readonly string[]): Promise<Answer>
   } catch (error) {
     // A worker's error is a copy, so its class is lost.
     if (error instanceof Error && error.name === NONDETERMINISM) return refusal(error.message);
-    throw error;
+    const details = error instanceof Error ? (error.stack ?? error.message) : String(error);
+    const cause = details.replace(/^Error: Broken invariant: /, '');
+    return refusal(`The family could not be run, most likely for a mistake in it: ${cause}`);
   }
 }
 

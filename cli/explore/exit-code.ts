@@ -9,7 +9,7 @@ export interface ClaimResult {
 
 /**
  * Exits with 1 if a claim is violated. Otherwise it exits with 2 if a requested claim was not
- * exercised, or if no claim was. An observation decides nothing.
+ * exercised or not judged, or if no claim was. An observation is never a failure.
  * @param requested the claims that `--claim` named, if any
  */
 export function concludeExplore(
@@ -17,11 +17,20 @@ export function concludeExplore(
   results: readonly ClaimResult[],
   requested: readonly string[] | undefined,
 ): Answer {
-  if (results.some(({ status }) => status === 'violated')) return answer(out, 1);
-  const vacuous = results.filter(({ status }) => status === 'not exercised');
-  const hasEvidence = requested === undefined && results.some(({ status }) => status === 'holds');
-  if (vacuous.length === 0 || hasEvidence) return answer(out, 0);
-  const names = allOf(vacuous.map(({ claim }) => claim));
-  const error = `${names} ${vacuous.length === 1 ? 'was' : 'were'} not exercised.`;
-  return { out, errors: [requested ? error : `Nothing was checked: ${error}`], exit: 2 };
+  const namesWith = (wanted: ClaimResult['status']): string[] =>
+    results.filter(({ status }) => status === wanted).map(({ claim }) => claim);
+  if (namesWith('violated').length > 0) return answer(out, 1);
+  if (!requested && namesWith('holds').length > 0) return answer(out, 0);
+  const problems = (['not exercised', 'not judged'] as const).flatMap((status) => {
+    const names = namesWith(status);
+    const verb = names.length === 1 ? 'was' : 'were';
+    return names.length === 0 ? [] : [`${allOf(names)} ${verb} ${status}.`];
+  });
+  if (results.length === 0) problems.push('this configuration has no claim.');
+  if (problems.length === 0) return answer(out, 0);
+  return {
+    out,
+    errors: [`${requested ? '' : 'Nothing was checked: '}${problems.join(' ')}`],
+    exit: 2,
+  };
 }

@@ -75,7 +75,11 @@ function rowOf(one: SampledClaim, seeds: number, { ink }: Terminal) {
   if (violated > 0) {
     const often = `in ${grouped(violated)} of ${grouped(seeds)} seeds, first with --seed ${first}`;
     if (one.observation)
-      return [ink.soft('○ observation'), claim, describeObservation(kind, often)];
+      return [
+        ink.soft('○ observation'),
+        claim,
+        describeObservation(kind, `in ${grouped(violated)} of ${grouped(seeds)} seeds`),
+      ];
     return [ink.bad(kind === 'never' ? '✕ happens' : '✕ violated'), claim, often];
   }
   if (tested === 0)

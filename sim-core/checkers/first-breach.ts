@@ -1,4 +1,5 @@
 /** Claims that look at every event, and are broken by the first that should not be. */
+import { assert } from '../base/assert.ts';
 import { count } from '../base/numbers-in-words.ts';
 import { holds, type Claim, type ClaimWords, type Judgement } from './claim.ts';
 import { beginLook, memoryOf, type Looking } from './look.ts';
@@ -27,10 +28,16 @@ export function firstBreach(
       return {
         ...look,
         see(event) {
-          const found = look.see(event);
+          // An outside family is not type-checked, and any other value would count as `fine`.
+          const found = look.see(event) ?? null;
           if (found === null) return;
           premises++;
-          if (found !== 'fine') broken ??= found;
+          if (found === 'fine') return;
+          assert(
+            typeof found === 'object',
+            `${words.name} should return 'fine', violated(…) or null`,
+          );
+          broken ??= found;
         },
         verdict() {
           if (broken) return { ...broken, premises };

@@ -39,5 +39,7 @@ export function beginLook<Found>(
 ): Pick<Look<Found>, 'see'> & Pick<Monitor, 'kept'> {
   const look = looking();
   if (typeof look === 'function') return { see: look };
+  // An outside family may omit it. The search then keeps the list of events.
+  if (!('kept' in (look as object))) return { see: look.see };
   return { see: look.see, kept: () => keptUntil(found(), look.kept()) };
 }

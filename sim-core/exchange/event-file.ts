@@ -21,7 +21,13 @@ export function readEventFile(text: string, layout: FileLayout): Result<JsonText
   if (!read.ok) return read;
   const { value, lineOf } = read.value;
   const isSingleEvent = hasAny(value, layout.eventFields) && !hasAny(value, ['format', 'events']);
-  const items: Json = isSingleEvent ? [value] : value;
+  // A harness that stopped before its first event has written only the header line.
+  const isBareHeader =
+    isObject(value) &&
+    hasAny(value, layout.headerFields) &&
+    !hasAny(value, ['format', 'events']) &&
+    Object.keys(value).every((field) => layout.headerFields.includes(field));
+  const items: Json = isSingleEvent || isBareHeader ? [value] : value;
   if (!Array.isArray(items) || !isObject(items[0])) return read;
   const isHeader = (item: Json): boolean =>
     hasAny(item, layout.headerFields) && !hasAny(item, layout.eventFields);

@@ -14,6 +14,17 @@ const LINES = [
 ];
 const EXPECTED = read(asObject(LINES)).operations;
 
+it('a completion may repeat the arguments, or leave them empty', () => {
+  const lines = LINES.with(1, addFields(LINES[1], '"args":{"value":1}'));
+  expect(read(asObject(lines.with(3, addFields(LINES[3], '"args":{}')))).operations).toEqual(
+    EXPECTED,
+  );
+});
+
+it('a header line alone is an empty history', () => {
+  expect(read('{"model":"register"}\n').operations).toEqual([]);
+});
+
 describe('times', () => {
   const withTimes = (times: string): string =>
     asObject(times.split(' ').map((time, index) => addFields(LINES[index], `"time":${time}`)));

@@ -57,7 +57,7 @@ type Problem = string | null;
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
 const ALWAYS = ['process', 'type', 'operation', 'key', 'time'];
 const INVOCATION = { of: 'an invocation', fields: [...ALWAYS, 'args'] };
-const COMPLETION = { of: 'a completion', fields: [...ALWAYS, 'value', 'error'] };
+const COMPLETION = { of: 'a completion', fields: [...ALWAYS, 'args', 'value', 'error'] };
 const KNOWN = { invoke: INVOCATION, ok: COMPLETION, fail: COMPLETION, info: COMPLETION };
 const OURS = [...ALWAYS, 'args', 'value', 'error'];
 const NOTHING: Fields = {};
@@ -151,6 +151,7 @@ class Gathering {
     const event = asReturned(operation, written);
     const problem =
       disagreement(begun, event) ??
+      problemWithRepeatedArguments(begun, event, operation) ??
       problemWithError(type, event['error'] ?? null) ??
       problemWithValue(begun, type, event, operation);
     if (problem !== null) return problem;
@@ -297,6 +298,19 @@ function problemWithArguments(name: string, { takes }: OperationModel, args: Fie
 }
 
 /** What a completion repeats of its invocation is as it was. */
+/** A harness with one struct for all events repeats the arguments, or leaves them empty. */
+function problemWithRepeatedArguments(
+  begun: HistoryOperation,
+  { args }: Fields,
+  operation: OperationModel | undefined,
+): Problem {
+  if (args === undefined || operation === undefined) return null;
+  if (!isObject(args)) return `“args” should be an object, not ${quoted(args)}.`;
+  const repeated = Object.entries(asTaken(operation, omitNullArguments(operation, args)));
+  if (repeated.every(([name, value]) => same(value, begun.args[name] ?? null))) return null;
+  return `it completes event ${begun.begun}, which has other “args”.`;
+}
+
 function disagreement({ name, key, begun }: HistoryOperation, event: Fields): Problem {
   for (const [field, was] of Object.entries({ operation: name, key })) {
     const is = field === 'operation' ? asWord(event[field], [name]) : event[field];

@@ -214,9 +214,9 @@ describe('what is wrong with an event is said, with its place:', () => {
     [
       [
         { ...A, ...read },
-        { ...A, ...returned(1), args: {} },
+        { ...A, ...returned(1), args: { value: 2 } },
       ],
-      'a completion has no field “args”.',
+      'it completes event 0, which has other “args”.',
     ],
     [
       [

@@ -49,6 +49,17 @@ describe('an error name', () => {
     expect(warnings[8]).toBe('The history has 13 more unknown errors.');
   });
 
+  it.each(['ConditionalCheckFailed on the primary', 'please retry', 'txn aborted', 'denied'])(
+    'that may report a conflict gets a warning: %s',
+    (error) => {
+      const { warnings } = review('cas-register', [
+        [CAS, fail(error)],
+        [READ, returns(null)],
+      ]);
+      expect(warnings).toEqual([expect.stringContaining('the call was not checked')]);
+    },
+  );
+
   it.each<Call>([
     [CAS, fail('MISMATCH')],
     [CAS, fail('connection refused')],

@@ -117,8 +117,11 @@ const UNAVAILABLE = matchAny([
   'conn|network|socket|unreachable|unavailable|partition|(node|server|host)(is)?down',
   'leader|primary|quorum|readonly|notready|crash|shutdown',
   'overload|throttl|ratelimit|toomany|diskfull|nospace|(no|outof)memory',
-  'abort|cancel|retry|tryagain|unauthori|denied|notsupported|internal',
+  'tryagain|unauthori|(access|permission)denied|notsupported|internal',
 ]);
+
+/** Words that report a conflict, which does depend on the object's state. */
+const CONFLICT = /conflict|condition|compare|mismatch|exists|held|locked/;
 
 function matchAny(patterns: readonly string[]): RegExp {
   return new RegExp(patterns.join('|'));
@@ -126,7 +129,7 @@ function matchAny(patterns: readonly string[]): RegExp {
 
 function isInfrastructureError(error: string): boolean {
   const name = simplify(error);
-  return TIMEOUT.test(name) || UNAVAILABLE.test(name);
+  return !CONFLICT.test(name) && (TIMEOUT.test(name) || UNAVAILABLE.test(name));
 }
 
 /** A read that timed out changes nothing, so it cannot be the cause of a violation. */

@@ -26,5 +26,5 @@ export function isObservation(
 /** Describes an observation that some run would violate if it were a promise. */
 export function describeObservation(kind: ClaimKind, where = 'in some runs'): string {
   const verb = kind === 'never' ? 'happens' : 'does not happen';
-  return `${verb} ${where}, which is correct in this variant`;
+  return `${verb} ${where}; this variant is correct either way`;
 }

@@ -11,9 +11,11 @@ import { searchAll, searchStates } from './search.ts';
 const chart = chartOf()();
 const WORDS = { name: 'in-order', kind: 'always', sentence: '', source: '' };
 
-/** A sender sends 0, 1 and 2 as datagrams. The receiver states two facts about each. */
-function model(claim) {
-  const sends = [0, 1, 2].map((n) => send(() => ({ to: 'R/part', type: 'n', payload: { n } })));
+/** A sender sends 0, 1, 2 … as datagrams. The receiver states two facts about each. */
+function model(claim, count = 3) {
+  const sends = Array.from({ length: count }, (_, n) =>
+    send(() => ({ to: 'R/part', type: 'n', payload: { n } })),
+  );
   const state = (name) => fact((_, { n }) => ({ fact: name, value: n }));
   const node = (name, config) => {
     const machine = chart.createMachine({ context: {}, ...config });
@@ -106,6 +108,36 @@ it('a walk finds the violation that a forgetful kept() hides', () => {
   });
   expect(searchAll(model(forgetful)).findings[0].outcome).toBe('holds');
   expect(findingOf(forgetful)).toMatchObject({ outcome: 'violated', missedBySearch: true });
+});
+
+it('the second search finds a violation that an omitted fact hides, and walks miss', () => {
+  // Only one order of seven datagrams violates it, and it does so after four of them.
+  const rare = firstBreach(WORDS, 'In order', () => {
+    const applied = [];
+    const see = ({ type, data }) => {
+      if (type !== 'applied') return type === 'received' ? 'fine' : null;
+      applied.push(data.value);
+      return applied.join() === '6,5,4,3' ? violated('Reversed.', []) : 'fine';
+    };
+    return { looksAt: ['received'], kept: () => applied, see };
+  });
+  const config = model(rare, 7);
+  const [finding] = auditSearch(config, searchAll(config)).findings;
+  expect(finding).toMatchObject({ outcome: 'violated', missedBySearch: true });
+  expect(finding.steps).toHaveLength(4);
+});
+
+describe('a model that no compiler has checked is rejected', () => {
+  const returnsFalse = firstBreach(WORDS, '', () => ({ looksAt: ['applied'], see: () => false }));
+  it.each([
+    [{ budgets: { crash: 1 } }, 'there is no budget "crash"'],
+    [{ budgets: { mortal: ['Receiver'] } }, 'mortal names "Receiver"'],
+    [{ alike: [['R', 'T']] }, 'alike names "T"'],
+    [{ claims: [inOrder({ looksAt: 'applied' })] }, 'should be a list of names'],
+    [{ claims: [returnsFalse] }, "in-order should return 'fine'"],
+  ])('for %j', (mistake, message) => {
+    expect(() => searchAll({ ...model(inOrder()), ...mistake })).toThrow(message);
+  });
 });
 
 it('a claim is exercised if any shard exercised it', () => {

@@ -2,7 +2,7 @@
  * A cross-check of a search by random walks through the same states. The search shows a claim only
  * the events that its `looksAt` names, and merges runs by its `kept()`. A walk shows the claim
  * every event, so it can expose a mistake in either. Walks are keyed, so every machine takes the
- * same ones. They are a sample: a mistake that few runs show can pass.
+ * same ones. Walks go deep, and `second-search.ts` goes wide. A deep and rare mistake can pass both.
  */
 import { below } from '../../base/integers.ts';
 import { canonical } from '../../base/json.ts';
@@ -21,6 +21,7 @@ import { runAlong } from './along.ts';
 import type { Move } from './moves.ts';
 import type { Finding, SearchAnswer } from './report.ts';
 import { newRow, type Row } from './rows.ts';
+import { searchWithoutMemories } from './second-search.ts';
 import { newPossible, Space } from './space.ts';
 
 const WALKS = 100;
@@ -40,22 +41,29 @@ export function auditSearch<Result extends SearchAnswer>(config: Smallest, resul
   );
   if (claims.length === 0) return result;
   const walks = takeWalks(config, result, claims);
+  const hidden = searchWithoutMemories(config, result, claims);
   const findings = result.findings.map((finding) => {
     const claim = claims.find(({ name }) => name === finding.claim);
-    return claim ? correctFinding(finding, claim, walks) : finding;
+    return claim ? correctFinding(finding, claim, walks, hidden.get(claim.name)) : finding;
   });
   return { ...result, findings };
 }
 
-function correctFinding(finding: Finding, claim: Claim, walks: readonly Walk[]): Finding {
+/** @param found a violation that the second search found */
+function correctFinding(
+  finding: Finding,
+  claim: Claim,
+  walks: readonly Walk[],
+  found: readonly ScheduledChoice[] | undefined,
+): Finding {
   if (finding.outcome !== 'holds') return finding;
   const hint = findLooksAtMistake(claim, walks, finding.vacuity !== undefined);
   if (hint !== null) return { ...finding, vacuity: finding.vacuity ?? 'hidden events', hint };
   if (finding.vacuity) return finding;
   const violating = walks.filter(({ violated }) => violated.includes(claim.name));
   const [shortest] = violating.toSorted((a, b) => a.steps.length - b.steps.length);
-  if (!shortest) return finding;
-  return { claim: claim.name, outcome: 'violated', steps: shortest.steps, missedBySearch: true };
+  const steps = found ?? shortest?.steps;
+  return steps ? { claim: claim.name, outcome: 'violated', steps, missedBySearch: true } : finding;
 }
 
 /**

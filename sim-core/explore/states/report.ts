@@ -85,7 +85,7 @@ export type Finding =
       readonly outcome: 'violated';
       readonly steps: readonly ScheduledChoice[];
       readonly atRest?: true;
-      /** A random walk found it and the search did not, so a shorter run may exist. */
+      /** A cross-check found it and the search did not, so a shorter run may exist. */
       readonly missedBySearch?: true;
     }
   /** `why` is a sentence. */
@@ -106,7 +106,7 @@ const VACUITIES: Readonly<Record<Vacuity, string>> = {
 };
 
 export const MISSED_BY_SEARCH =
-  'A random walk found this, and the search missed it: the claim’s looksAt or kept() omits ' +
+  'A cross-check found this, and the search missed it: the claim’s looksAt or kept() omits ' +
   'something that decides it.';
 
 /** A search that is done piece by piece, so that its caller can tell of progress, and stop it. */

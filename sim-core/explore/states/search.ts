@@ -27,6 +27,7 @@ import { newRow, NO_PARENT, Rows, type Row } from './rows.ts';
 import { newPossible, Space } from './space.ts';
 import { SymmetryCheck } from './symmetry-check.ts';
 import { alikeWithin, Symmetry } from './symmetry.ts';
+import { validateModel } from './validate-model.ts';
 import { mostVarying } from './varying.ts';
 
 /** Throws where a claim is named that the configuration does not have. */
@@ -73,6 +74,7 @@ export class StateSearch implements Search {
     private readonly config: Smallest,
     private readonly options: SearchOptions,
   ) {
+    validateModel(config);
     const { claims: names, seed = 0, symmetry = false, shard, depth } = options;
     const claims = config.claims.filter(({ name }) => names?.includes(name) ?? true);
     assert(claims.length === (names ?? claims).length, 'a claim that is asked for is there');

@@ -1,0 +1,48 @@
+/**
+ * A second, bounded search that trusts no claim's memory: it shows each claim every fact, and it
+ * merges two runs only if their facts came in the same order. It finds the shallow violations that
+ * a wrong `looksAt` or `kept()` hides from the first search.
+ */
+import type { Claim } from '../../checkers/claim.ts';
+import type { ScheduledChoice } from '../../kernel/order.ts';
+import { runBuilt } from '../../run/run.ts';
+import type { Smallest } from '../../run/scenario.ts';
+import { stepsRun } from '../../run/steps.ts';
+import type { SearchAnswer } from './report.ts';
+import { searchStates } from './search.ts';
+
+/** The number of states that the second search expands. */
+const MOST_STATES = 3000;
+
+/** Returns the steps of each violation, by claim. A real run has confirmed every one. */
+export function searchWithoutMemories(
+  config: Smallest,
+  { budgets, seed, reach, depth }: SearchAnswer,
+  claims: readonly Claim[],
+): ReadonlyMap<string, readonly ScheduledChoice[]> {
+  const violations = new Map<string, readonly ScheduledChoice[]>();
+  const widened = claims.flatMap(widenMemory);
+  if (widened.length === 0) return violations;
+  const options = { budgets, seed, endsAtViolation: true, ...(reach === 'all' ? {} : { depth }) };
+  const search = searchStates({ ...config, claims: widened }, options);
+  search.advance(MOST_STATES);
+  const spec = { scenario: '', variant: '', parameters: {}, seed, interventions: [] };
+  for (const finding of search.report().findings) {
+    if (finding.outcome !== 'violated') continue;
+    const { verdicts } = runBuilt(config, stepsRun(spec, finding.steps));
+    const verdict = verdicts.find(({ claim }) => claim === finding.claim);
+    if (verdict?.outcome === 'violated') violations.set(finding.claim, finding.steps);
+  }
+  return violations;
+}
+
+/** A claim with a separate monitor for the search is omitted: its own one needs more than facts. */
+function widenMemory(claim: Claim): Claim[] {
+  const { memory } = claim;
+  if (typeof memory !== 'object' || memory.monitor) return [];
+  const monitor = (): ReturnType<Claim['monitor']> => {
+    const own = claim.monitor();
+    return { see: (event) => own.see(event), verdict: (run) => own.verdict(run) };
+  };
+  return [{ ...claim, memory: { ...memory, looksAt: [...memory.looksAt, 'fact'], monitor } }];
+}

@@ -1,0 +1,24 @@
+/** Checks of a minimal model that no compiler has seen. A misspelt name would weaken the search. */
+import { assert } from '../../base/assert.ts';
+import { NO_FAULTS } from '../../run/budgets.ts';
+import type { Smallest } from '../../run/scenario.ts';
+
+export function validateModel({ nodes, claims, budgets = {}, alike = [] }: Smallest): void {
+  const known = Object.keys(NO_FAULTS);
+  for (const key of Object.keys(budgets)) {
+    assert(known.includes(key), `there is no budget "${key}"; the budgets are ${known.join(', ')}`);
+  }
+  const names = nodes.map(({ name }) => name);
+  for (const [field, listed] of Object.entries({ mortal: budgets.mortal, alike: alike.flat() })) {
+    for (const name of listed ?? []) {
+      assert(
+        names.includes(name),
+        `${field} names "${name}", but the nodes are ${names.join(', ')}`,
+      );
+    }
+  }
+  for (const { name, memory } of claims) {
+    const isValid = typeof memory !== 'object' || Array.isArray(memory.looksAt);
+    assert(isValid, `the looksAt of ${name} should be a list of names`);
+  }
+}
