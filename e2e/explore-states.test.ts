@@ -49,7 +49,14 @@ test('a vacuous claim is not green, and an observation is not red', async ({ pag
   await expect(claims).toContainText('conflict refused: does not happen in some runs');
   await expect(claims).not.toContainText('violated');
 
+  await open(
+    page,
+    '#/explore/store/counter?variant=compare-and-swap&seed=3&claim=conflict-refused',
+  );
+  await expect(page.getByRole('img', { name: /^Chance that it does not happen/ })).toBeVisible();
+
   await open(page, '#/explore/kvs/two-caches?seed=1&claim=append-stream-is-a-prefix');
+  await expect(page.getByRole('img', { name: 'Not exercised in these runs' })).toBeVisible();
   await all.getByRole('button', { name: 'Try all states' }).click();
   await expect(all.getByRole('heading', { name: 'Not exercised', exact: true })).toBeVisible();
 });

@@ -47,6 +47,8 @@ export interface Chances extends Spent {
   readonly runs: number;
   /** No budget would give more of them. */
   readonly isFinest: boolean;
+  /** False while no run has met the claim's premise. */
+  readonly isExercised: boolean;
   /** In the order of their events, from the start to the last event with luck. */
   readonly points: readonly ChancePoint[];
   readonly jumps: readonly Jump[];
@@ -76,8 +78,8 @@ export function chanceAlong(
       return !isOver;
     },
     report() {
-      const { known, events } = curve;
-      return { ...known, events, isOver, isFinest: known.runs === RUNS.most };
+      const { known, events, isExercised } = curve;
+      return { ...known, events, isOver, isExercised, isFinest: known.runs === RUNS.most };
     },
   });
 }
@@ -102,6 +104,7 @@ const STRETCHES = 4;
 /** A *moment* counts the events with luck that are kept: from 0 to all of them. */
 class Curve {
   events = 0;
+  isExercised: boolean;
   known: Pick<Chances, 'runs' | 'points' | 'jumps'> = { runs: 0, points: [], jumps: [] };
   private readonly draws: Draws;
   /** By moment: whether each of its runs was violated. */
@@ -117,6 +120,7 @@ class Curve {
   ) {
     const { draws, judged } = drawsOf((recorder) => judge.run(seed, { recorder }));
     const isViolated = judged.ending === 'violated';
+    this.isExercised = judged.ending !== 'untested';
     this.draws = draws;
     this.last = draws.events.length;
     this.ownEvents = judged.events;
@@ -168,6 +172,7 @@ class Curve {
     return (isWorth ? [beginning, undefined] : [undefined]).some((most) => {
       const { ending, events } = this.judge.run(this.seed, { luck }, most);
       this.events += events;
+      if (ending !== 'untested') this.isExercised = true;
       return ending === 'violated';
     });
   }

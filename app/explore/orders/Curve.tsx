@@ -5,20 +5,19 @@ import { widthOf } from '../../canvas/room.ts';
 import type { OpenRun } from '../../run/open-run.ts';
 import type { Sheet } from '../../timeline/sheet/sheet.ts';
 import { CURVE, layOutCurve, yOf, type Level } from './curve.ts';
+import type { Explored } from '../explored.ts';
 import { percent } from '../percent.ts';
-import { jumpLabel } from './jump-words.ts';
+import { chanceTitle, jumpLabel } from './jump-words.ts';
 import styles from './orders.module.css';
 
-export interface CurveProps {
-  readonly run: OpenRun;
+export interface CurveProps extends Explored {
   /** Null: nothing has come yet. */
   readonly chances: Chances | null;
   readonly sheet: Sheet;
 }
 
-const TITLE = 'Chance of a violation, from here on';
-
-export function Curve({ run, chances, sheet }: CurveProps) {
+export function Curve({ run, verdict, chances, sheet }: CurveProps) {
+  const title = chanceTitle(verdict, chances);
   const { left, right } = sheet.plot;
   const { line = [], levels = [] } = chances ? layOutCurve(chances, sheet) : {};
   const isSafe = chances?.points.every(({ chance }) => chance === 0);
@@ -26,13 +25,14 @@ export function Curve({ run, chances, sheet }: CurveProps) {
   return (
     <svg
       data-safe={isSafe || undefined}
+      data-exercised={chances?.isExercised}
       className={styles['curve']}
       height={CURVE.height}
       role="img"
-      aria-label={TITLE}
+      aria-label={title}
     >
       <text className={styles['title']} x={left} y={CURVE.top - 10}>
-        {TITLE}
+        {title}
       </text>
       {line.length > 0 && <polygon className={styles['area']} points={of([...line, ...floor])} />}
       {[0, 0.5, 1].map((chance) => (

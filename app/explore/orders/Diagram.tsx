@@ -48,7 +48,7 @@ export function Diagram(props: DiagramProps) {
         witness={NO_EVENTS}
         races={deciding}
         picture={pictureOf(run, true)}
-        above={(sheet) => chances !== undefined && <Curve {...{ run, chances, sheet }} />}
+        above={(sheet) => chances !== undefined && <Curve {...{ run, verdict, chances, sheet }} />}
         onRace={(race) => location.assign(deciding.find((one) => one === race)?.link ?? '')}
         onVerdict={() => onSelect(verdict.witness.at(-1) ?? null)}
         onArrange={arrange}

@@ -11,20 +11,20 @@ import { jumpSentence } from './jump-words.ts';
 import styles from './orders.module.css';
 import { FIRST_EVENTS, type Reported } from './use-report.ts';
 
-export interface JumpsProps extends Pick<Explored, 'run'> {
+export interface JumpsProps extends Explored {
   /** Null: the run goes by steps. */
   readonly chances: Reported<Chances> | null;
   readonly onShow: (events: readonly number[]) => void;
 }
 
-export function Jumps({ run, chances, onShow }: JumpsProps) {
+export function Jumps({ run, verdict, chances, onShow }: JumpsProps) {
   const report = chances?.report?.runs ? chances.report : null;
   return (
     <div className={styles['told']}>
       <h3 className={controls['heading']}>The luck that mattered</h3>
       {!chances && <p>This run goes by steps: they decide what happens, and luck does not.</p>}
       {chances?.trouble && <p role="alert">{chances.trouble}</p>}
-      {report && <p>{courseWords(report)}</p>}
+      {report && <p>{courseWords(report, verdict)}</p>}
       {report && report.jumps.length > 0 && (
         <ul className={styles['list']}>
           {report.jumps.map((jump) => (
@@ -47,7 +47,7 @@ export function Jumps({ run, chances, onShow }: JumpsProps) {
           ))}
         </ul>
       )}
-      {report && <p className={page['note']}>{meaningWords(report)}</p>}
+      {report?.isExercised && <p className={page['note']}>{meaningWords(report)}</p>}
       {/* It takes the focus from a button that is gone. */}
       <div
         className={styles['going']}
@@ -60,9 +60,13 @@ export function Jumps({ run, chances, onShow }: JumpsProps) {
   );
 }
 
-function courseWords({ points, jumps, isOver }: Chances): string {
+function courseWords(chances: Chances, { isObservation }: Explored['verdict']): string {
+  const { points, jumps, isOver, isExercised } = chances;
+  if (!isExercised)
+    return 'The claim was not exercised: its premise occurred in none of these runs.';
   const [start = 0, end = 0] = [points[0]?.chance, points.at(-1)?.chance];
   if (points.every(({ chance }) => chance === end)) {
+    if (isObservation) return 'Every run ended the same way, from whichever moment on.';
     return `${end === 1 ? 'Every' : 'No'} run violated the claim, from whichever moment on.`;
   }
   const course = `The chance is ${percent(start)} at the start, and ${percent(end)} at the end.`;

@@ -62,7 +62,7 @@ export function Orders({ run, verdict }: Explored) {
       </div>
       <div className={styles['lists']}>
         <Pairs {...{ run, verdict, races, deciding, onShow }} />
-        <Jumps {...{ run, chances, onShow }} />
+        <Jumps {...{ run, verdict, chances, onShow }} />
       </div>
     </Finding>
   );

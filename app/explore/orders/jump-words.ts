@@ -1,11 +1,18 @@
 /** The luck at which a chance jumps, in words. */
-import type { Jump } from '../../../sim-core/explore/chance.ts';
+import type { Chances, Jump } from '../../../sim-core/explore/chance.ts';
 import type { ToldEvent } from '../../../sim-core/trace/trace.ts';
 import type { OpenRun } from '../../run/open-run.ts';
 import { sentenceOf, shortMessageWords } from '../../words/sentences.ts';
+import type { ToldVerdict } from '../../words/tone.ts';
 import { lengthWords } from '../../words/wording.ts';
 
 type Run = Pick<OpenRun, 'trace' | 'spans'>;
+
+export function chanceTitle(verdict: ToldVerdict, chances: Chances | null): string {
+  if (chances?.isExercised === false) return 'Not exercised in these runs';
+  if (!verdict.isObservation) return 'Chance of a violation, from here on';
+  return `Chance that it ${verdict.kind === 'never' ? 'happens' : 'does not happen'}, from here on`;
+}
 
 /** "S1 sent vote to S2, and it took 7.3 ms." */
 export function jumpSentence(run: Run, { event, drawn }: Jump): string {

@@ -46,12 +46,14 @@ function Findings(explored: Explored) {
       <Section name="The shortest run">
         <Shortest {...explored} />
       </Section>
-      <Section name="Other orders">
-        <Orders {...explored} />
-      </Section>
-      <Section name="Other seeds">
-        <Seeds {...explored} />
-      </Section>
+      <div className={styles['rates']} data-observation={explored.verdict.isObservation}>
+        <Section name="Other orders">
+          <Orders {...explored} />
+        </Section>
+        <Section name="Other seeds">
+          <Seeds {...explored} />
+        </Section>
+      </div>
       <Section name="Coverage">
         <Coverage {...explored} />
       </Section>

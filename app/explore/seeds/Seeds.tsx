@@ -34,13 +34,13 @@ export function Seeds({ run, verdict }: Explored) {
     <Finding name="Other seeds" title={seedsTitle(verdict, counts, length)}>
       {trouble && <p role="alert">{trouble}</p>}
       {confidence && (
-        <p className={styles['confidence']}>
+        <p className={styles['confidence']} data-exercised={counts.untested < length}>
           <FootingIcon on="seeds" />
           {confidence}
         </p>
       )}
       <p className={page['note']}>{noteOf(run.spec, endings)}</p>
-      <ul className={styles['counts']} data-observation={isObservation}>
+      <ul className={styles['counts']}>
         {ENDINGS.filter((ending) => counts[ending] > 0).map((ending) => (
           <li key={ending} data-ending={ending}>
             <strong>{endingWords(verdict, ending)}</strong>
