@@ -80,13 +80,15 @@ export function studentsOf(handed: readonly Submission[]): readonly Student[] {
       ({ id }) => id,
       ({ email }) => email,
       ({ submissions }) => submissions[0]?.owner.speaker,
+      ({ submissions }) => submissions[0]?.owner.account,
+      ({ submissions }) => submissions[0]?.owner.alias,
       ({ submissions }) => submissions[0]?.label,
       ({ files }) => files[0]?.split(/[\\/]/).slice(-2).join('/'),
       ({ files }) => files[0],
     ];
     const detail = details.find((read) => new Set(namesakes.map(read)).size === namesakes.length);
     const suffix = detail ? detail(student) : `${namesakes.indexOf(student) + 1}`;
-    if (!suffix) return student;
+    if (!suffix || suffix === student.called) return student;
     const isPath = student.name === null && suffix.includes(student.submissions[0]!.label);
     return { ...student, called: isPath ? `(${suffix})` : `${student.called} (${suffix})` };
   });

@@ -5,7 +5,7 @@ import { dirname, join, sep } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { linkOfAnswers, writeAnswers, type HandedIn } from '../sim-core/teaching/handed-in.ts';
 import { studentsOf } from './class.ts';
-import { describeUnreadable } from './grade/warnings.ts';
+import { describeUnreadable, listWarnings } from './grade/warnings.ts';
 import { gather } from './handed-in.ts';
 
 const PAGE = 'https://example.org/lightcone/';
@@ -81,6 +81,9 @@ describe('a table', () => {
     ['semicolons', csv(';')],
     ['tabs', csv('\t')],
     ['pipes', csv('|')],
+    ['carets', csv('^')],
+    ['colons', csv(':')],
+    ['colons and no quotes', csv(':').replaceAll('"', '').replaceAll('.org', '.org:8080')],
     ['a space after each comma', csv(', ')],
     ['carriage returns', csv(',', '\r')],
     ['a sep= line', `sep=^\n${csv('^')}`],
@@ -109,6 +112,52 @@ describe('a table', () => {
     const table = `${headings},Link\n${cells},${NAMELESS}`;
     expect(read({ 'a.csv': table })).toEqual({ called: [name], errors: [] });
   });
+
+  test.each([
+    ['Course,Name,Student', 'DB,Homework 1,'],
+    ['Name,Submitted by', 'Raft,'],
+    ['Name,Author', 'Raft,'],
+    ['Name,Wer', 'Homework 1,'],
+    ['Kurs,Wer', 'DB,'],
+  ])('with the columns %s does not name students after the task', (headings, task) => {
+    const table = `${headings},Link\n${task}Ada,${NAMELESS}\n${task}Bob,${NAMELESS}`;
+    expect(read({ 'a.csv': table })).toEqual({ called: ['Ada', 'Bob'], errors: [] });
+  });
+
+  test.each([' ', ':', '~'])('without a header has names before “%s”', (separator) => {
+    const table = ['Ada Roe', 'Bob'].map((name) => name + separator + NAMELESS).join('\n');
+    expect(read({ 'a.csv': table })).toEqual({ called: ['Ada Roe', 'Bob'], errors: [] });
+  });
+
+  test.each([
+    ['a.csv', `Name,Raft,Paxos\nAda,,${ADA}\nBob,${BOB},https://example.org/drive/1`],
+    ['a.csv', `Name,Week 1,Week 2\nAda,${ADA},\nBob,${BOB},https://example.org/drive/1`],
+    ['a.csv', `Name,Link,Notes\nAda,${ADA},\nBob,${BOB},https://eu.protection.sophos.com?u=a`],
+    ['a.csv', `Name,Link,Site\nAda,${ADA},https://example.org/ada\nBob,${BOB} bit.ly/abc,`],
+    ['a.txt', `Ada: ${ADA}\nBob: ${BOB} and https://bit.ly/abc`],
+    [
+      'a.json',
+      JSON.stringify([
+        { name: 'Ada', avatar: 'https://example.org/ada.png', week1: ADA },
+        { name: 'Bob', week1: BOB, week2: 'https://example.org/drive/1' },
+      ]),
+    ],
+  ])('%# (%s) names an unreadable link beside a hand-in', (name, content) => {
+    expect(read({ [name]: content })).toEqual({
+      called: ['Ada', 'Bob'],
+      errors: [expect.stringMatching(/\(Bob\): .* is not a hand-in/)],
+    });
+  });
+
+  test.each(['Will send tomorrow', 'Ill', 'No link'])(
+    'does not take “%s” for a heading',
+    (text) => {
+      expect(read({ 'a.csv': `Bob Ray,${text}\nAda,${NAMELESS}` })).toEqual({
+        called: ['Ada'],
+        errors: [`In a.csv, line 1 (Bob Ray): ${NO_LINK}`],
+      });
+    },
+  );
 
   test('names every row that it cannot grade', () => {
     const lines = [
@@ -181,6 +230,12 @@ describe('an export', () => {
     (name, text) => `01/03/2027, 10:15 - ${name}: ${text}`,
     (name, text) => `10:15:02 From ${name} to Everyone:\n\t${text}`,
     (name, text) => `<${name}> ${text}`,
+    (name, text) => `3/1/27, 10:15 a. m. - ${name}: ${text}`,
+    (name, text) => `[3/1 10:15 AM] ${name}\n${text}`,
+    (name, text) => `${name}\n  10:15 AM\n${text}`,
+    (name, text) => `${name} — Yesterday at 10:15\n${text}`,
+    (name, text) => `${name}, [01.03.2027 10:15]\n${text}`,
+    (name, text) => `Von: ${name} <a@example.org>\nBetreff: Abgabe\n\n${text}`,
     (name, text) => `${name}  10:15 AM\n${text}`,
     (name, text) => `From: ${name} <a@example.org>\nSubject: Week 1\n\n${text}`,
     (name, text) => toJson({ ts: '1', user: 'U1', user_profile: { real_name: name }, text }),
@@ -196,6 +251,16 @@ describe('an export', () => {
       called: ['Ada', 'Bob'],
       errors: [expect.stringMatching(/\(Cleo\): .* is not a hand-in/)],
     });
+  });
+
+  test.each([
+    ['01.03.27, 10:16 - \u202a+49 170 1234567\u202c:', '+49 170 1234567'],
+    ['[3/1/27, 10:16:00 AM] +1 (555) 010-1234:', '+1 (555) 010-1234'],
+    ['From: =?UTF-8?Q?J=C3=BCrgen_M=C3=BCller?=\n <j@example.org>\n\n', 'Jürgen Müller'],
+    ['From: =?iso-8859-1?q?Zo=EB?= <z@example.org>\n\n', 'Zoë'],
+    ['From: =?UTF-8?B?5p2O?=\n =?UTF-8?B?5piO?= <l@example.org>\n\n', '李明'],
+  ])('has the sender in %j', (header, name) => {
+    expect(read({ 'a.txt': `${header} ${NAMELESS}` })).toEqual({ called: [name], errors: [] });
   });
 
   test('may contain whole files of answers, or hide a link in a script', () => {
@@ -216,6 +281,28 @@ describe('students', () => {
     ['a file and its link', { 'a.json': file(), 'b.txt': NAMELESS }, ['(a)']],
     ['a reposted link', { 'a.txt': `[10:15] Ada: ${ADA}\n[10:16] Bob: ${ADA}` }, ['Ada']],
     ['weekly files', { 'a/x.json': file('Ada'), 'b/x.json': file('ada', '2') }, ['Ada']],
+    ['weekly folders', { 'week1/x.json': file('Ada'), 'ps2/x.json': file('Ada', '2') }, ['Ada']],
+    [
+      'weekly folders with a login',
+      { 'hw1-aroe/x.json': file('Ada'), 'hw2-aroe/x.json': file('Ada', '2') },
+      ['Ada'],
+    ],
+    [
+      'weekly folders of a class, named after topics',
+      { 'raft/a.json': file('Ada'), 'raft/b.json': file('Bob'), 'paxos/a.json': file('Ada', '2') },
+      ['Ada', 'Bob'],
+    ],
+    [
+      'several nameless hand-ins in a folder',
+      {
+        'Ada/answers.json': file(),
+        'Ada/answers (1).json': file('', '2'),
+        'Ada/link.txt': link('', '3'),
+        'Bob/answers.json': file(),
+      },
+      ['Ada', 'Bob'],
+    ],
+    ['a single folder', { 'aroe/answers.json': file() }, ['aroe']],
     [
       'weekly downloads from Moodle',
       { [`a/${moodle('Ada Roe', 1)}`]: file(), [`b/${moodle('Ada Roe', 2)}`]: file('ar', '2') },
@@ -287,6 +374,44 @@ describe('students', () => {
       { 'Ada/db/answers.json': file(), 'Bob/db/answers.json': file() },
       ['Ada', 'Bob'],
     ],
+    [
+      'who typed the same name, in folders',
+      { 'akim/answers.json': file('Ada'), 'aroe/answers.json': file('Ada') },
+      ['Ada (akim)', 'Ada (aroe)'],
+    ],
+    [
+      'who typed the same name, in weekly tables without a header',
+      { 'a.csv': `akim,${ADA}\naroe,${ADA}`, 'b.csv': `aroe,${link('Ada', '2')}` },
+      ['Ada (akim)', 'Ada (aroe)'],
+    ],
+    [
+      'in a table from GitHub Classroom',
+      { 'a.csv': `github_username,roster_identifier,url\nak,Ada Kim,${ADA}\nar,Ada Roe,${ADA}` },
+      ['Ada Kim', 'Ada Roe'],
+    ],
+    [
+      'with one name and two addresses',
+      { 'a.txt': ['a', 'b'].map((to) => `From: Ada <${to}@example.org>\n\n${ADA}`).join('\n') },
+      ['Ada (a@example.org)', 'Ada (b@example.org)'],
+    ],
+    [
+      'with one name and two accounts',
+      {
+        'a.json': JSON.stringify([
+          { ts: '1', user: 'U1', user_profile: { real_name: 'Ada' }, text: NAMELESS },
+          { ts: '2', author: { id: 'U2', name: 'Ada' }, text: NAMELESS },
+        ]),
+      },
+      ['Ada (U1)', 'Ada (U2)'],
+    ],
+    [
+      'in a tutor’s folder of many downloads',
+      {
+        ...Object.fromEntries([1, 2, 3].map((n) => [`Kim/answers (${n}).json`, file('', `${n}`)])),
+        'Roe/answers.json': file(),
+      },
+      ['Kim (answers (1))', 'Kim (answers (2))', 'Kim (answers (3))', 'Roe'],
+    ],
     ['who share an ID', { 'a.csv': `ID,Link\n4711,${ADA}\n4711,${BOB}` }, ['Ada', 'Bob']],
     ['in one row', { 'a.csv': `ID,Name,Link\n1,Ada,${ADA} ${BOB}` }, ['Ada', 'Bob']],
     [
@@ -297,6 +422,13 @@ describe('students', () => {
   ])('stay apart %s', (_, files, called) => {
     expect(read(files)).toEqual({ called, errors: [] });
   });
+});
+
+test('two rows with one name get a warning', () => {
+  const { handed } = gather([write({ 'akim/a.json': file('Al'), 'aroe/a.json': file('Al', '2') })]);
+  expect(listWarnings(studentsOf(handed).map((one) => ({ ...one, marks: [] })))).toContain(
+    'Al (akim) and Al (aroe) have the same name but may be different students. Each is graded.',
+  );
 });
 
 test('answers in a part of an e-mail that cannot be read are reported', () => {
@@ -337,12 +469,17 @@ type Files = Readonly<Record<string, string | Buffer>>;
 const root = mkdtempSync(join(tmpdir(), 'lightcone-handed-in-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
-function read(files: Files): { called: string[]; errors: string[] } {
+function write(files: Files): string {
   const folder = mkdtempSync(join(root, 'class-'));
   for (const [name, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), content);
   }
+  return folder;
+}
+
+function read(files: Files): { called: string[]; errors: string[] } {
+  const folder = write(files);
   const { handed, unreadable } = gather([folder]);
   return {
     called: studentsOf(handed).map(({ called }) => called),

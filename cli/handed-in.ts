@@ -12,7 +12,7 @@ import { packedAnswersIn } from '../sim-core/teaching/read-answers.ts';
 import { readPack } from '../sim-core/teaching/read-pack.ts';
 import { detectFormat } from '../sim-core/teaching/reading.ts';
 import { readCells, type Entry } from './grade/entry.ts';
-import { indexPaths, listFiles, type PathOwner } from './grade/folders.ts';
+import { indexPaths, listFiles, MOST_COPIES, type PathOwner } from './grade/folders.ts';
 import { hasAddress, hasHandInLink, type HandIn } from './grade/links.ts';
 import {
   describeOwner,
@@ -76,7 +76,7 @@ export function gather(names: readonly string[]): Gathered {
         return readSource(file, packs, notices);
       });
   });
-  const findPathOwner = indexOwners(sources);
+  const findPathOwner = indexOwners(sources, names);
   const handed: Submission[] = [];
   for (const source of sources) {
     const path = findPathOwner(source);
@@ -140,14 +140,26 @@ function toSource(file: string, entries: readonly Entry[]): Source {
   return { from: printable(file), label, file: resolve(file), entries };
 }
 
+interface Place extends PathOwner {
+  readonly series?: string | undefined;
+}
+
 /** A path identifies a student only if its file, or its folder, has no work of other students. */
-function indexOwners(sources: readonly Source[]): (source: Source) => PathOwner {
+function indexOwners(
+  sources: readonly Source[],
+  roots: readonly string[],
+): (source: Source) => Place {
   const files = sources.filter(({ file }) => file !== '' && existsSync(file));
-  const findOwner = indexPaths(files.map(({ file }) => file));
+  const findOwner = indexPaths(
+    files.map(({ file }) => file),
+    roots,
+  );
   const owners = new Map(files.map((source) => [source, findOwner(source.file)]));
   const typedIn = (source: Source) => listTypedNames(source.entries.flatMap((one) => one.handIns));
   const typedByFolder = new Map<string, string[]>();
+  const copiesByFolder = new Map<string, number>();
   for (const [source, { folder }] of owners) {
+    copiesByFolder.set(folder, (copiesByFolder.get(folder) ?? 0) + Number(isCopy(source)));
     typedByFolder.set(folder, [...(typedByFolder.get(folder) ?? []), ...typedIn(source)]);
   }
   return (source) => {
@@ -158,7 +170,9 @@ function indexOwners(sources: readonly Source[]): (source: Source) => PathOwner 
     const typed = path.folder === '' ? typedIn(source) : (typedByFolder.get(path.folder) ?? []);
     const hasSeveralLinks = source.entries.filter(({ handIns }) => handIns[0]?.ok).length > 1;
     const isShared = isList || !isOnePerson(typed) || (path.folder !== '' && hasSeveralLinks);
-    return isShared ? nobody : path;
+    if (isShared) return nobody;
+    const isCrowded = isCopy(source) && copiesByFolder.get(path.folder)! >= MOST_COPIES;
+    return { ...path, series: isCrowded ? undefined : findSeries(source, path) };
   };
 }
 
@@ -166,7 +180,7 @@ function toSubmission(
   handed: HandedIn,
   entry: Entry,
   source: Source,
-  path: PathOwner,
+  path: Place,
 ): Omit<Submission, 'from' | 'order'> {
   const typedName = tidyName(handed.name ?? '') || undefined;
   const listed = entry.owner.name ?? '';
@@ -184,15 +198,21 @@ function toSubmission(
     typedName,
     scope: path.owner.localId === undefined ? source.file : path.scope,
     row: entry.row,
-    series: path.folder === '' ? undefined : findSeries(source, path),
+    series: path.series,
     content: JSON.stringify([name, saved, pack, engine, answers]),
   };
 }
 
-/** Numbered weeks or attempts, in the name of the file or of a folder. Copies are no series. */
-function findSeries({ label }: Source, { owner, folder }: PathOwner): string | undefined {
-  const isCopy = /\(\d+\)$/.test(label) || /^(?:answers?|students?)?[ _-]?\d+$/i.test(label);
-  if (isCopy || !isGenericLabel(label)) return undefined;
+/** A browser numbers the downloads of one name, whether they are from one student or many. */
+function isCopy({ file }: Source): boolean {
+  return /\(\d+\)$|^(?:answers?)?[ _-]?\d+$/i.test(parse(file).name);
+}
+
+/** Weeks, attempts and copies in a student's folder. A file with another name may be a guest's. */
+function findSeries({ file }: Source, { owner, folder }: PathOwner): string | undefined {
+  const own = splitWords(owner.alias ?? '');
+  const isOwn = (word: string) => isGenericLabel(word) || own.includes(word);
+  if (folder === '' || !splitWords(parse(file).name).every(isOwn)) return undefined;
   const parents = dirname(folder).split(/[\\/]/);
   // Class A and class B may each have a folder “Alex”. Week 1 and week 2 have the same Alex.
   const isWeek = (name: string) =>

@@ -1,5 +1,5 @@
 /** Column headings of course platforms and forms, and the owner that a row's cells describe. */
-import { isStudentNumber, splitWords, tidyName, type Owner } from './owner.ts';
+import { isGenericLabel, isStudentNumber, splitWords, tidyName, type Owner } from './owner.ts';
 
 export type Column = keyof typeof HEADINGS;
 
@@ -7,6 +7,7 @@ export type Column = keyof typeof HEADINGS;
 const HEADINGS = {
   name: [
     'fullname studentname studentfullname nameofstudent realname displayname name student',
+    'submittedby submitter rosteridentifier',
     'participantname participant learner pupil respondent firstnamelastname firstnamesurname',
     'firstandlastname lastnamefirstname sortablename vollstandigername vornamenachname',
     'vorundnachname studentin studierender teilnehmer teilnehmerin schuler nomcomplet nomprenom',
@@ -31,10 +32,11 @@ const HEADINGS = {
   id: [
     'studentid studentnumber studentno idnumber sisuserid orgdefinedid sid matrikelnummer',
     'matrikelnr matricule matricola matricula numeroetudiant studentnummer 学号 userid',
-    'sisloginid loginid login username netid benutzername',
+    'sisloginid loginid login username netid benutzername githubusername githublogin',
   ],
   localId: ['identifier id kennung identifiant identificador'],
   speaker: ['author sender from user who speaker nick nickname absender'],
+  account: ['authorid senderid fromid'],
   link: [
     'link links url answers answer response submission handin onlinetext text abgabe antwort',
     'lien reponse enlace respuesta collegamento',
@@ -56,6 +58,11 @@ export function classifyHeading(heading: string): Column | null {
   return lookUp(heading)?.column ?? null;
 }
 
+/** Whether a heading or a cell is like “Week 2” or “link_2”. */
+export function isNumberedTask(text: string): boolean {
+  return /\p{L}.*\d/u.test(text) && isGenericLabel(text);
+}
+
 /** Forms ask questions: “1. What is your name? (required)” is the heading “name”. */
 function lookUp(heading: string): { readonly column: Column; readonly rank: number } | undefined {
   if (heading.length > 80) return undefined;
@@ -70,9 +77,10 @@ export function findOwner(fields: readonly (readonly [string, string])[]): Owner
     .flatMap(([heading, cell]) => {
       const [found, value] = [lookUp(heading), tidyName(cell)];
       if (!found || !isIdentifying(value)) return [];
-      return [
-        { ...found, column: found.column === 'name' ? classifyName(value) : found.column, value },
-      ];
+      const column = found.column === 'name' ? classifyName(value) : found.column;
+      // “Homework 1” is the name only if no other column has one.
+      const isTask = column === 'name' && isGenericLabel(value);
+      return [{ column, value, rank: found.rank + (isTask ? COLUMNS.size : 0) }];
     })
     .toSorted((a, b) => a.rank - b.rank);
   const pick = (column: Column) => known.find((one) => one.column === column)?.value;
@@ -80,6 +88,7 @@ export function findOwner(fields: readonly (readonly [string, string])[]): Owner
   const alias = pick('first') ?? pick('last');
   const email = pick('email')?.match(/[^\s<:]+@[^\s>]+/)?.[0];
   const [id, localId, speaker] = [pick('id'), pick('localId'), pick('speaker')];
+  const account = pick('account');
   return {
     ...(name && { name }),
     ...(alias && { alias }),
@@ -87,6 +96,7 @@ export function findOwner(fields: readonly (readonly [string, string])[]): Owner
     ...(id && { id }),
     ...(localId && { localId }),
     ...(speaker && { speaker }),
+    ...(account && { account }),
   };
 }
 

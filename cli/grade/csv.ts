@@ -8,6 +8,10 @@ import { isChatLog } from './text.ts';
 
 const SEPARATORS = ['\t', ';', ',', '|'];
 
+/** Any other sign directly before or after a link may be the separator too. */
+const BESIDE_LINK =
+  /[^\p{L}\p{N}\s"'<>()[\]/=.?&%_-](?="?https?:\/\/)|(?<=answers=[\w.-]+"?)[^\w\s"'<>()[\].&%-]/u;
+
 /**
  * Returns null if the text is not a table.
  *
@@ -17,11 +21,14 @@ export function readCsv(text: string, isDeclared: boolean): readonly Entry[] | n
   const [directive = '', stated] = /^"?sep=(.)"?[^\n]*/i.exec(text) ?? [];
   const body = text.slice(directive.length);
   if (stated !== undefined) return readTable(splitRows(body, stated), stated);
-  const [best] = SEPARATORS.filter((separator) => separator === ',' || body.includes(separator))
+  const usual = SEPARATORS.filter((separator) => separator === ',' || body.includes(separator));
+  const [best] = [...new Set([...usual, ...(BESIDE_LINK.exec(body) ?? [])])]
     .map((separator) => {
       const rows = splitRows(body, separator);
       return { separator, rows, score: scoreRows(rows) };
     })
+    // An unusual separator needs known headings: one in a CSV file, and two in any other text.
+    .filter(({ separator, score }) => usual.includes(separator) || score >= (isDeclared ? 2 : 3))
     .toSorted((a, b) => b.score - a.score);
   if (!best) return null;
   // The lines of a chat log are regular too, and may have a comma after the date.
@@ -56,8 +63,16 @@ function splitRows(text: string, separator: string): readonly Row[] {
     // An editor shows lines and a spreadsheet shows rows. They differ after a multi-line cell.
     const where = line === index + 1 ? `line ${line}` : `line ${line} (row ${index + 1})`;
     line += cells.join('').split('\n').length;
-    return { where, cells };
+    return { where, cells: separator === ':' ? rejoinAddresses(cells) : cells };
   });
+}
+
+/** A colon as the separator also splits an address, after its scheme and before its port. */
+function rejoinAddresses(cells: readonly string[]): readonly string[] {
+  return cells
+    .join('\0')
+    .replaceAll(/(?<=https?)\0(?=\/\/)|(?<=\/\/[\w.-]+)\0(?=\d+\/)/g, ':')
+    .split('\0');
 }
 
 /** An unbalanced quote would swallow the rows after it, so such a text is read line by line. */

@@ -2,7 +2,7 @@
 import { wrong } from '../../sim-core/base/result.ts';
 import { readAnswers } from '../../sim-core/teaching/read-answers.ts';
 import { detectFormat } from '../../sim-core/teaching/reading.ts';
-import { findLinksInCell, type HandIn } from './links.ts';
+import { findLinksInCell, hasHandInLink, isOpaque, type HandIn } from './links.ts';
 import type { Owner } from './owner.ts';
 
 export interface Entry {
@@ -21,12 +21,24 @@ export const NO_LINK: HandIn = wrong('There is no hand-in link.');
  * A row has links, or the pasted text of a file of answers. The result is never empty.
  *
  * @param separator restores a link that was split because it contains the separator
+ * @param isExpected for each cell, whether its column is one for hand-ins
  */
-export function readCells(cells: readonly string[], separator = ' '): readonly HandIn[] {
+export function readCells(
+  cells: readonly string[],
+  separator = ' ',
+  isExpected: readonly boolean[] = [],
+): readonly HandIn[] {
   const isPasted = (cell: string) => /^\s*\{/.test(cell) && detectFormat(cell) !== null;
   const pasted = cells.filter(isPasted).map(readAnswers);
   const links = findLinksInCell(cells.filter((cell) => !isPasted(cell)).join(separator));
   const relevant = links.filter(({ isHandIn }) => isHandIn || pasted.length === 0);
-  const handIns = [...pasted, ...relevant.map(({ read }) => read)];
+  // A hand-in in one cell does not excuse an unreadable link in another.
+  const unreadable = cells.flatMap((cell, index) => {
+    if (isPasted(cell) || hasHandInLink(cell)) return [];
+    return findLinksInCell(cell)
+      .filter(({ text }) => isExpected[index] || isOpaque(text))
+      .filter(({ text }) => !relevant.some((link) => link.text.startsWith(text)));
+  });
+  const handIns = [...pasted, ...[...relevant, ...unreadable].map(({ read }) => read)];
   return handIns.length > 0 ? handIns : [NO_LINK];
 }

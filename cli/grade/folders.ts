@@ -2,7 +2,7 @@
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, parse, resolve, sep } from 'node:path';
 import { compareNames } from '../../sim-core/base/names.ts';
-import { isGenericLabel, isStudentNumber, tidyName, type Owner } from './owner.ts';
+import { isFullName, isGenericLabel, isStudentNumber, tidyName, type Owner } from './owner.ts';
 
 /**
  * Lists the files at any depth, each once. An empty or unreadable folder is listed itself, so that
@@ -39,7 +39,7 @@ const PLATFORMS = [
   // Moodle: Ada Lovelace_1234_assignsubmission_file_
   /^(?<name>.+?)_(?<localId>\d+)_assignsubmission_/,
   // Brightspace: 1234-5678 - Ada Lovelace - Mar 1, 2027 1015 AM
-  /^(?<id>\d+)-\d+ - (?<name>.+?) ?- /,
+  /^(?<id>\d+)-\d+ - (?<name>.+?) ?- (?=[^-]*\d)/,
   // Blackboard: Week 1_alovelace_attempt_2027-03-01-10-15-00_answers.json
   /_(?<id>[^_]+)_attempt_\d{4}-\d\d-\d\d/,
   // Canvas: lovelaceada_LATE_1234_5678_answers.json, lovelaceada_1234_link.html
@@ -48,14 +48,25 @@ const PLATFORMS = [
   /^(?<name>[^,()]+, [^()]+?) ?\((?<id>[^()]+)\)$/,
 ];
 
-/** Returns a function that finds the owner of any of these files. */
-export function indexPaths(files: readonly string[]): (file: string) => PathOwner {
+/** More copies of `answers.json` than this in one folder are probably from several students. */
+export const MOST_COPIES = 3;
+
+/**
+ * Returns a function that finds the owner of any of these files.
+ *
+ * @param roots the paths on the command line
+ */
+export function indexPaths(
+  files: readonly string[],
+  roots: readonly string[],
+): (file: string) => PathOwner {
   const folders = files.map((file) => dirname(resolve(file)).split(sep));
   const [first = []] = folders;
   const differing = first.findIndex((name, depth) => folders.some((one) => one[depth] !== name));
   const shared = differing < 0 ? first.length : differing;
   const uses = new Map<string, number>();
   for (const name of folders.flat()) uses.set(name, (uses.get(name) ?? 0) + 1);
+  const sole = findSoleOwner(files, first.slice(0, shared).join(sep), roots);
   return (file) => {
     const path = resolve(file);
     const named = matchPlatform(path);
@@ -66,11 +77,21 @@ export function indexPaths(files: readonly string[]): (file: string) => PathOwne
     const [depth] = [...names.keys()]
       .filter((index) => index >= shared && !isGenericLabel(names[index]!))
       .toSorted((a, b) => uses.get(names[a]!)! - uses.get(names[b]!)! || b - a);
-    if (depth === undefined) return { owner: {}, scope: path, folder: '' };
+    if (depth === undefined) return { owner: sole, scope: path, folder: '' };
     const alias = tidyName(names[depth]!);
     const owner = isStudentNumber(alias) ? { alias, id: alias } : { alias };
     return { owner, scope: path, folder: names.slice(0, depth + 1).join(sep) };
   };
+}
+
+/** The folder that all files share is usually the class's, but may be that of a single student. */
+function findSoleOwner(files: readonly string[], folder: string, roots: readonly string[]): Owner {
+  const alias = tidyName(basename(folder));
+  const isFew =
+    files.length <= MOST_COPIES && files.every((one) => isGenericLabel(parse(one).name));
+  const isSubfolder = roots.some((root) => folder.startsWith(resolve(root) + sep));
+  const isStudent = isSubfolder || isFullName(alias) || /^\d{5,}$/.test(alias);
+  return isFew && isStudent && !isGenericLabel(alias) ? { alias } : {};
 }
 
 function matchPlatform(path: string): PathOwner | null {

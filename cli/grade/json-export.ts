@@ -3,7 +3,7 @@ import { isObject, type Fields } from '../../sim-core/base/fields.ts';
 import { DEEPEST, readJson } from '../../sim-core/base/json-text.ts';
 import type { Json } from '../../sim-core/base/json.ts';
 import { ANSWERS_FORMAT } from '../../sim-core/teaching/handed-in.ts';
-import { findOwner } from './columns.ts';
+import { findOwner, isNumberedTask } from './columns.ts';
 import { NO_LINK, readCells, type Entry } from './entry.ts';
 import { hasHandInLink } from './links.ts';
 import { isGenericLabel, tidyName, type Owner } from './owner.ts';
@@ -130,16 +130,32 @@ function readRecord({ where, value }: Item): Entry {
   const isMessage =
     [MESSAGE_TEXT, MESSAGE_AUTHOR].every((one) => keys.some((key) => one.test(key))) &&
     keys.some((key) => /^(?:ts|timestamp(?:_ms)?|date|time|createdDateTime)$/.test(key));
-  if (!isMessage)
-    return { where, owner, row: where, handIns: readCells(collectTexts(value), '\t') };
+  if (!isMessage) {
+    const names = keys.flatMap((key) => collectTexts(value[key] ?? null).map(() => key));
+    const handIns = readCells(collectTexts(value), '\t', names.map(isNumberedTask));
+    return { where, owner, row: where, handIns };
+  }
   // The addresses of avatars are not part of the message.
   const body = keys.filter((key) => MESSAGE_TEXT.test(key)).map((key) => value[key] ?? null);
 
   const speaker = owner.name ?? owner.speaker ?? owner.id;
+  const account = owner.account ?? findAuthorId(value) ?? owner.id ?? owner.speaker;
+  const author = {
+    ...(speaker && { speaker }),
+    ...(account && account !== speaker && { account }),
+  };
   const handIns = readCells(collectTexts(hasHandIn(value) ? value : body), '\t');
   // An empty text is a blank form or an uploaded file, and not conversation.
   const isBlank = collectTexts(body).join('').trim() === '';
-  return { where, owner: speaker ? { speaker } : {}, handIns, ...(isBlank && { row: where }) };
+  return { where, owner: author, handIns, ...(isBlank && { row: where }) };
+}
+
+/** Discord has `author.id`, and Teams has `from.user.id`. */
+function findAuthorId(record: Fields): string | undefined {
+  return Object.entries(record).flatMap(([key, author]) => {
+    if (!MESSAGE_AUTHOR.test(key) || !isObject(author)) return [];
+    return toText(author['id'] ?? null) || (findAuthorId(author) ?? []);
+  })[0];
 }
 
 /** A nested `user` or `student` goes first, since a record's own `name` may be the task's. */

@@ -28,7 +28,7 @@ export function findLinks(lines: readonly string[]): readonly FoundLink[] {
   const taken = new Set(handIns.flatMap(({ first, last }) => [first, last]));
   const others = [...text.matchAll(ADDRESS)].flatMap(({ 0: address, index }) => {
     const line = lineAt(index);
-    if (taken.has(line) && !isOtherPage(address)) return [];
+    if (taken.has(line) && !isOtherPage(address) && !SHORTENED.test(address)) return [];
     const next = spans.find(({ start }) => start > index);
     if (next && isWrappedAddress(address, text.slice(index + address.length, next.start)))
       return [];
@@ -42,7 +42,9 @@ export function findLinks(lines: readonly string[]): readonly FoundLink[] {
 /** The links of one row or record, whose lines all belong to one student. */
 export function findLinksInCell(text: string): readonly FoundLink[] {
   const links = findLinks(text.split('\n'));
-  const relevant = links.filter((link) => link.isHandIn || isOtherPage(link.text));
+  const relevant = links.filter(
+    (link) => link.isHandIn || isOtherPage(link.text) || isOpaque(link.text),
+  );
   if (relevant.length === 0) return links.slice(0, 1);
   return withoutRepeats(relevant.map((link) => ({ ...link, first: 0 })));
 }
@@ -53,6 +55,16 @@ function isOtherPage(address: string): boolean {
   if (route === undefined || address.search(PACKED) >= 0) return false;
   return !'#/teach?answers='.startsWith(route);
 }
+
+/** Whether an address is from a shortener or a mail filter that may be hiding a hand-in. */
+export function isOpaque(address: string): boolean {
+  return SHORTENED.test(address) || FILTERED.test(address);
+}
+
+const SHORTENERS = 'bit.ly tinyurl.com t.co t.ly goo.gl is.gd ow.ly rb.gy cutt.ly tiny.cc';
+const SHORTENER = `(?:${SHORTENERS.replaceAll('.', '\\.').replaceAll(' ', '|')})/`;
+const SHORTENED = new RegExp(String.raw`^(?:https?://)?(?:www\.)?${SHORTENER}`, 'i');
+const FILTERED = /^https?:\/\/[^/?]*(?:sophos|mimecast|secure-web\.cisco|trendmicro|linkprotect)/i;
 
 /** A quick test, which does not unpack the answers. */
 export function hasHandInLink(text: string): boolean {
@@ -65,7 +77,10 @@ export function hasAddress(text: string): boolean {
 
 /** The second form finds the answers even if the address before them is damaged. */
 const PACKED = /answers=(\d*\.?[\w-]*?)(?=https?:|[^\w-]|$)|1\.[\w-]{40,}/g;
-const ADDRESS = /(?:\b(?:https?|file):\/\/|\bwww\.|#\/)[^\s<>"|,;\]]*/gi;
+const ADDRESS = new RegExp(
+  String.raw`(?:\b(?:https?|file)://|\bwww\.|#/|\b${SHORTENER})[^\s<>"|,;\]]*`,
+  'gi',
+);
 
 interface Span {
   readonly start: number;

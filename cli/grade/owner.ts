@@ -5,7 +5,7 @@ import { printable } from '../../sim-core/base/quoted.ts';
 export interface Owner {
   /** A full name from a course platform. It takes precedence over the typed name. */
   readonly name?: string;
-  /** A label for a student who has no other name. It does not identify anyone. */
+  /** A label for a student who has no other name. Different labels keep students apart. */
   readonly alias?: string;
   readonly email?: string;
   /** A student number or a login, which is the same in every file. */
@@ -14,6 +14,8 @@ export interface Owner {
   readonly localId?: string;
   /** The author of a chat message, who may be passing on another student's link. */
   readonly speaker?: string;
+  /** The speaker's address or user ID. Different accounts keep namesakes apart. */
+  readonly account?: string;
 }
 
 /** The best name for a student who typed none. */
@@ -22,7 +24,9 @@ export function describeOwner(owner: Owner): string | undefined {
 }
 
 export function tidyName(name: string): string {
-  const visible = name.normalize('NFC').replaceAll(/[\u200b\u200e\u200f]/g, '');
+  const visible = name
+    .normalize('NFC')
+    .replaceAll(/[\u200b\u200e\u200f\u202a-\u202e\u2066-\u2069]/g, '');
   return printable(visible.replaceAll(/\s+/g, ' ').trim());
 }
 
@@ -60,7 +64,11 @@ const GENERIC = new Set(
     'exercise sheet blatt quiz lesson lecture session attempt version v round resubmission',
     'submission submissions submitted attachment attachments s abgabe abgaben handed hand in ins',
     'handin handins upload uploads download downloads desktop documents export inbox mail',
-    'class group section course students onlinetext laptop phone',
+    'class group section course students onlinetext laptop phone lightcone',
+    'ps pset problem set task tutorial practical seminar module chapter topic project exam midterm',
+    'tp td ubung uebung aufgabe serie tarea practica term semester morning afternoon evening',
+    'monday tuesday wednesday thursday friday january february march july september october',
+    'november december first second third',
   ].flatMap((line) => line.split(' ')),
 );
 
@@ -68,6 +76,20 @@ const GENERIC = new Set(
 export function isGenericLabel(label: string): boolean {
   if (isStudentNumber(label)) return false;
   return splitWords(label.replaceAll(/\d+/g, ' ')).every((word) => GENERIC.has(word));
+}
+
+/** “Ada week 1” becomes “Ada”, and “Student 1” is unchanged. */
+export function stripGenericWords(label: string): string {
+  return label.replaceAll(/(\p{L}+)(?:[ _-]?\d{1,3}(?!\d))?/gu, (whole, word: string) => {
+    return isGenericLabel(word) ? '' : whole;
+  });
+}
+
+/** Whether a label is two or more capitalised words, such as “Ada Lovelace”. */
+export function isFullName(label: string): boolean {
+  const isCapitalised =
+    /^\p{Lu}[\p{L}\p{M}'’-]+(?:[ ,_]+\p{L}[\p{L}\p{M}'’.-]*)*[ ,_]+\p{Lu}[\p{L}\p{M}'’.-]*$/u;
+  return isCapitalised.test(label) && stripGenericWords(label) === label;
 }
 
 /** Four digits or more, perhaps after a short prefix, and neither a year nor a date. */

@@ -11,7 +11,8 @@ import { NO_LINK, type Entry } from './entry.ts';
 import { isHtml, readHtml } from './html.ts';
 import { readJsonExport } from './json-export.ts';
 import { findLinks, type HandIn } from './links.ts';
-import { decodeQuotedPrintable, readLines, splitLines } from './text.ts';
+import { decodeMail } from './mail.ts';
+import { readLines, splitLines } from './text.ts';
 
 /** In bytes. A table may have the links of a whole class. */
 const LARGEST_FILE = 20_000_000;
@@ -73,7 +74,7 @@ function readStructure(encoded: string, file: string): readonly Entry[] {
       ? []
       : [{ where: '', owner: {}, handIns: [wrong(error)] }, ...entries];
   }
-  const text = decodeQuotedPrintable(encoded);
+  const text = decodeMail(encoded);
   const startsWithTag = /^\s*<[!?a-z]/i.test(text) && isHtml(text);
   if (startsWithTag || /\.html?$/i.test(file)) return readHtml(text);
   const table = readCsv(text, /\.[ct]sv$/i.test(file));

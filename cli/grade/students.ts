@@ -5,7 +5,7 @@
 import { dirname, parse } from 'node:path';
 import { compareNames } from '../../sim-core/base/names.ts';
 import type { Submission } from '../handed-in.ts';
-import { describeOwner, isOnePerson, isSameName, nameKey } from './owner.ts';
+import { describeOwner, isOnePerson, isSameName, nameKey, stripGenericWords } from './owner.ts';
 
 /** The hand-ins of one student. */
 export type Group = readonly Submission[];
@@ -69,11 +69,19 @@ function conflicts(a: Submission, b: Submission): boolean {
   if (differ(x.name, y.name) || differ(x.email, y.email) || differ(x.id, y.id)) return true;
   // Anyone may repost a link that has its author's name in it.
   const isRepost = a.content === b.content && a.typedName !== undefined;
-  if (differ(x.speaker, y.speaker) && !isRepost) return true;
+  if (differ(x.speaker, y.speaker) ? !isRepost : differ(x.account, y.account)) return true;
+  if (!isNamed(a, b) && !isOnePerson([findLabel(a), findLabel(b)])) return true;
   if (isAnonymous(a) && isAnonymous(b) && a.content === b.content) return !isLinked(a, b);
   const typed = [a.typedName ?? '', b.typedName ?? ''];
   if (a.scope === b.scope) return differ(x.localId, y.localId) || !isOnePerson(typed);
   return !isOnePerson(typed) && !isNamed(a, b);
+}
+
+/** The part of a listed name, folder or login that may identify a student; '' if none. */
+function findLabel({ owner }: Submission): string {
+  const label = stripGenericWords(owner.name ?? owner.alias ?? '');
+  // Folders “a” and “b” are batches.
+  return /^[a-z]$/i.test(label.trim()) ? '' : label;
 }
 
 function isAnonymous({ typedName, owner }: Submission): boolean {

@@ -1,9 +1,10 @@
 /** Tables of any origin: finds the header, and makes an entry of every row below it. */
 import { quoted } from '../../sim-core/base/quoted.ts';
-import { classifyHeading, findOwner } from './columns.ts';
+import { classifyHeading, findOwner, isNumberedTask } from './columns.ts';
 import { readCells, type Entry } from './entry.ts';
 import { hasAddress, hasHandInLink } from './links.ts';
 import { isGenericLabel, isStudentNumber, tidyName, type Owner } from './owner.ts';
+import { isName } from './text.ts';
 
 export interface Row {
   readonly where: string;
@@ -16,22 +17,53 @@ export function readTable(all: readonly Row[], separator = ' '): readonly Entry[
   const header = known ?? guessHeader(rows);
   const start = header ? rows.indexOf(header) + 1 : 0;
   const headings = header?.cells ?? [];
-  const entries = rows
-    .slice(start)
-    .filter(({ cells }) => cells.join() !== headings.join())
-    .map(({ where, cells }): Entry => {
-      const owner = findOwner(headings.map((heading, index) => [heading, cells[index] ?? '']));
-      const labels = cells.filter((cell) => cell.trim() !== '' && !hasHandInLink(cell));
-      return {
-        where,
-        owner: Object.keys(owner).length > 0 ? withStudentNumber(owner) : guessOwner(labels),
-        row: labels.length > 0 ? labels.join() : where,
-        handIns: readCells(cells, separator),
-      };
-    });
+  const body = rows.slice(start).filter(({ cells }) => cells.join() !== headings.join());
+  const width = body.reduce((most, { cells }) => Math.max(most, cells.length), 0);
+  const columns = Array.from({ length: width }, (_, index): Column => {
+    const values = new Set(body.map(({ cells }) => cells[index]?.trim() ?? ''));
+    values.delete('');
+    return { heading: headings[index] ?? '', values: [...values] };
+  });
+  const isExpected = columns.map(({ heading, values }) => {
+    return isNumberedTask(heading) || values.some(hasHandInLink);
+  });
+  const isIgnored = columns.map((column) => body.length > 1 && describesTask(column, columns));
+  const entries = body.map(({ where, cells }): Entry => {
+    const own = cells.map((cell, index) => (isIgnored[index] ? '' : cell));
+    const owner = findOwner(headings.map((heading, index) => [heading, own[index] ?? '']));
+    const labels = cells.filter((cell) => cell.trim() !== '' && !hasHandInLink(cell));
+    return {
+      where,
+      owner: Object.keys(owner).length > 0 ? withStudentNumber(owner) : guessOwner(own),
+      row: labels.length > 0 ? labels.join() : where,
+      handIns: readCells(cells, separator, isExpected),
+    };
+  });
   if (known || !header) return entries;
   const notice = `The row ${quoted(headings.join(' '))} has no link, and is taken as the header.`;
   return [{ where: header.where, owner: {}, handIns: [], notice }, ...entries];
+}
+
+interface Column {
+  readonly heading: string;
+  /** Distinct, and not empty. */
+  readonly values: readonly string[];
+}
+
+/** A column that repeats its values for different students names the course or the task. */
+function describesTask({ heading, values }: Column, columns: readonly Column[]): boolean {
+  const kind = classifyHeading(heading);
+  if (kind !== 'name' && kind !== null) return false;
+  if (values.length === 1 && isNumberedTask(values[0]!)) return true;
+  return columns.some((other) => {
+    if (other.values.length < 2 * values.length) return false;
+    const otherKind = classifyHeading(other.heading);
+    if (kind === null) return otherKind === null && other.values.every(isLabel);
+    // Two namesakes may have two addresses, but a whole class does not have one name.
+    if (otherKind === 'email' || otherKind === 'id')
+      return values.length === 1 && other.values.length > 2;
+    return (otherKind === 'name' || otherKind === 'speaker') && other.values.some(isLabel);
+  });
 }
 
 /** The row above the first hand-in that has the most known headings. Titles may precede it. */
@@ -49,27 +81,35 @@ export function findHeader(rows: readonly Row[]): Row | null {
 
 /** Without known headings, the first row is a header only if it cannot be a student's. */
 function guessHeader([first, ...others]: readonly Row[]): Row | null {
-  const width = others.find(({ cells }) => cells.some(hasHandInLink))?.cells.length;
-  if (!first || first.cells.length !== width) return null;
+  const linked = others.find(({ cells }) => cells.some(hasHandInLink))?.cells;
+  if (!first || first.cells.length !== linked?.length) return null;
   const isHeading = (cell: string) => /\p{L}/u.test(cell) && !/@|answers=/.test(cell);
-  // “Bob, forgot it” is a student's row: headings all begin in the same case.
-  const cases = new Set(first.cells.map((cell) => /^\s*\p{Ll}/u.test(cell)));
-  const isExcuse = first.cells.some((cell) => EXCUSE.test(cell));
-  const isHeader = first.cells.every((cell) => isHeading(cell) && !hasAddress(cell));
-  return isHeader && cases.size === 1 && !isExcuse ? first : null;
+  if (!first.cells.every((cell) => isHeading(cell) && !hasAddress(cell))) return null;
+  // Any other text above the links may be an excuse, as in “Bob, will send it tomorrow”.
+  const above = first.cells[linked.findIndex(hasHandInLink)]!.trim();
+  return isNumberedTask(above) || (LINK_HEADING.test(above) && !EXCUSE.test(above)) ? first : null;
 }
 
-const EXCUSE = /^\s*(?:I|no|not|none|n\/a|sorry|missing|absent|late|forgot|see)\b/i;
+const LINK_HEADING = /^(?:\S+ )?\S*(?:link|url|answer|submission|hand-in)s?$/i;
+const EXCUSE = /^(?:no|missing|late|forgot|lost|broken|wrong|see)\b/i;
 
 /** In a table, an “ID” like a student number is one. A small number only counts the rows. */
 function withStudentNumber(owner: Owner): Owner {
   return isStudentNumber(owner.localId ?? '') ? { id: owner.localId ?? '', ...owner } : owner;
 }
 
-function guessOwner(labels: readonly string[]): Owner {
-  const isName = (label: string) => label.length <= 100 && !isGenericLabel(label);
-  const alias = labels.map(tidyName).find((label) => isName(label) && !hasAddress(label));
+function guessOwner(cells: readonly string[]): Owner {
+  // A row that no separator splits may have a name before its link.
+  const before =
+    cells.length === 1 ? /^(.+?)[^\p{L}\p{N}]+https?:/u.exec(cells[0]!)?.[1] : undefined;
+  const alias = (before && isName(before) ? [before] : cells).map(tidyName).find(isLabel);
   return alias === undefined ? {} : { alias };
+}
+
+/** Whether a cell may identify a student. Times and dates do not. */
+function isLabel(cell: string): boolean {
+  if (cell.length > 100 || isGenericLabel(cell) || /\d:\d\d/.test(cell)) return false;
+  return !hasAddress(cell) && !hasHandInLink(cell);
 }
 
 /** Empty rows, the rule under a Markdown header, and the second header row of Canvas. */

@@ -6,6 +6,7 @@ import { classifyHeading } from './columns.ts';
 import { NO_LINK, type Entry } from './entry.ts';
 import { findLinks, hasAddress, hasHandInLink, type FoundLink } from './links.ts';
 import { isGenericLabel, tidyName, type Owner } from './owner.ts';
+import { findSpeaker } from './speaker.ts';
 
 export interface Line {
   /** From 1. */
@@ -46,57 +47,21 @@ export function isChatLog(text: string): boolean {
   return messages.length > 1 || messages.some(hasHandInLink);
 }
 
-/** Joins soft line breaks (RFC 2045). Empty lines are added so that line numbers stay right. */
-export function decodeQuotedPrintable(text: string): string {
-  const isEncoded = /^Content-Transfer-Encoding: *quoted-printable/im.test(text);
-  if (!isEncoded && !(text.includes('=\n') && /=(?:=\n)?3(?:=\n)?D/.test(text))) return text;
-  return text
-    .replaceAll(/^(?:.*=\n)+.*/gm, (lines) => {
-      const pieces = lines.split('=\n');
-      return pieces.join('') + '\n'.repeat(pieces.length - 1);
-    })
-    .replaceAll(/(?:=[2-9A-F][\dA-F])+/g, (bytes) => {
-      return Buffer.from(bytes.replaceAll('=', ''), 'hex').toString();
-    });
-}
-
 const PASTED = wrong('A file of answers is pasted into this text. Save it as a file of its own.');
 const BASE64 = /^Content-Transfer-Encoding: *base64/i;
 const ENCODED = wrong('This part of the e-mail is encoded. Save it as text, or its attachment.');
-
-const TIME = String.raw`(?:[\d./-]{6,10},?[ T])?\d\d?:\d\d(?::\d\d)?(?:[.\d]*Z)?(?:\s?[AP]M)?`;
-const NAME = String.raw`([^\s:<>[\]][^:<>[\]]{0,99}?)`;
-
-/** Formats with a time or a nickname: WhatsApp, Zoom, IRC, Slack, Discord and mail. */
-const SPEAKERS = [
-  String.raw`^\[?${TIME}\]?\s+(?:- )?(?:From\s+)?${NAME}(?:\s+to [^:]+?)?\s?:(?:\s|$)`,
-  String.raw`^(?:\[?${TIME}\]?\s+)?<[@+]?([\p{L}][\p{L}\d _.-]{0,40})>\s`,
-  String.raw`^${NAME}\s+(?:\[|— (?:Today at )?)${TIME}\]?:?(?:\s|$)`,
-  String.raw`^${NAME},?\s+${TIME}$`,
-  String.raw`^\[${TIME}\] ${NAME}$`,
-  String.raw`^From: "?([^"<]{1,100}?)"?\s*(?:<.*)?$`,
-].map((source) => new RegExp(source, 'iu'));
-
-function findSpeaker(line: string): string | null {
-  const start = tidyName(line.slice(0, 300));
-  for (const pattern of SPEAKERS) {
-    const name = pattern.exec(start)?.[1];
-    if (name !== undefined && !isGenericLabel(name)) return name;
-  }
-  return null;
-}
 
 /** The name in `Ada: link`, `1. Ada - link` or `Ada Lovelace link`. */
 function findLabel(line: string): string | null {
   const start = tidyName(line.slice(0, 300)).replace(/^(?:[-*•]|\d+[.)]) /, '');
   const label =
-    /^([\p{L}\p{M}\d ,.'’@_-]{1,100}?)(?::| [-–—])(?: |$)/u.exec(start)?.[1] ??
+    /^([\p{L}\p{M}\d ,.'’@_-]{1,100}?)(?::| [-–—])(?: |$|https?:)/u.exec(start)?.[1] ??
     /^(\p{Lu}[\p{L}\p{M}'’-]+(?: \p{Lu}[\p{L}\p{M}'’-]+)+)(?: <?https?:|$)/u.exec(start)?.[1];
   return label !== undefined && isName(label) ? label : null;
 }
 
 /** A sentence has lower-case words after its first. The particles of surnames are exempt. */
-function isName(label: string): boolean {
+export function isName(label: string): boolean {
   const isSentence = / (?!(?:van|von|der?|den|d[aiu]|l[ae]|bin|al) )\p{Ll}/u.test(label);
   const isMailHeader = /^(?:Subject|To|Cc|Date|Content-\S+)$/i.test(label);
   return !isSentence && !isMailHeader && !isGenericLabel(label);
@@ -105,9 +70,9 @@ function isName(label: string): boolean {
 /** A message may continue for several lines after the one that names its author. */
 function findOwners(lines: readonly Line[]): readonly Owner[] {
   let current: Owner = {};
-  return lines.map(({ text }) => {
-    const speaker = findSpeaker(text);
-    if (speaker !== null) return (current = { speaker });
+  return lines.map(({ text }, index) => {
+    const speaker = findSpeaker(text, lines[index + 1]?.text);
+    if (speaker !== null) return (current = speaker);
     const alias = findLabel(text);
     return alias === null ? current : { alias };
   });

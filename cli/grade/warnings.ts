@@ -2,7 +2,7 @@
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import type { GradedStudent } from '../class.ts';
 import type { Unreadable } from '../handed-in.ts';
-import { isSameName } from './owner.ts';
+import { isSameName, nameKey } from './owner.ts';
 
 export function describeUnreadable({ from, name, error }: Unreadable): string {
   if (error.includes(from)) return error;
@@ -12,6 +12,7 @@ export function describeUnreadable({ from, name, error }: Unreadable): string {
 export function listWarnings(students: readonly GradedStudent[]): readonly string[] {
   return [
     ...students.flatMap(warnOfMerge),
+    ...warnOfNamesakes(students),
     ...students.flatMap(warnOfEngine),
     ...students.flatMap(warnOfOtherCourse),
     ...warnOfCopies(students),
@@ -28,6 +29,22 @@ function warnOfMerge({ called, typedName, files, submissions }: GradedStudent): 
   const isTyped = submissions.every((one) => isSameName(one.typedName, typedName ?? undefined));
   const reason = isTyped ? `${typedName} is the name in` : `${called} handed in`;
   return [`${reason} ${sources}. Taken as one student, whose newer answers count.`];
+}
+
+/** Two rows with one name may also be one student's. Different listed names leave no doubt. */
+function warnOfNamesakes(students: readonly GradedStudent[]): readonly string[] {
+  const byName = new Map<string, readonly string[]>();
+  for (const { called, name, submissions } of students) {
+    const listed = submissions.find(({ owner }) => owner.name !== undefined)?.owner.name;
+    const key = nameKey(listed ?? name ?? called);
+    byName.set(key, [...(byName.get(key) ?? []), called]);
+  }
+  return [...byName.values()]
+    .filter(({ length }) => length > 1)
+    .map(
+      (names) =>
+        `${names.join(' and ')} have the same name but may be different students. Each is graded.`,
+    );
 }
 
 function warnOfEngine({ called, otherEngines, files }: GradedStudent): readonly string[] {
