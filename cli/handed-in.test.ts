@@ -1,22 +1,8 @@
 /** Hand-ins as teachers receive them. These tests read and group them, and mark nothing. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join, sep } from 'node:path';
-import { afterAll, describe, expect, test } from 'vitest';
-import { linkOfAnswers, writeAnswers, type HandedIn } from '../sim-core/teaching/handed-in.ts';
-import { studentsOf } from './class.ts';
-import { describeUnreadable } from './grade/warnings.ts';
+import { describe, expect, test } from 'vitest';
+import { ADA, BOB, file, link, NAMELESS, PAGE, read } from './grade/testing/hand-ins.ts';
 import { gather } from './handed-in.ts';
 
-const PAGE = 'https://example.org/lightcone/';
-
-function handIn(name?: string, text = 'Why not? ¿Qué? The reply was lost.'): HandedIn {
-  return { ...(name && { name }), answers: [{ question: 'mine/why', text }] };
-}
-const link = (name?: string, text?: string) => PAGE + linkOfAnswers(handIn(name, text));
-const file = (name?: string, text?: string) => writeAnswers(handIn(name, text));
-
-const [ADA, BOB, NAMELESS] = [link('Ada'), link('Bob'), link()];
 const COURSE = `${PAGE}#/teach?course=semester`;
 const NO_LINK = 'There is no hand-in link.';
 
@@ -81,6 +67,9 @@ describe('a table', () => {
     ['semicolons', csv(';')],
     ['tabs', csv('\t')],
     ['pipes', csv('|')],
+    ['carets', csv('^')],
+    ['colons', csv(':')],
+    ['colons and no quotes', csv(':').replaceAll('"', '').replaceAll('.org', '.org:8080')],
     ['a space after each comma', csv(', ')],
     ['carriage returns', csv(',', '\r')],
     ['a sep= line', `sep=^\n${csv('^')}`],
@@ -109,6 +98,52 @@ describe('a table', () => {
     const table = `${headings},Link\n${cells},${NAMELESS}`;
     expect(read({ 'a.csv': table })).toEqual({ called: [name], errors: [] });
   });
+
+  test.each([
+    ['Course,Name,Student', 'DB,Homework 1,'],
+    ['Name,Submitted by', 'Raft,'],
+    ['Name,Author', 'Raft,'],
+    ['Name,Wer', 'Homework 1,'],
+    ['Kurs,Wer', 'DB,'],
+  ])('with the columns %s does not name students after the task', (headings, task) => {
+    const table = `${headings},Link\n${task}Ada,${NAMELESS}\n${task}Bob,${NAMELESS}`;
+    expect(read({ 'a.csv': table })).toEqual({ called: ['Ada', 'Bob'], errors: [] });
+  });
+
+  test.each([' ', ':', '~'])('without a header has names before “%s”', (separator) => {
+    const table = ['Ada Roe', 'Bob'].map((name) => name + separator + NAMELESS).join('\n');
+    expect(read({ 'a.csv': table })).toEqual({ called: ['Ada Roe', 'Bob'], errors: [] });
+  });
+
+  test.each([
+    ['a.csv', `Name,Raft,Paxos\nAda,,${ADA}\nBob,${BOB},https://example.org/drive/1`],
+    ['a.csv', `Name,Week 1,Week 2\nAda,${ADA},\nBob,${BOB},https://example.org/drive/1`],
+    ['a.csv', `Name,Link,Notes\nAda,${ADA},\nBob,${BOB},https://eu.protection.sophos.com?u=a`],
+    ['a.csv', `Name,Link,Site\nAda,${ADA},https://example.org/ada\nBob,${BOB} bit.ly/abc,`],
+    ['a.txt', `Ada: ${ADA}\nBob: ${BOB} and https://bit.ly/abc`],
+    [
+      'a.json',
+      JSON.stringify([
+        { name: 'Ada', avatar: 'https://example.org/ada.png', week1: ADA },
+        { name: 'Bob', week1: BOB, week2: 'https://example.org/drive/1' },
+      ]),
+    ],
+  ])('%# (%s) names an unreadable link beside a hand-in', (name, content) => {
+    expect(read({ [name]: content })).toEqual({
+      called: ['Ada', 'Bob'],
+      errors: [expect.stringMatching(/\(Bob\): .* is not a hand-in/)],
+    });
+  });
+
+  test.each(['Will send tomorrow', 'Ill', 'No link'])(
+    'does not take “%s” for a heading',
+    (text) => {
+      expect(read({ 'a.csv': `Bob Ray,${text}\nAda,${NAMELESS}` })).toEqual({
+        called: ['Ada'],
+        errors: [`In a.csv, line 1 (Bob Ray): ${NO_LINK}`],
+      });
+    },
+  );
 
   test('names every row that it cannot grade', () => {
     const lines = [
@@ -181,6 +216,12 @@ describe('an export', () => {
     (name, text) => `01/03/2027, 10:15 - ${name}: ${text}`,
     (name, text) => `10:15:02 From ${name} to Everyone:\n\t${text}`,
     (name, text) => `<${name}> ${text}`,
+    (name, text) => `3/1/27, 10:15 a. m. - ${name}: ${text}`,
+    (name, text) => `[3/1 10:15 AM] ${name}\n${text}`,
+    (name, text) => `${name}\n  10:15 AM\n${text}`,
+    (name, text) => `${name} — Yesterday at 10:15\n${text}`,
+    (name, text) => `${name}, [01.03.2027 10:15]\n${text}`,
+    (name, text) => `Von: ${name} <a@example.org>\nBetreff: Abgabe\n\n${text}`,
     (name, text) => `${name}  10:15 AM\n${text}`,
     (name, text) => `From: ${name} <a@example.org>\nSubject: Week 1\n\n${text}`,
     (name, text) => toJson({ ts: '1', user: 'U1', user_profile: { real_name: name }, text }),
@@ -198,6 +239,16 @@ describe('an export', () => {
     });
   });
 
+  test.each([
+    ['01.03.27, 10:16 - \u202a+49 170 1234567\u202c:', '+49 170 1234567'],
+    ['[3/1/27, 10:16:00 AM] +1 (555) 010-1234:', '+1 (555) 010-1234'],
+    ['From: =?UTF-8?Q?J=C3=BCrgen_M=C3=BCller?=\n <j@example.org>\n\n', 'Jürgen Müller'],
+    ['From: =?iso-8859-1?q?Zo=EB?= <z@example.org>\n\n', 'Zoë'],
+    ['From: =?UTF-8?B?5p2O?=\n =?UTF-8?B?5piO?= <l@example.org>\n\n', '李明'],
+  ])('has the sender in %j', (header, name) => {
+    expect(read({ 'a.txt': `${header} ${NAMELESS}` })).toEqual({ called: [name], errors: [] });
+  });
+
   test('may contain whole files of answers, or hide a link in a script', () => {
     const lines = ['Ada', 'Bob'].map((name) => toJson(JSON.parse(file(name))));
     const page = `<html><script>open(${toJson(link('Cleo'))})</script></html>`;
@@ -205,97 +256,6 @@ describe('an export', () => {
       called: ['Ada', 'Bob', 'Cleo'],
       errors: [],
     });
-  });
-});
-
-describe('students', () => {
-  const moodle = (name: string, id: number) => `${name}_${id}_assignsubmission_file_/answers.json`;
-
-  test.each<[string, Files, string[]]>([
-    ['one link twice', { 'a.txt': `${ADA}\n${ADA}` }, ['Ada']],
-    ['a file and its link', { 'a.json': file(), 'b.txt': NAMELESS }, ['(a)']],
-    ['a reposted link', { 'a.txt': `[10:15] Ada: ${ADA}\n[10:16] Bob: ${ADA}` }, ['Ada']],
-    ['weekly files', { 'a/x.json': file('Ada'), 'b/x.json': file('ada', '2') }, ['Ada']],
-    [
-      'weekly downloads from Moodle',
-      { [`a/${moodle('Ada Roe', 1)}`]: file(), [`b/${moodle('Ada Roe', 2)}`]: file('ar', '2') },
-      ['Ada Roe'],
-    ],
-    [
-      'weekly files in a folder',
-      { 'Ada/week1.json': file(), 'Ada/week2.json': file('', '2'), 'Bob/week1.json': file() },
-      ['Ada', 'Bob'],
-    ],
-    [
-      'a student number in weekly tables',
-      { 'a.csv': `ID,Link\n1001,${NAMELESS}`, 'b.csv': `Student,Link\n1001,${link('', '2')}` },
-      ['1001'],
-    ],
-    [
-      'two responses from one address',
-      { 'a.csv': `ID,Email,Link\n1,a@example.org,${NAMELESS}\n2,A@example.org,${link('', '2')}` },
-      ['a@example.org'],
-    ],
-  ])('count once with %s', (_, files, called) => {
-    expect(read(files)).toEqual({ called, errors: [] });
-  });
-
-  test.each<[string, Files, string[]]>([
-    ['in folders', { '1001/answers.json': file(), '1002/answers.json': file() }, ['1001', '1002']],
-    [
-      'in rows, beside a file with the same answers',
-      { 'a.json': file(), 'b.csv': `Link\n${NAMELESS}\n${NAMELESS}` },
-      ['(a)', '(b.csv, line 3)'],
-    ],
-    [
-      'in a row and a folder',
-      { 'Ada/answers.json': file(), 'b.csv': `Name,Link\nBob,${NAMELESS}` },
-      ['Ada', 'Bob'],
-    ],
-    [
-      'who typed the same name',
-      { 'a.csv': `Name,Link\nAda Kim,${ADA}\nAda Roe,${ADA}` },
-      ['Ada Kim', 'Ada Roe'],
-    ],
-    [
-      'whose folders have their full names',
-      { 'Ada Kim/a.json': file('Ada'), 'Ada Roe/a.json': file('Ada') },
-      ['Ada Kim', 'Ada Roe'],
-    ],
-    [
-      'who have the same name in Moodle',
-      { [moodle('Ada Roe', 1)]: file(), [moodle('Ada Roe', 2)]: file() },
-      ['Ada Roe (1)', 'Ada Roe (2)'],
-    ],
-    [
-      'in files from Canvas',
-      { 'roeada_101_501_answers.json': file(), 'kimbob_LATE_102_502_answers.json': file() },
-      ['kimbob', 'roeada'],
-    ],
-    [
-      'in one forwarded message',
-      { 'a.txt': `From: Tutor\n\n${NAMELESS}\n${link('', '2')}\nBest wishes` },
-      ['(a.txt, line 3)', '(a.txt, line 4)'],
-    ],
-    [
-      'in a list beside the name of the task',
-      { 'a.json': JSON.stringify({ name: 'Task', links: [NAMELESS, link('', '2')] }) },
-      ['(a, field “links”, item 1)', '(a, field “links”, item 2)'],
-    ],
-    [
-      'in folders with equal subfolders',
-      { 'Ada/db/answers.json': file(), 'Bob/db/answers.json': file() },
-      ['Ada', 'Bob'],
-    ],
-    ['who share an ID', { 'a.csv': `ID,Link\n4711,${ADA}\n4711,${BOB}` }, ['Ada', 'Bob']],
-    ['in one row', { 'a.csv': `ID,Name,Link\n1,Ada,${ADA} ${BOB}` }, ['Ada', 'Bob']],
-    [
-      'with a placeholder for a name',
-      { 'a.csv': `Name,Link\nanonymous,${ADA}\nanonymous,${BOB}` },
-      ['Ada', 'Bob'],
-    ],
-  ])('stay apart %s', (_, files, called) => {
-    expect(read(files)).toEqual({ called, errors: [] });
   });
 });
 
@@ -331,21 +291,3 @@ test('an unreadable file is named with its cause, and system files are skipped',
     expect.stringMatching(/^In e\.json: .*characters; a file of answers has at most 500000/),
   ]);
 });
-
-type Files = Readonly<Record<string, string | Buffer>>;
-
-const root = mkdtempSync(join(tmpdir(), 'lightcone-handed-in-'));
-afterAll(() => rmSync(root, { recursive: true }));
-
-function read(files: Files): { called: string[]; errors: string[] } {
-  const folder = mkdtempSync(join(root, 'class-'));
-  for (const [name, content] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), content);
-  }
-  const { handed, unreadable } = gather([folder]);
-  return {
-    called: studentsOf(handed).map(({ called }) => called),
-    errors: unreadable.map((one) => describeUnreadable(one).replace(folder + sep, '')),
-  };
-}
