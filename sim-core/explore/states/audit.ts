@@ -2,7 +2,7 @@
  * A cross-check of a search by random walks through the same states. The search shows a claim only
  * the events that its `looksAt` names, and merges runs by its `kept()`. A walk shows the claim
  * every event, so it can expose a mistake in either. Walks are keyed, so every machine takes the
- * same ones. Walks go deep, and `second-search.ts` goes wide. A deep and rare mistake can pass both.
+ * same ones. Walks go deep, and `second-search.ts` goes wide. A deep, rare mistake can pass both.
  */
 import { below } from '../../base/integers.ts';
 import { canonical } from '../../base/json.ts';
