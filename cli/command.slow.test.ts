@@ -220,7 +220,7 @@ describe.concurrent('lightcone', () => {
     const { exit, out, error } = await lightcone('check', id, '--seeds', '5');
     expect({ exit, error }).toEqual({ exit: 0, error: '' });
     expect(out).toMatch(
-      /^store\/counter, get-and-update\n {2}✓ {2}update-lost {12}sometimes {15}\S/,
+      /^store\/counter, get-and-update\n {2}✓ {2}update-lost {12}sometimes {27}\S/,
     );
     expect(out).toMatch(
       / update-lost {12}holds in all \d\d states \(on record\) {2}Held in all 5 runs/,

@@ -4,10 +4,10 @@ import { JUDGE_LARGE } from '../testing/large-histories.ts';
 import { MOST_EVENTS } from './history-file.ts';
 
 describe('a history with as many events as there may be', () => {
-  it('of calls of unknown outcome', () => {
+  it('of calls of unknown outcome, which exercise nothing', () => {
     expect(JUDGE_LARGE.unknownOutcomes()).toMatchObject({
       outcome: 'holds',
-      premises: MOST_EVENTS,
+      premises: 0,
     });
   });
 

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
 import { conflictOf } from '../../checkers/claim.ts';
+import { isObservation } from '../../run/observation.ts';
 import { builtOf, runBuilt } from '../../run/run.ts';
 import { recordingOfRun } from './from-run.ts';
 
@@ -21,7 +22,8 @@ it.each(SCENARIOS.map((scenario) => [scenario.lesson.id, scenario] as const))('%
     expect(worst).toBe(conflictOf(lesson.claims, verdicts));
     for (const { claim, kind, hoped = false, promise } of recorded) {
       expect(promise).toBe(lesson.claims.find(({ name }) => name === claim)?.sentence);
-      expect(hoped).toBe(kind === 'eventually' && expected[claim]?.is !== 'holds');
+      const mayNotCome = kind === 'eventually' && expected[claim]?.is !== 'holds';
+      expect(hoped).toBe(mayNotCome || isObservation(lesson, variant, claim));
     }
   }
 });
