@@ -78,6 +78,18 @@ describe('a corrected run', () => {
     expect(correction.sentence).toContain('A full memory now evicts entries');
   });
 
+  test('is explained if it ends before a broker that lost its parent restarts', () => {
+    const crash = { do: 'fault', at: 137_855, fault: { type: 'crash', node: 'rank0' } } as const;
+    const link = edited('kvs/slow-handler', 'slices', [crash]);
+    const { correction } = replay(`${link}&seed=936&fp=ef4e84594d705528&v=2`);
+    expect(correction?.causes).toEqual([expect.stringContaining('a broker that loses its parent')]);
+  });
+
+  test('offers a run that does not ask the question again', () => {
+    const { correction } = replay(`#/raft/forgotten-vote?variant=on-the-disk&seed=1&ask&${OLD}`);
+    expect(correction.offer.link).not.toMatch(/[?&]ask/);
+  });
+
   test('is recognised without a fingerprint by the former default seed', () => {
     const { exit, correction } = replay('#/store/reply-means-done?seed=9');
     expect(exit).toBe(0);

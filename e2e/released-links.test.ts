@@ -1,7 +1,7 @@
 /** Links and run files of an earlier release open, and the page says what was corrected. */
-import { expect } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { atRest, fingerprintOf, open, test } from './visitor.ts';
+import { atRest, fingerprintOf, open, shareLink, test } from './visitor.ts';
 
 const FIGURE_8 = '#/raft/figure-8?variant=counts-old-terms&seed=181&fp=b4d90289c18a4a5d&v=2';
 
@@ -16,6 +16,61 @@ test('a corrected run offers a seed that shows the bug', { tag: '@smoke' }, asyn
   expect(page.url()).toMatch(/seed=149&.*claim=committed-entry-overwritten/);
 });
 
+for (const link of [FIGURE_8, '#/raft/figure-8?seed=181']) {
+  test(`the notice survives a reload and Back: ${link}`, async ({ page }) => {
+    const offer = page.getByRole('link', { name: 'Open seed 149' });
+    await open(page, link);
+    await reload(page);
+    await offer.click();
+    await expect(page.getByText('replayed exactly')).toBeAttached();
+    await page.goBack();
+    await expect(offer).toBeVisible({ timeout: 30_000 });
+    await expect(page.getByText('replayed exactly')).toHaveCount(0);
+    expect(await shareLink(page)).toContain(`fp=${await fingerprintOf(page)}`);
+  });
+}
+
+test('a course’s corrected run is explained after the answer, which counts', async ({ page }) => {
+  const step = { lesson: 'raft/figure-8', seed: 181, fingerprint: 'b4d90289c18a4a5d', engine: 2 };
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openCourse(page, { steps: [step] });
+  // The lesson's default seed is another run than the step's.
+  await open(page, '#/raft/figure-8');
+  await expect(page.getByText('an answer here does not count')).toBeVisible();
+  await page.getByRole('link', { name: 'Open the course’s run' }).click();
+  await expect(page).toHaveURL(/seed=181/);
+  await reload(page);
+  await expect(page.getByRole('alert')).toHaveText(
+    'This lesson was corrected after the link was made.',
+  );
+  await expect(page.getByText('an answer here does not count')).toHaveCount(0);
+  await page.getByRole('radio').first().check();
+  await page.getByRole('button', { name: 'sure', exact: true }).click();
+  await expect(page.getByRole('alert')).toContainText('does not show the lesson’s bug');
+  await page.getByRole('link', { name: 'Open seed 149' }).click();
+  await expect(page.getByText('replayed exactly')).toBeAttached();
+  await open(page, '#/teach?course=old');
+  await expect(page.getByText('1 of 1 answered')).toBeVisible();
+});
+
+test('the course maker warns about a link to a corrected run', async ({ page }) => {
+  await open(page, '#/teach?make');
+  await page.getByLabel('Link to a run').fill(FIGURE_8);
+  await page.getByRole('button', { name: 'Add run' }).click();
+  await expect(page.getByText(/lesson was corrected.*Seed 149/)).toBeVisible({ timeout: 30_000 });
+});
+
+test('a teacher previews the students’ copy and returns to the solutions', async ({ page }) => {
+  const steps = [{ question: 'who', ask: 'Who knew?', choices: ['A', 'B'] }];
+  await openCourse(page, { steps, solutions: { who: { choice: 1 } } });
+  await openCourse(page, { steps });
+  await reload(page);
+  await page.getByRole('radio', { name: 'A', exact: true }).check();
+  await expect(page.getByText(/It is: B|cannot read/)).toHaveCount(0);
+  await page.getByRole('button', { name: 'Use the copy with solutions' }).click();
+  await expect(page.getByText('It is: B.')).toBeVisible();
+});
+
 test('a link opens without the edits that no longer apply', async ({ page }) => {
   const links: readonly { link: string; fingerprint: string; skipped?: number }[] = JSON.parse(
     readFileSync('compatibility/testdata/links-45537a2.json', 'utf8'),
@@ -27,6 +82,8 @@ test('a link opens without the edits that no longer apply', async ({ page }) => 
     await expect(page.getByText(/no longer applies to this lesson/).first()).toBeVisible();
     await expect(page.getByRole('alert')).toContainText('This lesson was corrected');
     expect(await fingerprintOf(page)).toBe(fingerprint);
+    await reload(page);
+    await expect(page.getByText(/no longer applies to this lesson/).first()).toBeVisible();
   }
 });
 
@@ -43,3 +100,20 @@ test('a run file opens with numbers as text, and names what it ignores', async (
   await atRest(page);
   await expect(page).toHaveURL(/seed=7&think=80/);
 });
+
+async function reload(page: Page): Promise<void> {
+  await atRest(page);
+  await page.reload();
+  await atRest(page);
+}
+
+async function openCourse(page: Page, fields: object): Promise<void> {
+  const pack = { format: 'lightcone-pack', version: 1, id: 'old', title: 'Old', ...fields };
+  await open(page);
+  await page.getByLabel('File with a run').setInputFiles({
+    name: 'old.json',
+    mimeType: 'application/json',
+    buffer: Buffer.from(JSON.stringify(pack)),
+  });
+  await expect(page.getByRole('heading', { name: 'Old', exact: true })).toBeVisible();
+}

@@ -6,7 +6,7 @@ import { isGallery, readGallery, wanted, writeGallery } from './wanted.ts';
 import { drawOnNextFrame, onRest } from '../page/frames.ts';
 import { presenting } from './presenting.ts';
 import { player } from './player.ts';
-import { exploringHashOf, hashOf } from './link-now.ts';
+import { addressBarHashOf, exploringHashOf } from './link-now.ts';
 import { APART, writeHash, type How } from './address-bar.ts';
 import { current } from './current.ts';
 import { follow, onMoved } from './visit.ts';
@@ -77,7 +77,9 @@ function hashNow(): string | null {
   const { run, place, problem, pending, embed } = current.getState();
   if (problem || pending || location.hash !== heard) return null;
   // What came as a file is not in the address, and cannot be.
-  if (place === 'lab') return run && hasRecipe(run) ? hashOf(run, player.getState(), embed) : null;
+  if (place === 'lab') {
+    return run && hasRecipe(run) ? addressBarHashOf(run, player.getState(), embed) : null;
+  }
   if (place === 'explore' && run && hasRecipe(run)) return exploringHashOf(run, player.getState());
   if (!isGallery(heard)) return null;
   const asked = writeGallery(wanted.getState());

@@ -4,10 +4,13 @@
  */
 import { createStore } from 'zustand/vanilla';
 import { CARDS } from '../../scenarios/cards.ts';
-import { parseLink } from '../../sim-core/run/link.ts';
+import { asksFirst, parseLink } from '../../sim-core/run/link.ts';
+import type { RunSpec } from '../../sim-core/run/spec.ts';
 import type { Hidden, Pack, Step } from '../../sim-core/teaching/pack.ts';
 import { linkOfChallenge, linkOfStep } from '../../sim-core/teaching/pack.ts';
-import { nearestStep, type WhichRun } from '../../sim-core/teaching/step-meant.ts';
+import type { GivenAnswer } from '../../sim-core/teaching/answer.ts';
+import { isOfStep, nearestStep } from '../../sim-core/teaching/step-meant.ts';
+import type { StatedRun, WhichRun } from '../../sim-core/teaching/step-meant.ts';
 import { StoredValue } from '../page/storage.ts';
 import { hasRecipe } from '../run/open-run.ts';
 import type { ShownRun } from '../worker/messages.ts';
@@ -98,6 +101,29 @@ export function stepAfter(lesson: string): InCourse | null {
   };
 }
 
+/** Whether the open course hides the verdicts of a run. */
+export function hidesVerdicts(spec: RunSpec): boolean {
+  const stops = course.getState().open?.stops ?? [];
+  return stopFor(spec.scenario, stops, spec)?.hide.includes('verdicts') ?? false;
+}
+
+/**
+ * Returns the link of the open course's unanswered step for this lesson, if an answer about this
+ * run would count for no step.
+ */
+export function findMissedStep(spec: RunSpec, answers: readonly GivenAnswer[]): string | null {
+  const card = CARDS.find(({ id }) => id === spec.scenario);
+  const stops = course.getState().open?.stops.filter(({ lesson }) => lesson === card?.id) ?? [];
+  if (!card || stops.some((stop) => isOfStep(spec, statedRunOf(stop), card))) return null;
+  const given = answers.flatMap((one) => ('lesson' in one && one.lesson === card.id ? [one] : []));
+  const missed = stops.find((stop) => {
+    const link = parseLink(stop.href);
+    if (!link.ok || !asksFirst(link.value)) return false;
+    return !given.some((answer) => isOfStep(answer, link.value.spec, card));
+  });
+  return missed?.href ?? null;
+}
+
 /**
  * A run without what the open course does not show of its lesson. Where nothing is claimed, nothing
  * on the page speaks of verdicts, or of variants that are spared.
@@ -146,11 +172,12 @@ function stopFor(lesson: string, stops: readonly Stop[], run: WhichRun | null): 
   const its = stops.filter((stop) => stop.lesson === lesson);
   const card = CARDS.find(({ id }) => id === lesson);
   if (its.length < 2 || !run || !card) return its[0];
-  const stated = its.map(({ href }) => {
-    const link = parseLink(href);
-    return link.ok ? link.value.spec : {};
-  });
-  return its[nearestStep(stated, run, card)];
+  return its[nearestStep(its.map(statedRunOf), run, card)];
+}
+
+function statedRunOf({ href }: Stop): StatedRun {
+  const link = parseLink(href);
+  return link.ok ? link.value.spec : {};
 }
 
 /** Null for a heading, and for a lesson that is not built yet. */

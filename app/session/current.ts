@@ -1,6 +1,7 @@
 /** What the visitor has before them: the gallery or a run, and what is said about it. */
 import { createStore } from 'zustand/vanilla';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
+import type { Link } from '../../sim-core/run/link.ts';
 import type { Replay } from '../../sim-core/run/replay.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 import { breakDown } from '../failures/broken.ts';
@@ -32,6 +33,13 @@ interface LinkReplay extends Replay {
   readonly correction?: CorrectionReport;
 }
 
+/** A link whose run has changed since the link was made. */
+export interface OutdatedLink {
+  readonly link: Link;
+  /** The run that it gives today, without the skipped edits. */
+  readonly spec: RunSpec;
+}
+
 export interface Current {
   readonly place: PageName;
   /** What the address asks of the place, where that is neither the gallery nor a run. */
@@ -42,6 +50,8 @@ export interface Current {
   readonly problem: PageProblem | null;
   /** What became of the fingerprint in the link; null once the viewer has gone elsewhere. */
   readonly replay: LinkReplay | null;
+  /** The last followed link, if it is or may be outdated. The address of its run repeats it. */
+  readonly outdated: OutdatedLink | null;
   /** Sentences about what the link asked for and this run does not have. */
   readonly notices: readonly string[];
   readonly history: EditHistory;
@@ -68,6 +78,7 @@ export const current = createStore<Current>(() => ({
   pending: null,
   problem: null,
   replay: null,
+  outdated: null,
   notices: [],
   history: NO_HISTORY,
   ghost: null,

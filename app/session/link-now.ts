@@ -1,4 +1,5 @@
 /** The link that rebuilds exactly what is on the screen. */
+import { canonical } from '../../sim-core/base/json.ts';
 import { writeLink, type Link, type LinkView, type ParsedLink } from '../../sim-core/run/link.ts';
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
@@ -72,10 +73,29 @@ export function hashOf(run: OpenRun, state: Player, embed = false): string {
   return writeLink(link.view.ask ? withoutAnswer(link, run) : link);
 }
 
+/** As `hashOf`, for the address bar: a reload or Back must show an outdated link's notices. */
+export function addressBarHashOf(run: OpenRun, state: Player, embed: boolean): string {
+  const outdated = outdatedLinkOf(run);
+  if (!outdated) return hashOf(run, state, embed);
+  const { view } = linkOf(run, state, embed);
+  const link = { ...outdated, view };
+  return writeLink(view.ask ? { ...link, ...withoutAnswer(link, run) } : link);
+}
+
 /** Of where the viewer is in a run, only the claim counts there. */
-export function exploringHashOf({ spec, fingerprint }: OpenRun, { claim }: Player): string {
-  const view = claim === null ? {} : { claim };
-  return exploringHash(writeLink({ spec, view, fingerprint, format: ENGINE_FORMAT }));
+export function exploringHashOf(run: OpenRun, { claim }: Player): string {
+  const { spec, fingerprint } = run;
+  const link = outdatedLinkOf(run) ?? { spec, fingerprint, format: ENGINE_FORMAT };
+  return exploringHash(writeLink({ ...link, view: claim === null ? {} : { claim } }));
+}
+
+/** The outdated link that opened this run, with its own fingerprint and all of its edits. */
+function outdatedLinkOf({ spec }: OpenRun): Link | null {
+  const { outdated } = current.getState();
+  if (!outdated || canonical(outdated.spec) !== canonical(spec)) return null;
+  const { link } = outdated;
+  // A question may have set parameters that the link does not name.
+  return { ...link, spec: { ...spec, interventions: link.spec.interventions } };
 }
 
 /** A variant's name may tell how it ends: where it is the lesson's first, it is not said. */

@@ -31,6 +31,7 @@ import {
   enterGallery,
   enterPage,
   meetProblem,
+  type OutdatedLink,
   type PageProblem,
   type Wish,
 } from './current.ts';
@@ -103,21 +104,26 @@ async function followLink(hash: string, place: RunPlace): Promise<void> {
     fromFile = null;
     // A link with the fingerprint of the run on the screen was edited in the address bar.
     const isCurrent = [before, shown.fingerprint].includes(link.fingerprint ?? '');
-    if (mayBeOld && !isCurrent) explainLink(link, compareReplay(link, shown.fingerprint));
+    const isSuspect = mayBeOld && !isCurrent;
+    const hasSkipped = (shown.skipped ?? []).length > 0;
+    const outdated = { link, spec: shown.spec };
+    current.setState({ outdated: isSuspect || hasSkipped ? outdated : null });
+    if (isSuspect) explainLink(outdated, compareReplay(link, shown.fingerprint), hasSkipped);
   };
   await request(wish, arrive, { hash, asks });
 }
 
 /** Adds the corrections that changed a link's run to its notice, once the worker has them. */
-function explainLink(link: Link, replay: Replay): void {
-  const { run, replay: shown } = current.getState();
-  const question = askCorrection(link);
+function explainLink(outdated: OutdatedLink, replay: Replay, hasSkipped: boolean): void {
+  const shown = current.getState().replay;
+  const question = askCorrection(outdated.link);
   explaining = question;
   question.answer.then((answer) => {
     const now = current.getState();
     // The user may have dismissed the notice or turned to another run meanwhile.
-    if (!answer.ok || !answer.value || now.run !== run || now.replay !== shown) return;
-    current.setState({ replay: { ...replay, correction: answer.value } });
+    if (!answer.ok || now.run?.spec !== outdated.spec || now.replay !== shown) return;
+    if (answer.value) current.setState({ replay: { ...replay, correction: answer.value } });
+    else if (replay.same === null && !hasSkipped) current.setState({ outdated: null });
   }, breakDown);
 }
 

@@ -9,6 +9,7 @@ import type { LessonStep, Step } from '../../sim-core/teaching/pack.ts';
 import { shelve } from '../session/themes.ts';
 import { added, change, type Draft } from './draft.ts';
 import { newQuestion } from './merge-drafts.ts';
+import { OutdatedRun } from './OutdatedRun.tsx';
 import { Trouble } from './Trouble.tsx';
 import controls from '../style/controls.module.css';
 import styles from './teach.module.css';
@@ -99,10 +100,12 @@ function Picked({ name, groups, onAdd }: PickedProps) {
 function ByLink() {
   const [link, setLink] = useState('');
   const [trouble, setTrouble] = useState<string | null>(null);
+  const [lastAdded, setLastAdded] = useState<string | null>(null);
   const id = useId();
   const take = () => {
     const step = stepIn(link);
     setTrouble(step.ok ? null : step.error);
+    setLastAdded(step.ok ? link : null);
     if (!step.ok) return;
     add(step.value);
     setLink('');
@@ -128,6 +131,7 @@ function ByLink() {
         </button>
       </div>
       {trouble !== null && <Trouble sentence={trouble} />}
+      {lastAdded !== null && <OutdatedRun key={lastAdded} link={lastAdded} />}
     </form>
   );
 }

@@ -9,7 +9,7 @@ import { draftOf, switchDraft } from './draft.ts';
 import { goTo } from './scrolling.ts';
 import { HandIn } from './HandIn.tsx';
 import { OwnQuestion } from './OwnQuestion.tsx';
-import { packs } from './packs.ts';
+import { findSolvedCopy, keepPack, packFiles, packs } from './packs.ts';
 import { PacksNotice } from './PacksNotice.tsx';
 import { askingSteps, isAnswered, wayOf } from './progress.ts';
 import controls from '../style/controls.module.css';
@@ -32,6 +32,7 @@ export function CourseView({ pack, step }: CourseViewProps) {
     <>
       <PacksNotice />
       <Ignored pack={pack} />
+      <SolvedCopy pack={pack} />
       <h1>{pack.title}</h1>
       {pack.text && <p className={styles['own']}>{pack.text}</p>}
       <p className={styles['progress']}>
@@ -66,6 +67,20 @@ function Ignored({ pack }: { readonly pack: Pack }) {
   return (
     <p role="status" className={styles['notice']}>
       <Said text={ignored.notices.join(' ')} />
+    </p>
+  );
+}
+
+/** A teacher who previews the students' copy can return to their own. */
+function SolvedCopy({ pack }: { readonly pack: Pack }) {
+  const solved = useStore(packFiles, (files) => findSolvedCopy(pack, files));
+  if (!solved) return null;
+  return (
+    <p role="status" className={styles['notice']}>
+      This copy of the course lacks solutions. Your earlier copy has them and is still stored.{' '}
+      <button type="button" className={controls['button']} onClick={() => keepPack(solved)}>
+        Use the copy with solutions
+      </button>
     </p>
   );
 }

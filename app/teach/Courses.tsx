@@ -101,12 +101,14 @@ function CourseCard({ pack }: { readonly pack: Pack }) {
 }
 
 function Removed() {
-  const isFresh = useStore(packs, ({ removal }) => removal !== null);
+  const { removal } = useStore(packs);
   return (
     <p role="status" className={styles['undo']}>
-      {isFresh && (
+      {removal && (
         <>
-          The course is removed. What was answered in it is kept.{' '}
+          {removal.hasSolvedCopy
+            ? 'The copy without solutions is removed. Your copy with solutions is still stored.'
+            : 'The course is removed. What was answered in it is kept.'}{' '}
           <button type="button" className={controls['button']} onClick={undoRemoval}>
             Undo
           </button>

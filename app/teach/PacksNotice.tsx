@@ -2,21 +2,21 @@
 import { useStore } from 'zustand';
 import { count } from '../../sim-core/base/numbers-in-words.ts';
 import { SaveButton, StorageNotice } from '../panels/notices/StorageNotice.tsx';
-import { packFiles, packs, unsavedPacks } from './packs.ts';
+import { countUnreadable, packFiles, packs, unsavedPacks } from './packs.ts';
 import { savePack } from './save-course.ts';
 import styles from './teach.module.css';
 
 export function PacksNotice() {
   const { opened } = useStore(packs);
-  const unreadable = useStore(packFiles).length - opened.length;
+  const unreadable = useStore(packFiles, countUnreadable);
   const status = useStore(packFiles.status);
   const unsaved = unsavedPacks();
   return (
     <>
       {(opened.length > 0 || status.unreadable !== null) && (
         <StorageNotice stored={packFiles} subject="Your courses">
-          {unsaved.map((pack) => (
-            <SaveButton key={pack.id} onClick={() => savePack(pack)}>
+          {unsaved.map((pack, place) => (
+            <SaveButton key={place} onClick={() => savePack(pack)}>
               {`Save “${pack.title}” as a file`}
             </SaveButton>
           ))}

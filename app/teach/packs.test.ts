@@ -5,7 +5,7 @@ import { writePack, type Pack } from '../../sim-core/teaching/pack.ts';
 import { asInCourse, course, enterCourse, leaveCourse } from '../session/course.ts';
 import { installStorage, type FakeStorage } from '../testing/fake-storage.ts';
 import { SAMPLE, shownSample } from '../testing/sample-run.ts';
-import { keepPack, packFiles, packs, removePack, undoRemoval } from './packs.ts';
+import { findSolvedCopy, keepPack, packFiles, packs, removePack, undoRemoval } from './packs.ts';
 import { answersIn, isAnswered } from './progress.ts';
 
 const { scenario: lesson, variant } = SAMPLE;
@@ -46,6 +46,36 @@ test('undoing a removal keeps what another tab added and removed since', () => {
   );
   undoRemoval();
   expect(openedIds().toSorted()).toEqual(['mine', 'new']);
+});
+
+const QUESTIONS = ['who', 'why'].map((question) => ({ question, ask: `${question}?` }));
+const STUDENTS: Pack = { ...PACK, steps: QUESTIONS };
+const TEACHERS: Pack = { ...STUDENTS, solutions: { who: { text: 'A' }, why: { text: 'B' } } };
+
+test.each<[string, Pack]>([
+  ['no solutions', STUDENTS],
+  ['no solutions and other steps', PACK],
+  ['some of the solutions', { ...STUDENTS, solutions: { who: { text: 'A' } } }],
+])('a copy with %s is shown, and the teacher’s copy stays stored', (_, copy) => {
+  keepPack(TEACHERS);
+  keepPack(copy);
+  keepPack(copy);
+  expect(storedFiles()).toHaveLength(2);
+  expect(packs.getState().opened).toEqual([copy]);
+  expect(findSolvedCopy(copy, storedFiles())).toEqual(TEACHERS);
+  removePack(copy);
+  expect(packs.getState().opened).toEqual([TEACHERS]);
+  undoRemoval();
+  expect(packs.getState().opened).toEqual([copy]);
+  keepPack(TEACHERS);
+  expect(storedFiles()).toEqual([writePack(TEACHERS, 'with solutions')]);
+});
+
+test('a teacher’s newer copy without one of the questions replaces the older copy', () => {
+  const newer = { ...PACK, steps: QUESTIONS.slice(1), solutions: { why: { text: 'C' } } };
+  keepPack(TEACHERS);
+  keepPack(newer);
+  expect(storedFiles()).toEqual([writePack(newer, 'with solutions')]);
 });
 
 test('a course that is removed hides nothing any more, and another one stays open', () => {

@@ -12,12 +12,19 @@ import { leaveCourse } from '../session/course.ts';
 import { onOwnHost } from './own-host.ts';
 
 export interface Packs {
-  /** The newest first. */
+  /** The newest first, and only the newest copy of each course. */
   readonly opened: readonly Pack[];
-  /** The stored files before and after the last removal, while it can be undone. */
-  readonly removal: { readonly before: Files; readonly after: Files } | null;
+  /** The last removal, while it can be undone. */
+  readonly removal: Removal | null;
   /** The id of the pack that was opened last, and messages about its ignored fields. */
   readonly ignored: { readonly id: string; readonly notices: readonly string[] } | null;
+}
+
+interface Removal {
+  readonly before: Files;
+  readonly after: Files;
+  /** A copy of the course with more solutions remains. */
+  readonly hasSolvedCopy: boolean;
 }
 
 /** The text of each pack. Entries that this version cannot read are written back unchanged. */
@@ -38,32 +45,38 @@ export const packFiles = new StoredValue<Files>({
 });
 
 export const packs = createStore<Packs>(() => ({
-  opened: parseFiles(packFiles.getState()),
+  opened: newestCopies(packFiles.getState()),
   removal: null,
   ignored: null,
 }));
 
-packFiles.subscribe((files) => packs.setState({ opened: parseFiles(files) }));
+packFiles.subscribe((files) => packs.setState({ opened: newestCopies(files) }));
 
 export function findPack(id: string, opened: readonly Pack[]): Pack | null {
   return [...opened, ...COURSES].find((pack) => pack.id === id) ?? null;
 }
 
-/** In place of an older one of the same name: what was answered to its questions is kept. */
+/** Finds a stored copy of this course with solutions that this copy lacks. */
+export function findSolvedCopy(pack: Pack, files: Files): Pack | null {
+  return parseFiles(files).find((one) => one.id === pack.id && hasMoreSolutions(one, pack)) ?? null;
+}
+
+/** Replaces older copies of the course, except those with more solutions. Answers stay. */
 export function keepPack(pack: Pack, notices: readonly string[] = []): void {
   const file = writePack(pack, 'with solutions');
   // Indentation can push the text over the size limit for reading.
   const readable = parseFile(file) ? file : JSON.stringify(JSON.parse(file));
-  packFiles.update((files) => [readable, ...files.filter((other) => keyOf(other) !== pack.id)]);
+  packFiles.update((files) => [readable, ...withoutCopies(files, pack)]);
   packs.setState({ removal: null, ignored: { id: pack.id, notices } });
 }
 
 /** Its visitor leaves it, too: else lessons would go on hiding what it hides. */
-export function removePack({ id }: Pack): void {
-  leaveCourse(id);
+export function removePack(pack: Pack): void {
+  leaveCourse(pack.id);
   packFiles.update((before) => {
-    const after = before.filter((file) => keyOf(file) !== id);
-    packs.setState({ removal: { before, after }, ignored: null });
+    const after = withoutCopies(before, pack);
+    const hasSolvedCopy = findSolvedCopy(pack, after) !== null;
+    packs.setState({ removal: { before, after, hasSolvedCopy }, ignored: null });
     return after;
   });
 }
@@ -110,6 +123,33 @@ export async function fetchPack(path: string): Promise<Result<ReadPack>> {
 const ELSEWHERE =
   'This page opens packs only from its own host. Download that one, and drop it onto the page.';
 
+/** Counts the stored entries that this version cannot read. */
+export function countUnreadable(files: Files): number {
+  return files.length - parseFiles(files).length;
+}
+
+function newestCopies(files: Files): readonly Pack[] {
+  const all = parseFiles(files);
+  return all.filter((pack) => all.find(({ id }) => id === pack.id) === pack);
+}
+
+/** A teacher's copy outlives the students' copy, which has the same id. */
+function withoutCopies(files: Files, pack: Pack): Files {
+  return files.filter((file) => {
+    const other = parseFile(file);
+    return other?.id !== pack.id || hasMoreSolutions(other, pack);
+  });
+}
+
+/** A copy that has solutions may drop a question together with its solution. */
+function hasMoreSolutions(other: Pack, { steps, solutions }: Pack): boolean {
+  return Object.keys(other.solutions ?? {}).some((name) => {
+    if (!solutions) return true;
+    const isAsked = steps.some((step) => 'question' in step && step.question === name);
+    return isAsked && !Object.hasOwn(solutions, name);
+  });
+}
+
 function parseFiles(files: Files): readonly Pack[] {
   return files.flatMap((file) => parseFile(file) ?? []);
 }
@@ -123,6 +163,9 @@ function parseFile(file: unknown): Pack | null {
   return parsed.get(file) ?? null;
 }
 
+/** Stored copies of one course differ in the questions that they solve. */
 function keyOf(file: unknown): string {
-  return parseFile(file)?.id ?? `unreadable ${JSON.stringify(file)}`;
+  const pack = parseFile(file);
+  if (!pack) return `unreadable ${JSON.stringify(file)}`;
+  return [pack.id, ...Object.keys(pack.solutions ?? {}).toSorted()].join('/');
 }

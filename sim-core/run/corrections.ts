@@ -175,6 +175,7 @@ export const CORRECTIONS: readonly Correction[] = [
     after: '45537a2',
     lessons: KVS,
     events: [
+      { kind: 'step', part: 'broker', enters: 'unheard' },
       { kind: 'timerSet', type: 'hello' },
       { kind: 'restart', node: 'rank0' },
     ],

@@ -173,10 +173,13 @@ function* findOffer(
   return { advice: `${verdict} No nearby seed shows it.`, offer: null };
 }
 
-/** An embedded or projected run stays so, and a question is still asked first. */
+/**
+ * An embedded or projected run stays so. The question is not asked again: the offer has revealed
+ * the answer, and an answer for this seed would not count for a course's step.
+ */
 function linkTo(scenario: Scenario, spec: RunSpec, claim: string, old: LinkView): string {
-  const frame = Object.entries(old).filter(([name]) => /^(?:embed|theme|present|ask)$/.test(name));
-  const view = { ...(old.ask ? {} : { claim }), ...Object.fromEntries(frame) };
+  const frame = Object.entries(old).filter(([name]) => /^(?:embed|theme|present)$/.test(name));
+  const view = { claim, ...Object.fromEntries(frame) };
   const { fingerprint } = run(scenario, spec);
   return writeLink({ spec, view, fingerprint, format: ENGINE_FORMAT });
 }

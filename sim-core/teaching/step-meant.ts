@@ -61,7 +61,7 @@ function runOf({ variant, seed, parameters = {} }: StatedRun, lesson: LessonRuns
 }
 
 /** Whether a run has all that the step says of it. */
-function isOfStep(run: WhichRun, step: StatedRun, lesson: LessonRuns): boolean {
+export function isOfStep(run: WhichRun, step: StatedRun, lesson: LessonRuns): boolean {
   const { variant = run.variant, seed = run.seed } = step;
   return variant === run.variant && seed === run.seed && hasAll(run, runOf(step, lesson));
 }

@@ -8,6 +8,8 @@ import {
   dismissProblem,
   type PageProblem,
 } from '../../session/current.ts';
+import { course, findMissedStep, hidesVerdicts } from '../../session/course.ts';
+import { notebook } from '../../session/notebook.ts';
 import { CloseIcon } from '../../controls/icons.tsx';
 import { Said } from '../../controls/Said.tsx';
 import styles from './banners.module.css';
@@ -33,6 +35,7 @@ export function Banners() {
         </div>
       )}
       <ChangedRun />
+      <MissedStep />
       {notices.length > 0 && (
         <div role="status" className={styles['notice']}>
           <Notices notices={notices} />
@@ -47,21 +50,44 @@ export function Banners() {
 function ChangedRun() {
   const replay = useStore(current, (state) => state.replay);
   const isOfRun = useStore(current, ({ place }) => place === 'lab' || place === 'explore');
+  // The causes, the advice and the offer all reveal how the run ends.
+  const isSecret = useStore(current, ({ asking, run }) => {
+    return asking?.told === false || (run !== null && hasRecipe(run) && hidesVerdicts(run.spec));
+  });
   if (!isOfRun || !replay || (replay.same !== false && !replay.correction)) return null;
   const { sentence, correction } = replay;
   return (
     <div role="alert" className={styles['notice']}>
-      {correction ? (
+      {correction && !isSecret ? (
         <Corrected correction={correction} differs={replay.same === false} />
       ) : (
-        <p>{said([sentence])}</p>
+        <p>
+          {said([correction ? 'This lesson was corrected after the link was made.' : sentence])}
+        </p>
       )}
-      {correction?.offer && (
+      {correction?.offer && !isSecret && (
         <a className={controls['primary']} href={correction.offer.link}>
           {`Open seed ${correction.offer.seed}`}
         </a>
       )}
       <Dismiss onClick={() => current.setState({ replay: null })} />
+    </div>
+  );
+}
+
+/** Warns before a prediction that is about another run than the open course's step. */
+function MissedStep() {
+  const spec = useStore(current, ({ asking, embed }) => (embed ? null : asking?.whole.spec));
+  const { open } = useStore(course);
+  const { answers } = useStore(notebook);
+  const href = spec && findMissedStep(spec, answers);
+  if (!open || !href) return null;
+  return (
+    <div role="status" className={styles['notice']}>
+      <p>{`“${open.title}” asks about another run, so an answer here does not count for it.`}</p>
+      <a className={controls['button']} href={href}>
+        Open the course’s run
+      </a>
     </div>
   );
 }
