@@ -1,8 +1,8 @@
 /** The link that rebuilds exactly what is on the screen. */
-import { canonical } from '../../sim-core/base/json.ts';
 import { writeLink, type Link, type LinkView, type ParsedLink } from '../../sim-core/run/link.ts';
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
+import { isSameData } from '../page/merge.ts';
 import { currentEvent, START, type Player } from './player.ts';
 import { tabOf } from './tabs.ts';
 import { current } from './current.ts';
@@ -92,7 +92,7 @@ export function exploringHashOf(run: OpenRun, { claim }: Player): string {
 /** The outdated link that opened this run, with its own fingerprint and all of its edits. */
 function outdatedLinkOf({ spec }: OpenRun): Link | null {
   const { outdated } = current.getState();
-  if (!outdated || canonical(outdated.spec) !== canonical(spec)) return null;
+  if (!outdated || !isSameData(outdated.spec, spec)) return null;
   const { link } = outdated;
   // A question may have set parameters that the link does not name.
   return { ...link, spec: { ...spec, interventions: link.spec.interventions } };

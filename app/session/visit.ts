@@ -120,8 +120,9 @@ function explainLink(outdated: OutdatedLink, replay: Replay, hasSkipped: boolean
   explaining = question;
   question.answer.then((answer) => {
     const now = current.getState();
+    const isOpen = now.run !== null && hasRecipe(now.run) && now.run.spec === outdated.spec;
     // The user may have dismissed the notice or turned to another run meanwhile.
-    if (!answer.ok || now.run?.spec !== outdated.spec || now.replay !== shown) return;
+    if (!answer.ok || !isOpen || now.replay !== shown) return;
     if (answer.value) current.setState({ replay: { ...replay, correction: answer.value } });
     else if (replay.same === null && !hasSkipped) current.setState({ outdated: null });
   }, breakDown);
