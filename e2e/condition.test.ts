@@ -26,7 +26,7 @@ test('a visitor types a condition with which no worker is counted twice', async 
   );
   await condition.press('Enter');
   await atRest(page);
-  await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:tested )?claim holds/);
+  await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
   await expectEvenBatches(page);
 
   const fingerprint = await fingerprintOf(page);

@@ -29,7 +29,7 @@ test('removing two servers at once gives two majorities', async ({ page }) => {
   for (const cure of ['repaired', 'joint consensus']) {
     await page.getByRole('radio', { name: cure }).click();
     await atRest(page);
-    await expect(verdict(page, /^Verdict: every (?:tested )?claim holds/)).toBeVisible();
+    await expect(verdict(page, /^Verdict: every (?:exercised )?claim holds/)).toBeVisible();
     await expect(panel.getByRole('button', { name: /two majorities/ })).toHaveCount(0);
   }
 });

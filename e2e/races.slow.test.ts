@@ -22,13 +22,13 @@ const RACES: readonly Race[] = [
     lesson: 'kvs/watch-chaining',
     struck: /^Verdict: A watcher was not told of every state/,
     cure: 'one touch-point',
-    spared: /^Verdict: every (?:tested )?claim holds/,
+    spared: /^Verdict: every (?:exercised )?claim holds/,
   },
   {
     lesson: 'raft/stale-read',
     struck: /^Verdict: A client read what was there before the last write/,
     cure: 'ask the others first',
-    spared: /^Verdict: every (?:tested )?claim holds/,
+    spared: /^Verdict: every (?:exercised )?claim holds/,
   },
 ];
 

@@ -6,7 +6,7 @@ test('a visitor kills a member in phase 1, and does the same to a repaired ring'
   page,
 }) => {
   await open(page, '#/ring/resize?variant=as-written&seed=5&at=40');
-  await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:tested )?claim holds/);
+  await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
 
   // The operator does not wait for as long as in this run.
   await command(page, 'Master resize fire now');

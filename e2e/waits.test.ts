@@ -37,7 +37,7 @@ test('a visitor watches a pool get stuck, adds a thread, and puts dependencies f
   await page.getByRole('radio', { name: 'dependencies first' }).click();
   await atRest(page);
   await page.keyboard.press('End');
-  await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:tested )?claim holds/);
+  await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
   await expect(finding(page)).toHaveText('None of them waits');
 });
 
@@ -52,7 +52,7 @@ test('a holder that stood still writes over a newer value, and a number stops it
 
   await page.getByRole('radio', { name: 'the file checks reads, too' }).click();
   await atRest(page);
-  await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:tested )?claim holds/);
+  await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
   await page.keyboard.press('End');
   await page.getByRole('tab', { name: 'Operations' }).click();
   const operations = page.getByRole('tabpanel', { name: 'Operations' });
@@ -72,7 +72,7 @@ test('two blocking sends wait for each other', { tag: '@smoke' }, async ({ page 
   await page.getByRole('radio', { name: 'isend, then answer one' }).click();
   await atRest(page);
   await page.keyboard.press('End');
-  await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:tested )?claim holds/);
+  await expect(verdict(page, /^Verdict: /)).toContainText(/every (?:exercised )?claim holds/);
   await expect(finding(page)).toHaveText('None of them waits');
 });
 
