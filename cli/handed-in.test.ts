@@ -38,7 +38,7 @@ describe('a rewritten link is graded once', () => {
     Slack: (url) => `<${url}|${url.slice(0, 70)}…>`,
     Markdown: (url) => `[${url.replaceAll(/[_.-]/g, '\\$&')}](${url})`,
     'in italics': (url) => `_${url}_`,
-    'in a sentence': (url) => `(${url}).Thanks`,
+    'inside prose': (url) => `(${url}).Thanks`,
     'with zero-width spaces': (url) => wrap(url, 20, '\u200b'),
     'as target and text': (url) => `<a href="${safeLink(url)}">${wrap(url, 50, '<wbr>')}</a>`,
   };

@@ -36,7 +36,7 @@ async function answerDeterministically(args: readonly string[]): Promise<Answer>
     if (error instanceof Error && error.name === NONDETERMINISM) return refusal(error.message);
     const details = error instanceof Error ? (error.stack ?? error.message) : String(error);
     const cause = details.replace(/^Error: Broken invariant: /, '');
-    return refusal(`The family could not be run, most likely for a mistake in it: ${cause}`);
+    return refusal(`The family could not be run, most likely because of a mistake in it: ${cause}`);
   }
 }
 

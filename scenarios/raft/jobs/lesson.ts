@@ -45,7 +45,7 @@ const twice: Beat = {
 
 const IN_TIME = 'W1 was back before the Master missed it.';
 
-const struck = sometimes(87);
+const usually = sometimes(87);
 
 export const lesson: Lesson = {
   id: 'raft/jobs',
@@ -127,8 +127,8 @@ export const lesson: Lesson = {
       ends: 'the whole job is done twice',
       expect: {
         ...safe,
-        'executed-twice': struck,
-        'result-recorded-twice': struck,
+        'executed-twice': usually,
+        'result-recorded-twice': usually,
         'no-job-is-lost': holds,
       },
       story: [
@@ -148,8 +148,8 @@ export const lesson: Lesson = {
       ends: 'less is done twice, but there are two results',
       expect: {
         ...safe,
-        'executed-twice': struck,
-        'result-recorded-twice': struck,
+        'executed-twice': usually,
+        'result-recorded-twice': usually,
         'no-job-is-lost': holds,
       },
       story: [...silence, goesOn, back, twice],
@@ -161,7 +161,7 @@ export const lesson: Lesson = {
       ends: 'one result, and few steps done twice',
       expect: {
         ...safe,
-        'executed-twice': observed(struck),
+        'executed-twice': observed(usually),
         'result-recorded-twice': holds,
         'no-job-is-lost': holds,
       },
