@@ -64,7 +64,8 @@ function Never({ verdict, footing }: { readonly verdict: ToldVerdict; readonly f
           <u>{isSampled ? 'Why no more?' : 'Within which budgets?'}</u>
         </span>
       </summary>
-      <p>{isSampled ? footingLimits(footing) : `${footingLimits(footing)} ${ON_RECORD}`}</p>
+      {!isSampled && <p>{ON_RECORD}</p>}
+      <p>{footingLimits(footing)}</p>
     </details>
   );
 }
