@@ -5,7 +5,7 @@
  */
 import { isExercised, type Verdict } from '../../sim-core/checkers/claim.ts';
 import type { Lesson, Variant } from '../../sim-core/run/lesson.ts';
-import { isObservation } from '../../sim-core/run/observation.ts';
+import { isObservationIn } from '../../sim-core/run/observation.ts';
 import type { Guide } from '../../sim-core/trace/guide.ts';
 
 export type Tone =
@@ -54,7 +54,7 @@ export function tellVerdicts(
     verdicts.map((verdict) => ({
       ...verdict,
       tone: toneOf(verdict, lesson, variant),
-      isObservation: isObservation(lesson, variant, verdict.claim),
+      isObservation: isObservationIn(lesson, variant, verdict.claim),
       happened: guide.happened?.[verdict.claim],
       words: guide.claims?.[verdict.claim],
     })),
@@ -95,7 +95,7 @@ function toneOf(
   const shown = sign?.when === outcome && premises > 0 ? sign.is : null;
   if (shown === 'noticed' || shown === 'refused') return shown;
   if (!isExercised({ outcome, premises })) return 'untested';
-  if (outcome === 'violated' && isObservation(lesson, variant, claim)) {
+  if (outcome === 'violated' && isObservationIn(lesson, variant, claim)) {
     return kind === 'eventually' ? 'absent' : 'observed';
   }
   // Where it never happens, that is what the variant shows.

@@ -9,18 +9,27 @@ import type { Lesson, Variant } from './lesson.ts';
  * A claim is an observation in a variant if its expectation says so, or if it only reports that a
  * conflict was rejected or noticed. A claim that the variant promises to hold is never one.
  */
-export function isObservation(
-  { claims, variants = [] }: Pick<Lesson, 'claims'> & Partial<Pick<Lesson, 'variants'>>,
-  variant: string | Pick<Variant, 'expect'>,
+export function isObservationIn(
+  { claims }: Pick<Lesson, 'claims'>,
+  { expect }: Pick<Variant, 'expect'>,
   claim: string,
 ): boolean {
-  const found = typeof variant === 'string' ? variants.find(({ id }) => id === variant) : variant;
-  const expected = found?.expect[claim];
+  const expected = expect[claim];
   if (expected?.is === 'holds') return false;
   if (expected?.isObservation) return true;
   const words = claims.find(({ name }) => name === claim);
   if (!words?.conflict || words.conflict.is === 'silent') return false;
   return words.kind === 'eventually' || words.conflict.when === 'violated';
+}
+
+/** As `isObservationIn`, for a variant's id. */
+export function isObservation(
+  lesson: Pick<Lesson, 'claims' | 'variants'>,
+  variantId: string,
+  claim: string,
+): boolean {
+  const variant = lesson.variants.find(({ id }) => id === variantId);
+  return variant !== undefined && isObservationIn(lesson, variant, claim);
 }
 
 /** Describes an observation that some run would violate if it were a promise. */
