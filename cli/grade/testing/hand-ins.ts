@@ -2,7 +2,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
-import { afterAll } from 'vitest';
+import { onTestFinished } from 'vitest';
 import {
   linkOfAnswers,
   writeAnswers,
@@ -24,10 +24,10 @@ export const [ADA, BOB, NAMELESS] = [link('Ada'), link('Bob'), link()];
 
 export type Files = Readonly<Record<string, string | Buffer>>;
 
-const root = mkdtempSync(join(tmpdir(), 'lightcone-handed-in-'));
-afterAll(() => rmSync(root, { recursive: true }));
-
+/** The folder belongs to the calling test: test files in one worker share this module. */
 export function write(files: Files): string {
+  const root = mkdtempSync(join(tmpdir(), 'lightcone-handed-in-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
   const folder = mkdtempSync(join(root, 'class-'));
   for (const [name, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
