@@ -19,7 +19,11 @@ it('is listed with what its numbers stand for', () => {
   expect(told.parameters).toEqual([
     { name: 'think', unit: 'ms', least: 0, most: 1000, usual: 60 },
     {
-      ...{ name: 'start', unit: 'choice', least: 0, most: 2, usual: 1 },
+      name: 'start',
+      unit: 'choice',
+      least: 0,
+      most: 2,
+      usual: 1,
       choices: ['together', 'as usual', 'far apart'],
     },
   ]);

@@ -164,7 +164,9 @@ function askedBy(pack: Pack, step: Step, { lessons, challenges }: Catalogue): As
   const isAlone = pack.steps.every((one) => one === step || !isAbout(one, lesson));
   const luck = isAlone || step.seed === undefined ? '' : `, seed ${step.seed}`;
   return {
-    ...{ id: lesson.id, variant: step.variant ?? null, title: `${lesson.title}${luck}` },
+    id: lesson.id,
+    variant: step.variant ?? null,
+    title: `${lesson.title}${luck}`,
     answerIn: (answers) => answerToStep(step, pack.steps, lesson, answers),
   };
 }
@@ -189,7 +191,9 @@ function answeredBy(
     const variant = 'lesson' in answer ? answer.variant : null;
     const what = toWhat(answer);
     answered.set(what, {
-      ...{ id, variant, title: titles.get(id) ?? id },
+      id,
+      variant,
+      title: titles.get(id) ?? id,
       answerIn: (answers) => answers.findLast((one) => toWhat(one) === what) ?? null,
     });
   }

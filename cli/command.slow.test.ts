@@ -94,7 +94,14 @@ describe.concurrent('lightcone', () => {
     const run = JSON.parse(ran.out);
     expect({ ...ran, out: '' }).toEqual({ exit: 0, out: '', error: '' });
     expect(Object.keys(run)).toEqual([
-      ...['scenario', 'variant', 'seed', 'events', 'fingerprint', 'verdicts', 'measured', 'link'],
+      'scenario',
+      'variant',
+      'seed',
+      'events',
+      'fingerprint',
+      'verdicts',
+      'measured',
+      'link',
     ]);
     expect(run).toMatchObject({ scenario: id, variant: 'get-and-update', seed: 9 });
     expect(Object.keys(run.verdicts[0])).toEqual(['claim', 'outcome', 'sentence', 'witness']);
@@ -200,9 +207,18 @@ describe.concurrent('lightcone', () => {
     expect({ ...one, out: '' }).toEqual({ exit: 0, out: '', error: '' });
     const rows = JSON.parse(one.out);
     expect(Object.keys(rows[0])).toEqual([
-      ...['scenario', 'variant', 'claim', 'expect', 'stated', 'runs', 'violated', 'unknown'],
+      'scenario',
+      'variant',
+      'claim',
+      'expect',
+      'stated',
+      'runs',
+      'violated',
+      'unknown',
       'tested',
-      ...['rate', 'ok', 'sentence'],
+      'rate',
+      'ok',
+      'sentence',
     ]);
     const scenarios = new Set(rows.map(({ scenario }: { scenario: string }) => scenario));
     expect([...scenarios]).toEqual(['store/shared-value', id]);

@@ -63,7 +63,10 @@ test('a run of a store has the verdict of its own claim', () => {
 test('a run in which a copy came late is wrong in its file, too', () => {
   const copied = { from: 'A', to: 'server', type: 'update', n: 0 };
   const spec: RunSpec = {
-    ...{ scenario: 'store/put-versus-update', variant: 'both-update', parameters: {}, seed: 2 },
+    scenario: 'store/put-versus-update',
+    variant: 'both-update',
+    parameters: {},
+    seed: 2,
     interventions: [
       { do: 'duplicate', ...copied, copy: 0 },
       { do: 'delay', by: ms(10), ...copied, copy: 1 },

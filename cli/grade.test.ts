@@ -87,7 +87,10 @@ test('an attempt at a challenge is tried, whatever the student says of it', asyn
   const drop = { do: 'drop', to: 'server', n: 0, copy: 0 } as const;
   const attempt = (from: string, type: string) => {
     const spec = {
-      ...{ scenario: 'store/last-seat', variant: 'look-think-update', seed: 1, parameters: {} },
+      scenario: 'store/last-seat',
+      variant: 'look-think-update',
+      seed: 1,
+      parameters: {},
       interventions: [{ ...drop, from, type }],
     };
     return { challenge: 'make/lost-booking', link: writeLink({ spec, view: {} }), hints: 1 };

@@ -46,7 +46,11 @@ describe('a row per file', () => {
       expect.objectContaining({ verdict: 'not linearizable', operations: 2, milliseconds: 12.3 }),
     ]);
     expect(Object.keys(JSON.parse(out)[0])).toEqual([
-      ...['file', 'verdict', 'operations', 'milliseconds', 'sentence'],
+      'file',
+      'verdict',
+      'operations',
+      'milliseconds',
+      'sentence',
       'exercised',
       'warnings',
     ]);

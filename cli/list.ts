@@ -32,7 +32,11 @@ export function list(
 function asJson(lesson: Lesson) {
   const { id, title, variants, seed, parameters } = lesson;
   return {
-    ...{ id, title, source: sourceOf(lesson), variants: variants.map((one) => one.id), seed },
+    id,
+    title,
+    source: sourceOf(lesson),
+    variants: variants.map((one) => one.id),
+    seed,
     parameters: parameters.map(parameterCard),
   };
 }

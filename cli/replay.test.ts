@@ -29,7 +29,8 @@ test('a link and its file are the same run', () => {
   expect(RUN.fingerprint).toMatch(/^[0-9a-f]{16}$/);
   const { out, errors, exit } = replayed(file('run.json', TEXT));
   expect({ errors, exit, same: fingerprintIn(out) }).toEqual({
-    ...{ errors: [], exit: 0 },
+    errors: [],
+    exit: 0,
     same: RUN.fingerprint,
   });
   const other = TEXT.replace(RUN.fingerprint, '0123456789abcdef');

@@ -105,14 +105,21 @@ function tell(scenario: Scenario, shortest: Shortest) {
   // A long wait and then a few quick steps are hard to see where time is even.
   const view = { claim, axis: 'warped' };
   return {
-    ...{ scenario: spec.scenario, variant: spec.variant, seed: spec.seed, claim },
-    ...{ before: shortest.before, seedsTried: shortest.seedsTried, events },
+    scenario: spec.scenario,
+    variant: spec.variant,
+    seed: spec.seed,
+    claim,
+    before: shortest.before,
+    seedsTried: shortest.seedsTried,
+    events,
     steps: stepsTold(trace, steps.length).map(({ sentence, event }, place) => {
       return { step: steps[place], sentence, event, at: trace.at(event) };
     }),
     verdict: verdict && { ...verdict, ...flagVerdict(verdict, scenario.lesson, spec.variant) },
     shorter: {
-      ...{ isProven, isGivenUp, sentence: shortest.shorter },
+      isProven,
+      isGivenUp,
+      sentence: shortest.shorter,
       ...(search && { depth: search.depth, states: search.states, budgets: search.budgets }),
     },
     fingerprint,

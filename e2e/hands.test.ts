@@ -137,8 +137,11 @@ test('what is done to the network of a run that is over is done to all of it', a
 
 test('by touch, on a phone: a tool in the hand, and a long touch', async ({ browser }) => {
   const context = await browser.newContext({
-    ...{ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } },
-    ...{ reducedMotion: 'reduce', colorScheme: 'dark' },
+    hasTouch: true,
+    isMobile: true,
+    viewport: { width: 390, height: 844 },
+    reducedMotion: 'reduce',
+    colorScheme: 'dark',
   });
   const complaints = listenForComplaints(context);
   const page = await context.newPage();

@@ -116,8 +116,14 @@ interface Manifest {
 
 /** Without Node and without a browser, and with a look into the types that are installed. */
 const STRICT = {
-  ...{ strict: true, exactOptionalPropertyTypes: true, noUncheckedIndexedAccess: true },
-  ...{ target: 'es2023', lib: ['es2023'], module: 'nodenext', types: [], skipLibCheck: false },
+  strict: true,
+  exactOptionalPropertyTypes: true,
+  noUncheckedIndexedAccess: true,
+  target: 'es2023',
+  lib: ['es2023'],
+  module: 'nodenext',
+  types: [],
+  skipLibCheck: false,
   noEmit: true,
 };
 

@@ -15,7 +15,11 @@ export interface Lesson extends Pick<LessonCard, 'id' | 'title' | 'theme' | 'sou
 export async function listLessons(): Promise<readonly Lesson[]> {
   const lessons = await loadLessons();
   return lessons.map(({ id, title, theme, source, seed, variants, parameters, claims }) => ({
-    ...{ id, title, theme, source, seed },
+    id,
+    title,
+    theme,
+    source,
+    seed,
     variants: variants.map((variant) => ({ id: variant.id, title: variant.title })),
     parameters: parameters.map(parameterCard),
     claims: claims.map(({ name, kind, sentence }) => ({ name, kind, sentence })),

@@ -16,7 +16,12 @@ import type { Guide, PlainWords } from '../sim-core/trace/guide.ts';
 export const SOCKETS = {
   keeps: [{ shape: 'sockets', title: 'Sockets' }],
   transport: [
-    ...['zmtp.ready', 'zmtp.error', 'zmtp.subscribe', 'zmtp.cancel', 'tcp.window', 'tcp.fin'],
+    'zmtp.ready',
+    'zmtp.error',
+    'zmtp.subscribe',
+    'zmtp.cancel',
+    'tcp.window',
+    'tcp.fin',
     'reconnect',
   ],
 } as const satisfies Guide;
@@ -34,8 +39,17 @@ export const ZEROMQ_WORDS: PlainWords = {
   states: { open: '', closed: '' },
   of: ['connection'],
   fields: {
-    ...{ body: 'value', topic: 'key', read: 'for' },
-    ...{ connection: '', envelope: '', identity: '', marks: '', keys: '' },
-    ...{ socketType: '', back: '', event: '', again: '' },
+    body: 'value',
+    topic: 'key',
+    read: 'for',
+    connection: '',
+    envelope: '',
+    identity: '',
+    marks: '',
+    keys: '',
+    socketType: '',
+    back: '',
+    event: '',
+    again: '',
   },
 };

@@ -44,7 +44,7 @@ export function Asked({ run, asking, way, transport }: AskedProps) {
       <Banners />
       <main className={styles['main']}>
         <Section name="The question" about={asking}>
-          {told ? <Told asking={asking} /> : <Question {...{ asking, way }} />}
+          {told ? <Told asking={asking} /> : <Question asking={asking} way={way} />}
         </Section>
         {often === null ? (
           <Section name="The diagram" about={run}>
@@ -60,7 +60,8 @@ export function Asked({ run, asking, way, transport }: AskedProps) {
         {(way === 'framed' || (way === 'whole' && !told)) && transport}
         {told && way !== 'framed' && (
           <Onwards
-            {...{ asking, way }}
+            asking={asking}
+            way={way}
             isOften={often !== null}
             onOften={(guess) => setOften({ guess })}
           />

@@ -37,12 +37,17 @@ export function Often({ asking, guess, onClose }: OftenProps) {
     <section className={styles['often']} aria-label="How often?">
       {over === null ? (
         <Hundred
-          {...{ asking, often, guess, wanted }}
+          asking={asking}
+          often={often}
+          guess={guess}
+          wanted={wanted}
           isUsual={isSame(parameters, whole.spec.parameters)}
         />
       ) : (
         <Over
-          {...{ spec, often, parameter: over }}
+          spec={spec}
+          often={often}
+          parameter={over}
           onChoose={(value) => {
             setParameters({ ...parameters, [over.name]: value });
             setOver(null);

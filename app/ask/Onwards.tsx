@@ -20,7 +20,7 @@ export interface OnwardsProps extends Pick<AskedProps, 'asking' | 'way'> {
 export function Onwards({ asking, way, isOften, onOften }: OnwardsProps) {
   const { often } = asking.question;
   const asks = often !== null && !isOften;
-  if (way === 'large') return <Spoken {...{ asking, asks, onOften }} />;
+  if (way === 'large') return <Spoken asking={asking} asks={asks} onOften={onOften} />;
   return (
     <div className={styles['onwards']}>
       {asks ? (

@@ -49,7 +49,8 @@ export function intervalsOf(starts: Float64Array, ends: Float64Array): Intervals
   const count = (from: number, until: number): number =>
     after(sortedStarts, until) - before(sortedEnds, from);
   return {
-    ...{ starts, ends },
+    starts,
+    ends,
     count,
     longest(window, most) {
       const touching = count(window.from, window.until);

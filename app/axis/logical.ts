@@ -18,7 +18,10 @@ export function logicalPace({ data, length, ends }: TimedRun): Pace {
   const places = placesOf(data.kind, length);
   const { x, y } = withAir(cornersOf(data.at, places, ends));
   return {
-    ...{ axis: 'logical', ends, breaks: [], shortest: SHORTEST },
+    axis: 'logical',
+    ends,
+    breaks: [],
+    shortest: SHORTEST,
     shown: (at) => along(x, y, at),
     at: (shown) => along(y, x, shown),
     place: (event) => places[event] ?? along(x, y, ends),

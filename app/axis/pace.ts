@@ -59,7 +59,12 @@ export function paceWith(
   const scale = scaleWith(ends, breaks);
   const byPlace = bisector(scale);
   return {
-    ...{ axis: 'physical', ends, breaks, shortest: SHORTEST, shown: scale, at: scale.invert },
+    axis: 'physical',
+    ends,
+    breaks,
+    shortest: SHORTEST,
+    shown: scale,
+    at: scale.invert,
     place: (event) => scale(times[event] ?? ends),
     first: (length) => byPlace.left(times, length),
   };

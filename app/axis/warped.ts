@@ -19,7 +19,12 @@ export function warpedPace({ data, length, ends }: TimedRun): Pace {
   const shown = (at: number): number => along(x, y, at);
   const at = (length: number): number => along(y, x, length);
   return {
-    ...{ axis: 'warped', ends, breaks: [], shortest: SHORTEST, shown, at },
+    axis: 'warped',
+    ends,
+    breaks: [],
+    shortest: SHORTEST,
+    shown,
+    at,
     place: (event) => shown(times[event] ?? ends),
     first: (length) => before(times, at(length)),
   };

@@ -24,7 +24,11 @@ export function Exhibit({ shown }: { readonly shown: ShownRun }) {
     <figure className={styles['exhibit']}>
       <div>
         <Timeline
-          {...{ trace, spans, verdicts, view, ...argument }}
+          trace={trace}
+          spans={spans}
+          verdicts={verdicts}
+          view={view}
+          {...argument}
           playhead={trace.ends}
           selection={selected}
           axis="physical"

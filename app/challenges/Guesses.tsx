@@ -51,7 +51,7 @@ interface FieldProps {
 }
 
 function Field({ guess, value, onGuess }: FieldProps) {
-  if (guess.of === 'number') return <Slider {...{ guess, value, onGuess }} />;
+  if (guess.of === 'number') return <Slider guess={guess} value={value} onGuess={onGuess} />;
   const chosen = Array.isArray(value) ? value : [String(value)];
   const choose = ({ id }: Option, isOn: boolean): void => {
     if (guess.of === 'one') onGuess(id);

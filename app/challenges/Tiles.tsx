@@ -29,7 +29,8 @@ export function Tiles({ play: { tiles }, onTry }: TilesProps) {
               tile && (
                 <Laid
                   key={id}
-                  {...{ tile, place }}
+                  tile={tile}
+                  place={place}
                   isLast={place === laid.length - 1}
                   onMove={(to) => moveTo(id, to)}
                   onDropped={(other) => moveTo(other, place)}

@@ -103,13 +103,21 @@ function Seed({ run: { spec }, onChoose }: ChoiceProps) {
     return seed.ok ? ok({ variant: spec.variant, seed: seed.value }) : seed;
   };
   const field = { inputMode: 'numeric', defaultValue: seedAfter(spec.seed) } as const;
-  return <Typed title="Another seed" what="seed" {...{ field, read, onChoose }} />;
+  return <Typed title="Another seed" what="seed" field={field} read={read} onChoose={onChoose} />;
 }
 
 function Pasted({ run: { spec }, onChoose }: ChoiceProps) {
   const read = (typed: string) => besideInLink(typed, spec);
   const field = { placeholder: 'paste its link', spellCheck: false };
-  return <Typed title="Any run of this scenario" what="link" {...{ field, read, onChoose }} />;
+  return (
+    <Typed
+      title="Any run of this scenario"
+      what="link"
+      field={field}
+      read={read}
+      onChoose={onChoose}
+    />
+  );
 }
 
 interface TypedProps extends Pick<ChoiceProps, 'onChoose'> {

@@ -108,7 +108,12 @@ function useHalf(pair: RunPair, place: HalfName): PictureHalf {
   const span = mergedOf(pair);
   return useMemo(
     () => ({
-      ...{ selected, view, differs, pace, span, looked },
+      selected,
+      view,
+      differs,
+      pace,
+      span,
+      looked,
       onView: (next) => player.setState(there ? lookThere(next) : lookAt(next)),
       turn: () => {
         if (other) turnToOther(selected);

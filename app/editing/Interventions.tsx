@@ -25,7 +25,12 @@ export function Interventions({ run }: { readonly run: OpenRun }) {
       <h3 className={controls['heading']}>Your interventions</h3>
       <ol className={styles['done']}>
         {interventions.map((one, place) => (
-          <Done key={`${place} ${interventionWords(one, run.links)}`} {...{ run, one, place }} />
+          <Done
+            key={`${place} ${interventionWords(one, run.links)}`}
+            run={run}
+            one={one}
+            place={place}
+          />
         ))}
       </ol>
       {interventions.length === 0 && <p className={styles['fine']}>None any more.</p>}

@@ -22,8 +22,10 @@ export interface OpenMenu {
 }
 
 export const holding = createStore<Holding>(() => ({
-  ...{ tool: null, menu: null },
-  ...{ commands: false, typed: '' },
+  tool: null,
+  menu: null,
+  commands: false,
+  typed: '',
 }));
 
 /** A tool is taken up; the one that is held already is put down. */

@@ -28,7 +28,9 @@ export function Embed({ run }: { readonly run: OpenRecording }) {
       <WayOut run={run} />
     </div>
   );
-  return <Asked key={run.fingerprint} {...{ run, asking, transport }} way="framed" />;
+  return (
+    <Asked key={run.fingerprint} run={run} asking={asking} transport={transport} way="framed" />
+  );
 }
 
 function WholeEmbed({ run }: { readonly run: OpenRecording }) {

@@ -31,7 +31,13 @@ export function Lab({ run }: { readonly run: OpenRecording }) {
   if (!hasRecipe(run)) return <WholeLab run={run} />;
   const transport = <Transport run={run} />;
   const asked = asking && (
-    <Asked key={run.fingerprint} {...{ run, asking, transport }} way={large ? 'large' : 'whole'} />
+    <Asked
+      key={run.fingerprint}
+      run={run}
+      asking={asking}
+      transport={transport}
+      way={large ? 'large' : 'whole'}
+    />
   );
   if (!large) return asked ?? <WholeLab run={run} />;
   return <Magnified>{asked ?? <Presented run={run} />}</Magnified>;

@@ -36,8 +36,14 @@ export function beginningOf(run: OpenRun, stop: number): OpenRun {
   const spans = spansOf(trace);
   return {
     ...run,
-    ...{ trace, spans, momentAt: openMoments(trace, spans) },
-    ...{ verdicts: [], measured: [], conflict: null, solved: null, notApplied: [] },
+    trace,
+    spans,
+    momentAt: openMoments(trace, spans),
+    verdicts: [],
+    measured: [],
+    conflict: null,
+    solved: null,
+    notApplied: [],
     beats: run.beats.filter(({ event }) => event >= 0 && event < stop),
   };
 }

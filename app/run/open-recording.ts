@@ -18,14 +18,20 @@ export function openRecording(recorded: Recorded, name: string): OpenRecording {
   const spans = spansOf(trace);
   return {
     title: title === '' ? name : title,
-    ...{ links, trace, spans, measured, recorded },
+    links,
+    trace,
+    spans,
+    measured,
+    recorded,
     momentAt: openMoments(trace, spans),
     verdicts: gravestFirst(verdicts.map((verdict) => ({ ...verdict, tone: toneOf(verdict) }))),
     claims: verdicts.flatMap(({ claim, kind, promise, source = '' }) =>
       promise === undefined ? [] : [{ name: claim, kind, sentence: promise, source }],
     ),
     conflict: verdicts.find(({ conflict }) => conflict)?.conflict ?? null,
-    ...{ beats: [], solved: null, fingerprint: null },
+    beats: [],
+    solved: null,
+    fingerprint: null,
   };
 }
 

@@ -45,7 +45,11 @@ it('is asked for with all that it shares, and stands in the link', async () => {
   expect(current.getState().against?.spec.variant).toBe('both-update');
   player.setState({ apart: true, viewThere: { from: 3, until: 9 }, under: true });
   expect(linkOf(run, player.getState()).view.against).toEqual({
-    ...{ variant: 'both-update', apart: true, from: 3, until: 9, under: true },
+    variant: 'both-update',
+    apart: true,
+    from: 3,
+    until: 9,
+    under: true,
   });
   stopComparing();
   expect(current.getState().against).toBeNull();

@@ -97,7 +97,8 @@ export function enterGallery(): Partial<Current> {
 /** A place without a run. The run that was open stays, for the way back. */
 export function enterPage({ place, query }: AskedPage): Partial<Current> {
   return {
-    ...{ place, query },
+    place,
+    query,
     pending: null,
     problem: null,
     notices: [],

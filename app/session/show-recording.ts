@@ -17,9 +17,18 @@ export async function showRecording(file: File): Promise<Result<null>> {
     // All of it is seen at once: it is not known what in it matters.
     player.setState({ ...START, at: run.trace.ends });
     current.setState({
-      ...{ run, place: 'lab', notices: read.value.notices, history: NO_HISTORY },
-      ...{ pending: null, problem: null, replay: null, ghost: null, before: null },
-      ...{ against: null, beside: null, embed: false },
+      run,
+      place: 'lab',
+      notices: read.value.notices,
+      history: NO_HISTORY,
+      pending: null,
+      problem: null,
+      replay: null,
+      ghost: null,
+      before: null,
+      against: null,
+      beside: null,
+      embed: false,
     });
   } catch (error) {
     failToRun(error);

@@ -11,7 +11,11 @@ const raft = sampleRun({ scenario: 'raft/election', variant: 'three' });
 
 it('a run that keeps entries is met by them, any other by its events', () => {
   expect(tabsOf(store.trace).map((tab) => tabTitle(tab, store.trace))).toEqual([
-    ...['Store', 'Events', 'State', 'Operations', 'Verdicts'],
+    'Store',
+    'Events',
+    'State',
+    'Operations',
+    'Verdicts',
   ]);
   expect(tabsOf(raft.trace)[0]).toBe('events');
   expect(tabOf(START, store.trace)).toBe('store');

@@ -36,7 +36,8 @@ export function tabsOf(trace: Trace): readonly [Tab, ...Tab[]] {
     ...(keptIn(trace) === null ? [] : [store]),
     ...(hasWaits(trace) ? [waits] : []),
     ...(hasChangingMembers(trace) ? [majorities] : []),
-    ...[events, ...others],
+    events,
+    ...others,
   ];
   return [first, ...rest];
 }

@@ -37,8 +37,25 @@ it('closes the clips that it opened, however deep they are saved', () => {
 
 it('keeps whatever a name holds text', () => {
   const piece = fc.constantFrom(
-    ...['</text>', '<script>', 'alert(1)', '" onload="', '&lt;', ']]>', '&', "'", '中', '🂡'],
-    ...['\u202e', '\u2066', '\ud800', '\udc00', '\u0000', '\u001b', '\n', '\ufffe', '\uffff'],
+    '</text>',
+    '<script>',
+    'alert(1)',
+    '" onload="',
+    '&lt;',
+    ']]>',
+    '&',
+    "'",
+    '中',
+    '🂡',
+    '\u202e',
+    '\u2066',
+    '\ud800',
+    '\udc00',
+    '\u0000',
+    '\u001b',
+    '\n',
+    '\ufffe',
+    '\uffff',
   );
   const hostile = fc.array(piece, { maxLength: 8 }).map((pieces) => pieces.join(''));
   fc.assert(

@@ -43,9 +43,20 @@ interface Kept extends Pen {
 }
 
 const START: Kept = {
-  ...{ fillStyle: '#000000', strokeStyle: '#000000', lineWidth: 1, globalAlpha: 1 },
-  ...{ font: '10px sans-serif', textAlign: 'left', textBaseline: 'alphabetic' },
-  ...{ lineJoin: 'miter', lineCap: 'butt', dash: [], x: 0, y: 0, turn: 0, clips: 0 },
+  fillStyle: '#000000',
+  strokeStyle: '#000000',
+  lineWidth: 1,
+  globalAlpha: 1,
+  font: '10px sans-serif',
+  textAlign: 'left',
+  textBaseline: 'alphabetic',
+  lineJoin: 'miter',
+  lineCap: 'butt',
+  dash: [],
+  x: 0,
+  y: 0,
+  turn: 0,
+  clips: 0,
 };
 
 export function svgBrush({ width, height }: SvgSize): SvgBrush {
@@ -169,8 +180,11 @@ function alphaOf(what: 'fill' | 'stroke', alpha: number): string {
 }
 
 const ANCHORS: Readonly<Record<CanvasTextAlign, string>> = {
-  ...{ left: '', start: '', center: ' text-anchor="middle"' },
-  ...{ right: ' text-anchor="end"', end: ' text-anchor="end"' },
+  left: '',
+  start: '',
+  center: ' text-anchor="middle"',
+  right: ' text-anchor="end"',
+  end: ' text-anchor="end"',
 };
 
 /** Below the middle of a line of words stands its foot: few programs know another way. */

@@ -42,7 +42,8 @@ export function attemptsIn(trace: Trace, events: readonly number[]): Attempts | 
   }
   const isTold = trace.data.types.includes('executed');
   return {
-    ...{ request, lane },
+    request,
+    lane,
     doubled: events.filter((event) => {
       return trace.kind(event) === 'duplicate' && trace.peerLane(event) === lane;
     }).length,

@@ -8,7 +8,9 @@ it('finds where each message of a batch arrived, before its handler was called',
   const { trace, spans } = run;
   const batches = batchesOf(run);
   expect(batches.map(({ messages }) => messages.map(({ source }) => source))).toContainEqual([
-    ...['worker_1', 'worker_1', 'worker_3'],
+    'worker_1',
+    'worker_1',
+    'worker_3',
   ]);
   for (const { operation, messages } of batches) {
     const { begun, lane } = spans.operations[operation];

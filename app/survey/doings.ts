@@ -57,7 +57,9 @@ function doingsIn({ trace, spans }: Survey): Doings {
   });
   const waits = waitsOf(trace, spans);
   return {
-    ...{ works, blocks, waits },
+    works,
+    blocks,
+    waits,
     workIntervals: over(works),
     blockIntervals: over(blocks),
     waitIntervals: over(waits),

@@ -26,8 +26,12 @@ function toldOf(...events: readonly WrittenEvent[]) {
 
 it('a lock goes from hand to hand, and the others queue', () => {
   const got = toldOf(
-    ...[says(1, 'holds', 'A'), says(5, 'wants', 'B'), says(6, 'wants', 'C')],
-    ...[says(10, 'releases', 'A'), says(10, 'holds', 'B'), says(12, 'releases', 'C')],
+    says(1, 'holds', 'A'),
+    says(5, 'wants', 'B'),
+    says(6, 'wants', 'C'),
+    says(10, 'releases', 'A'),
+    says(10, 'holds', 'B'),
+    says(12, 'releases', 'C'),
   );
   expect(got.has).toEqual(['A 1-10', 'B 10-50']);
   expect(got.waits).toEqual(['B 5-10 in 0', 'C 6-12 in 1']);
@@ -36,7 +40,8 @@ it('a lock goes from hand to hand, and the others queue', () => {
 it('those who share it are told together, and a change of them is a new stretch', () => {
   const shared = { mode: 'shared' };
   const got = toldOf(
-    ...[says(1, 'holds', 'R1', shared), says(5, 'holds', 'R2', shared)],
+    says(1, 'holds', 'R1', shared),
+    says(5, 'holds', 'R2', shared),
     says(9, 'releases', 'R1', shared),
   );
   expect(got.has).toEqual(['R1 share 1-5', 'R1 R2 share 5-9', 'R2 share 9-50']);
@@ -45,7 +50,9 @@ it('those who share it are told together, and a change of them is a new stretch'
 it('a thread that waits for itself has it and waits for it; it may give up the wait alone', () => {
   const again = { again: true };
   const got = toldOf(
-    ...[says(1, 'holds', 'A'), says(5, 'wants', 'A', again), says(9, 'releases', 'A', again)],
+    says(1, 'holds', 'A'),
+    says(5, 'wants', 'A', again),
+    says(9, 'releases', 'A', again),
   );
   expect(got).toEqual({ has: ['A 1-50'], waits: ['A 5-9 in 0'] });
 });

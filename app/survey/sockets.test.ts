@@ -87,7 +87,9 @@ function ask(about: string) {
 /** Messages take a millisecond. */
 function played(nodes: readonly NodeSpec[], script: readonly ScriptedFault[] = []) {
   const { trace } = watch({
-    ...{ nodes, script, ends: ms(300) },
+    nodes,
+    script,
+    ends: ms(300),
     network: {
       links: 'ordered',
       rules: [{ type: 'latency', latency: { shape: 'fixed', micros: ms(1) } }],

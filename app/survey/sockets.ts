@@ -118,7 +118,10 @@ function socketFrom(trace: Trace, lane: number, part: string, fields: DataFields
   const { connects, identity = '', sndhwm, rcvhwm } = fieldsOf(fields['options'] ?? null);
   const node = trace.nodes[lane]?.name ?? '';
   return {
-    ...{ address: `${node}/${part}`, lane, node, part },
+    address: `${node}/${part}`,
+    lane,
+    node,
+    part,
     type: String(fields['type']),
     connects: listOf(connects).map(String),
     identity: String(identity),

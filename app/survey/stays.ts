@@ -27,7 +27,14 @@ export interface Stay {
 
 /** States in which a part does nothing that a viewer should look at, unless there are terms. */
 const RESTING = new Set([
-  ...['idle', 'serving', 'ready', 'done', 'over', 'finished', 'stopped', 'follower'],
+  'idle',
+  'serving',
+  'ready',
+  'done',
+  'over',
+  'finished',
+  'stopped',
+  'follower',
 ]);
 
 /** Every stay in a state that is not resting, in order of time on each lane. */

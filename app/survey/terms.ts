@@ -14,7 +14,13 @@ import { fieldsOf } from '../words/words.ts';
 
 /** The names by which papers call the number that a leader's authority goes with. */
 export const TERM_FIELDS: ReadonlySet<string> = new Set([
-  ...['currentTerm', 'term', 'epoch', 'currentEpoch', 'view', 'viewNumber', 'ballot'],
+  'currentTerm',
+  'term',
+  'epoch',
+  'currentEpoch',
+  'view',
+  'viewNumber',
+  'ballot',
 ]);
 
 /** Of a process that is down the disk still knows its term. */

@@ -16,7 +16,13 @@ export function waitForAt(trace: Trace, until: number): WaitFor {
 const known = new WeakMap<Trace, readonly number[]>();
 
 const FACTS: ReadonlySet<string> = new Set([
-  ...['wants', 'holds', 'releases', 'awaits', 'resumes', 'executed', 'recalled'],
+  'wants',
+  'holds',
+  'releases',
+  'awaits',
+  'resumes',
+  'executed',
+  'recalled',
 ]);
 
 /** The events from which a wait-for graph is made. */

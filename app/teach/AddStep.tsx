@@ -143,7 +143,9 @@ function stepIn(text: string): Result<LessonStep> {
   const { spec, fingerprint, format } = resolved.value.link;
   const { scenario: lesson, variant, seed, parameters, interventions } = spec;
   return ok({
-    ...{ lesson, variant, seed },
+    lesson,
+    variant,
+    seed,
     ...(Object.keys(parameters).length > 0 ? { parameters } : {}),
     ...(interventions.length > 0 ? { interventions } : {}),
     ...(fingerprint === undefined ? {} : { fingerprint }),

@@ -45,7 +45,12 @@ export function Rows({ rows, say }: RowsProps) {
       {rows.map((row, place) => (
         <OneRow
           key={row.key}
-          {...{ row, place, move, drag, setDrag, drop }}
+          row={row}
+          place={place}
+          move={move}
+          drag={drag}
+          setDrag={setDrag}
+          drop={drop}
           isLast={place === rows.length - 1}
         />
       ))}
@@ -108,7 +113,7 @@ function OneRow({ row, place, isLast, drag, setDrag, drop, move }: OneRowProps) 
           ⠿
         </span>
         <strong>{title}</strong>
-        <RowButtons {...{ row, place, isLast, move }} />
+        <RowButtons row={row} place={place} isLast={isLast} move={move} />
       </div>
       <RowFields row={row} />
     </li>

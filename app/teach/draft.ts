@@ -118,7 +118,8 @@ export function packOf({ id, title, text, rows }: Draft): Pack {
     'question' in step && solution ? [[step.question, solution] as const] : [],
   );
   return {
-    ...{ id, title: title.trim() },
+    id,
+    title: title.trim(),
     ...(text.trim() === '' ? {} : { text }),
     steps: rows.map(({ step }) => step),
     ...(solved.length > 0 ? { solutions: Object.fromEntries(solved) } : {}),

@@ -93,7 +93,7 @@ test('a course that is removed hides nothing any more, and another one stays ope
 
 test('an answer is to one step of a course, however often its lesson is there', () => {
   const answer = (seed: number, choice = 0): LessonAnswer => {
-    return { ...{ lesson, variant, seed, parameters: {} }, choice, sure: 'guess' };
+    return { lesson, variant, seed, parameters: {}, choice, sure: 'guess' };
   };
   const steps = [
     { lesson, seed: 1 },

@@ -90,7 +90,7 @@ export function Surface(props: SurfaceProps) {
       {scene.minimap && <Ground ground={scene.minimap.ground} colors={colors} />}
       <Layer width={width} height={height} draw={drawScene} />
       {!props.isInset && <Layer width={width} height={height} draw={drawPlayhead} />}
-      {props.aim && <AimMark {...{ scene, pointer, playhead }} aim={props.aim} />}
+      {props.aim && <AimMark scene={scene} pointer={pointer} playhead={playhead} aim={props.aim} />}
       <Hint {...props} pointer={pointer} />
       {passed === 'now' && <ScrollHint onSeen={saySeen} />}
     </div>
@@ -106,7 +106,7 @@ function Ground({ ground, colors }: { readonly ground: MinimapGround; readonly c
   const [left, top] = [Math.floor(ground.left) - RIM, Math.floor(ground.top) - RIM];
   const width = Math.ceil(ground.right) + RIM - left;
   const height = Math.ceil(ground.bottom) + RIM - top;
-  return <Layer {...{ left, top, width, height, draw }} />;
+  return <Layer left={left} top={top} width={width} height={height} draw={draw} />;
 }
 
 interface Told {

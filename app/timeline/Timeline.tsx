@@ -47,7 +47,7 @@ export function Timeline(props: TimelineProps) {
       <div className={styles.scroller} onScroll={(event) => setScrolled(topOf(event))}>
         <div ref={sheet} className={styles.sheet} style={{ minHeight }}>
           {scene && <Surface {...props} scene={scene} title={titleOf(trace)} />}
-          {scene && <LaneHeads {...props} {...{ scene, arrangement }} />}
+          {scene && <LaneHeads {...props} scene={scene} arrangement={arrangement} />}
           {scene && logs > 0 && (
             <Passing>
               <Suspense fallback={null}>
@@ -117,7 +117,12 @@ function useScene(
       width: size.width - logs,
       view: view ?? fit(pace ?? paceOf(trace, axis)),
       furniture: 'whole',
-      ...{ gutter, arrangement, axis, pace, scrolled, asks },
+      gutter,
+      arrangement,
+      axis,
+      pace,
+      scrolled,
+      asks,
     } as const;
     return layOut(surveyOf(trace, spans), sheet, shown);
   }, [trace, spans, view, shown, size, logs, arrangement, axis, pace, scrolled, asks]);

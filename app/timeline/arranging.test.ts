@@ -32,16 +32,12 @@ it('offers what can be done to a lane now, and keeps the last one in sight', () 
   const offered = (text: string, lane: number) =>
     laneEdits(readArrangement(text, 3), lane, trace).map(({ id, next }) => [id, next !== null]);
   expect(offered('0-1-2', 0)).toEqual([
-    ...[
-      ['fold', true],
-      ['unfold', true],
-      ['pin', true],
-    ],
-    ...[
-      ['up', false],
-      ['down', true],
-      ['hide', true],
-    ],
+    ['fold', true],
+    ['unfold', true],
+    ['pin', true],
+    ['up', false],
+    ['down', true],
+    ['hide', true],
   ]);
   expect(offered('0-1h-2h', 0)).toContainEqual(['hide', false]);
   expect(offered('0f-1-2', 0)).toContainEqual(['unfold', false]);

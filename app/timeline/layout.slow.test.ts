@@ -30,8 +30,18 @@ it('breaks off the lane of a process that is down, and tells what befell the net
   const drawn = scene(surveyed(troubles()));
   await expect(sketch(drawn)).toMatchFileSnapshot('testdata/troubles.txt');
   expect(legendOf(drawn).map(({ words }) => words)).toEqual([
-    ...['message', 'lost', 'partition', 'crash', 'restart', 'paused', 'connection broken'],
-    ...['connected again', 'clock or disk changed', 'the network changed', 'event', 'start'],
+    'message',
+    'lost',
+    'partition',
+    'crash',
+    'restart',
+    'paused',
+    'connection broken',
+    'connected again',
+    'clock or disk changed',
+    'the network changed',
+    'event',
+    'start',
   ]);
 });
 
@@ -45,7 +55,8 @@ it('lets what two futures share stand back, but not the past before they part', 
     const behind = ghost ? { trace, spans: spansOf(trace), differs } : null;
     const { arrows } = layOut(survey, sheetFor(survey), {
       ...NOTHING_SHOWN,
-      ...{ differs, ghost: behind },
+      differs,
+      ghost: behind,
     });
     return [first, sends.at(-1)].map((one) => arrows.find(({ sent }) => sent === one)?.weight);
   };
@@ -320,8 +331,16 @@ it('keeps every stroke near the sheet, however far it is zoomed in', () => {
 
 it('explains the marks that are there, and no others', () => {
   expect(legendOf(scene()).map(({ words }) => words)).toEqual([
-    ...['message', 'reply', 'lost', 'second copy', 'partition'],
-    ...['call answered ok', 'outcome unknown', 'waiting', 'event', 'start'],
+    'message',
+    'reply',
+    'lost',
+    'second copy',
+    'partition',
+    'call answered ok',
+    'outcome unknown',
+    'waiting',
+    'event',
+    'start',
   ]);
   const early = scene(surveyed(calls()), { from: 11_000, until: 19_000 });
   expect(legendOf(early).map(({ kind }) => kind)).toEqual(['request', 'copy', 'ok', 'waiting']);

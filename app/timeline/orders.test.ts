@@ -28,7 +28,9 @@ it('draws how far an order gets, and what cannot come next', async () => {
   const scene = draw(survey, orderOf(survey, [0, 1, 2], 3));
   await expect(sketch(scene)).toMatchFileSnapshot('testdata/order-stuck.txt');
   expect(legendOf(scene).map(({ words }) => words)).toEqual([
-    ...['one order of the calls', 'cannot come next', 'call answered ok'],
+    'one order of the calls',
+    'cannot come next',
+    'call answered ok',
   ]);
 });
 
@@ -159,7 +161,7 @@ it('draws only what is on the screen, and leaves at its edges', () => {
   const scene = draw(survey, shown, { from: 2_000_500, until: 2_021_500 });
   const { steps, path } = orderMarkOf(scene);
   expect(steps.map(({ number }) => number)).toEqual([
-    ...[1001, 1002, 1003, 1004, 1005, 1006, 1007, 1008, 1009, 1010, 1011, 1012],
+    1001, 1002, 1003, 1004, 1005, 1006, 1007, 1008, 1009, 1010, 1011, 1012,
   ]);
   expect(path[0]!.x).toBeLessThan(scene.sheet.plot.left);
   expect(path.at(-1)!.x).toBeGreaterThan(scene.sheet.plot.right);

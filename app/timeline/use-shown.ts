@@ -10,8 +10,18 @@ export function useShown(props: TimelineProps): Shown {
   const { causes = NONE, races = NONE, decided = null, picture = null } = props;
   return useMemo(
     () => ({
-      ...{ selection, cone, verdicts, witness, tone, order, causes, ghost, differs },
-      ...{ decided, races, picture },
+      selection,
+      cone,
+      verdicts,
+      witness,
+      tone,
+      order,
+      causes,
+      ghost,
+      differs,
+      decided,
+      races,
+      picture,
     }),
     [
       selection,

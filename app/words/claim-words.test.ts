@@ -7,8 +7,12 @@ import type { ToldVerdict } from './tone.ts';
 const told = (change: Partial<ToldVerdict>): ToldVerdict => {
   const sentence = 'A read 1 after 1.5 ms; it was 2. No client was told.';
   const verdict: Verdict = {
-    ...{ claim: 'some-claim', kind: 'never', outcome: 'violated', sentence },
-    ...{ witness: [], premises: 1 },
+    claim: 'some-claim',
+    kind: 'never',
+    outcome: 'violated',
+    sentence,
+    witness: [],
+    premises: 1,
   };
   return { ...verdict, tone: 'violated', ...change };
 };

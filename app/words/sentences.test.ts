@@ -37,14 +37,18 @@ it.each<[string, Partial<ToldEvent>]>([
   [
     'A’s acquire returned granted false, owner B',
     {
-      ...{ kind: 'end', type: 'acquire', why: 'ok' },
+      kind: 'end',
+      type: 'acquire',
+      why: 'ok',
       data: { value: { granted: false, owner: 'B' } },
     },
   ],
   [
     'server sent AppendEntries (4 entries, term 2) to A',
     {
-      ...{ ...put, kind: 'send', type: 'AppendEntries' },
+      ...put,
+      kind: 'send',
+      type: 'AppendEntries',
       data: {
         entries: [1, 2, 3, 4].map((n) => ({ term: 2, command: `write ${n} to x` })),
         term: 2,
@@ -82,7 +86,8 @@ it.each<[string, Partial<ToldEvent>]>([
   [
     'JSC.1 is told that next-id is 7 (version 2)',
     {
-      ...{ kind: 'fact', type: 'observed' },
+      kind: 'fact',
+      type: 'observed',
       data: { watcher: 'JSC.1', key: 'next-id', value: '7', version: 2, response: 1 },
     },
   ],
@@ -105,7 +110,9 @@ it.each<[string, Partial<ToldEvent>]>([
   [
     'server sent kvs.commit (key car, value sedan) to A',
     {
-      ...{ ...put, kind: 'send', type: 'kvs.commit' },
+      ...put,
+      kind: 'send',
+      type: 'kvs.commit',
       data: { msg: { matchtag: 1, route: [] } },
       said: { type: 'kvs.commit', data: { key: 'car', value: 'sedan' } },
     },
@@ -155,9 +162,11 @@ it.each<[string, Partial<ToldEvent>]>([
   [
     'A’s log has write 3 (B#2) at 4, of term 3',
     {
-      ...{ kind: 'fact', type: 'appended' },
+      kind: 'fact',
+      type: 'appended',
       data: {
-        ...{ index: 4, term: 3 },
+        index: 4,
+        term: 3,
         command: { clientId: 'B', sequenceNum: 2, command: { op: 'write', value: 3 } },
       },
     },

@@ -80,7 +80,9 @@ export function outcomeWords({ tone, kind }: Pick<ToldVerdict, 'tone' | 'kind'>)
 const OUTCOMES = {
   violated: { never: 'happened', always: 'broken', eventually: 'did not happen' },
   holds: { never: 'did not happen', always: 'kept', eventually: 'happened' },
-  ...{ noticed: 'noticed', refused: 'refused', unknown: 'undecided' },
+  noticed: 'noticed',
+  refused: 'refused',
+  unknown: 'undecided',
   observed: 'observed',
   absent: 'not this time',
   untested: 'not exercised',

@@ -3,9 +3,18 @@ import type { Operation } from '../../sim-core/trace/spans.ts';
 import { delayWords, isRefusal, lossWords, messageWords, operationWords } from './wording.ts';
 
 const put: Operation = {
-  ...{ node: 'A', lane: 0, n: 0, process: 0, name: 'put', key: 'car' },
+  node: 'A',
+  lane: 0,
+  n: 0,
+  process: 0,
+  name: 'put',
+  key: 'car',
   args: { alias: 'car', content: 'roadster' },
-  ...{ begun: 0, ended: 1, outcome: 'ok', value: null, error: '' },
+  begun: 0,
+  ended: 1,
+  outcome: 'ok',
+  value: null,
+  error: '',
 };
 
 it('says a call and its outcome, from the longest to the shortest', () => {
@@ -137,12 +146,21 @@ it('cuts what is long', () => {
 it('says why a message did not come, or came late', () => {
   const losses = ['loss', 'partition', 'you', 'reset', 'down', 'full', 'closed'].map(lossWords);
   expect(losses).toEqual([
-    ...['lost', 'lost: partition', 'dropped by you', 'lost: connection broke'],
-    ...['lost: not running', 'lost: link full', 'lost: closed'],
+    'lost',
+    'lost: partition',
+    'dropped by you',
+    'lost: connection broke',
+    'lost: not running',
+    'lost: link full',
+    'lost: closed',
   ]);
   expect(lossWords('receiver unknown')).toBe('lost: receiver unknown');
   const delays = ['retransmission', 'partition', 'clog', 'you', ''].map(delayWords);
   expect(delays).toEqual([
-    ...['sent again', 'held by the wall', 'held: clogged', 'delayed by you', 'kept back'],
+    'sent again',
+    'held by the wall',
+    'held: clogged',
+    'delayed by you',
+    'kept back',
   ]);
 });

@@ -27,8 +27,22 @@ const said = new Set(
 it('is short, and has no name of a protocol in it', () => {
   const once = [...said].filter((words) => !/ (?:[4-9]|\d\d)$/.test(words)).toSorted();
   expect(once).toEqual([
-    ...['close', 'connect', 'heartbeat', 'hello', 'more 1', 'more 3'],
-    ...['news 1', 'news 2', 'news 3', 'ready', 'refusal', 'room for 3', 'stop', 'stopped'],
-    ...['subscribe', 'subscribe news', 'welcome'],
+    'close',
+    'connect',
+    'heartbeat',
+    'hello',
+    'more 1',
+    'more 3',
+    'news 1',
+    'news 2',
+    'news 3',
+    'ready',
+    'refusal',
+    'room for 3',
+    'stop',
+    'stopped',
+    'subscribe',
+    'subscribe news',
+    'welcome',
   ]);
 });

@@ -7,7 +7,10 @@ import { tellCharts } from './charts.ts';
 import { scenariosFor, tellGrade, toldGrade } from './grading.ts';
 
 const SPEC = {
-  ...{ scenario: 'challenges/mine', variant: 'both-update', parameters: {}, seed: 1 },
+  scenario: 'challenges/mine',
+  variant: 'both-update',
+  parameters: {},
+  seed: 1,
   interventions: [],
 };
 
@@ -15,7 +18,8 @@ it('grades what was handed in', async () => {
   const link = '#/store/last-seat?variant=look-think-update&seed=1';
   const attempt = { challenge: 'make/lost-booking', link };
   expect(await tellGrade({ ask: 'grade', id: 7, attempt })).toMatchObject({
-    ...{ tell: 'grade', id: 7 },
+    tell: 'grade',
+    id: 7,
     grade: { solved: false, points: 0, shownBy: null },
   });
 });

@@ -94,8 +94,11 @@ function* configurationPieces(
   const configurations = scenario.lesson.variants.map(({ id: variant }): Configuration => {
     const { config, isSmallest } = configurationOf(scenario, { ...spec, variant });
     return {
-      ...{ variant, isSmallest, hasScript: config.script.length > 0 },
-      ...{ endless: config.endless, patient: config.patient ?? [] },
+      variant,
+      isSmallest,
+      hasScript: config.script.length > 0,
+      endless: config.endless,
+      patient: config.patient ?? [],
       observations: scenario.lesson.claims
         .map(({ name }) => name)
         .filter((name) => isObservation(scenario.lesson, variant, name)),

@@ -42,7 +42,7 @@ it('gives a point more where no hint was asked for', async () => {
   const solution = { challenge: 'predict/one-more-server', guesses: { four: 'no', six: 'no' } };
   const points = async (more) => (await gradeAnything({ ...solution, ...more })).value.points;
   expect([await points({}), await points({ hints: 0 }), await points({ hints: 1 })]).toEqual([
-    ...[6, 6, 5],
+    6, 6, 5,
   ]);
   expect(await gradeAnything({ ...solution, hints: -1 })).toMatchObject({ ok: false });
 });
@@ -67,8 +67,11 @@ it('takes only the tools that the challenge allows', async () => {
   const fault = (at, type) => ({ do: 'fault', at, fault: { type, node: 'A' } });
   const interventions = [fault(20_000, 'pause'), fault(300_000, 'resume')];
   const spec = {
-    ...{ scenario: 'store/last-seat', variant: 'look-think-update', seed: 1 },
-    ...{ parameters: {}, interventions },
+    scenario: 'store/last-seat',
+    variant: 'look-think-update',
+    seed: 1,
+    parameters: {},
+    interventions,
   };
   expect((await handed(writeLink({ spec, view: {} }))).error).toBe(
     '“A is paused at 20 ms” is not allowed here. You can lose a message.',

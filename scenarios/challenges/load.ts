@@ -43,13 +43,24 @@ export async function everyChallenge(): Promise<readonly Challenge[]> {
 
 /** Runs of lessons, changed by hand. */
 export const MAKE: readonly HandChallenge[] = [
-  ...[lostBooking, oldPriceWins, aFriendFreesIt, threeIsACrowd, okAndGone, killToSave],
-  ...[forgetfulMajority, sleeper, rightVictim],
+  lostBooking,
+  oldPriceWins,
+  aFriendFreesIt,
+  threeIsACrowd,
+  okAndGone,
+  killToSave,
+  forgetfulMajority,
+  sleeper,
+  rightVictim,
 ];
 
 /** Runs of lessons, guessed before they are made. */
 export const PREDICT: readonly Prediction[] = [
-  ...[slowPeople, oneMoreServer, onlyByWaiting, oneMoreClient, sixtyPerCent],
+  slowPeople,
+  oneMoreServer,
+  onlyByWaiting,
+  oneMoreClient,
+  sixtyPerCent,
 ];
 
 /** Those that bring what they run. */

@@ -45,8 +45,17 @@ function lessonOf({ card, source, claims, story }: Made): Lesson {
   const expect = Object.fromEntries(claims.map(({ name }) => [name, holds]));
   const variant = { ends: '', expect, story, otherwise: 'Nothing went wrong this time.' };
   return {
-    ...{ id: card.id, title: card.title, theme: '', question: card.ask, source },
-    ...{ text: [], advice: '', challenge: card.ask, goal: null, seed: 1, parameters: [] },
+    id: card.id,
+    title: card.title,
+    theme: '',
+    question: card.ask,
+    source,
+    text: [],
+    advice: '',
+    challenge: card.ask,
+    goal: null,
+    seed: 1,
+    parameters: [],
     claims: claims.map(({ monitor: _, ...words }) => words),
     variants: [
       { id: 'usual', title: 'your answer', ...variant },

@@ -12,8 +12,11 @@ function graded(id, switches) {
 const TRIED = {
   'refused-and-now': { same: 61, update: 61, expects: 61, writes: 61, both: 0, again: 0 },
   'ready-when-you-are': {
-    ...{ 'trigger-only': 75, slower: 8, 'commit-version': 74 },
-    ...{ 'version-afterwards': 0, 'in-band': 0 },
+    'trigger-only': 75,
+    slower: 8,
+    'commit-version': 74,
+    'version-afterwards': 0,
+    'in-band': 0,
   },
   'one-behind': { relaxed: 148, longer: 56, correlated: 147, lingering: 147, fresh: 0 },
   'one-more-thread': { nothing: 127, thread: 123, later: 200, first: 0 },

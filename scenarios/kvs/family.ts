@@ -15,8 +15,18 @@ export const FAMILY: Family = {
       of: ['msg', 'rootref'],
       // What only the way of a message needs, or says again what another field says, is left out.
       fields: {
-        ...{ msg: '', seq: '', namespace: '', names: '', rootref: '', rootdir: '', ops: '' },
-        ...{ val: 'value', ref: 'object', object: 'object', keys: 'key', flags: 'flags' },
+        msg: '',
+        seq: '',
+        namespace: '',
+        names: '',
+        rootref: '',
+        rootdir: '',
+        ops: '',
+        val: 'value',
+        ref: 'object',
+        object: 'object',
+        keys: 'key',
+        flags: 'flags',
       },
       says: {
         'kvs.namespace-primary-setroot': 'setroot {rootseq}',

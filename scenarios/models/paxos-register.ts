@@ -63,8 +63,13 @@ function chart({ self, peers: to, majority }: Cluster, choose: typeof newest) {
   return chartOf<Server, Input>()().createMachine({
     context: { ballot: [0, ''], proposal: null, prepares: {}, accepts: {}, accepted: null },
     on: {
-      ...{ Put: NOT_ENABLED, Get: NOT_ENABLED, Prepare: NOT_ENABLED, Prepared: NOT_ENABLED },
-      ...{ Accept: NOT_ENABLED, Accepted: NOT_ENABLED, Decided: NOT_ENABLED },
+      Put: NOT_ENABLED,
+      Get: NOT_ENABLED,
+      Prepare: NOT_ENABLED,
+      Prepared: NOT_ENABLED,
+      Accept: NOT_ENABLED,
+      Accepted: NOT_ENABLED,
+      Decided: NOT_ENABLED,
     },
     initial: 'undecided',
     states: {

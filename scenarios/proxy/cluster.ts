@@ -38,12 +38,18 @@ export function clusterOf(cluster: Cluster): readonly NodeSpec[] {
   const expected_peers = Object.fromEntries(expected) as { readonly [type: string]: number };
   return [
     component(MASTER, {
-      ...{ component_type: MASTER, group: 'master', expected_peers, knows, runs: master },
+      component_type: MASTER,
+      group: 'master',
+      expected_peers,
+      knows,
+      runs: master,
       ...options,
     }),
     ...workers.map((name) =>
       component(name, {
-        ...{ component_type: ownTypes ? name : 'worker', group: 'workers', runs: worker(name) },
+        component_type: ownTypes ? name : 'worker',
+        group: 'workers',
+        runs: worker(name),
         ...TO_MASTER,
         ...options,
       }),

@@ -45,8 +45,11 @@ export const FAMILY: Family = {
       states: {
         ...ZEROMQ_WORDS.states,
         ...SILENT,
-        ...{ counting: 'looks for peers', short: 'too few peers', sleeping: 'sleeps' },
-        ...{ closing: 'closes', failed: 'has failed' },
+        counting: 'looks for peers',
+        short: 'too few peers',
+        sleeping: 'sleeps',
+        closing: 'closes',
+        failed: 'has failed',
       },
     },
     claims: {

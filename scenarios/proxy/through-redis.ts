@@ -28,13 +28,18 @@ export function joining({
 }: Joining): readonly NodeSpec[] {
   return [
     component(MASTER, {
-      ...{ component_type: MASTER, group: 'master', expected_peers: { worker: expected } },
-      ...{ runs: master, ...options },
+      component_type: MASTER,
+      group: 'master',
+      expected_peers: { worker: expected },
+      runs: master,
+      ...options,
     }),
     redisServer('redis', { scripts: PEER_SCRIPTS }),
     ...workers.map((name) =>
       component(name, {
-        ...{ component_type: 'worker', expected_peers: { [MASTER]: 1 }, runs: worker(name) },
+        component_type: 'worker',
+        expected_peers: { [MASTER]: 1 },
+        runs: worker(name),
         ...options,
       }),
     ),

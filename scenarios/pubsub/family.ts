@@ -18,8 +18,12 @@ export const FAMILY: Family = {
       states: {
         ...ZEROMQ_WORDS.states,
         // The bars above the lanes say that a call waits.
-        ...{ receiving: '', publishing: '', listening: '', sending: 'waits for room' },
-        ...{ 'watching.hearing': '', 'watching.missing': 'misses heartbeats' },
+        receiving: '',
+        publishing: '',
+        listening: '',
+        sending: 'waits for room',
+        'watching.hearing': '',
+        'watching.missing': 'misses heartbeats',
       },
     },
     claims: {

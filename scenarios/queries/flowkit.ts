@@ -63,9 +63,7 @@ export function smallest(
     endless: [],
     patient: ['job/poll', 'job/poll2', ...users.map((user) => `${user}/poll`)],
     prompt: [
-      ...machines.flatMap((name) => [
-        ...[`call ${name}`, `${name}>${DATABASE}`, `${DATABASE}>${name}`],
-      ]),
+      ...machines.flatMap((name) => [`call ${name}`, `${name}>${DATABASE}`, `${DATABASE}>${name}`]),
       ...alsoPrompt,
     ],
   };

@@ -62,8 +62,15 @@ const SWAP = {
 const LATE_HEARTBEAT = {
   to: 'S3',
   input: {
-    ...{ type: 'AppendEntries', from: 'S1', leaderId: 'S1', term: 1, round: 1 },
-    ...{ prevLogIndex: 1, prevLogTerm: 1, entries: [], leaderCommit: 1 },
+    type: 'AppendEntries',
+    from: 'S1',
+    leaderId: 'S1',
+    term: 1,
+    round: 1,
+    prevLogIndex: 1,
+    prevLogTerm: 1,
+    entries: [],
+    leaderCommit: 1,
   },
 };
 
@@ -78,8 +85,12 @@ function threeServers(variant) {
 /** S3 misses its leader, twice. That the others do not, rests on time. */
 function disturbance(story, before, breaks, cures) {
   return {
-    ...{ race: `S3 stands, in story ${story}`, lesson: 'disruptive-server' },
-    ...{ parameters: { story }, before: [...LED, ...before], wrong: isDeposed, cures },
+    race: `S3 stands, in story ${story}`,
+    lesson: 'disruptive-server',
+    parameters: { story },
+    before: [...LED, ...before],
+    wrong: isDeposed,
+    cures,
     moves: [misses('S3'), stands('S3'), stands('S3'), beats('S1'), writes('S1', 'B#1')],
     breaks: Object.fromEntries(breaks.map((variant) => [variant, 'Deposed'])),
   };
@@ -141,7 +152,8 @@ const RACES = [
       ...['S1', 'S2'].map((to) => ({ to, passes: ms(600) })),
       adds('S1', 'B#1', { session: 3 }),
       adds('S1', 'A#1', { session: 2 }),
-      ...[restarts('S3'), beats('S1')],
+      restarts('S3'),
+      beats('S1'),
     ],
     breaks: { 'own-clocks': /Same state|Once only/, 'a-new-session': 'Once only' },
     cures: ['by-the-log'],
@@ -181,7 +193,8 @@ const RACES = [
     lesson: 'read-token-reuse',
     moves: [
       ...['A#1', 'A#1', 'B#1'].map((request) => reads('S1', request)),
-      ...[stands('S2'), writes('S2', 'C#1')],
+      stands('S2'),
+      writes('S2', 'C#1'),
     ],
     breaks: { 'named-by-the-caller': 'Reads' },
     cures: ['numbered-by-the-leader'],
@@ -216,7 +229,9 @@ const RACES = [
     lesson: 'recovery',
     before: [...LED, [writes('S1', 'A#1'), ALL], [writes('S1', 'A#2'), ALL]],
     moves: (variant) => [
-      ...[writes('S1', 'A#3'), beats('S1'), stands('S3')],
+      writes('S1', 'A#3'),
+      beats('S1'),
+      stands('S3'),
       restarts('S2', variant === 'an-empty-disk' ? 'empty' : 'with its disk'),
     ],
     breaks: { 'an-empty-disk': 'Leader Completeness' },

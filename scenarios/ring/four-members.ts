@@ -48,8 +48,12 @@ export const CONNECTIONS: Network = {
 
 /** For a smallest configuration: D joins A, and there are two jobs. */
 export const D_JOINS_A: RingOptions = {
-  ...{ clock: TWELVE_HOURS, jobs: 2, members: ['A'], to: ['A', 'D'] },
-  ...{ resize: within(0, 0), work: { A: within(0, 0), D: within(0, 0) } },
+  clock: TWELVE_HOURS,
+  jobs: 2,
+  members: ['A'],
+  to: ['A', 'D'],
+  resize: within(0, 0),
+  work: { A: within(0, 0), D: within(0, 0) },
 };
 
 /** For `endless`: the repaired ring suspects no member, and waits for its record. */

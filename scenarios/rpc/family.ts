@@ -21,7 +21,10 @@ export const FAMILY: Family = {
     // The first that a run has is shown.
     keeps: [
       {
-        ...{ shape: 'rows', part: 'queue', field: 'listed', title: 'Workers' },
+        shape: 'rows',
+        part: 'queue',
+        field: 'listed',
+        title: 'Workers',
         empty: 'The queue lists no worker: none has said READY to it, or all have a job.',
       },
       ...SOCKETS.keeps,
@@ -33,14 +36,12 @@ export const FAMILY: Family = {
       // A server that listens and a client that thinks do nothing that matters.
       states: {
         ...ZEROMQ_WORDS.states,
-        ...{
-          ready: '',
-          working: '',
-          thinking: '',
-          listening: '',
-          deaf: 'hears nothing',
-          polling: '',
-        },
+        ready: '',
+        working: '',
+        thinking: '',
+        listening: '',
+        deaf: 'hears nothing',
+        polling: '',
       },
       fields: { ...ZEROMQ_WORDS.fields, body: '', expiry: 'listed until' },
       moments: ['expiry'],

@@ -11,8 +11,12 @@ export const withChoices: Scenario = {
     parameters: [
       ...lesson.parameters,
       {
-        ...{ name: 'start', title: 'The clients start', unit: 'choice' },
-        ...{ least: 0, most: 2, usual: 1 },
+        name: 'start',
+        title: 'The clients start',
+        unit: 'choice',
+        least: 0,
+        most: 2,
+        usual: 1,
         choices: ['together', 'as usual', 'far apart'],
       },
     ],

@@ -162,7 +162,9 @@ function gathering(rounds: number): readonly NodeSpec[] {
   };
   const peers = { worker: workers };
   const master = component('master', {
-    ...{ component_type: 'master', expected_peers: { worker: 200 }, knows: peers },
+    component_type: 'master',
+    expected_peers: { worker: 200 },
+    knows: peers,
     runs: [
       dispatching({
         work: { low: ms(1), high: ms(2) },
@@ -178,7 +180,8 @@ function gathering(rounds: number): readonly NodeSpec[] {
     ...workers.map((name) =>
       component(name, {
         component_type: 'worker',
-        ...{ expected_peers: { master: 1 }, knows: { master: ['master'] } },
+        expected_peers: { master: 1 },
+        knows: { master: ['master'] },
         runs: [serving({ work: { low: ms(10), high: ms(50) }, answer })],
       }),
     ),
@@ -199,8 +202,11 @@ function raft(clients: number, think: Range): readonly NodeSpec[] {
     ),
     ...named('C', clients).map((name) =>
       raftClient(name, {
-        ...{ servers, commands: [{ op: 'write', value: 1 }], repeat: true },
-        ...{ think, patience: ms(500) },
+        servers,
+        commands: [{ op: 'write', value: 1 }],
+        repeat: true,
+        think,
+        patience: ms(500),
       }),
     ),
   ];

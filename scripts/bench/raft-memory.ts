@@ -42,7 +42,10 @@ function growthWith(compaction: Pick<RaftOptions, 'snapshotAfter'>): number {
   runWorld({
     nodes: nodesWith(compaction),
     network: { links: 'unordered', rules: [{ type: 'latency', latency }] },
-    ...{ script: [], interventions: [], choices: keyedLuck(1), stepper: standardStepper() },
+    script: [],
+    interventions: [],
+    choices: keyedLuck(1),
+    stepper: standardStepper(),
     bounds: { ...BOUNDS, events: Number.MAX_SAFE_INTEGER, bytes: Number.MAX_SAFE_INTEGER },
     ends: seconds(UNTIL + 1),
     recorder,
@@ -61,12 +64,22 @@ function dataOnHeap(): number {
 function nodesWith(compaction: Pick<RaftOptions, 'snapshotAfter'>) {
   const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
   const options: RaftOptions = {
-    ...{ servers, electionTimeout: { low: ms(150), high: ms(300) }, heartbeat: ms(50) },
-    ...{ machine: register(), reads: 'lease', sessionTimeout: seconds(5), ...compaction },
+    servers,
+    electionTimeout: { low: ms(150), high: ms(300) },
+    heartbeat: ms(50),
+    machine: register(),
+    reads: 'lease',
+    sessionTimeout: seconds(5),
+    ...compaction,
   };
   const client = raftClient('C', {
-    ...{ servers, commands: [{ op: 'write', value: 1 }, { op: 'read' }], repeat: true },
-    ...{ think: { low: ms(90), high: ms(90) }, patience: ms(500), queries: true, registers: true },
+    servers,
+    commands: [{ op: 'write', value: 1 }, { op: 'read' }],
+    repeat: true,
+    think: { low: ms(90), high: ms(90) },
+    patience: ms(500),
+    queries: true,
+    registers: true,
   });
   return [...servers.map((name) => raftServer(name, options)), client];
 }

@@ -25,14 +25,16 @@ export async function* benchTimeline(browser: Browser): AsyncIterable<Figures> {
 async function buildInto(outDir: string): Promise<void> {
   const input = join(ROOT, 'scripts/bench/page.html');
   await build({
-    ...{ root: ROOT, logLevel: 'error' },
+    root: ROOT,
+    logLevel: 'error',
     build: { outDir, emptyOutDir: true, rolldownOptions: { input } },
   });
 }
 
 async function* measureBuild(browser: Browser, outDir: string): AsyncIterable<Figures> {
   const server = await preview({
-    ...{ root: ROOT, logLevel: 'error' },
+    root: ROOT,
+    logLevel: 'error',
     build: { outDir },
     preview: { host: '127.0.0.1', port: 0 },
   });

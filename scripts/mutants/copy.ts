@@ -7,8 +7,14 @@ import type { Edit, Mutant } from './list.ts';
 
 /** What the tests need of the repository. */
 const COPIED = [
-  ...['sim-core', 'scenarios', 'app', 'cli', 'scripts'],
-  ...['package.json', 'tsconfig.base.json', 'vitest.config.ts'],
+  'sim-core',
+  'scenarios',
+  'app',
+  'cli',
+  'scripts',
+  'package.json',
+  'tsconfig.base.json',
+  'vitest.config.ts',
 ];
 
 export interface MutantCopy {

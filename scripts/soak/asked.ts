@@ -60,7 +60,10 @@ export function readAsked(
     minutes: isCounted || struck > 0 ? null : number('minutes', USUAL_MINUTES),
     runs: number('runs', USUAL_RUNS),
     seed: number('seed', isCounted ? 1 : now % (HIGHEST_SEED + 1)),
-    ...{ each, struck, stages: stages.value, sharding: sharding.value },
+    each,
+    struck,
+    stages: stages.value,
+    sharding: sharding.value,
     lessons: scenarios.filter(({ lesson }) => named.value.includes(lesson)),
     isJson: switches.has('json'),
   });

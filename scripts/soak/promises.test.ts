@@ -11,7 +11,10 @@ import { brokenPromises, promisedWhateverHappens } from './promises.ts';
 import { randomFaults } from './random-faults.ts';
 
 const FIVE = [
-  ...['election-safety', 'leader-append-only', 'log-matching', 'leader-completeness'],
+  'election-safety',
+  'leader-append-only',
+  'log-matching',
+  'leader-completeness',
   'state-machine-safety',
 ];
 const holds = Object.fromEntries([...FIVE, 'served'].map((claim) => [claim, { is: 'holds' }]));

@@ -54,27 +54,36 @@ const SERVERS = ['S1', 'S2', 'S3', 'S4'];
 function build(_variant: string, parameters: Parameters): Built {
   const switched = optionsOf(SWITCHES.map(({ name }) => parameters[name] ?? 0));
   const options = {
-    ...{ servers: SERVERS, electionTimeout: { low: ms(50), high: ms(100) }, heartbeat: ms(15) },
-    ...{ machine: register(), ...switched },
+    servers: SERVERS,
+    electionTimeout: { low: ms(50), high: ms(100) },
+    heartbeat: ms(15),
+    machine: register(),
+    ...switched,
   };
   const client = (name: string, values: readonly number[]) =>
     raftClient(name, {
       servers: SERVERS,
       commands: values.flatMap((value) => [{ op: 'write', value }, { op: 'read' }]),
-      ...{ think: { low: 0, high: ms(60) }, patience: ms(80), attempts: 12 },
+      think: { low: 0, high: ms(60) },
+      patience: ms(80),
+      attempts: 12,
       queries: switched.reads !== undefined,
       registers: switched.sessionTimeout !== undefined,
     });
   const operator = raftClient('O', {
     servers: SERVERS,
     commands: [...(switched.changes ? CHANGES : []), ...(switched.transfers ? TRANSFERS : [])],
-    ...{ think: { low: ms(20), high: ms(200) }, patience: ms(100), attempts: 12 },
+    think: { low: ms(20), high: ms(200) },
+    patience: ms(100),
+    attempts: 12,
     key: MEMBERS,
   });
   return {
     nodes: [
       ...SERVERS.map((name) => raftServer(name, options)),
-      ...[client('A', [1, 2, 3, 4, 5, 6]), client('B', [11, 12, 13, 14, 15, 16]), operator],
+      client('A', [1, 2, 3, 4, 5, 6]),
+      client('B', [11, 12, 13, 14, 15, 16]),
+      operator,
     ],
     network: {
       links: 'unordered',

@@ -8,7 +8,10 @@ import { importsOf, type Import } from './imports.ts';
 
 /** What the page may know of the engine: times and names, the words of runs, traces, verdicts. */
 const ENGINE = [
-  ...['sim-core/base', 'sim-core/run', 'sim-core/trace', 'sim-core/checkers'],
+  'sim-core/base',
+  'sim-core/run',
+  'sim-core/trace',
+  'sim-core/checkers',
   'sim-core/teaching',
 ];
 
@@ -57,8 +60,14 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'sim-core/run',
   ],
   'sim-core/teaching': [
-    ...['sim-core/base', 'sim-core/kernel', 'sim-core/trace', 'sim-core/checkers'],
-    ...['sim-core/run', 'sim-core/explore', 'zod', 'fflate'],
+    'sim-core/base',
+    'sim-core/kernel',
+    'sim-core/trace',
+    'sim-core/checkers',
+    'sim-core/run',
+    'sim-core/explore',
+    'zod',
+    'fflate',
   ],
   'sim-core/exchange': ['sim-core/base', 'sim-core/trace', 'sim-core/checkers', 'sim-core/run'],
   scenarios: [
@@ -98,7 +107,11 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
   'app/survey': [...ENGINE, 'app/page', 'app/words', 'app/axis'],
   // A run as the page holds it, and how two runs compare.
   'app/run': [
-    ...[...ENGINE, 'sim-core/exchange', 'app/page', 'app/words', 'app/axis'],
+    ...ENGINE,
+    'sim-core/exchange',
+    'app/page',
+    'app/words',
+    'app/axis',
     'app/worker/messages.ts',
   ],
   // Drawing by rules: brush, palette, geometry, room for words, layers.
@@ -107,19 +120,36 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
   'app/timeline/sheet': [...ENGINE, ...RUN, 'app/page', 'app/canvas'],
   // The marks, a file each: what it is, where, how it is painted, its entry in the legend.
   'app/timeline/marks': [
-    ...[...ENGINE, ...RUN, 'app/page', 'app/canvas', 'app/timeline/sheet'],
+    ...ENGINE,
+    ...RUN,
+    'app/page',
+    'app/canvas',
+    'app/timeline/sheet',
     'd3-array',
   ],
   // The space-time diagram: `scene.ts` lists the marks, `layout.ts` is pure, `paint.ts` paints.
   'app/timeline': [
-    ...[...ENGINE, ...RUN, ...GROUND, 'app/canvas', 'app/timeline/sheet', 'app/timeline/marks'],
-    ...['radix-ui', 'd3-selection', 'd3-zoom'],
+    ...ENGINE,
+    ...RUN,
+    ...GROUND,
+    'app/canvas',
+    'app/timeline/sheet',
+    'app/timeline/marks',
+    'radix-ui',
+    'd3-selection',
+    'd3-zoom',
   ],
   // The open run: worker, address, undo, what it is compared with, where the viewer is.
   'app/session': [
-    ...[...ENGINE, ...RUN, ...GROUND, 'app/controls'],
-    ...['app/worker/messages.ts', 'app/worker/begin.ts', 'scenarios/cards.ts'],
-    ...['sim-core/exchange', 'sim-core/explore'],
+    ...ENGINE,
+    ...RUN,
+    ...GROUND,
+    'app/controls',
+    'app/worker/messages.ts',
+    'app/worker/begin.ts',
+    'scenarios/cards.ts',
+    'sim-core/exchange',
+    'sim-core/explore',
   ],
   // What can be done to a run at a place: data, as interventions.
   'app/editing/offers': [...ENGINE, ...RUN, 'app/session', 'app/timeline'],
@@ -145,18 +175,30 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
   'app/panels/majorities': [...PANEL, 'app/canvas', 'app/panels/topology'],
   // Events, states, operations, verdicts; what is looked for in them.
   'app/panels/tables': [
-    ...[...PANEL, 'app/controls/grid', 'app/editing'],
-    ...['app/panels/majorities', 'app/panels/stores', 'app/panels/verdicts', 'app/panels/waits'],
+    ...PANEL,
+    'app/controls/grid',
+    'app/editing',
+    'app/panels/majorities',
+    'app/panels/stores',
+    'app/panels/verdicts',
+    'app/panels/waits',
   ],
   // Two runs on one axis, and where they part.
   'app/compare': [
-    ...[...PANEL, 'app/timeline/sheet', 'app/editing/offers', 'app/picture'],
+    ...PANEL,
+    'app/timeline/sheet',
+    'app/editing/offers',
+    'app/picture',
     'app/panels/verdicts',
   ],
   // Links, files, pictures, frames.
   'app/share': [
-    ...[...PANEL, 'app/canvas', 'sim-core/exchange'],
-    ...['app/timeline', 'app/timeline/sheet', 'app/timeline/marks'],
+    ...PANEL,
+    'app/canvas',
+    'sim-core/exchange',
+    'app/timeline',
+    'app/timeline/sheet',
+    'app/timeline/marks',
   ],
   // All lessons.
   'app/gallery': [
@@ -168,32 +210,55 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
   ],
   // A lesson's question, its answer, and how often it ends so.
   'app/ask': [
-    ...[...PANEL, 'app/panels/notices', 'app/panels/story', 'app/picture', 'app/panels/verdicts'],
-    ...['scenarios/cards.ts', 'd3-array', 'd3-scale', 'sim-core/explore'],
+    ...PANEL,
+    'app/panels/notices',
+    'app/panels/story',
+    'app/picture',
+    'app/panels/verdicts',
+    'scenarios/cards.ts',
+    'd3-array',
+    'd3-scale',
+    'sim-core/explore',
   ],
   // Courses, packs, what students hand in.
   'app/teach': [
     'scenarios/courses/all.ts',
-    ...[...PANEL, 'app/panels/notices', 'app/panels/story', 'app/share'],
-    ...['app/worker/messages.ts', 'scenarios/cards.ts', 'scenarios/challenges/all.ts'],
+    ...PANEL,
+    'app/panels/notices',
+    'app/panels/story',
+    'app/share',
+    'app/worker/messages.ts',
+    'scenarios/cards.ts',
+    'scenarios/challenges/all.ts',
   ],
   // What can be brought about, mended, put in order or predicted, and what came of it.
   'app/challenges': [
-    ...[...PANEL, 'app/panels/notices', 'app/panels/story', 'app/timeline', 'app/picture'],
-    ...['app/worker/messages.ts', 'scenarios/cards.ts', 'scenarios/challenges/all.ts'],
+    ...PANEL,
+    'app/panels/notices',
+    'app/panels/story',
+    'app/timeline',
+    'app/picture',
+    'app/worker/messages.ts',
+    'scenarios/cards.ts',
+    'scenarios/challenges/all.ts',
     'app/teach',
   ],
   // What else could have become of a run: its shortest form, other orders, other luck, all states.
   'app/explore': [
-    ...[...PANEL, 'app/canvas', 'app/timeline', 'app/timeline/sheet', 'app/timeline/marks'],
-    ...['app/panels/notices', 'app/panels/verdicts', 'app/worker/messages.ts', 'sim-core/explore'],
-    ...[
-      'app/worker/begin.ts',
-      'app/worker/search-messages.ts',
-      'app/share',
-      'd3-array',
-      'd3-scale',
-    ],
+    ...PANEL,
+    'app/canvas',
+    'app/timeline',
+    'app/timeline/sheet',
+    'app/timeline/marks',
+    'app/panels/notices',
+    'app/panels/verdicts',
+    'app/worker/messages.ts',
+    'sim-core/explore',
+    'app/worker/begin.ts',
+    'app/worker/search-messages.ts',
+    'app/share',
+    'd3-array',
+    'd3-scale',
   ],
   // Keys, the list of commands, which panels are open.
   'app/lab/keys': [
@@ -208,20 +273,46 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
   'app/lab/header': [...PANEL, 'app/panels/verdicts', 'app/share', 'app/lab/keys'],
   // All of it around the picture.
   'app/lab': [
-    ...[...PANEL, 'app/timeline', 'app/editing', 'app/picture', 'app/panels/*', 'app/compare'],
-    ...['app/share', 'app/lab/keys', 'app/lab/header', 'app/ask', 'app/challenges'],
+    ...PANEL,
+    'app/timeline',
+    'app/editing',
+    'app/picture',
+    'app/panels/*',
+    'app/compare',
+    'app/share',
+    'app/lab/keys',
+    'app/lab/header',
+    'app/ask',
+    'app/challenges',
   ],
   // `window.lightcone`, and what `<body>` says.
   'app/automation': [
-    ...[...ENGINE, ...GROUND, 'app/controls', 'app/run', 'app/session'],
+    ...ENGINE,
+    ...GROUND,
+    'app/controls',
+    'app/run',
+    'app/session',
     'scenarios/cards.ts',
   ],
   // Where the page begins.
   app: [
-    ...[...GROUND, 'app/session', 'app/share', 'app/gallery', 'app/lab', 'app/automation'],
-    ...['app/ask', 'app/challenges', 'app/teach', 'app/explore', 'app/run'],
-    ...['app/controls', 'app/worker/begin.ts', 'react-dom', 'react-error-boundary'],
-    ...['@fontsource-variable/inter', '@fontsource-variable/jetbrains-mono'],
+    ...GROUND,
+    'app/session',
+    'app/share',
+    'app/gallery',
+    'app/lab',
+    'app/automation',
+    'app/ask',
+    'app/challenges',
+    'app/teach',
+    'app/explore',
+    'app/run',
+    'app/controls',
+    'app/worker/begin.ts',
+    'react-dom',
+    'react-error-boundary',
+    '@fontsource-variable/inter',
+    '@fontsource-variable/jetbrains-mono',
   ],
 
   cli: ['sim-core/*', 'scenarios', 'node:', 'package.json', 'csv-parse', 'entities'],
@@ -237,7 +328,10 @@ export const ARROWS: Readonly<Record<string, readonly string[]>> = {
     'sim-core/testing/walk.ts',
     'scenarios',
     'app/*',
-    ...['cli/answer.ts', 'cli/arguments.ts', 'cli/shard-file.ts', 'cli/soak-answer.ts'],
+    'cli/answer.ts',
+    'cli/arguments.ts',
+    'cli/shard-file.ts',
+    'cli/soak-answer.ts',
     'cli/cores-granted.ts',
     'cli/nondeterminism.ts',
     'node:',

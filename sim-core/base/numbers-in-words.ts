@@ -22,7 +22,7 @@ export function allOf(names: readonly string[]): string {
   return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`;
 }
 
-/** 3412 is "3 412", with a narrow space. */
+/** Formats 3412 as "3,412". */
 export function grouped(number: number): string {
-  return String(number).replace(/\B(?=(\d{3})+$)/g, '\u202f');
+  return String(number).replace(/\B(?=(\d{3})+$)/g, ',');
 }

@@ -57,7 +57,20 @@ describe('a claim that a maker has made', () => {
 
 function crashOf(node: string): TraceEvent {
   return {
-    ...{ index: 0, at: 0 as Instant, kind: 'crash', node, part: '', peer: '', peerPart: '' },
-    ...{ type: '', cause: -1, n: 0, copy: 0, request: '', why: '', data: null, text: '' },
+    index: 0,
+    at: 0 as Instant,
+    kind: 'crash',
+    node,
+    part: '',
+    peer: '',
+    peerPart: '',
+    type: '',
+    cause: -1,
+    n: 0,
+    copy: 0,
+    request: '',
+    why: '',
+    data: null,
+    text: '',
   };
 }

@@ -72,8 +72,21 @@ function eventsOf(history: readonly Call[]): TraceEvent[] {
   const events = history.flatMap((call, n) => {
     const { node, name, key, args, begun, ended, outcome, value, error } = call;
     const told = (kind: 'begin' | 'end', index: number, why: string, data: Json): TraceEvent => ({
-      ...{ index, at: 0 as Instant, kind, node, part: '', peer: '', peerPart: '', type: name },
-      ...{ cause: -1, n, copy: 0, request: '', why, data, text: canonical(data) },
+      index,
+      at: 0 as Instant,
+      kind,
+      node,
+      part: '',
+      peer: '',
+      peerPart: '',
+      type: name,
+      cause: -1,
+      n,
+      copy: 0,
+      request: '',
+      why,
+      data,
+      text: canonical(data),
     });
     const begin = told('begin', begun, '', { process: 0, key, args });
     if (outcome === 'info' && n % 2 === 0) return [begin];

@@ -59,7 +59,9 @@ export const USUAL_RULES: Rules = {
 /** What the document promises: single peers can be named, and a number is what it says. */
 export const DOCUMENTED: Rules = {
   ...USUAL_RULES,
-  ...{ sources: 'longest prefix', rounds: 'up', cuts: false },
+  sources: 'longest prefix',
+  rounds: 'up',
+  cuts: false,
 };
 
 export type Table<Message extends Sent> = {

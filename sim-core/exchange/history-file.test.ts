@@ -91,7 +91,9 @@ describe('a history', () => {
     const initial = '"initial": {"__proto__": 5}';
     const found = parseHistory(file(events).replace('"model"', `${initial}, "model"`));
     expect(found.ok && found.value.operations.map(({ key }) => key)).toEqual([
-      ...['__proto__', 'constructor', 'toString'],
+      '__proto__',
+      'constructor',
+      'toString',
     ]);
     expect(found.ok && found.value.initial['toString']).toBe(undefined);
     expect(found.ok && Object.entries(found.value.initial)).toEqual([['__proto__', 5]]);
@@ -338,7 +340,7 @@ describe('what a model allows to be left out, or said twice', () => {
 
 it('never throws, and never takes what is no history', () => {
   const junk = fc.jsonValue({ maxDepth: 3 }) as fc.Arbitrary<Json>;
-  const field = fc.constantFrom(...['process', 'type', 'operation', 'key', 'args', 'value'], 'x');
+  const field = fc.constantFrom('process', 'type', 'operation', 'key', 'args', 'value', 'x');
   const some = fc.oneof(fc.constantFrom<Json>('A', 'invoke', 'ok', 'read', 'write', 0, {}), junk);
   const event = fc.dictionary(field, some) as fc.Arbitrary<Event>;
   const model = fc.constantFrom(...MODELS.map(({ name }) => name));

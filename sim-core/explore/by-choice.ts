@@ -25,8 +25,12 @@ export function choiceRows(lesson: Lesson, tallies: readonly Tally[]): readonly 
     const tally = tallies[settings.findIndex((one) => (one[name] ?? usual) === value)];
     const { violated } = tally?.claims[claim] ?? NEVER;
     return {
-      ...{ parameter: name, value, choice: parameter.choices?.[place] ?? '' },
-      ...{ runs: tally?.runs ?? 0, violated: violated.times, first: violated.first },
+      parameter: name,
+      value,
+      choice: parameter.choices?.[place] ?? '',
+      runs: tally?.runs ?? 0,
+      violated: violated.times,
+      first: violated.first,
     };
   });
 }

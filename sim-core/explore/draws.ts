@@ -53,8 +53,13 @@ export function drawsOf<Judged extends { readonly events: number }>(
  * connection. All other luck is drawn before the event that shows it.
  */
 const AFTER_ITS_EVENT: ReadonlySet<string> = new Set([
-  ...['offset', 'tail', 'latency', 'reordering', 'overtaken'],
-  ...['sync', 'connect'],
+  'offset',
+  'tail',
+  'latency',
+  'reordering',
+  'overtaken',
+  'sync',
+  'connect',
 ]);
 
 function within<Key, Value>(maps: Map<string, Map<Key, Value>>, name: string): Map<Key, Value> {

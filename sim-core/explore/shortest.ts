@@ -88,7 +88,9 @@ class Shortener implements Shortening {
       ...shrinking.report(),
       stage: conclusion ? 'done' : search ? 'searching' : 'shrinking',
       search: search?.report() ?? null,
-      ...{ isProven: false, isGivenUp: false, shorter: '' },
+      isProven: false,
+      isGivenUp: false,
+      shorter: '',
       ...conclusion,
     };
   }

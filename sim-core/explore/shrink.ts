@@ -136,7 +136,12 @@ class Shrinker implements Shrinking {
     const share = Math.max(trials.spent / most, (seedsTried - 1) / this.mostSeeds);
     return {
       claim: verdict.claim,
-      ...{ spec, steps: pieces.map(stepOf), events, before, seed: spec.seed, seedsTried },
+      spec,
+      steps: pieces.map(stepOf),
+      events,
+      before,
+      seed: spec.seed,
+      seedsTried,
       keptEvents: spec.seed === long.spec.seed ? origins.sort((a, b) => a - b) : [],
       limit: this.leader instanceof FewerFaults ? limitOf(trials, best) : null,
       progress: this.isDone ? 1 : Math.min(0.99, share),

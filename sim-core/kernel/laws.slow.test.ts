@@ -204,13 +204,37 @@ function law(holds: (tiny: Tiny, run: Watched) => void): void {
 
 /** What only a process that runs can do. */
 const ITS_OWN: ReadonlySet<string> = new Set([
-  ...['take', 'step', 'call', 'send', 'deliver', 'timerSet', 'timerFired', 'timerCancelled'],
-  ...['persist', 'synced', 'open', 'close', 'begin', 'fact', 'pause', 'resume', 'blocked'],
+  'take',
+  'step',
+  'call',
+  'send',
+  'deliver',
+  'timerSet',
+  'timerFired',
+  'timerCancelled',
+  'persist',
+  'synced',
+  'open',
+  'close',
+  'begin',
+  'fact',
+  'pause',
+  'resume',
+  'blocked',
 ]);
 
 /** ... and that does not stand still. */
 const ACTIVE: ReadonlySet<string> = new Set([
-  ...['take', 'step', 'call', 'send', 'timerSet', 'persist', 'open', 'close', 'begin', 'fact'],
+  'take',
+  'step',
+  'call',
+  'send',
+  'timerSet',
+  'persist',
+  'open',
+  'close',
+  'begin',
+  'fact',
 ]);
 
 const BEGUN: ReadonlySet<string> = new Set(['send', 'duplicate']);

@@ -12,8 +12,11 @@ const { machine } = programPart({
 });
 
 const partInput = {
-  ...{ self: { node: 'A', part: 'program' }, peers: ['A'] },
-  ...{ restored: null, key: '', opened: {} },
+  self: { node: 'A', part: 'program' },
+  peers: ['A'],
+  restored: null,
+  key: '',
+  opened: {},
 };
 
 it('takes each step once, and gives what it gave before', () => {

@@ -122,7 +122,10 @@ describe('interventions', () => {
 
   test('with random faults among them leave it open who runs when', () => {
     const swarm: Intervention = {
-      ...{ do: 'swarm', kinds: ['crash'], on: { num: 1, of: 1 }, until: ms(9) },
+      do: 'swarm',
+      kinds: ['crash'],
+      on: { num: 1, of: 1 },
+      until: ms(9),
     };
     const restarted: Intervention = { do: 'fault', at: ms(5), fault: restart('S1') };
     expect(checkInterventions([swarm, restarted], cast).ok).toBe(true);

@@ -60,7 +60,13 @@ const latency: z.ZodMiniType<Latency> = z.discriminatedUnion(
 );
 
 const RULES = [
-  ...['latency', 'offset', 'loss', 'duplication', 'reordering', 'bandwidth', 'capacity'],
+  'latency',
+  'offset',
+  'loss',
+  'duplication',
+  'reordering',
+  'bandwidth',
+  'capacity',
   'connection',
 ];
 
@@ -177,8 +183,21 @@ const onNode = <const Type extends Fault['type']>(type: Type, what: string) =>
   record(`A ${what}`, { type: z.literal(type), node: node(`The node of a ${what}`) });
 
 const FAULTS = [
-  ...['partition', 'heal', 'clog', 'unclog', 'swizzle', 'reset', 'weather', 'crash', 'restart'],
-  ...['pause', 'resume', 'clockStep', 'clockDrift', 'slowSync', 'liveness'],
+  'partition',
+  'heal',
+  'clog',
+  'unclog',
+  'swizzle',
+  'reset',
+  'weather',
+  'crash',
+  'restart',
+  'pause',
+  'resume',
+  'clockStep',
+  'clockDrift',
+  'slowSync',
+  'liveness',
 ];
 
 export const fault: z.ZodMiniType<Fault> = z.discriminatedUnion(

@@ -159,8 +159,19 @@ function switchOfSteps(what: string) {
 }
 
 const DEEDS = [
-  ...['drop', 'delay', 'duplicate', 'deliver', 'last', 'loseReplies', 'hurry', 'collide'],
-  ...['fault', 'when', 'crashAfter', 'swarm', 'steps'],
+  'drop',
+  'delay',
+  'duplicate',
+  'deliver',
+  'last',
+  'loseReplies',
+  'hurry',
+  'collide',
+  'fault',
+  'when',
+  'crashAfter',
+  'swarm',
+  'steps',
 ];
 
 const intervention = z.discriminatedUnion(

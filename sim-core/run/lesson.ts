@@ -140,7 +140,13 @@ export function cardOf(lesson: Lesson): LessonCard {
     lesson;
   return {
     ...(alsoCalled ? { alsoCalled } : {}),
-    ...{ id, title, theme, question, source, seed, parameters },
+    id,
+    title,
+    theme,
+    question,
+    source,
+    seed,
+    parameters,
     variants: variants.map((variant) => {
       return { id: variant.id, title: variant.title, ends: variant.ends, expect: variant.expect };
     }),

@@ -34,7 +34,20 @@ it('finds the earlier of two events, of which one may never come', () => {
 
 function eventAt(at: number, index: number): TraceEvent {
   return {
-    ...{ index, at, kind: 'start', node: 'A', part: '', peer: '', peerPart: '', type: '' },
-    ...{ cause: -1, n: 0, copy: 0, request: '', why: '', data: null, text: '' },
+    index,
+    at,
+    kind: 'start',
+    node: 'A',
+    part: '',
+    peer: '',
+    peerPart: '',
+    type: '',
+    cause: -1,
+    n: 0,
+    copy: 0,
+    request: '',
+    why: '',
+    data: null,
+    text: '',
   };
 }

@@ -121,7 +121,9 @@ export function poseQuestion(question: Question, run: Played): PosedQuestion | n
   assert(stop.index > 0, 'a question is asked of a run that has begun');
   const { often = null, next = null } = question;
   return {
-    ...{ text, choices, next },
+    text,
+    choices,
+    next,
     stop: stop.index,
     answer: { ...answer, decides: decides?.index ?? null, shows: shows?.index ?? last, measure },
     often: typeof often === 'function' ? often(run.variant) : often,

@@ -94,8 +94,11 @@ test.each<readonly [string, string]>([
   [
     'numbers in quotes',
     JSON.stringify({
-      ...{ ...WHOLE, version: '1', engine: ' 1 ' },
-      ...{ spec: { ...WHOLE.spec, seed: '7' }, view: { at: '12' } },
+      ...WHOLE,
+      version: '1',
+      engine: ' 1 ',
+      spec: { ...WHOLE.spec, seed: '7' },
+      view: { at: '12' },
     }),
   ],
   [

@@ -92,20 +92,19 @@ test.each<readonly [string, Intervention]>([
     'that node crashes 1 ms after the 2nd fact leads with term 3, with a chance of 3 in 10, up ' +
       'to 2 times',
     {
-      ...{
-        do: 'when',
-        fault: crash(THAT_NODE),
-        after: ms(1),
-        chance: { num: 3, of: 10 },
-        times: 2,
-      },
+      do: 'when',
+      fault: crash(THAT_NODE),
+      after: ms(1),
+      chance: { num: 3, of: 10 },
+      times: 2,
       when: { kind: 'fact', type: 'leads', nth: 2, data: { term: 3 } },
     },
   ],
   [
     'S1 restarts at the 11th delivery of a message to S2 from S1, after the 1st crash of S1',
     {
-      ...{ do: 'when', fault: restart('S1') },
+      do: 'when',
+      fault: restart('S1'),
       when: {
         kind: 'deliver',
         node: 'S2',
@@ -118,7 +117,8 @@ test.each<readonly [string, Intervention]>([
   [
     'all walls fall at the 2nd sending of AppendEntries by S1 to S2',
     {
-      ...{ do: 'when', fault: heal() },
+      do: 'when',
+      fault: heal(),
       when: { kind: 'send', type: 'AppendEntries', node: 'S1', peer: 'S2', nth: 2 },
     },
   ],
@@ -129,7 +129,10 @@ test.each<readonly [string, Intervention]>([
   [
     'random faults until 20 s on S1, S2: loss, crash',
     {
-      ...{ do: 'swarm', kinds: ['loss', 'crash'], on: { num: 1, of: 2 }, until: seconds(20) },
+      do: 'swarm',
+      kinds: ['loss', 'crash'],
+      on: { num: 1, of: 2 },
+      until: seconds(20),
       nodes: ['S1', 'S2'],
     },
   ],

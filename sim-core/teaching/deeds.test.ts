@@ -17,8 +17,11 @@ it('counts a crash and its restart as one deed, in whatever order they were made
 
 it('ends each crash with the next restart of the same node', () => {
   const made = [
-    ...[fault(10, 'crash', 'A'), fault(15, 'restart', 'B'), fault(5, 'crash', 'B')],
-    ...[fault(20, 'restart', 'A'), fault(30, 'crash', 'A')],
+    fault(10, 'crash', 'A'),
+    fault(15, 'restart', 'B'),
+    fault(5, 'crash', 'B'),
+    fault(20, 'restart', 'A'),
+    fault(30, 'crash', 'A'),
   ];
   expect(toolsOf(...made)).toEqual([
     ['crash for', 'A', 10, 10],

@@ -42,8 +42,13 @@ const PACK: Pack = {
 
 const ANSWERS: readonly GivenAnswer[] = [
   {
-    ...{ lesson: 'store/counter', variant: 'get-update', seed: 7, parameters: { think: 80 } },
-    ...{ choice: 2, sure: 'think so', often: 40 },
+    lesson: 'store/counter',
+    variant: 'get-update',
+    seed: 7,
+    parameters: { think: 80 },
+    choice: 2,
+    sure: 'think so',
+    often: 40,
   },
   { challenge: 'make/lost-booking', link: '#/store/counter?seed=7', hints: 1 },
   { question: 'databases/why-silent', choice: 1, text: 'Lost.' },

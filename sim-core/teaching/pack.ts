@@ -114,7 +114,9 @@ export function linkOfStep(step: LessonStep): string {
   const asks = !(isPlain && Object.keys(parameters).length === 0) && interventions.length === 0;
   return writeLink({
     spec: {
-      ...{ scenario, parameters, interventions },
+      scenario,
+      parameters,
+      interventions,
       ...(variant === undefined ? {} : { variant }),
       ...(seed === undefined ? {} : { seed }),
     },

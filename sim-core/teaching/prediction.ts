@@ -140,7 +140,8 @@ function compare(guess: Guess, found: Found, { given, truth }: Given): Compared 
     const isRight = Math.abs(off) <= near;
     const name = truth && 'name' in truth ? truth.name : guess.ask;
     return {
-      ...{ isRight, isClose: Math.abs(off) <= near / 2 },
+      isRight,
+      isClose: Math.abs(off) <= near / 2,
       says: `${says} ${guessedWords(Math.abs(off))}`,
       differs: `${name}: ${isRight ? 'near enough' : offWords(off, near)}.`,
     };

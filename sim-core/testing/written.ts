@@ -28,8 +28,17 @@ interface PartWritten {
 }
 
 const NOTHING = {
-  ...{ node: '', part: '', peer: '', peerPart: '', type: '', cause: -1 },
-  ...{ n: 0, copy: 0, request: '', why: '', data: null },
+  node: '',
+  part: '',
+  peer: '',
+  peerPart: '',
+  type: '',
+  cause: -1,
+  n: 0,
+  copy: 0,
+  request: '',
+  why: '',
+  data: null,
 };
 
 /** A thousand microseconds lie between two events. */

@@ -26,6 +26,11 @@ export interface Guide {
    */
   readonly happened?: Names;
   /**
+   * The opposite of `happened`, for a claim of the kind _never_ that holds in a run. A sentence
+   * without its full stop: `No seat was booked twice`.
+   */
+  readonly didNotHappen?: Names;
+  /**
    * What a claim says, by its name, where the name with blanks for hyphens is not good English:
    * `every call is carried out exactly once`. Of a claim that something never happens this is what
    * `happened` says, if that is there.
@@ -59,6 +64,12 @@ export interface PlainWords {
   readonly phase?: string;
   /** By a chart's state, as on a lane. Empty: a part in it does nothing that matters. */
   readonly states?: Names;
+  /** Display names of timers, by name without the part: `{ patience: 'timeout' }`. */
+  readonly timers?: Names;
+  /**
+   * Display names of string values in messages and results: `{ 'number too low': 'stale token' }`.
+   */
+  readonly values?: Names;
   /** What the number is called that a leader's authority goes with: `epoch`. Left out: `term`. */
   readonly term?: string;
   /** The two below are about messages that have one of these fields; left out: about all. */

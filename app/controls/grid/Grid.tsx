@@ -44,7 +44,15 @@ export function Grid(props: GridProps) {
         onCopy={(event) => copied.copyEvent(event, range ?? { first: active, last: active })}
       >
         <GridHead columns={columns} sorted={props.sorted} />
-        <GridRows {...props} id={id} each={each} walk={walk} {...{ scrolled, height, range }} />
+        <GridRows
+          {...props}
+          id={id}
+          each={each}
+          walk={walk}
+          scrolled={scrolled}
+          height={height}
+          range={range}
+        />
         {count === 0 && (
           <p className={styles['empty']}>
             <Said text={empty} />

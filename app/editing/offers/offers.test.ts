@@ -27,17 +27,39 @@ const walls = faults.flatMap((fault) => (fault.type === 'partition' ? [fault.wal
 
 it('has an edit for every kind of intervention', () => {
   const kinds: Record<Intervention['do'], true> = {
-    ...{ drop: true, delay: true, duplicate: true, deliver: true, last: true, loseReplies: true },
-    ...{ hurry: true, collide: true, fault: true, when: true, crashAfter: true, swarm: true },
+    drop: true,
+    delay: true,
+    duplicate: true,
+    deliver: true,
+    last: true,
+    loseReplies: true,
+    hurry: true,
+    collide: true,
+    fault: true,
+    when: true,
+    crashAfter: true,
+    swarm: true,
   };
   expect(namesOf(made.map((one) => one.do))).toEqual(Object.keys(kinds).sort());
 });
 
 it('has an edit for every kind of fault', () => {
   const kinds: Record<Fault['type'], true> = {
-    ...{ partition: true, heal: true, clog: true, unclog: true, swizzle: true, reset: true },
-    ...{ weather: true, crash: true, restart: true, pause: true, resume: true, clockStep: true },
-    ...{ clockDrift: true, slowSync: true, liveness: true },
+    partition: true,
+    heal: true,
+    clog: true,
+    unclog: true,
+    swizzle: true,
+    reset: true,
+    weather: true,
+    crash: true,
+    restart: true,
+    pause: true,
+    resume: true,
+    clockStep: true,
+    clockDrift: true,
+    slowSync: true,
+    liveness: true,
   };
   expect(namesOf(faults.map(({ type }) => type))).toEqual(Object.keys(kinds).sort());
 });
@@ -45,15 +67,29 @@ it('has an edit for every kind of fault', () => {
 it('has an edit for every shape of wall, drawn by hand or by luck', () => {
   const shapes = walls.map((wall) => (wall.type === 'drawn' ? `drawn ${wall.shape}` : wall.type));
   expect(namesOf(shapes)).toEqual([
-    ...['bridge', 'drawn bridge', 'drawn halves', 'drawn isolate', 'drawn majorityRing'],
-    ...['drawn reaches', 'groups', 'isolate', 'majorityRing', 'oneWay'],
+    'bridge',
+    'drawn bridge',
+    'drawn halves',
+    'drawn isolate',
+    'drawn majorityRing',
+    'drawn reaches',
+    'groups',
+    'isolate',
+    'majorityRing',
+    'oneWay',
   ]);
 });
 
 it('has an edit for every rule of the network', () => {
   const kinds: Record<Rule['type'], true> = {
-    ...{ latency: true, offset: true, loss: true, duplication: true, reordering: true },
-    ...{ bandwidth: true, capacity: true, connection: true },
+    latency: true,
+    offset: true,
+    loss: true,
+    duplication: true,
+    reordering: true,
+    bandwidth: true,
+    capacity: true,
+    connection: true,
   };
   const rules = faults.flatMap((fault) => (fault.type === 'weather' ? fault.rules : []));
   expect(namesOf(rules.map(({ type }) => type))).toEqual(Object.keys(kinds).sort());

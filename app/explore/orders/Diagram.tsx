@@ -39,8 +39,19 @@ export function Diagram(props: DiagramProps) {
   return (
     <div className={styles['diagram']} style={{ height }}>
       <Timeline
-        {...{ trace, spans, verdicts, view, arrangement, onView, onSelect }}
-        {...{ cone: null, tone: null, order: null, ghost: null, differs: null, aim: null }}
+        trace={trace}
+        spans={spans}
+        verdicts={verdicts}
+        view={view}
+        arrangement={arrangement}
+        onView={onView}
+        onSelect={onSelect}
+        cone={null}
+        tone={null}
+        order={null}
+        ghost={null}
+        differs={null}
+        aim={null}
         isInset
         axis="physical"
         playhead={trace.ends}
@@ -48,7 +59,11 @@ export function Diagram(props: DiagramProps) {
         witness={NO_EVENTS}
         races={deciding}
         picture={pictureOf(run, true)}
-        above={(sheet) => chances !== undefined && <Curve {...{ run, verdict, chances, sheet }} />}
+        above={(sheet) =>
+          chances !== undefined && (
+            <Curve run={run} verdict={verdict} chances={chances} sheet={sheet} />
+          )
+        }
         onRace={(race) => location.assign(deciding.find((one) => one === race)?.link ?? '')}
         onVerdict={() => onSelect(verdict.witness.at(-1) ?? null)}
         onArrange={arrange}

@@ -54,15 +54,19 @@ export function Orders({ run, verdict }: Explored) {
     >
       <div ref={figure}>
         <Diagram
-          {...{ run, verdict, deciding, view, selected }}
+          run={run}
+          verdict={verdict}
+          deciding={deciding}
+          view={view}
+          selected={selected}
           chances={chances?.report}
           onView={(next) => choose({ view: next })}
           onSelect={(event) => (event === null ? onSelect(null) : onShow([event]))}
         />
       </div>
       <div className={styles['lists']}>
-        <Pairs {...{ run, verdict, races, deciding, onShow }} />
-        <Jumps {...{ run, verdict, chances, onShow }} />
+        <Pairs run={run} verdict={verdict} races={races} deciding={deciding} onShow={onShow} />
+        <Jumps run={run} verdict={verdict} chances={chances} onShow={onShow} />
       </div>
     </Finding>
   );
@@ -83,11 +87,15 @@ function useReports({ run: { spec, fingerprint, trace }, verdict: { claim } }: E
   const hasLuck = stepsOf(spec) === null;
   const enough = Math.min(FIRST_EVENTS, FIRST_RUNS * trace.length);
   const races = useReport({
-    ...{ name, kept: keptRaces, most: FIRST_EVENTS },
+    name,
+    kept: keptRaces,
+    most: FIRST_EVENTS,
     ask: (most, onSoFar) => askRaces({ spec, most }, onSoFar),
   });
   const chances = useReport({
-    ...{ name: `${name} ${claim}`, kept: keptChances, most: hasLuck ? enough : null },
+    name: `${name} ${claim}`,
+    kept: keptChances,
+    most: hasLuck ? enough : null,
     ask: (most, onSoFar) => askChances({ spec, claim, most }, onSoFar),
   });
   return { races, chances: hasLuck ? chances : null };

@@ -3,7 +3,11 @@ import type { Chances } from '../../../sim-core/explore/chance.ts';
 import { layOutCurve, yOf } from './curve.ts';
 
 const CHANCES: Chances = {
-  ...{ runs: 100, events: 0, isOver: true, isFinest: false, isExercised: true },
+  runs: 100,
+  events: 0,
+  isOver: true,
+  isFinest: false,
+  isExercised: true,
   points: [
     { event: -1, until: 2, chance: 0.1 },
     { event: 2, until: 3, chance: 0.3 },

@@ -43,7 +43,12 @@ export function decidingOf({ run, verdict }: Explored, races: Races | null): rea
     const seen = viewOfEvents(trace, [trace.cause(first), trace.cause(second), second], 0.8);
     const view = { from: Math.max(0, Math.floor(seen.from)), until: Math.ceil(seen.until) };
     return {
-      ...{ first, second, turned, outcome, shown: other.sentence, besides: besidesWords(race) },
+      first,
+      second,
+      turned,
+      outcome,
+      shown: other.sentence,
+      besides: besidesWords(race),
       letter: LETTERS[lettered.indexOf(race)] ?? null,
       sentence: `${turned}, ${outcome}. ${other.sentence}`,
       link: labLink(spec, { ...view, at: second, cone: false, claim, against: { interventions } }),

@@ -62,7 +62,10 @@ export function useEndings(spec: RunSpec, claim: string, events: number): Seeded
   });
   useEffect(() => (wanted === null ? undefined : inTurn((over) => work(wanted, over))), [wanted]);
   return {
-    ...{ endings, trouble, of: wanted ?? endings.runs.length, isRunning: wanted !== null },
+    endings,
+    trouble,
+    of: wanted ?? endings.runs.length,
+    isRunning: wanted !== null,
     stop: () => setWanted(null),
     goOn: () => setWanted(ALL_SEEDS),
   };

@@ -64,7 +64,7 @@ function OfFailure({ run, verdict }: Explored) {
       {trouble !== null && <p>{trouble}</p>}
       {report && short && (
         <ShortRunView short={short} caption={<Known report={report} isRunning={isRunning} />}>
-          <Whole {...{ run, verdict, report }} />
+          <Whole run={run} verdict={verdict} report={report} />
         </ShortRunView>
       )}
       <div ref={said} className={styles['further']} tabIndex={-1}>

@@ -74,8 +74,12 @@ function Drawing({ scene }: { readonly scene: StepScene }) {
 }
 
 const HEAD = {
-  ...{ markerWidth: 8, markerHeight: 7, refX: 7, refY: 3.5 },
-  ...{ orient: 'auto', markerUnits: 'userSpaceOnUse' },
+  markerWidth: 8,
+  markerHeight: 7,
+  refX: 7,
+  refY: 3.5,
+  orient: 'auto',
+  markerUnits: 'userSpaceOnUse',
 };
 
 function Step({ step, height }: { readonly step: StepMark; readonly height: number }) {

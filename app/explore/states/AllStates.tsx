@@ -32,7 +32,15 @@ export function AllStates({ run, verdict }: Explored) {
         <VariantSelect variants={run.lesson.variants} chosen={variant} onChoose={setVariant} />
       </label>
       {trouble !== null && <p role="alert">{trouble}</p>}
-      {configuration && <Asking key={variant} {...{ run, verdict, spec, configuration }} />}
+      {configuration && (
+        <Asking
+          key={variant}
+          run={run}
+          verdict={verdict}
+          spec={spec}
+          configuration={configuration}
+        />
+      )}
     </Finding>
   );
 }
@@ -76,7 +84,8 @@ function Asking({ run, verdict, spec, configuration }: AskingProps) {
     <>
       <Limits
         ref={begins}
-        {...{ configuration, onStates }}
+        configuration={configuration}
+        onStates={onStates}
         claim={verdict.claim}
         onSeeds={() => ask(null)}
         // An answer is of the budgets that stand above it.
@@ -86,10 +95,15 @@ function Asking({ run, verdict, spec, configuration }: AskingProps) {
         <ByStates
           key={asked.number}
           search={asked.search}
-          {...{ configuration, subject, onStop, onSeeds }}
+          configuration={configuration}
+          subject={subject}
+          onStop={onStop}
+          onSeeds={onSeeds}
         />
       )}
-      {asked?.search === null && <BySeeds key={asked.number} {...{ spec, subject, onStop }} />}
+      {asked?.search === null && (
+        <BySeeds key={asked.number} spec={spec} subject={subject} onStop={onStop} />
+      )}
     </>
   );
 }

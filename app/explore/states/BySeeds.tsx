@@ -38,7 +38,9 @@ export function BySeeds({ spec, subject, onStop }: BySeedsProps) {
       </p>
       {trouble !== null && <p role="alert">{trouble}</p>}
       <AnswerView
-        {...{ subject, answers, isRunning }}
+        subject={subject}
+        answers={answers}
+        isRunning={isRunning}
         shape={<Threads />}
         caption={`${limits}These are runs of the lesson itself, with its own faults.`}
         wayTo={({ claim, seed }) =>

@@ -50,7 +50,9 @@ export function ByStates({ search, configuration, subject, onStop, onSeeds }: By
       {trouble !== null && <p role="alert">{trouble}</p>}
       {report && (
         <AnswerView
-          {...{ subject, answers, isRunning }}
+          subject={subject}
+          answers={answers}
+          isRunning={isRunning}
           shape={<Shape report={report} answer={first} isGrowing={isRunning} />}
           caption={captionOf(report, configuration)}
           wayTo={(answer) => (
@@ -66,7 +68,7 @@ export function ByStates({ search, configuration, subject, onStop, onSeeds }: By
         />
       )}
       {report && !isRunning && <End report={report} onSeeds={onSeeds} />}
-      {report && shown && <Violation short={shown} {...{ report, configuration }} />}
+      {report && shown && <Violation short={shown} report={report} configuration={configuration} />}
     </>
   );
 }

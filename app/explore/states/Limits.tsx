@@ -38,7 +38,9 @@ export function Limits({ configuration, claim, onStates, onSeeds, onChange, ref 
             <input
               type="number"
               className={controls['field']}
-              {...{ name, min: least, max: most }}
+              name={name}
+              min={least}
+              max={most}
               defaultValue={usual ?? ''}
               placeholder={empty ?? undefined}
               required={empty === null}

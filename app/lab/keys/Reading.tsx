@@ -10,7 +10,7 @@ const Picture = fetched(async () => {
   const { trace, spans } = await openExample();
   const isArrival = (event: number) => trace.kind(event) === 'deliver';
   const selection = [...Array(trace.length).keys()].findIndex(isArrival);
-  return () => <Example {...{ trace, spans, selection }} />;
+  return () => <Example trace={trace} spans={spans} selection={selection} />;
 });
 
 /** @param keys those that do something here */

@@ -31,7 +31,10 @@ const EVENTS = [
 /** Opened as a recording from elsewhere would be. */
 export async function openExample(): Promise<OpenRecording> {
   const told = {
-    ...{ format: 'lightcone-recording', version: 1, begins: 0, ends: 40_000 },
+    format: 'lightcone-recording',
+    version: 1,
+    begins: 0,
+    ends: 40_000,
     nodes: ['A', 'server', 'B'],
     events: EVENTS.map((event) => ({ ...event, at: 1000 * event.at })),
   };

@@ -24,15 +24,15 @@ export function Why({ run, event }: WhyProps) {
     <>
       {cause === null && <p className={styles['fine']}>{beginningWords(trace.kind(event))}</p>}
       <ul className={styles['causes']}>
-        {cause !== null && <Reason {...{ run, event, cause }} />}
+        {cause !== null && <Reason run={run} event={event} cause={cause} />}
         {before !== null && (
-          <Reason {...{ run, event, cause: before }}>
+          <Reason run={run} event={event} cause={before}>
             <p className={styles['last']}>What {trace.event(event).node} had done last:</p>
           </Reason>
         )}
       </ul>
       <AskedFrom run={run} />
-      {trace.lane(event) >= 0 && <Standing {...{ run, event, cause }} />}
+      {trace.lane(event) >= 0 && <Standing run={run} event={event} cause={cause} />}
     </>
   );
 }

@@ -122,7 +122,12 @@ function contenderOf(server: Server, servers: readonly Server[]): Contender | nu
   });
   const isGone = (other: Server) => side.includes(other.name) && term < other.term;
   return {
-    ...{ name, term, does, side, sets: counted, learners: members.learners },
+    name,
+    term,
+    does,
+    side,
+    sets: counted,
+    learners: members.learners,
     newcomers: newcomersOf(server),
     isPending: isPending(server),
     reading: readingWords(server.fields),

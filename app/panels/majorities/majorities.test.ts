@@ -116,7 +116,11 @@ describe('a server that leads', () => {
       'On its side: S1: 1 of 3, no majority yet. S4 only learns.',
     );
     expect(majoritiesAt(run, run.length - 1).servers.map(({ role }) => role)).toEqual([
-      ...['votes', 'votes', 'votes', 'learns', 'is no member'],
+      'votes',
+      'votes',
+      'votes',
+      'learns',
+      'is no member',
     ]);
   });
 

@@ -70,11 +70,15 @@ describe('in a hive', () => {
 
   it('two rings may write one version twice, and each has its own', () => {
     const holds = (content: string) => ({
-      ...{ owns: own, versions: { car: 1 }, entries: { car: entry(content, 1) } },
+      owns: own,
+      versions: { car: 1 },
+      entries: { car: entry(content, 1) },
     });
     const steps = [
-      ...[step('N1', holds('sedan')), commit('N1', 'sedan', 'A#1')],
-      ...[step('N2', holds('coupe')), commit('N2', 'coupe', 'B#1')],
+      step('N1', holds('sedan')),
+      commit('N1', 'sedan', 'A#1'),
+      step('N2', holds('coupe')),
+      commit('N2', 'coupe', 'B#1'),
     ];
     const run = written(steps);
     const rows = entriesAt(run.trace, turnAt(run, 3, 'store'));
@@ -118,7 +122,10 @@ function rowsAt(run: Recorded, event: number): readonly string[] {
 function told({ alias, content, version, node, changed, strayFrom, writes, replicas }: EntryRow) {
   const kept = replicas.map((one) => `${one.node} ${one.version}${one.isOld ? ' old' : ''}`);
   return [
-    ...[alias, String(content), version, `${node}${changed ? '*' : ''}`],
+    alias,
+    String(content),
+    version,
+    `${node}${changed ? '*' : ''}`,
     ...(strayFrom === null ? [] : [`of ${strayFrom}`]),
     ...writes.map(({ client }) => client),
     ...(kept.length === 0 ? [] : [`(${kept.join(', ')})`]),

@@ -73,7 +73,8 @@ describe('sockets know each other, and messages are seen in their queues', () =>
 describe('the clock of a ring has all its members and jobs', () => {
   it.each(RUNS.filter(([, { trace }]) => keptIn(trace)?.shape === 'ring'))('%s', (_id, run) => {
     const ring = jobRingAt(run.trace, run.momentAt(last(run)), {
-      ...{ master: 'master', member: 'member' },
+      master: 'master',
+      member: 'member',
     });
     expect(ring?.members.every(({ hour }) => hour > 0)).toBe(true);
     expect(ring?.lists[0]?.members.length).toBeGreaterThan(0);

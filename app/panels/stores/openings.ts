@@ -83,10 +83,14 @@ function openingAt(opened: number, lane: number, data: Json): Open {
   const { route, matchtag } = fieldsOf(msg ?? null);
   const client = Array.isArray(route) ? String(route[0]) : '';
   return {
-    ...{ lane, client, opened },
+    lane,
+    client,
+    opened,
     name: `${client}.${String(matchtag)}`,
     key: String(key),
     flags: Array.isArray(flags) ? flags.map(String) : [],
-    ...{ begun: -1, ended: -1, error: '' },
+    begun: -1,
+    ended: -1,
+    error: '',
   };
 }

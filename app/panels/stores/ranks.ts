@@ -34,7 +34,10 @@ export function ranksAt(trace: Trace, { keepers, last }: Turn): readonly RankRow
     const version = versionOf(now, part);
     const objects = objectsOf(now, part);
     return {
-      ...{ lane, name: now.name, version, objects },
+      lane,
+      name: now.name,
+      version,
+      objects,
       // Ranks are numbered from the root of the tree, and stand in that order.
       standing: now.down ? 'down' : now.paused ? 'paused' : place === 0 ? 'leader' : '',
       behind: version === null ? 0 : newest - version,

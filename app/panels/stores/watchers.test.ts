@@ -112,7 +112,11 @@ describe('of a watch that breaks a guarantee', () => {
   });
 
   const OPENED: WrittenEvent = {
-    ...{ ms: 1, kind: 'open', node: 'S', peerPart: 'watcher#1', type: 'watcher' },
+    ms: 1,
+    kind: 'open',
+    node: 'S',
+    peerPart: 'watcher#1',
+    type: 'watcher',
     data: { key: 'job', flags: ['WATCH'], msg: { route: ['B'], matchtag: 1 } },
   };
 

@@ -144,8 +144,12 @@ function whatHappened({ lesson, trace }: OpenRun, { claim }: Table): string {
   const { guide } = trace.data;
   const words = wordsOf(lesson, claim);
   return verdictWords({
-    ...{ ...words, claim, outcome: 'violated', premises: 1 },
-    ...{ happened: guide?.happened?.[claim], words: guide?.claims?.[claim] },
+    ...words,
+    claim,
+    outcome: 'violated',
+    premises: 1,
+    happened: guide?.happened?.[claim],
+    words: guide?.claims?.[claim],
   });
 }
 

@@ -53,7 +53,8 @@ it('tells all that is violated in a run changed by hand, and which promises it b
   ]);
   const broken = brokenPromises(run);
   expect(broken.map(markWords)).toEqual([
-    ...['The store is not linearizable', 'server carried out A#1 twice'],
+    'The store is not linearizable',
+    'server carried out A#1 twice',
   ]);
   expect(brokenPromises(sampleRun({ seed: 2 }))).toEqual([]);
 });

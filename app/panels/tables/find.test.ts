@@ -50,8 +50,30 @@ describe('the search field', () => {
 
   it('answers whatever is typed with terms and sentences, and never throws', () => {
     const piece = fc.constantFrom(
-      ...['node', 'at', 'past', 'kind', 'S1', '12', 'ms', '=', '!', '<', '>', ':', '"', '-', ' '],
-      ...['\ud800', '\u0000', '\n', '\u202e', '中', '🂡', '<b>', '%', '\\'],
+      'node',
+      'at',
+      'past',
+      'kind',
+      'S1',
+      '12',
+      'ms',
+      '=',
+      '!',
+      '<',
+      '>',
+      ':',
+      '"',
+      '-',
+      ' ',
+      '\ud800',
+      '\u0000',
+      '\n',
+      '\u202e',
+      '中',
+      '🂡',
+      '<b>',
+      '%',
+      '\\',
     );
     const typed = fc.array(piece, { maxLength: 12 }).map((pieces) => pieces.join(''));
     fc.assert(

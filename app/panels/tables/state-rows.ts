@@ -65,7 +65,10 @@ function rowsOf(
     const { name, value } = part;
     const isNew = old !== null && !down && canonical(old.value) !== canonical(value);
     return {
-      ...{ key: `${node}/${name}`, node, part: name, step },
+      key: `${node}/${name}`,
+      node,
+      part: name,
+      step,
       state: stateWords(moment, value),
       stateWas: isNew ? chartWords(old.value) : null,
       fields: fieldRows(down ? part.durable : part.context, old && !down ? old.context : null),

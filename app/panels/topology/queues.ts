@@ -54,7 +54,9 @@ function markAt(world: Stage, queue: Queue, stage: QueueMark['stage']): readonly
   return [
     {
       event: lastOfQueue(trace, queue, moment.event) ?? 0,
-      ...{ lane: node.lane, at, stage },
+      lane: node.lane,
+      at,
+      stage,
       label: labelAt(at, layout.at[node.lane] ?? at, text),
       words: `${count(held, 'message')} ${peer} ${stage}${isFull ? ', the queue is full' : ''}`,
     },

@@ -75,7 +75,12 @@ it('the legend explains what is there', () => {
   const at = 884_116;
   const world = worldAt(MINORITY, MINORITY.trace.lastBefore(at));
   expect(legendAt(world, at).map(({ words }) => words)).toEqual([
-    ...['message', 'reply', 'lost', 'partition', 'electionTimeout, think', 'heartbeat'],
+    'message',
+    'reply',
+    'lost',
+    'partition',
+    'electionTimeout, think',
+    'heartbeat',
   ]);
 });
 

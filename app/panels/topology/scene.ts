@@ -169,7 +169,13 @@ function messageAt(stage: Stage, journey: Journey, at: number): MessageMark[] {
   const held = journey.delays.findLast((delay) => delay <= stage.moment.event);
   return [
     {
-      ...{ event, lane, peer, way, share, shape, words },
+      event,
+      lane,
+      peer,
+      way,
+      share,
+      shape,
+      words,
       at: pointOn(way, share),
       heading: headingOn(way, share),
       copy: journey.copy > 0,

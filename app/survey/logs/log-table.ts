@@ -97,7 +97,11 @@ export function logStepAt(trace: Trace, event: number): number {
 const changes = new WeakMap<Trace, Uint32Array>();
 
 const OF_LOGS: ReadonlySet<string> = new Set([
-  ...['log', 'commitIndex', 'firstIndex', 'snapshot', 'lastIncludedIndex'],
+  'log',
+  'commitIndex',
+  'firstIndex',
+  'snapshot',
+  'lastIncludedIndex',
 ]);
 
 function logSteps({ states }: TraceData): Uint32Array {
@@ -187,7 +191,9 @@ function rowOf(keeper: Keeper, leader: Keeper | null, columns: readonly number[]
       ? null
       : numberIn(fieldsOf(leader.fields[places] ?? null), name);
   return {
-    ...{ lane, name, cells },
+    lane,
+    name,
+    cells,
     snapshot: snapshot && covered > 0 ? { ...snapshot, columns: covered } : null,
     isDown: part.value === null,
     state: part.value === null ? 'down, on its disk' : chartWords(part.value),

@@ -34,7 +34,11 @@ export function lossesIn(trace: Trace): readonly LogLoss[] {
 const INCLUDED = 'lastIncludedIndex';
 
 const FIELDS: ReadonlySet<string> = new Set([
-  ...['log', 'commitIndex', 'firstIndex', 'snapshot', INCLUDED],
+  'log',
+  'commitIndex',
+  'firstIndex',
+  'snapshot',
+  INCLUDED,
 ]);
 
 /** What a server knows of its log. */

@@ -11,9 +11,12 @@ const end: WrittenEvent = { ms: 9, kind: 'note', node: 'S1', data: 'the end' };
 const replaced = recorded(
   ['A', 'S1', 'S2', 'S3'],
   [
-    ...[has(1, 'S1', '3b'), has(2, 'S2', '2a', 1), has(3, 'S3', '2a')],
+    has(1, 'S1', '3b'),
+    has(2, 'S2', '2a', 1),
+    has(3, 'S3', '2a'),
     { ms: 4, kind: 'crash', node: 'S3', state: null },
-    ...[has(5, 'S2', '3b 3c'), end],
+    has(5, 'S2', '3b 3c'),
+    end,
   ],
 );
 

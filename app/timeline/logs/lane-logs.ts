@@ -74,7 +74,10 @@ export function laneLogsAt(trace: Trace, event: number, width: number): LaneLogs
   const logs = rows.map(({ lane, name, isDown, cells, snapshot }, row): LaneLog => {
     const shown = cells.slice(first, ends + 1);
     return {
-      ...{ lane, name, down: isDown, cells: shown },
+      lane,
+      name,
+      down: isDown,
+      cells: shown,
       snapshot: snapshot && shownOf(snapshot, columns, first),
       lost: losses[row] ?? [],
     };

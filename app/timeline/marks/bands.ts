@@ -173,7 +173,9 @@ function namesOf({ states, term, stance }: Stay, termName = 'term'): Names {
   const short = `${last} · ${term}`;
   const least = stance === 'leads' ? LEADS : SHORT;
   return {
-    ...{ inside: [`${all} · ${termName} ${term}`, short], above: short, least },
+    inside: [`${all} · ${termName} ${term}`, short],
+    above: short,
+    least,
     shortest: String(term),
   };
 }

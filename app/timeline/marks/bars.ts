@@ -145,7 +145,9 @@ function barOf(drawing: Drawing, number: number, route: Route | null): BarMark |
   const left = sheet.xOf(begun);
   const right = ended < 0 ? sheet.x(trace.ends) : sheet.xOf(ended);
   return {
-    ...{ operation: number, begun, ended },
+    operation: number,
+    begun,
+    ended,
     outcome: ended < 0 ? 'to come' : outcome,
     ...barBox(sheet, row, survey.rows[number] ?? 0),
     left: Math.max(left, sheet.plot.left - 10),

@@ -94,13 +94,14 @@ function markOf(drawing: Drawing, { operation, messages }: Batch): BatchMark | n
   const own = arrows.layOut(drawing).filter(({ until }) => events.has(until));
   return {
     isSelected: selection === call.begun || selection === call.ended,
-    ...{ left, right, arrivals },
+    left,
+    right,
+    arrivals,
     ways: arrivals.map((from) => [
-      ...[from, { x: from.x, y: aisle }],
-      ...[
-        { x: left, y: aisle },
-        { x: left, y: edge },
-      ],
+      from,
+      { x: from.x, y: aisle },
+      { x: left, y: aisle },
+      { x: left, y: edge },
     ]),
     messages: own.map(({ points }) => points),
   };

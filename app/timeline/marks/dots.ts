@@ -208,8 +208,15 @@ function shapeOf({ survey }: Drawing, events: readonly number[]): DotShape {
 }
 
 const SHAPES: Partial<Readonly<Record<EventKind, DotShape>>> = {
-  ...{ start: 'start', timerFired: 'timer', crash: 'crash', restart: 'restart', pause: 'pause' },
-  ...{ resume: 'resume', linkDown: 'linkDown', linkUp: 'linkUp', clock: 'change' },
+  start: 'start',
+  timerFired: 'timer',
+  crash: 'crash',
+  restart: 'restart',
+  pause: 'pause',
+  resume: 'resume',
+  linkDown: 'linkDown',
+  linkUp: 'linkUp',
+  clock: 'change',
   slowSync: 'change',
 };
 

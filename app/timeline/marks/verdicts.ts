@@ -130,7 +130,7 @@ function markOf({ sheet }: Drawing, { told }: VerdictSpot, x: number): VerdictMa
   const words = told.map(markWords).join(' · ');
   const sentence = told.map((verdict) => verdict.sentence).join(' ');
   const label = null;
-  return { ...{ claim, tone, words, sentence, x, label }, y: (sheet.axis ?? sheet.height) - 8 };
+  return { claim, tone, words, sentence, x, label, y: (sheet.axis ?? sheet.height) - 8 };
 }
 
 /** The nearest place that is free, and never beyond the axis. */

@@ -99,7 +99,11 @@ function findStrips({ survey, sheet }: Drawing): Strip[] {
     if (until < sheet.seen.from || from > sheet.seen.until) return [];
     const extent = { left: sheet.x(from), right: Math.max(sheet.x(until), sheet.x(from) + 2) };
     return gapsOf(wall.wall, sheet.rows).map(({ gap, blocks }) => ({
-      ...{ wall, gap, blocks, from, until },
+      wall,
+      gap,
+      blocks,
+      from,
+      until,
       ...clipped(sheet, extent),
       ...heightIn(sheet, gap),
     }));

@@ -82,8 +82,15 @@ export interface Drawing extends Shown {
 }
 
 export const NOTHING_SHOWN: Shown = {
-  ...{ selection: null, cone: null, verdicts: [] },
-  ...{ witness: [], tone: null, order: null, causes: [], ghost: null, differs: null },
+  selection: null,
+  cone: null,
+  verdicts: [],
+  witness: [],
+  tone: null,
+  order: null,
+  causes: [],
+  ghost: null,
+  differs: null,
   decided: null,
   races: [],
   picture: null,

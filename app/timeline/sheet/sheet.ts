@@ -139,7 +139,13 @@ export function sheetOf(survey: Survey, options: SheetOptions): Sheet {
   const inSight = keepPinned(rows, scrolled);
   const scale = scaleOf(survey, pace, view, plot);
   return {
-    ...{ width, height, plot, view, pace, half, squeeze },
+    width,
+    height,
+    plot,
+    view,
+    pace,
+    half,
+    squeeze,
     ...scale,
     rows: inSight.filter((row) => row !== null),
     ...finderOf(survey, seating, inSight),

@@ -25,8 +25,15 @@ export function writingBrush(names: ReadonlyMap<string, string>): WritingBrush {
       ? path.join(' ')
       : `${path.slice(0, 4).join(' ')} ... ${path.length} in all`;
   const brush: Brush = {
-    ...{ fillStyle: '', strokeStyle: '', lineWidth: 1, globalAlpha: 1, font: '' },
-    ...{ textAlign: 'left', textBaseline: 'middle', lineJoin: 'miter', lineCap: 'butt' },
+    fillStyle: '',
+    strokeStyle: '',
+    lineWidth: 1,
+    globalAlpha: 1,
+    font: '',
+    textAlign: 'left',
+    textBaseline: 'middle',
+    lineJoin: 'miter',
+    lineCap: 'butt',
     save: () => {},
     restore: () => void (origin = ''),
     beginPath: () => void (path = []),

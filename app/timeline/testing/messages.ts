@@ -121,7 +121,8 @@ function gathered(): WrittenEvent[] {
   });
   const call = { node: 'S1', type: 'on_update' } as const;
   return [
-    ...[...sent, ...arrived],
+    ...sent,
+    ...arrived,
     { ms: 18, kind: 'begin', ...call, data: { key: '', args: { messages }, process: 0 } },
     { ms: 32, kind: 'end', ...call, why: 'ok', data: {} },
   ];

@@ -72,8 +72,23 @@ const nothing = (): void => {};
 
 /** Nothing selected, no questions asked: only the view changes. */
 const STILL: Omit<TimelineProps, keyof MountedRun | 'view' | 'onView'> = {
-  ...{ playhead: 0, selection: null, cone: null, verdicts: [], witness: [], tone: null },
-  ...{ order: null, axis: 'physical', arrangement: null, ghost: null, differs: null, aim: null },
-  ...{ onSelect: nothing, onSeek: nothing, onVerdict: nothing, onArrange: nothing },
-  ...{ onTools: nothing, foretell: () => '', describe: String },
+  playhead: 0,
+  selection: null,
+  cone: null,
+  verdicts: [],
+  witness: [],
+  tone: null,
+  order: null,
+  axis: 'physical',
+  arrangement: null,
+  ghost: null,
+  differs: null,
+  aim: null,
+  onSelect: nothing,
+  onSeek: nothing,
+  onVerdict: nothing,
+  onArrange: nothing,
+  onTools: nothing,
+  foretell: () => '',
+  describe: String,
 };

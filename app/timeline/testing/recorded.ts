@@ -51,8 +51,17 @@ export function surveyed(trace: Trace): Survey {
 }
 
 const NOTHING = {
-  ...{ node: '', part: 'part', peer: '', peerPart: 'part', type: '', cause: -1 },
-  ...{ n: 0, copy: 0, request: '', why: '', data: null },
+  node: '',
+  part: 'part',
+  peer: '',
+  peerPart: 'part',
+  type: '',
+  cause: -1,
+  n: 0,
+  copy: 0,
+  request: '',
+  why: '',
+  data: null,
 };
 
 type PartReading = ReturnType<typeof partReading>;

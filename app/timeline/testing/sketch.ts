@@ -36,7 +36,9 @@ export function sketch(scene: Scene): string {
     ...(scene.order ? route(scene.order) : []),
     ...scene.arrows.map((arrow) => {
       const extra = [
-        ...[arrow.copy && 'copy', arrow.idle && 'idle', arrow.aside && 'aside'],
+        arrow.copy && 'copy',
+        arrow.idle && 'idle',
+        arrow.aside && 'aside',
         arrow.byViewer && 'by hand',
       ];
       const kind = [arrow.shape, ...extra, arrow.weight, arrow.end];

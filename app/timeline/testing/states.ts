@@ -143,7 +143,8 @@ function car(): WrittenEvent[] {
     return { ms, kind: 'step', node: 'S1', state: 'serving', context: { car: name } };
   };
   return [
-    ...[keeps(1, 'roadster'), keeps(20, 'sedan')],
+    keeps(1, 'roadster'),
+    keeps(20, 'sedan'),
     { ms: 34, kind: 'crash', node: 'S1', state: null },
     { ms: 42, kind: 'restart', node: 'S1' },
     end(44),
@@ -156,9 +157,14 @@ function lock(): WrittenEvent[] {
     return { ms, kind: 'fact', node: 'S1', type, data: { resource: 'lock', by, mode } };
   };
   return [
-    ...[says(2, 'holds', 'W'), says(8, 'wants', 'R1', 'shared'), says(11, 'wants', 'R2', 'shared')],
-    ...[says(18, 'releases', 'W'), says(18, 'holds', 'R1', 'shared')],
-    ...[says(18, 'holds', 'R2', 'shared'), says(24, 'wants', 'W'), end(40, 'S1')],
+    says(2, 'holds', 'W'),
+    says(8, 'wants', 'R1', 'shared'),
+    says(11, 'wants', 'R2', 'shared'),
+    says(18, 'releases', 'W'),
+    says(18, 'holds', 'R1', 'shared'),
+    says(18, 'holds', 'R2', 'shared'),
+    says(24, 'wants', 'W'),
+    end(40, 'S1'),
   ];
 }
 

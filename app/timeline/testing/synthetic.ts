@@ -103,7 +103,9 @@ class Run {
     const request = `${client}#${n}`;
     const args = { value: `v${n % 50}` };
     const begun = this.tell('begin', client, {
-      ...{ type: 'write', n, data: { key: 'x', args, process: 0 } },
+      type: 'write',
+      n,
+      data: { key: 'x', args, process: 0 },
     });
     this.settle(client, 'waiting', begun);
     const timer = this.tell('timerSet', client, { type: 'giveUp', cause: begun });
@@ -235,7 +237,17 @@ class Run {
     const at = this.now as Instant;
     const where = { node, part, peer, peerPart: 'part' };
     this.recorder.event({
-      ...{ index, at, kind, type, cause, n, copy: 0, request, why, data, text },
+      index,
+      at,
+      kind,
+      type,
+      cause,
+      n,
+      copy: 0,
+      request,
+      why,
+      data,
+      text,
       ...where,
     });
     return this.index++;

@@ -15,7 +15,9 @@ export class Touched {
   readonly element = Object.assign(new EventTarget(), {
     style: { setProperty: () => {} },
     getBoundingClientRect: () => ({ left: 0, top: 0 }),
-    ...{ clientLeft: 0, clientTop: 0, setPointerCapture: () => {} },
+    clientLeft: 0,
+    clientTop: 0,
+    setPointerCapture: () => {},
   }) as unknown as HTMLElement;
   private down: readonly Finger[] = [];
 

@@ -8,7 +8,11 @@ function tiles(texts: Readonly<Record<string, string>>): Play {
 }
 
 export const WHERE_THE_LOCK_GOES: ChallengeCard = {
-  ...{ id: 'order/where-the-lock-goes', kind: 'order', level: 1, minutes: 4, par: 4 },
+  id: 'order/where-the-lock-goes',
+  kind: 'order',
+  level: 1,
+  minutes: 4,
+  par: 4,
   title: 'Where does the lock go?',
   ask: prose`A counter holds 10, and A and B each add one to it. Both take the steps that you lay
     here. Put them in an order in which the counter always ends at 12.`,
@@ -22,7 +26,11 @@ export const WHERE_THE_LOCK_GOES: ChallengeCard = {
 };
 
 export const TIDY_UP: ChallengeCard = {
-  ...{ id: 'order/tidy-up', kind: 'order', level: 2, minutes: 5, par: 3 },
+  id: 'order/tidy-up',
+  kind: 'order',
+  level: 2,
+  minutes: 5,
+  par: 3,
   title: 'Tidy up',
   ask: prose`Twice, A publishes a new pair: a car and a motorbike with the same number. B reads the
     number in \`newest\`, and then gets the car and the motorbike with that number. What should A
@@ -37,7 +45,11 @@ export const TIDY_UP: ChallengeCard = {
 };
 
 export const READ_BACKWARDS: ChallengeCard = {
-  ...{ id: 'order/read-backwards', kind: 'order', level: 4, minutes: 8, par: 4 },
+  id: 'order/read-backwards',
+  kind: 'order',
+  level: 4,
+  minutes: 8,
+  par: 4,
   title: 'Which one first?',
   ask: prose`For each new pair, A updates four entries, always in this order: \`begun\`, \`car\`,
     \`motorbike\`, \`done\`. The first and the last get the number of the pair. B reads all four,
@@ -52,7 +64,11 @@ export const READ_BACKWARDS: ChallengeCard = {
 };
 
 export const KEY_AND_EFFECT: ChallengeCard = {
-  ...{ id: 'order/key-and-effect', kind: 'order', level: 3, minutes: 6, par: 3 },
+  id: 'order/key-and-effect',
+  kind: 'order',
+  level: 3,
+  minutes: 6,
+  par: 3,
   title: 'Exactly once, nearly',
   ask: prose`C asks for a payment, and asks again with the same key if it gets no answer. The server
     may die between any two of its steps, and comes back with what is on its disk. Put its steps in
@@ -67,7 +83,11 @@ export const KEY_AND_EFFECT: ChallengeCard = {
 };
 
 export const STATE_LAST: ChallengeCard = {
-  ...{ id: 'order/state-last', kind: 'order', level: 3, minutes: 5, par: 3 },
+  id: 'order/state-last',
+  kind: 'order',
+  level: 3,
+  minutes: 5,
+  par: 3,
   title: 'Half a machine',
   ask: prose`Processes share a list of queries in Redis. A process that finds no state for a query
     writes all that it needs: the state, and the rules for its moves. One that finds a state takes

@@ -26,7 +26,11 @@ export const challenge = byTiles(card, (tiles) =>
 );
 
 const STEPS: Readonly<Record<string, ServerStep>> = {
-  ...{ look: 'look', work: 'work', key: 'key', both: 'both', answer: 'answer' },
+  look: 'look',
+  work: 'work',
+  key: 'key',
+  both: 'both',
+  answer: 'answer',
 };
 
 const dies = { kind: 'crash' } as const;
@@ -35,14 +39,17 @@ const dies = { kind: 'crash' } as const;
 function script(how: How) {
   if (how === 'smallest') return [at(0, crash('S')), when(dies, restart('S'))];
   return [
-    ...[at(ms(300), crash('S')), at(ms(3100), crash('S'))],
+    at(ms(300), crash('S')),
+    at(ms(3100), crash('S')),
     when(dies, restart('S'), { after: ms(300), times: 2 }),
   ];
 }
 
 export function trial(tiles: readonly string[]): Trial {
   return trialOf({
-    ...{ card, family: FAMILY, source: executedTwice.source },
+    card,
+    family: FAMILY,
+    source: executedTwice.source,
     claims: [noneExecutedTwice(), neverExecuted(), isAnswered()],
     story: [
       { when: { kind: 'crash', node: 'S' }, text: 'The server dies. Only its disk is left.' },
@@ -59,7 +66,9 @@ export function trial(tiles: readonly string[]): Trial {
     build: (how) => ({
       nodes: [
         rpcClient('C', {
-          ...{ servers: ['S'], requests: how === 'smallest' ? 1 : 3, think: within(0, 300) },
+          servers: ['S'],
+          requests: how === 'smallest' ? 1 : 3,
+          think: within(0, 300),
         }),
         rpcStepServer('S', stepsOf(STEPS, tiles), within(20, 100)),
       ],

@@ -36,7 +36,10 @@ export const challenge = byTiles(card, (tiles) =>
 export function trial(tiles: readonly string[]): Trial {
   const reads = tiles.map((alias): Step => ({ request: () => ({ type: 'get', alias }) }));
   return trialOf({
-    ...{ card, family: FAMILY, source: PAIRS, claims: [tornPairAccepted()] },
+    card,
+    family: FAMILY,
+    source: PAIRS,
+    claims: [tornPairAccepted()],
     story: [
       {
         when: { violated: 'torn-pair-accepted' },

@@ -23,7 +23,10 @@ export const challenge = byTiles(card, (tiles) =>
 );
 
 const PIECES: Readonly<Record<string, readonly Piece[]>> = {
-  ...{ state: ['state'], again: ['state'], queue: ['queue'], execute: ['execute', 'others'] },
+  state: ['state'],
+  again: ['state'],
+  queue: ['queue'],
+  execute: ['execute', 'others'],
 };
 
 /**
@@ -38,7 +41,9 @@ const written = { kind: 'fact', type: 'committed' } as const;
 export function trial(tiles: readonly string[]): Trial {
   const queries = { Q: query(forSeconds(1, 2)) };
   return trialOf({
-    ...{ card, family: FAMILY, source: halfBuiltMachine.source },
+    card,
+    family: FAMILY,
+    source: halfBuiltMachine.source,
     claims: [acceptedAndNeverRun(), isAccepted()],
     story: [
       {

@@ -46,7 +46,10 @@ const CONTENTS = { newest: '0', 'car 0': 'car 0', 'motorbike 0': 'motorbike 0' }
 export function trial(tiles: readonly string[]): Trial {
   const writes = ROUNDS.flatMap((round) => stepsOf(stepsFor(round), tiles).flat());
   return trialOf({
-    ...{ card, family: FAMILY, source: PAIRS, claims: [findsBoth(), newestIsTold()] },
+    card,
+    family: FAMILY,
+    source: PAIRS,
+    claims: [findsBoth(), newestIsTold()],
     story: [
       {
         when: { kind: 'end', node: 'B', type: 'get' },

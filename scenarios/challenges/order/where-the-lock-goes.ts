@@ -40,11 +40,17 @@ const STEPS: Readonly<Record<string, Step>> = {
 
 export function trial(tiles: readonly string[]): Trial {
   const program = takeSteps(stepsOf(STEPS, tiles), {
-    ...{ think: within(0, 40), again: within(20, 40), tries: 20 },
+    think: within(0, 40),
+    again: within(20, 40),
+    tries: 20,
   });
   const [first = '', second = ''] = CLIENTS;
   return trialOf({
-    ...{ card, family: FAMILY, source: MANUAL, claims: [endsAtTwelve()], story: countingStory },
+    card,
+    family: FAMILY,
+    source: MANUAL,
+    claims: [endsAtTwelve()],
+    story: countingStory,
     build: () => ({
       nodes: [
         storeClient(first, 'server', [program]),
@@ -55,7 +61,8 @@ export function trial(tiles: readonly string[]): Trial {
       script: [],
     }),
     search: {
-      ...{ endless: ['store/timeout'], patient: ['program/again'] },
+      endless: ['store/timeout'],
+      patient: ['program/again'],
       prompt: CLIENTS.map((client) => `server>${client}`),
     },
   });

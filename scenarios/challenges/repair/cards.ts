@@ -11,7 +11,11 @@ function switchOf(id: string, title: string, options: Readonly<Record<string, st
 }
 
 export const REFUSED_AND_NOW: ChallengeCard = {
-  ...{ id: 'repair/refused-and-now', kind: 'repair', level: 1, minutes: 3, par: 1 },
+  id: 'repair/refused-and-now',
+  kind: 'repair',
+  level: 1,
+  minutes: 3,
+  par: 1,
   title: 'Refused. And now?',
   ask: prose`A and B each add one to a counter that holds 10. A has read 10, and asks the store to
     write 11 if there is still a 10. Refused: it is 11 now. What should a client do next, so that
@@ -27,7 +31,11 @@ export const REFUSED_AND_NOW: ChallengeCard = {
 };
 
 export const READY_WHEN_YOU_ARE: ChallengeCard = {
-  ...{ id: 'repair/ready-when-you-are', kind: 'repair', level: 2, minutes: 4, par: 1 },
+  id: 'repair/ready-when-you-are',
+  kind: 'repair',
+  level: 2,
+  minutes: 4,
+  par: 1,
   title: '“Reload”, says the message',
   ask: prose`A has committed a new configuration, and tells B *reload*. This message goes straight
     from A to B, and the data go another way. In 75 of 200 runs B loads the old configuration. What
@@ -42,7 +50,11 @@ export const READY_WHEN_YOU_ARE: ChallengeCard = {
 };
 
 export const THREE_SWITCHES: ChallengeCard = {
-  ...{ id: 'repair/three-switches', kind: 'repair', level: 3, minutes: 8, par: 3 },
+  id: 'repair/three-switches',
+  kind: 'repair',
+  level: 3,
+  minutes: 8,
+  par: 3,
   title: 'Three switches',
   ask: prose`An entry serves as a lock: a client puts it, works for up to 120 ms, and removes it.
     Owners may die, and answers may be lost. There are twelve ways to build this lock, and one of
@@ -68,7 +80,11 @@ export const THREE_SWITCHES: ChallengeCard = {
 };
 
 export const ONE_BEHIND: ChallengeCard = {
-  ...{ id: 'repair/one-behind', kind: 'repair', level: 2, minutes: 5, par: 1 },
+  id: 'repair/one-behind',
+  kind: 'repair',
+  level: 2,
+  minutes: 5,
+  par: 1,
   title: 'One behind',
   ask: prose`C gives up a question when no answer has come for 2.5 s, and asks the next one. But
     since the server was down for a while, each answer is the one to the question before. What
@@ -84,7 +100,11 @@ export const ONE_BEHIND: ChallengeCard = {
 };
 
 export const ONE_MORE_THREAD: ChallengeCard = {
-  ...{ id: 'repair/one-more-thread', kind: 'repair', level: 3, minutes: 5, par: 1 },
+  id: 'repair/one-more-thread',
+  kind: 'repair',
+  level: 3,
+  minutes: 5,
+  par: 1,
   title: 'One more thread?',
   ask: prose`Two threads work on queries, and two users each store a query that needs the result of
     D. Both queries have a thread, and wait for D. But D waits for a thread. What helps, also on a

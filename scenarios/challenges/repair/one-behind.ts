@@ -40,7 +40,9 @@ const AWAY = [
 export function trial(does: string): Trial {
   const { waits = 2500, ...way } = WAYS[does] ?? {};
   return trialOf({
-    ...{ card, family: FAMILY, source: reconnect.source },
+    card,
+    family: FAMILY,
+    source: reconnect.source,
     claims: [lateReplyTaken(), sentAfterGivingUp()],
     story: [
       { when: { kind: 'crash', node: 'S' }, text: 'The server dies, and C goes on asking.' },
@@ -60,8 +62,11 @@ export function trial(does: string): Trial {
     build: (how) => ({
       nodes: [
         rpcClient('C', {
-          ...{ servers: ['S'], requests: how === 'smallest' ? 2 : 5, think: within(0, 1000) },
-          ...{ patience: [within(waits, waits)], compares: false },
+          servers: ['S'],
+          requests: how === 'smallest' ? 2 : 5,
+          think: within(0, 1000),
+          patience: [within(waits, waits)],
+          compares: false,
           ...way,
         }),
         rpcServer('S', { work: { takes: [within(200, 600)] } }),

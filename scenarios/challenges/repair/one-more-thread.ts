@@ -19,7 +19,9 @@ export function trial(does: string): Trial {
   const usual = does === 'thread' ? 3 : 2;
   const after = does === 'later' ? 1000 : 15;
   return trialOf({
-    ...{ card, family: FAMILY, source: poolDeadlock.source },
+    card,
+    family: FAMILY,
+    source: poolDeadlock.source,
     claims: [deadlock(), paidTwice(), aResultIsThere()],
     story: poolDeadlock.variants[0]?.story ?? [],
     build: (how) => {

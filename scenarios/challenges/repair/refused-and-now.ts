@@ -68,7 +68,10 @@ export function trial(does: string): Trial {
   const program = counting(NEXT[does] ?? { go: 'done' });
   const [first = '', second = ''] = CLIENTS;
   return trialOf({
-    ...{ card, family: FAMILY, source: MANUAL, claims: [endsAtTwelve()] },
+    card,
+    family: FAMILY,
+    source: MANUAL,
+    claims: [endsAtTwelve()],
     story: [
       ...countingStory,
       {

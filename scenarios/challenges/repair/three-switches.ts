@@ -38,7 +38,10 @@ export function trial({ expires = '', release, onSilence }: Switches): Trial {
   const program = (client: string) =>
     lock(
       {
-        ...{ alias: 'lock', token: client, turns: 2, tries: 40 },
+        alias: 'lock',
+        token: client,
+        turns: 2,
+        tries: 40,
         release: release === 'remove' ? 'remove' : 'remove_if',
         onSilence: onSilence === 'look' ? 'look' : 'put again',
         ...(lasts === undefined ? {} : { expires: ms(lasts) }),
@@ -46,13 +49,16 @@ export function trial({ expires = '', release, onSilence }: Switches): Trial {
       PACE,
     );
   const dies = when(hasIt, crash(THAT_NODE), {
-    ...{ chance: ratio(1, 3), after: ms(2) },
+    chance: ratio(1, 3),
+    after: ms(2),
   });
   const breaks = ['A', 'B'].flatMap((client) =>
     connectionBreaks(client, { answers: ratio(1, 10) }),
   );
   return trialOf({
-    ...{ card, family: FAMILY, source: putAsLock.source },
+    card,
+    family: FAMILY,
+    source: putAsLock.source,
     claims: [twoHolders(), removedAnothersLock(), lockNeverFree(), refusedByOwnLock()],
     story,
     build: () => ({

@@ -55,7 +55,13 @@ export const question: Question = {
     ask: 'Which one message would have to come later, so that all four are answered?',
     answer: 'B’s first question. If it comes 10 ms later, `nodes` is free to answer `jobs`.',
     change: {
-      ...{ do: 'delay', by: 10_000, from: 'B', to: 'rank2', type: 'nodes.drain', n: 0, copy: 0 },
+      do: 'delay',
+      by: 10_000,
+      from: 'B',
+      to: 'rank2',
+      type: 'nodes.drain',
+      n: 0,
+      copy: 0,
     },
   },
 };

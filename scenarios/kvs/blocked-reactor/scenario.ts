@@ -52,15 +52,21 @@ function built(variant: string, { jobs, nodes, times, think, threads = 'own' }: 
   assert(waiting !== undefined, `a way to build ${variant}`);
   const jobsService = askingService(
     {
-      ...{ name: 'jobs', asks: 'jobs.submit', other: { topic: 'nodes.free', nodeid: nodes } },
-      ...{ tells: 'jobs.running', answer: { running: 3 } },
+      name: 'jobs',
+      asks: 'jobs.submit',
+      other: { topic: 'nodes.free', nodeid: nodes },
+      tells: 'jobs.running',
+      answer: { running: 3 },
     },
     waiting,
   );
   const nodesService = askingService(
     {
-      ...{ name: 'nodes', asks: 'nodes.drain', other: { topic: 'jobs.running', nodeid: jobs } },
-      ...{ tells: 'nodes.free', answer: { free: 5 } },
+      name: 'nodes',
+      asks: 'nodes.drain',
+      other: { topic: 'jobs.running', nodeid: jobs },
+      tells: 'nodes.free',
+      answer: { free: 5 },
     },
     waiting,
   );

@@ -52,8 +52,12 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: [
-      ...['kvs.commit', 'kvs.relaycommit', 'kvs.namespace-primary-setroot', 'kvs.commit response'],
-      ...['kvs.lookup', 'kvs.lookup response'],
+      'kvs.commit',
+      'kvs.relaycommit',
+      'kvs.namespace-primary-setroot',
+      'kvs.commit response',
+      'kvs.lookup',
+      'kvs.lookup response',
     ],
   },
   claims: [OTHERS_ARE_CUT_OFF, DONE_AND_NOT_TOLD, ALL_IS_WRITTEN, ...CONTRACT],
@@ -83,7 +87,10 @@ export const lesson: Lesson = {
         found,
         {
           when: {
-            ...{ kind: 'end', node: 'A', type: 'commit', why: 'ok' },
+            kind: 'end',
+            node: 'A',
+            type: 'commit',
+            why: 'ok',
             after: { kind: 'restart', node: 'rank3' },
           },
           text: prose`Ranks 1 and 3 are back. They know nothing, and ask the rank above when a

@@ -53,7 +53,9 @@ export const question: Question = {
 /** The first of A's pages that ends with an error, and how far it came. */
 function momentsOf(run: Played) {
   const failed = run.first({
-    ...{ kind: 'end', node: 'A', type: 'commit' },
+    kind: 'end',
+    node: 'A',
+    type: 'commit',
     data: { error: 'ECONNRESET' },
   });
   const begins = run
@@ -71,7 +73,10 @@ function momentsOf(run: Played) {
       .some((event) => isMeant(event) && isPage(event));
   });
   return {
-    ...{ failed, page, stored, crash: run.first({ kind: 'crash', node: 'rank1' }) },
+    failed,
+    page,
+    stored,
+    crash: run.first({ kind: 'crash', node: 'rank1' }),
     way: reached.length + (stored ? 1 : 0),
   };
 }

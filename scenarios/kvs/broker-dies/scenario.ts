@@ -66,8 +66,12 @@ const PAGES = 3;
 /** C asks rank 3 for its version, so often that it also does while there is no way there. */
 const asking = calls({
   call: {
-    ...{ operation: 'get_version', key: '.', returns: 'rootseq' },
-    ...{ topic: 'kvs.getroot', nodeid: 3, payload: { namespace: 'primary' } },
+    operation: 'get_version',
+    key: '.',
+    returns: 'rootseq',
+    topic: 'kvs.getroot',
+    nodeid: 3,
+    payload: { namespace: 'primary' },
   },
   times: 5,
   think: ms(40),

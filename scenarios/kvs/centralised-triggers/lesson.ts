@@ -79,8 +79,10 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: [
-      ...['kvs.commit', 'kvs.namespace-primary-setroot'],
-      ...['kvs-watch.lookup', 'kvs-watch.lookup response'],
+      'kvs.commit',
+      'kvs.namespace-primary-setroot',
+      'kvs-watch.lookup',
+      'kvs-watch.lookup response',
     ],
     holds: [
       { name: 'host', part: 'program', path: ['hosts.db'], nodes: ['A'] },

@@ -34,27 +34,36 @@ export const question: Question = {
     const common = { shows, measure: timeFrom(second, comes) };
     if (wrong) {
       return {
-        ...{ ...common, right: 2, happened: `A looked at *${saidIn(wrong, 'value')}*.` },
+        ...common,
+        right: 2,
+        happened: `A looked at *${saidIn(wrong, 'value')}*.`,
         because: prose`\`db\` was never there. A follows host and port in two separate watches, and
           had been told of only one change when it acted.`,
-        ...{ decides: wrong, label: 'half new, half old' },
+        decides: wrong,
+        label: 'half new, half old',
       };
     }
     if (violationIn(run, 'transition-missed')) {
       return {
-        ...{ ...common, right: 1, happened: 'A looked only at some of its places.' },
+        ...common,
+        right: 1,
+        happened: 'A looked only at some of its places.',
         because: prose`It came ${apart(second, comes)} after its machine had heard of the second
           move, and what was replaced is gone.`,
-        ...{ decides: comes, label: 'A comes too late' },
+        decides: comes,
+        label: 'A comes too late',
       };
     }
     return {
-      ...{ ...common, right: 0, happened: 'A looked at each place, in turn.' },
+      ...common,
+      right: 0,
+      happened: 'A looked at each place, in turn.',
       because: run.variant.endsWith('append')
         ? prose`Each place was appended to the others, so it did not matter when A came.`
         : prose`It came in time, ${apart(comes, second)} before its machine heard of the second
             move.`,
-      ...{ decides: comes, label: 'A comes' },
+      decides: comes,
+      label: 'A comes',
     };
   },
 

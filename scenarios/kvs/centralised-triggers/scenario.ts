@@ -43,8 +43,11 @@ function build(variant: string, { gap = 0, late = 0 }: Parameters): Built {
   const points = lookUp(WAYS, variant);
   const contents = contentsAtFirst(points);
   const trigger = {
-    ...{ writer: SERVICE, follower: 'A', points: pointNames(points) },
-    ...{ about: SERVICE, first: FIRST_PLACE },
+    writer: SERVICE,
+    follower: 'A',
+    points: pointNames(points),
+    about: SERVICE,
+    first: FIRST_PLACE,
   };
   return {
     nodes: [

@@ -47,12 +47,18 @@ export const lesson: Lesson = {
     {
       name: 'fewer-messages',
       sentence: 'One event takes fewer messages than a watch on every rank.',
-      ...{ measure: 'messages', less: 'event', than: 'watches', expect: holds },
+      measure: 'messages',
+      less: 'event',
+      than: 'watches',
+      expect: holds,
     },
     {
       name: 'sooner-for-the-last',
       sentence: 'With an event the last rank knows sooner.',
-      ...{ measure: 'until-the-last-knew', less: 'event', than: 'watches', expect: sometimes(2) },
+      measure: 'until-the-last-knew',
+      less: 'event',
+      than: 'watches',
+      expect: sometimes(2),
     },
   ],
   variants: [

@@ -63,8 +63,13 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: [
-      ...['kvs.commit', 'kvs.relaycommit', 'kvs.namespace-primary-setroot', 'kvs.commit response'],
-      ...['kvs-watch.lookup', 'kvs-watch.lookup response', 'event.resend'],
+      'kvs.commit',
+      'kvs.relaycommit',
+      'kvs.namespace-primary-setroot',
+      'kvs.commit response',
+      'kvs-watch.lookup',
+      'kvs-watch.lookup response',
+      'event.resend',
     ],
     holds: [VERSION_HELD],
   },
@@ -107,7 +112,10 @@ export const lesson: Lesson = {
         ...lost,
         {
           when: {
-            ...{ kind: 'fact', node: 'governor', type: 'believes', data: { value: '200' } },
+            kind: 'fact',
+            node: 'governor',
+            type: 'believes',
+            data: { value: '200' },
             after: eventLost,
           },
           text: prose`The governor looks at every version, whichever keys it names. In the next one,

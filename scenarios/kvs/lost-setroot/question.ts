@@ -5,7 +5,10 @@ import { believes, commits } from '../moments.ts';
 
 export const question: Question = {
   stop: {
-    ...{ kind: 'send', node: 'rank0', peer: 'rank1', type: 'kvs.namespace-primary-setroot' },
+    kind: 'send',
+    node: 'rank0',
+    peer: 'rank1',
+    type: 'kvs.namespace-primary-setroot',
     after: commits({ key: 'power.limit' }),
   },
 

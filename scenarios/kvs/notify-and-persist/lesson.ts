@@ -44,8 +44,13 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: [
-      ...['maintenance', 'event.subscribe', 'event.publish', 'kvs.commit'],
-      ...['kvs.namespace-primary-setroot', 'kvs-watch.lookup', 'kvs-watch.lookup response'],
+      'maintenance',
+      'event.subscribe',
+      'event.publish',
+      'kvs.commit',
+      'kvs.namespace-primary-setroot',
+      'kvs-watch.lookup',
+      'kvs-watch.lookup response',
     ],
   },
   claims: [

@@ -48,8 +48,13 @@ export const question: Question = {
     answer: prose`The announcement, on its way to A’s machine. If it comes 5 ms later, A is
       listening.`,
     change: {
-      ...{ do: 'delay', by: 5_000, from: 'rank0', to: 'rank1', type: 'maintenance' },
-      ...{ n: 0, copy: 0 },
+      do: 'delay',
+      by: 5_000,
+      from: 'rank0',
+      to: 'rank1',
+      type: 'maintenance',
+      n: 0,
+      copy: 0,
     },
   },
 };

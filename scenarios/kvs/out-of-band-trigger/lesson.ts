@@ -82,8 +82,15 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: [
-      ...['kvs.commit', 'kvs.relaycommit', 'kvs.namespace-primary-setroot', 'kvs.commit response'],
-      ...['updated', 'config.reload', 'kvs.wait-version', 'kvs.lookup', 'kvs.lookup response'],
+      'kvs.commit',
+      'kvs.relaycommit',
+      'kvs.namespace-primary-setroot',
+      'kvs.commit response',
+      'updated',
+      'config.reload',
+      'kvs.wait-version',
+      'kvs.lookup',
+      'kvs.lookup response',
     ],
     holds: [VERSION_HELD],
   },
@@ -108,7 +115,9 @@ export const lesson: Lesson = {
         },
         {
           when: {
-            ...{ kind: 'fact', node: 'rank2', type: 'adopted' },
+            kind: 'fact',
+            node: 'rank2',
+            type: 'adopted',
             after: { kind: 'end', node: 'B', type: 'lookup' },
           },
           text: prose`Now rank 2 has it. But B has reloaded already, and thinks that it is up to date. There was no error that could have told it.`,

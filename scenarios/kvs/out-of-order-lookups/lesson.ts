@@ -60,8 +60,12 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: [
-      ...['door.moved', 'kvs.commit', 'kvs.lookup', 'kvs.lookup response'],
-      ...['kvs.load', 'kvs.load response'],
+      'door.moved',
+      'kvs.commit',
+      'kvs.lookup',
+      'kvs.lookup response',
+      'kvs.load',
+      'kvs.load response',
     ],
     holds: [VERSION_HELD],
   },

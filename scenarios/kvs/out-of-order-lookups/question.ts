@@ -69,7 +69,9 @@ function momentsOf(run: Played) {
   return {
     answers: run.all({ kind: 'deliver', node: 'watchman', type: 'kvs.lookup response' }),
     fetched: run.first({
-      ...{ kind: 'deliver', node: 'rank1', type: 'kvs.load response' },
+      kind: 'deliver',
+      node: 'rank1',
+      type: 'kvs.load response',
       after: question,
     }),
     again: run.first({ ...question, nth: 2 }),

@@ -27,7 +27,9 @@ const restarts: readonly Beat[] = [
   },
   {
     when: {
-      ...{ kind: 'send', node: 'scheduler', type: 'kvs-watch.lookup' },
+      kind: 'send',
+      node: 'scheduler',
+      type: 'kvs-watch.lookup',
       after: { kind: 'restart', node: 'scheduler' },
     },
     text: 'It is back, and watches again. It does not remember what it was told before.',

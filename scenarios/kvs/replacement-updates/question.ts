@@ -66,7 +66,8 @@ function reasonOf(run: Played, names: readonly TraceEvent[], missed: number) {
     return {
       because: prose`*${one}* was written twice in a row. The scheduler asked to be told of changes,
         and the second time nothing had changed.`,
-      ...{ decides: gone, label: `${one} again` },
+      decides: gone,
+      label: `${one} again`,
     };
   }
   const other = next ? nameIn(next) : '';
@@ -77,7 +78,8 @@ function reasonOf(run: Played, names: readonly TraceEvent[], missed: number) {
           Only *${other}* was left, and both owners were told ok.`
       : prose`*${one}* was replaced by *${other}* after ${apart(gone, next ?? null)}, while the
           scheduler was down. Its owner had been told ok.`,
-    ...{ decides: next ?? gone, label: `${one} is replaced` },
+    decides: next ?? gone,
+    label: `${one} is replaced`,
   };
 }
 

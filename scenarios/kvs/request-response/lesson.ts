@@ -62,8 +62,14 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: [
-      ...['kvs.commit', 'kvs.relaycommit', 'kvs-watch.lookup', 'kvs-watch.lookup response'],
-      ...['clerk.look', 'event.publish', 'kvs.lookup', 'kvs.lookup response'],
+      'kvs.commit',
+      'kvs.relaycommit',
+      'kvs-watch.lookup',
+      'kvs-watch.lookup response',
+      'clerk.look',
+      'event.publish',
+      'kvs.lookup',
+      'kvs.lookup response',
     ],
   },
   claims: [SERVED_TWICE, REQUEST_FORGOTTEN, EACH_REQUEST_WRITTEN, ...CONTRACT],

@@ -28,17 +28,24 @@ export const question: Question = {
     if (again && first) {
       const client = clientOf(again);
       return {
-        ...{ ...common, right: 1, happened: `It served ${client}’s request twice.` },
+        ...common,
+        right: 1,
+        happened: `It served ${client}’s request twice.`,
         because: prose`${client} had been served ${apart(first, crash)} before the clerk died. The
           request was still in the store, and looked new.`,
-        ...{ decides: again, label: `${client} is served again`, shows: again },
+        decides: again,
+        label: `${client} is served again`,
+        shows: again,
       };
     }
     if (served.length < 2) return forgotten(run, served);
     return {
-      ...{ ...common, right: 0, happened: 'It served each request once.' },
+      ...common,
+      right: 0,
+      happened: 'It served each request once.',
       because: ONCE_EACH[run.variant] ?? '',
-      ...{ decides: run.first({ kind: 'restart', node: 'clerk' }), shows: null },
+      decides: run.first({ kind: 'restart', node: 'clerk' }),
+      shows: null,
     };
   },
 
@@ -66,7 +73,9 @@ export const question: Question = {
 function forgotten(run: Played, served: readonly TraceEvent[]) {
   const names = ['A', 'B'].filter((name) => !served.some((one) => clientOf(one) === name));
   const call = run.first({
-    ...{ kind: 'deliver', node: 'rank0', type: 'event.publish' },
+    kind: 'deliver',
+    node: 'rank0',
+    type: 'event.publish',
     after: { kind: 'crash', node: 'clerk' },
   });
   return {
@@ -75,7 +84,9 @@ function forgotten(run: Played, served: readonly TraceEvent[]) {
       names.length === 1 ? `It never served ${names[0] ?? ''}.` : 'It served neither of them.',
     because: prose`It was down when it was called to look, and such a call is not kept. What it was
       asked for is in the store, but it does not know.`,
-    ...{ decides: call, label: 'the clerk is not listening', shows: null },
+    decides: call,
+    label: 'the clerk is not listening',
+    shows: null,
   };
 }
 

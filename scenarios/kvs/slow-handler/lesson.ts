@@ -50,8 +50,12 @@ export const lesson: Lesson = {
   parameters: [
     { name: 'work', title: 'A report takes', unit: 'ms', least: 0, most: 500, usual: 200 },
     {
-      ...{ name: 'pause', title: 'Before a short request up to', unit: 'ms' },
-      ...{ least: 0, most: 1000, usual: 400 },
+      name: 'pause',
+      title: 'Before a short request up to',
+      unit: 'ms',
+      least: 0,
+      most: 1000,
+      usual: 400,
     },
   ],
   picture: {
@@ -63,12 +67,18 @@ export const lesson: Lesson = {
     {
       name: 'hears-the-heart-sooner',
       sentence: 'In slices, the service never goes without a heartbeat for as long.',
-      ...{ measure: 'longest-silence', less: 'slices', than: 'inline', expect: holds },
+      measure: 'longest-silence',
+      less: 'slices',
+      than: 'inline',
+      expect: holds,
     },
     {
       name: 'hears-the-heart-soonest',
       sentence: 'With a worker, the service never goes without a heartbeat for as long.',
-      ...{ measure: 'longest-silence', less: 'asynchronous', than: 'inline', expect: holds },
+      measure: 'longest-silence',
+      less: 'asynchronous',
+      than: 'inline',
+      expect: holds,
     },
   ],
   variants: [

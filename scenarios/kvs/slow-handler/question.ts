@@ -58,8 +58,13 @@ export const question: Question = {
     ask: 'Which one message would have to come later, so that B is answered at once?',
     answer: 'A’s wish for a report. If it comes 50 ms later, B has its number by then.',
     change: {
-      ...{ do: 'delay', by: 50_000, from: 'A', to: 'rank1', type: 'jobs.report' },
-      ...{ n: 0, copy: 0 },
+      do: 'delay',
+      by: 50_000,
+      from: 'A',
+      to: 'rank1',
+      type: 'jobs.report',
+      n: 0,
+      copy: 0,
     },
   },
 };

@@ -71,8 +71,14 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: [
-      ...['kvs.commit', 'kvs.relaycommit', 'kvs.namespace-primary-setroot', 'kvs.commit response'],
-      ...['updated', 'kvs.wait-version', 'kvs.lookup', 'kvs.lookup response'],
+      'kvs.commit',
+      'kvs.relaycommit',
+      'kvs.namespace-primary-setroot',
+      'kvs.commit response',
+      'updated',
+      'kvs.wait-version',
+      'kvs.lookup',
+      'kvs.lookup response',
     ],
     holds: [VERSION_HELD],
   },

@@ -54,7 +54,13 @@ export const question: Question = {
     ask: 'Which one message would have to come later, so that B finds *new*?',
     answer: 'A’s word to B. If it comes 10 ms later, B asks after the change has arrived.',
     change: {
-      ...{ do: 'delay', by: 10_000, from: 'A', to: 'B', type: 'updated', n: 0, copy: 0 },
+      do: 'delay',
+      by: 10_000,
+      from: 'A',
+      to: 'B',
+      type: 'updated',
+      n: 0,
+      copy: 0,
     },
   },
 };

@@ -52,8 +52,12 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [
     {
-      ...{ name: 'behind', title: 'kvs-watch is behind by up to', unit: 'ms' },
-      ...{ least: 0, most: 100, usual: 10 },
+      name: 'behind',
+      title: 'kvs-watch is behind by up to',
+      unit: 'ms',
+      least: 0,
+      most: 100,
+      usual: 10,
     },
     { name: 'pause', title: 'A watches within', unit: 'ms', least: 0, most: 100, usual: 10 },
   ],
@@ -83,7 +87,10 @@ export const lesson: Lesson = {
         },
         {
           when: {
-            ...{ kind: 'fact', type: 'believes', node: 'A', data: { value: '20' } },
+            kind: 'fact',
+            type: 'believes',
+            node: 'A',
+            data: { value: '20' },
             after: { kind: 'fact', type: 'believes', node: 'A', data: { value: '10' } },
           },
           text: 'Then `kvs-watch` hears of it, too, and A is told 20.',

@@ -65,7 +65,10 @@ export const lesson: Lesson = {
         },
         {
           when: {
-            ...{ kind: 'fact', type: 'believes', node: 'WATCH_FULL', data: { value: '20' } },
+            kind: 'fact',
+            type: 'believes',
+            node: 'WATCH_FULL',
+            data: { value: '20' },
             after: { kind: 'fact', type: 'believes', node: 'WATCH_FULL', data: { value: '10' } },
           },
           text: '`WATCH_FULL` has looked at the new version, and has found a different value.',

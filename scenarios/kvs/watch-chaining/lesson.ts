@@ -97,8 +97,13 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: [
-      ...['kvs.commit', 'kvs.relaycommit', 'kvs-watch.lookup', 'kvs-watch.lookup response'],
-      ...['wreck.state', 'kvs.lookup', 'kvs.lookup response'],
+      'kvs.commit',
+      'kvs.relaycommit',
+      'kvs-watch.lookup',
+      'kvs-watch.lookup response',
+      'wreck.state',
+      'kvs.lookup',
+      'kvs.lookup response',
     ],
     holds: [{ name: 'job 7', part: 'watcher#2', path: ['prev', 'data'], nodes: ['rank0'] }],
   },

@@ -26,24 +26,33 @@ export const question: Question = {
     const common = { shows: told, measure: timeFrom(isWaiting(run) ? replaced : reserved, asked) };
     if (!told) {
       return {
-        ...{ ...common, right: 3, happened: 'JSC was never told anything of job 7.' },
+        ...common,
+        right: 3,
+        happened: 'JSC was never told anything of job 7.',
         because: prose`It asked ${before} before the job was *reserved*. There was nothing to
           follow yet, and that ended its watch.`,
-        ...{ decides: asked, label: `JSC asks ${before} too early`, shows: null },
+        decides: asked,
+        label: `JSC asks ${before} too early`,
+        shows: null,
       };
     }
     const happened = `JSC was told *${state}* first.`;
     if (right > 0) {
       return {
-        ...{ ...common, right: Math.min(right, 2), happened },
+        ...common,
+        right: Math.min(right, 2),
+        happened,
         because: prose`*reserved* had been replaced ${apart(replaced, asked)} before JSC asked. A
           watch tells what there is now, not what there was.`,
-        ...{ decides: replaced, label: '“reserved” is replaced' },
+        decides: replaced,
+        label: '“reserved” is replaced',
       };
     }
     const isEarly = (timeFrom(reserved, asked) ?? 0) < 0;
     return {
-      ...{ ...common, right, happened },
+      ...common,
+      right,
+      happened,
       because:
         NO_RACE[run.variant] ??
         (isEarly
@@ -61,8 +70,13 @@ export const question: Question = {
     answer: prose`\`wreck\`’s word that the job is *starting*. If it comes 40 ms later, JSC is in
       time.`,
     change: {
-      ...{ do: 'delay', by: 40_000, from: 'rank1', to: 'rank0', type: 'kvs.relaycommit' },
-      ...{ n: 2, copy: 0 },
+      do: 'delay',
+      by: 40_000,
+      from: 'rank1',
+      to: 'rank0',
+      type: 'kvs.relaycommit',
+      n: 2,
+      copy: 0,
     },
   },
 };

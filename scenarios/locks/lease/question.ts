@@ -47,7 +47,8 @@ export const question: Question = {
         because: `${first} had written its *1* ${by} before ${other} read the file.`,
         decides: read,
         label: `${by} after ${first} has written`,
-        ...{ shows, measure },
+        shows,
+        measure,
       };
     }
     return {
@@ -57,7 +58,8 @@ export const question: Question = {
         lock, and read the file ${by} before there was anything new in it.`,
       decides: run.first({ kind: 'timerFired', node: 'Redis', type: 'expiry' }),
       label: `${first}’s lock expires`,
-      ...{ shows, measure },
+      shows,
+      measure,
     };
   },
 

@@ -58,12 +58,19 @@ export const scenario: Scenario = {
         })
       : {
           ...build(variant, { lease: 100 }, 1),
-          ...{ script: [], endless: [], patient: ['program/again'] },
+          script: [],
+          endless: [],
+          patient: ['program/again'],
           // An answer matters to its receiver alone, and a pause is as good before a message as in
           // it.
           prompt: [
-            ...['Redis>A', 'Redis>B', 'file>A', 'file>B'],
-            ...['program/rest', 'program/work', 'program/moment'],
+            'Redis>A',
+            'Redis>B',
+            'file>A',
+            'file>B',
+            'program/rest',
+            'program/work',
+            'program/moment',
           ],
         },
 };
@@ -73,12 +80,17 @@ function build(variant: string, { lease = 100 }: Parameters, turns: number): Bui
   const { numbered, checks } = way;
   const isLasting = variant === 'no-lease';
   const options = {
-    ...{ redis: 'Redis', storage: 'file', turns, numbered },
+    redis: 'Redis',
+    storage: 'file',
+    turns,
+    numbered,
     lease: isLasting ? null : lease,
   };
   const pace = {
-    ...{ rest: within(0, 40), again: within(10, 20) },
-    ...{ work: within(10, 30), moment: within(1, 2) },
+    rest: within(0, 40),
+    again: within(10, 20),
+    work: within(10, 30),
+    moment: within(1, 2),
   };
   return {
     nodes: [

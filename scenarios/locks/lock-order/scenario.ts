@@ -33,8 +33,10 @@ function build(variant: string, turns: number): Built {
   const way = lookUp(WAYS, variant);
   const { onTaken } = way;
   const pace = {
-    ...{ rest: within(0, 160), between: within(4, 8) },
-    ...{ work: within(4, 8), again: within(1, 30) },
+    rest: within(0, 160),
+    between: within(4, 8),
+    work: within(4, 8),
+    again: within(1, 30),
   };
   return {
     nodes: [

@@ -26,7 +26,8 @@ export const question: Question = {
     const right = at > (done?.index ?? Infinity) ? 0 : at > (begins?.index ?? Infinity) ? 1 : 2;
     return {
       right,
-      ...{ decides: returns ?? null, shows: right === 0 ? (returns ?? null) : done },
+      decides: returns ?? null,
+      shows: right === 0 ? (returns ?? null) : done,
       label: right === 0 ? 'This reply is the result' : 'This reply is only a receipt',
       happened: right === 0 ? 'The task was done.' : 'The task had just begun.',
       because:

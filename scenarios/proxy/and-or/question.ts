@@ -28,13 +28,19 @@ export const question: Question = {
     const acts = run.first({ ...ACTS, after: MESSAGE });
     return fails
       ? {
-          ...{ right: 1, decides: fails, label: 'KeyError', shows: fails },
+          right: 1,
+          decides: fails,
+          label: 'KeyError',
+          shows: fails,
           happened: 'The whole table failed.',
           because: prose`At every message the table checks all six rules. One of them names
             \`worker_01\`, which is no type of process, so the check ends with a \`KeyError\`.`,
         }
       : {
-          ...{ right: 0, decides: acts, label: 'The rule is met', shows: acts },
+          right: 0,
+          decides: acts,
+          label: 'The rule is met',
+          shows: acts,
           happened: 'The learner acted on it.',
           because: prose`Here a rule may name a single worker, as the document says. So none of the
             six is wrong.`,

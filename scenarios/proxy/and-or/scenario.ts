@@ -72,12 +72,16 @@ function built(variant: string, texts: Texts, updates: number): Built {
   return {
     nodes: [
       component(MASTER, {
-        ...{ component_type: MASTER, group: 'master', ...toLearner },
+        component_type: MASTER,
+        group: 'master',
+        ...toLearner,
         runs: [inOrder({ resting: rests(ms(20)), telling: () => rollout })],
       }),
       component(LEARNER, {
-        ...{ component_type: LEARNER, group: 'learner' },
-        ...{ expected_peers: { worker: 4, master: 1 }, knows: PEERS },
+        component_type: LEARNER,
+        group: 'learner',
+        expected_peers: { worker: 4, master: 1 },
+        knows: PEERS,
         runs: [
           dispatching({ work: within(1, 2), catches: true }),
           registerTable({ events: typed === '' ? SIX : { typed }, peers: PEERS, rules }),
@@ -85,7 +89,8 @@ function built(variant: string, texts: Texts, updates: number): Built {
       }),
       ...WORKERS.map((name) =>
         component(name, {
-          ...{ component_type: 'worker', ...toLearner },
+          component_type: 'worker',
+          ...toLearner,
           runs: [training({ master: LEARNER, updates, work: within(20, 60) })],
         }),
       ),

@@ -37,8 +37,11 @@ function built(variant: string, spread: number): Built {
   ];
   const peer = (name: NodeId, other: NodeId) =>
     component(name, {
-      ...{ component_type: name, group: 'peers', runs: ask(other) },
-      ...{ expected_peers: { [other]: 1 }, knows: { [other]: [other] } },
+      component_type: name,
+      group: 'peers',
+      runs: ask(other),
+      expected_peers: { [other]: 1 },
+      knows: { [other]: [other] },
     });
   return {
     nodes: [peer('A', 'B'), peer('B', 'A')],

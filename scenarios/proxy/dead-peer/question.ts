@@ -22,14 +22,18 @@ export const question: Question = {
     const base = { decides: tasks, shows: result };
     if (!takesDead) {
       return {
-        ...{ ...base, right: tasks ? 0 : 2, label: 'to two living workers' },
+        ...base,
+        right: tasks ? 0 : 2,
+        label: 'to two living workers',
         happened: 'It took worker_2 and worker_3.',
         because: prose`Here a worker has to renew its entry as long as it lives. That of worker_1
           had expired.`,
       };
     }
     return {
-      ...{ ...base, right: 1, label: 'one of them is dead' },
+      ...base,
+      right: 1,
+      label: 'one of them is dead',
       happened: 'It took worker_1 and worker_2.',
       because:
         run.variant === 'time-limit'

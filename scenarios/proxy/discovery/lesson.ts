@@ -60,8 +60,12 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [
     {
-      ...{ name: 'late', title: 'The late worker comes after at least', unit: 'ms' },
-      ...{ least: 0, most: 1800, usual: 1700 },
+      name: 'late',
+      title: 'The late worker comes after at least',
+      unit: 'ms',
+      least: 0,
+      most: 1800,
+      usual: 1700,
     },
   ],
   picture: { messages: ['HLEN', 'check_in', 'welcome'] },

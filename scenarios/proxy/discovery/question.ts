@@ -43,7 +43,10 @@ function searched(run: Played): Answer {
   const late = run.first(comes);
   const hasBoth = ends?.why === 'ok';
   return {
-    ...{ right: hasBoth ? 0 : 2, decides: late, shows: ends, measure: timeFrom(last, late) },
+    right: hasBoth ? 0 : 2,
+    decides: late,
+    shows: ends,
+    measure: timeFrom(last, late),
     label: hasBoth ? 'in time' : 'The master has looked for the last time',
     happened: hasBoth ? 'The master began with both.' : 'The master gave up.',
     because: hasBoth
@@ -57,7 +60,9 @@ function answered(run: Played): Answer {
   const ends = run.first({ kind: 'crash', node: 'master' });
   const answer = run.first({ kind: 'send', node: 'master', peer: 'worker_3', type: 'welcome' });
   return {
-    ...{ right: ends ? 2 : answer ? 0 : 1, decides: ends ?? answer, shows: ends ?? answer },
+    right: ends ? 2 : answer ? 0 : 1,
+    decides: ends ?? answer,
+    shows: ends ?? answer,
     label: 'no socket for worker_3',
     happened: ends ? 'The master’s process ended.' : 'The master went on.',
     because: prose`It wanted to answer, but it has connected only to the two workers that it had

@@ -49,7 +49,9 @@ export const lesson: Lesson = {
     {
       name: 'deaf',
       sentence: 'With a long handler, a request waits longer until it is handled.',
-      ...{ measure: UNTIL_IT_IS_HANDLED.name, less: 'documented', than: 'long-handler' },
+      measure: UNTIL_IT_IS_HANDLED.name,
+      less: 'documented',
+      than: 'long-handler',
       expect: holds,
     },
   ],

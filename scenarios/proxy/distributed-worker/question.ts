@@ -27,14 +27,20 @@ export const question: Question = {
       const fatal = run.variant === 'v0.1' ? 'the greeting' : 'the first request';
       const last = run.last({ kind: 'deliver', node: 'worker_1' });
       return {
-        ...{ right: 2, decides: ends ?? last, label: 'TypeError', shows: null },
+        right: 2,
+        decides: ends ?? last,
+        label: 'TypeError',
+        shows: null,
         happened: 'It answered none of them.',
         because: prose`Its handler was called with the wrong arguments when ${fatal} came. No one
           catches that error, so the process ended, and the master waits for ever.`,
       };
     }
     return {
-      ...{ right: 2 - done.length, decides: next, label: 'now the second one', shows: next },
+      right: 2 - done.length,
+      decides: next,
+      label: 'now the second one',
+      shows: next,
       happened: 'It answered both.',
       because: prose`In this release the example works. It reads no message while a handler is
         working, so the second request had to wait for ${apart(second, next)}.`,

@@ -45,8 +45,12 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [
     {
-      ...{ name: 'away', title: 'worker_1 cannot be reached for', unit: 'ms' },
-      ...{ least: 1, most: 1000, usual: 50 },
+      name: 'away',
+      title: 'worker_1 cannot be reached for',
+      unit: 'ms',
+      least: 1,
+      most: 1000,
+      usual: 50,
     },
   ],
   picture: { messages: ['task'] },

@@ -33,7 +33,10 @@ export const question: Question = {
     if (!acts) {
       const last = run.last(update);
       return {
-        ...{ right: 3, decides: last, label: 'the third answer', shows: null },
+        right: 3,
+        decides: last,
+        label: 'the third answer',
+        shows: null,
         happened: 'The master never acts.',
         because: prose`An answer to a broadcast names only the sender’s type, \`worker\`. So the
           table takes all three for one sender.`,

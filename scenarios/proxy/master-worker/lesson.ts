@@ -70,12 +70,18 @@ export const lesson: Lesson = {
     {
       name: 'sooner',
       sentence: 'With scatter, all results are there sooner than with send in a loop.',
-      ...{ measure: UNTIL_THE_LAST_REPLY.name, less: 'scatter', than: 'send', expect: holds },
+      measure: UNTIL_THE_LAST_REPLY.name,
+      less: 'scatter',
+      than: 'send',
+      expect: holds,
     },
     {
       name: 'fewer-packings',
       sentence: 'Broadcast packs its message less often than scatter.',
-      ...{ measure: PACKINGS.name, less: 'ibroadcast', than: 'scatter', expect: holds },
+      measure: PACKINGS.name,
+      less: 'ibroadcast',
+      than: 'scatter',
+      expect: holds,
     },
   ],
   variants: [

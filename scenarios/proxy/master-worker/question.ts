@@ -25,7 +25,10 @@ export const question: Question = {
     const [firstResult = null, last = null] = [results[0], results.at(-1)];
     if (results.length < 3) {
       return {
-        ...{ right: 2, decides: last, label: 'the last result', shows: null },
+        right: 2,
+        decides: last,
+        label: 'the last result',
+        shows: null,
         happened: 'The master never has all three.',
         because: prose`There are three workers on its list, but worker_2 is dead. The call waits for
           three answers, and gets no error.`,
@@ -33,8 +36,10 @@ export const question: Question = {
     }
     const isInTurn = (second?.index ?? 0) > (firstResult?.index ?? 0);
     return {
-      ...{ right: isInTurn ? 1 : 0, decides: isInTurn ? second : (tasks.at(-1) ?? null) },
-      ...{ label: isInTurn ? 'only now' : 'all three have a task', shows: last },
+      right: isInTurn ? 1 : 0,
+      decides: isInTurn ? second : (tasks.at(-1) ?? null),
+      label: isInTurn ? 'only now' : 'all three have a task',
+      shows: last,
       happened: isInTurn ? 'They worked one after the other.' : 'They worked side by side.',
       because: isInTurn
         ? prose`\`send\` waits for the answer before it returns. So worker_2 got its task

@@ -30,7 +30,10 @@ export const question: Question = {
     const read = run.first({ kind: 'end', node: 'worker_1', type: 'work' });
     if (!own) {
       return {
-        ...{ right: 2, decides: read, label: 'worker_1 does not answer', shows: null },
+        right: 2,
+        decides: read,
+        label: 'worker_1 does not answer',
+        shows: null,
         happened: 'The master never begins its own work.',
         because: prose`\`send\` always waits for an answer, whatever kind of message it is. worker_1
           has read the news, and does not answer.`,
@@ -38,7 +41,9 @@ export const question: Question = {
     }
     const waited = own.index > (read?.index ?? 0);
     return {
-      ...{ right: waited ? 1 : 0, decides: own, shows: own },
+      right: waited ? 1 : 0,
+      decides: own,
+      shows: own,
       label: waited ? 'The answer is there' : 'The call has returned',
       happened: waited ? 'The master waited for the answer.' : 'The master went on at once.',
       because: waited

@@ -40,7 +40,9 @@ export const question: Question = {
             ? prose`Both messages came through the same socket, so they were read in the order in
                 which they were sent.`
             : 'It was busy when “stop” came, but it was free again before the task was there.',
-      ...{ decides: again ? free : told, shows: again ?? told, measure: timeFrom(told, free) },
+      decides: again ? free : told,
+      shows: again ?? told,
+      measure: timeFrom(told, free),
       label: again ? 'Two messages are waiting' : '“stop” arrives',
     };
   },

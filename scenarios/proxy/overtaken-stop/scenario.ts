@@ -33,7 +33,8 @@ export const scenario: Scenario = {
     ...built(variant, 0),
     ...orderly(
       WORKERS,
-      ...[ONLINE, ...tasksTo(WORKERS)],
+      ONLINE,
+      ...tasksTo(WORKERS),
       ...WORKERS.map((name) => `${name}>${MASTER}:check_out`),
     ),
   }),

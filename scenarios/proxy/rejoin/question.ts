@@ -41,7 +41,9 @@ function howMany(run: Played): Answer {
   const right = done.length === 0 ? 2 : done.length === 1 ? 1 : 0;
   const task = run.all({ kind: 'begin', node: 'master', type: 'send' })[1] ?? null;
   return {
-    ...{ right, decides: task, shows: done.at(-1) ?? null },
+    right,
+    decides: task,
+    shows: done.at(-1) ?? null,
     label: right === 2 ? 'to the old address' : 'worker_1 is not on the list',
     happened: ['All three were done.', 'Only the last one was done.', 'None of them is ever done.'][
       right
@@ -75,7 +77,9 @@ function howOften(run: Played): Answer {
   const times = run.all(works).length;
   const dies = run.first(leaves);
   return {
-    ...{ right: times === 0 ? 2 : times === 1 ? 0 : 1, decides: dies, shows: run.last(works) },
+    right: times === 0 ? 2 : times === 1 ? 0 : 1,
+    decides: dies,
+    shows: run.last(works),
     label: times > 1 ? 'The work is done, the answer is not' : 'worker_1 is killed',
     happened: times > 1 ? 'It was done twice.' : 'It was done once.',
     because:

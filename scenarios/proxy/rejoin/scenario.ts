@@ -64,7 +64,8 @@ const WAYS: Readonly<Record<string, Way>> = {
   cache: { options: { ...on, enable_message_cache_for_rejoin: true }, isPolite: true, ...FOUR },
   killed: {
     options: { ...on, enable_message_cache_for_rejoin: true },
-    ...{ isPolite: false, ...FOUR },
+    isPolite: false,
+    ...FOUR,
   },
   'asks-again': { options: on, isPolite: false, ...TWICE },
 };
@@ -94,7 +95,8 @@ export const scenario: Scenario = {
         master: [inOrder({ starting: rests(ms(100)), joining: makeProxy, ...way.steps })],
         worker: (name) => [
           serving({
-            ...{ starts: within(10, 50), work: within(20, 60) },
+            starts: within(10, 50),
+            work: within(20, 60),
             ...(asksAgain ? { packs: within(20, 60) } : {}),
           }),
           ...leaving(name),

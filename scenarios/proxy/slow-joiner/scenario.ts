@@ -55,7 +55,8 @@ function greetingOnly(variant: string): Smallest {
       worker: (name) => [
         serving({
           // As if it slept: it is connected, and does not read.
-          ...{ work, first: { after: work, calls: () => receiveById([]) } },
+          work,
+          first: { after: work, calls: () => receiveById([]) },
           answer: () => ({ tag: 'here', payload: name }),
         }),
       ],
@@ -67,7 +68,9 @@ function greetingOnly(variant: string): Smallest {
     patient: ['proxy/silence'],
     keepsPrompt: true,
     prompt: [
-      ...[ONLINE, 'program/starts', 'program/work'],
+      ONLINE,
+      'program/starts',
+      'program/work',
       // Whether a subscription is there when the master says hello is the race.
       ...connecting(workers, MASTER).filter((link) => !/^worker.*subscribe$/.test(link)),
     ],
@@ -92,7 +95,8 @@ function built(variant: string, spread: Micros): Built {
       master: [master],
       worker: (name) => [
         serving({
-          ...{ starts, work: within(10, 20) },
+          starts,
+          work: within(10, 20),
           answer: () => ({ tag: 'here', payload: name }),
         }),
       ],

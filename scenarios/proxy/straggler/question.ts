@@ -28,14 +28,22 @@ export const question: Question = {
     const from = late?.peer ?? '';
     if (counts) {
       return {
-        ...{ right: 1, decides: late, label: `${from} answers round 1`, shows: counts, measure },
+        right: 1,
+        decides: late,
+        label: `${from} answers round 1`,
+        shows: counts,
+        measure,
         happened: 'It counted for round 2.',
         because: prose`The table knows nothing of rounds. It took ${from}’s late answer and one
           answer to round 2 for two answers to round 2.`,
       };
     }
     return {
-      ...{ right: 0, decides: late, label: `${from} answers round 1`, shows: late, measure },
+      right: 0,
+      decides: late,
+      label: `${from} answers round 1`,
+      shows: late,
+      measure,
       happened: 'It counted for nothing.',
       because: cleared
         ? `${from}’s answer came before the table was emptied, and was removed with the others.`

@@ -33,8 +33,11 @@ export const scenario: Scenario = {
     ...built(variant, 2),
     ...orderly(
       namesOf(3),
-      ...[`${MASTER}>${EVALUATOR}`, `${EVALUATOR}>${MASTER}`, 'program/work'],
-      ...[ONLINE, ...tasksTo(namesOf(2))],
+      `${MASTER}>${EVALUATOR}`,
+      `${EVALUATOR}>${MASTER}`,
+      'program/work',
+      ONLINE,
+      ...tasksTo(namesOf(2)),
     ),
   }),
 };

@@ -84,7 +84,9 @@ export const lesson: Lesson = {
         },
         {
           when: {
-            ...{ kind: 'end', node: 'master', type: 'send' },
+            kind: 'end',
+            node: 'master',
+            type: 'send',
             after: { kind: 'fact', node: 'master', type: 'dropped' },
           },
           text: prose`The answer is there, and the loop goes on. It does not look into the cache, so

@@ -31,7 +31,11 @@ export const question: Question = {
     const measure = timeFrom(answered, comes);
     if (!handled) {
       return {
-        ...{ right: 2, decides: comes, label: 'put aside', shows: answered, measure },
+        right: 2,
+        decides: comes,
+        label: 'put aside',
+        shows: answered,
+        measure,
         happened: 'The master never answers worker_2.',
         because: prose`The question came while the master was waiting in \`send\` for worker_1’s
           answer. \`send\` reads all messages, and puts aside what is not that answer.`,
@@ -39,7 +43,10 @@ export const question: Question = {
     }
     const hasWaited = isMeanwhile && handled.index > (answered?.index ?? 0);
     return {
-      ...{ right: hasWaited ? 0 : 1, decides: comes, shows: handled, measure },
+      right: hasWaited ? 0 : 1,
+      decides: comes,
+      shows: handled,
+      measure,
       label: 'The master reads it at once',
       happened: 'The master answered as soon as it had read the question.',
       because:

@@ -29,7 +29,9 @@ export const question: Question = {
     });
     const right = counted.includes('coworker_9') ? 2 : counted.some(isStranger) ? 1 : 0;
     return {
-      ...{ right, decides: first ?? calls[0] ?? null, shows: calls.at(-1) ?? null },
+      right,
+      decides: first ?? calls[0] ?? null,
+      shows: calls.at(-1) ?? null,
       label: first ? 'not only from workers' : 'two updates from two workers',
       happened: `It counted the updates from ${listed(counted)}.`,
       because: first

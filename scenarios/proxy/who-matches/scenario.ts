@@ -47,7 +47,10 @@ function built(variant: string, texts: Texts, updates: number): Built {
   return {
     nodes: [
       component(MASTER, {
-        ...{ component_type: MASTER, group: 'master', expected_peers, knows: PEERS },
+        component_type: MASTER,
+        group: 'master',
+        expected_peers,
+        knows: PEERS,
         runs: [
           dispatching({ work: within(1, 3) }),
           registerTable({
@@ -62,11 +65,14 @@ function built(variant: string, texts: Texts, updates: number): Built {
       }),
       ...names.map(([component_type, name]) =>
         component(name, {
-          ...{ component_type, group: 'peers', knows: { [MASTER]: [MASTER] } },
-          ...{ expected_peers: { [MASTER]: 1 } },
+          component_type,
+          group: 'peers',
+          knows: { [MASTER]: [MASTER] },
+          expected_peers: { [MASTER]: 1 },
           runs: [
             training({
-              ...{ master: MASTER, work: within(20, 60) },
+              master: MASTER,
+              work: within(20, 60),
               updates: component_type === 'worker' ? updates : 1,
             }),
           ],

@@ -49,7 +49,10 @@ export const scenario: Scenario = {
   solution: { seed: 1, change: { do: 'fault', at: ms(1), fault: crash('A') } },
   build: (variant, parameters) =>
     built(variant, handshakeOf(variant, parameters), {
-      ...{ subscribers: ['A', 'B'], start: ms(parameters['start'] ?? 0), news: 10, gap: ms(30) },
+      subscribers: ['A', 'B'],
+      start: ms(parameters['start'] ?? 0),
+      news: 10,
+      gap: ms(30),
     }),
   smallest(variant) {
     const handshake = handshakeOf(variant, { sleep: 1 });

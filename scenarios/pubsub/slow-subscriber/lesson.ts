@@ -81,12 +81,18 @@ export const lesson: Lesson = {
     {
       name: 'done-sooner',
       sentence: 'With credit, P has published everything sooner than if it waits for B.',
-      ...{ measure: 'publishing-took', less: 'credit', than: 'block', expect: holds },
+      measure: 'publishing-took',
+      less: 'credit',
+      than: 'block',
+      expect: holds,
     },
     {
       name: 'keeps-less',
       sentence: 'Where messages are dropped, fewer have to be kept than with credit.',
-      ...{ measure: 'longest-queue', less: 'drop', than: 'credit', expect: holds },
+      measure: 'longest-queue',
+      less: 'drop',
+      than: 'credit',
+      expect: holds,
     },
   ],
   variants: [

@@ -25,25 +25,32 @@ export const question: Question = {
     const number = saidIn(before(run, dropped), 'value');
     if (dropped) {
       return {
-        ...{ right: 1, happened: `Number ${number} was dropped: B never got it.` },
+        right: 1,
+        happened: `Number ${number} was dropped: B never got it.`,
         because: prose`Older ones were waiting for B, and there was no more room. P was told ok
           all the same.`,
-        ...{ decides: dropped, label: `no room for number ${number}` },
+        decides: dropped,
+        label: `no room for number ${number}`,
         shows: run.last({ kind: 'end', node: 'B', type: 'receive', why: 'ok' }),
       };
     }
     return waits
       ? {
-          ...{ right: 0, happened: `P waited for ${apart(waits.begin, waits.end)}.` },
+          right: 0,
+          happened: `P waited for ${apart(waits.begin, waits.end)}.`,
           because: 'So B got all the numbers. But A, which is fast, had to wait, too.',
-          ...{ decides: waits.begin, label: 'P waits for B', shows: waits.end },
+          decides: waits.begin,
+          label: 'P waits for B',
+          shows: waits.end,
         }
       : {
-          ...{ right: 3, happened: 'P kept them, and B got them all.' },
+          right: 3,
+          happened: 'P kept them, and B got them all.',
           because: prose`B says how many numbers it can take, and P sends no more than that. A did
             not have to wait for B.`,
           decides: run.first({ kind: 'deliver', node: 'P', peer: 'B', type: 'more' }),
-          ...{ label: 'B says how many it can take', shows: null },
+          label: 'B says how many it can take',
+          shows: null,
         };
   },
 };

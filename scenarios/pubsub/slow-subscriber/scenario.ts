@@ -48,14 +48,20 @@ export const scenario: Scenario = {
   question,
   build: (variant, parameters) =>
     built(variant, {
-      ...{ subscribers: BOTH, news: NEWS, gap: variant === 'burst' ? 0 : ms(10) },
-      ...{ mark: parameters['mark'] ?? 0, work: ms(parameters['work'] ?? 0) },
+      subscribers: BOTH,
+      news: NEWS,
+      gap: variant === 'burst' ? 0 : ms(10),
+      mark: parameters['mark'] ?? 0,
+      work: ms(parameters['work'] ?? 0),
     }),
   // One number more than there is room for, all at once: then it takes no time to be slow.
   smallest: (variant) => ({
     ...built(variant, {
-      ...{ subscribers: variant === 'drop' ? ['B'] : BOTH, news: variant === 'credit' ? 2 : 3 },
-      ...{ gap: 0, mark: 1, work: 0 },
+      subscribers: variant === 'drop' ? ['B'] : BOTH,
+      news: variant === 'credit' ? 2 : 3,
+      gap: 0,
+      mark: 1,
+      work: 0,
     }),
     endless: [],
     prompt: BOTH.map((name) => `P>${name}`),
@@ -71,7 +77,12 @@ function built(variant: string, { subscribers, news, gap, mark, work }: Size): B
   const credit = onCredit ? mark || news : 0;
   const handshake: Handshake = onCredit ? { by: 'sleep', sleep: 0 } : { by: 'subscriptions' };
   const publishes = publisher('P', {
-    ...{ handshake, subscribers: subscribers.length, start: 0, news, gap, onCredit },
+    handshake,
+    subscribers: subscribers.length,
+    start: 0,
+    news,
+    gap,
+    onCredit,
     socket: { ...queue, nodrop: sends === 'blocks' },
   });
   const [b, a] = subscribers

@@ -61,8 +61,12 @@ function build(variant: string): Built {
   const { by, dies } = way;
   const isInRedis = by === 'a key';
   const how = {
-    ...{ by, looksAgain: isInRedis, query: 'Q', takes: query(forSeconds(3, 4)).takes },
-    ...{ database: DATABASE, ...(isInRedis ? { redis: REDIS } : {}) },
+    by,
+    looksAgain: isInRedis,
+    query: 'Q',
+    takes: query(forSeconds(3, 4)).takes,
+    database: DATABASE,
+    ...(isInRedis ? { redis: REDIS } : {}),
   };
   return {
     nodes: [

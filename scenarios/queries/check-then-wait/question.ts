@@ -5,7 +5,8 @@ import { prose, type Question } from '../../vocabulary.ts';
 import { longApart } from '../long-apart.ts';
 
 const BEGINS: Pattern = {
-  ...{ kind: 'fact', type: 'committed' },
+  kind: 'fact',
+  type: 'committed',
   data: { key: 'D-state', value: 'executing' },
 };
 

@@ -35,7 +35,8 @@ export const question: Question = {
           Now it waits in the database for B, and B waits in Redis for the cleaner.`,
         decides: stuck,
         label: 'B asks about A again, and has to wait',
-        ...{ shows: stuck, measure },
+        shows: stuck,
+        measure,
       };
     }
     return {
@@ -48,7 +49,8 @@ export const question: Question = {
           : `B had read the table ${by} before the cleaner came.`,
       decides: comes,
       label: 'The cleaner comes',
-      ...{ shows: dropped, measure },
+      shows: dropped,
+      measure,
     };
   },
 

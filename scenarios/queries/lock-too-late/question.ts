@@ -22,7 +22,8 @@ export const question: Question = {
   tell(run) {
     const asks = run.first({ kind: 'begin', type: 'get' });
     const lock = run.first({
-      ...{ kind: 'fact', type: 'committed' },
+      kind: 'fact',
+      type: 'committed',
       data: { key: 'Q4-state', value: 'queued' },
     });
     const end = run.first({ kind: 'end', type: 'get' });

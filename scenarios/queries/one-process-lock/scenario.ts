@@ -37,7 +37,8 @@ export const scenario: Scenario = {
   smallest: (variant) =>
     variant === 'state-machine'
       ? {
-          ...{ ...build(variant), nodes: withList([]) },
+          ...build(variant),
+          nodes: withList([]),
           ...smallest(['A', 'B'], ['analyst', 'colleague'], answersAtOnce(['A', 'B'])),
         }
       : variant === 'rlock'

@@ -42,7 +42,8 @@ export const question: Question = {
         happened: 'B got an error, although A was still at work.',
         because: 'B looks at the list first, and there is none: Redis was not restarted.',
         label: 'B finds no list',
-        ...{ shows: fails, ...moment },
+        shows: fails,
+        ...moment,
       };
     }
     const works =
@@ -58,7 +59,8 @@ export const question: Question = {
           ? `${notListed}, and B asked ${by} before A’s table was there.`
           : 'Q’s table was there, but B asked the list, and the list was empty.',
         label: 'B finds no Q on the list',
-        ...{ shows: works, ...moment },
+        shows: works,
+        ...moment,
       };
     }
     return {
@@ -68,7 +70,8 @@ export const question: Question = {
         ? `A’s table was there ${by} before B asked. Had B asked earlier, both would have made it.`
         : 'All queries whose tables are there had been entered in the list again.',
       label: 'A’s table is there',
-      ...{ shows: run.last({ kind: 'end', node: 'B', type: 'get' }), ...moment },
+      shows: run.last({ kind: 'end', node: 'B', type: 'get' }),
+      ...moment,
     };
   },
 

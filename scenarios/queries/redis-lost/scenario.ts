@@ -38,18 +38,23 @@ const WAYS: Readonly<Record<string, Way>> = {
   'failed-over': {
     // The copy hears of no write from the beginning on.
     script: [at(0, isolate(COPY)), at(ms(1500), crash(REDIS)), at(ms(1501), heal())],
-    ...{ takes: LONG, hasCopy: true },
+    takes: LONG,
+    hasCopy: true,
     // It has a connection from before: its client hears of the change.
     colleague: [step('store', 'R', 100, 200), ...STORES],
   },
   down: { script: [at(ms(1500), crash(REDIS))], takes: LONG, colleague: GETS },
   forgotten: { script: EMPTIED, takes: [1, 1.2], colleague: GETS },
   resync: {
-    ...{ script: EMPTIED, takes: [1, 1.2], colleague: GETS },
+    script: EMPTIED,
+    takes: [1, 1.2],
+    colleague: GETS,
     operator: [step('resync', '', 1600, 1700)],
   },
   'resync-too-early': {
-    ...{ script: EMPTIED, takes: LONG, colleague: STORES },
+    script: EMPTIED,
+    takes: LONG,
+    colleague: STORES,
     operator: [step('resync', '', 1600, 1700)],
   },
 };

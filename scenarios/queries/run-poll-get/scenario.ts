@@ -33,7 +33,10 @@ function build(variant: string): Built {
   const way = lookUp(WAYS, variant);
   const { clients, machines, isKeptInProcess } = way;
   const machine = {
-    ...{ queries: { Q: query(forSeconds(2, 3)) }, users: {}, serves: true, isKeptInProcess },
+    queries: { Q: query(forSeconds(2, 3)) },
+    users: {},
+    serves: true,
+    isKeptInProcess,
   };
   return {
     nodes: [

@@ -43,7 +43,11 @@ const stands: readonly Beat[] = [
 
 const refusal: Beat = {
   when: {
-    ...{ kind: 'send', node: 'S3', peer: 'S1', type: 'AppendEntriesReply', after: back },
+    kind: 'send',
+    node: 'S3',
+    peer: 'S1',
+    type: 'AppendEntriesReply',
+    after: back,
     data: { success: false },
   },
   unless: resigned,
@@ -80,7 +84,11 @@ const asked: readonly Beat[] = [
   },
   {
     when: {
-      ...{ kind: 'send', node: 'S3', peer: 'S1', type: 'AppendEntriesReply', after: back },
+      kind: 'send',
+      node: 'S3',
+      peer: 'S1',
+      type: 'AppendEntriesReply',
+      after: back,
       data: { success: true },
     },
     unless: resigned,
@@ -136,7 +144,12 @@ export const lesson: Lesson = {
   seed: 27,
   parameters: [
     {
-      ...{ name: 'story', title: 'S3', unit: 'choice', least: 0, most: 3, usual: 0 },
+      name: 'story',
+      title: 'S3',
+      unit: 'choice',
+      least: 0,
+      most: 3,
+      usual: 0,
       choices: [
         'comes back, no write meanwhile',
         'comes back after a write',
@@ -173,7 +186,9 @@ export const lesson: Lesson = {
         ...stands,
         {
           when: {
-            ...{ kind: 'send', type: 'RequestVoteReply', peer: 'S3' },
+            kind: 'send',
+            type: 'RequestVoteReply',
+            peer: 'S3',
             data: { voteGranted: false },
           },
           unless: resigned,

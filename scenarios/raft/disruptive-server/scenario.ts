@@ -59,7 +59,10 @@ function build(variant: string, parameters: Parameters): Built {
   const { comesBack, isUpToDate } = story;
   const servers = serversNamed(comesBack ? 3 : 4);
   const options: RaftOptions = {
-    ...{ ...USUAL_TIMES, servers, machine: register(), ...rules },
+    ...USUAL_TIMES,
+    servers,
+    machine: register(),
+    ...rules,
     ...(comesBack ? {} : { changes: 'repaired', tellsRemoved: isUpToDate }),
   };
   const first = { ...options, electionTimeout: { low: ms(100), high: ms(110) } };

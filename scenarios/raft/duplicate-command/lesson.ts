@@ -67,12 +67,20 @@ export const lesson: Lesson = {
   seed: 15,
   parameters: [
     {
-      ...{ name: 'patience', title: 'A asks again after', unit: 'ms' },
-      ...{ least: 10, most: 500, usual: 100 },
+      name: 'patience',
+      title: 'A asks again after',
+      unit: 'ms',
+      least: 10,
+      most: 500,
+      usual: 100,
     },
     {
-      ...{ name: 'lost', title: 'Of A’s messages, one is lost in', unit: 'messages' },
-      ...{ least: 3, most: 50, usual: 10 },
+      name: 'lost',
+      title: 'Of A’s messages, one is lost in',
+      unit: 'messages',
+      least: 3,
+      most: 50,
+      usual: 10,
     },
   ],
   picture: {

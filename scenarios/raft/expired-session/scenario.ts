@@ -45,7 +45,10 @@ function build(variant: string, parameters: Parameters): Built {
   const { away = 700, timeout = 500 } = parameters;
   const servers = serversNamed(3);
   const options: RaftOptions = {
-    ...{ ...USUAL_TIMES, ...mistake, servers, machine: counter() },
+    ...USUAL_TIMES,
+    ...mistake,
+    servers,
+    machine: counter(),
     sessionTimeout: ms(timeout),
   };
   const first = { ...options, electionTimeout: within(130, 140) };
@@ -65,7 +68,9 @@ function build(variant: string, parameters: Parameters): Built {
       when(CARRIED_OUT, restart('S3'), { after: ms(450) }),
     ],
     claims: claimsOf(lesson, variant, [
-      ...[sameLogOtherState(), appliedTwice(), aCommandCommits()],
+      sameLogOtherState(),
+      appliedTwice(),
+      aCommandCommits(),
       ...safety(),
     ]),
     ends: ms(1300 + away),

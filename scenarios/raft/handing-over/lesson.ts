@@ -64,7 +64,10 @@ export const lesson: Lesson = {
     {
       name: 'shorter-silence',
       sentence: 'If the leader hands over first, its client waits for less time.',
-      ...{ measure: 'longest-wait', less: 'transfer', than: 'restart', expect: holds },
+      measure: 'longest-wait',
+      less: 'transfer',
+      than: 'restart',
+      expect: holds,
     },
   ],
   variants: [
@@ -77,7 +80,10 @@ export const lesson: Lesson = {
         { when: restarts, text: 'S1 stops, to be restarted. The others are not told.' },
         {
           when: {
-            ...{ kind: 'deliver', node: 'A', type: 'ClientReply', after: restarts },
+            kind: 'deliver',
+            node: 'A',
+            type: 'ClientReply',
+            after: restarts,
             data: { status: 'NOT_LEADER', leaderHint: 'S1' },
           },
           unless: { kind: 'restart' },

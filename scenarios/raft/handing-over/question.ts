@@ -18,7 +18,8 @@ export const question: Question = {
   tell(run) {
     const stops = run.first({ kind: 'crash', node: 'S1' });
     const leads = run.first({
-      ...{ kind: 'fact', type: 'leads' },
+      kind: 'fact',
+      type: 'leads',
       after: { kind: 'fact', type: 'leads' },
     });
     const next = leads?.node ?? '';

@@ -95,8 +95,12 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [
     {
-      ...{ name: 'silent', title: 'W1 is usually silent for', unit: 'ms' },
-      ...{ least: 10, most: 1000, usual: 300 },
+      name: 'silent',
+      title: 'W1 is usually silent for',
+      unit: 'ms',
+      least: 10,
+      most: 1000,
+      usual: 300,
     },
   ],
   picture: {
@@ -112,12 +116,18 @@ export const lesson: Lesson = {
     {
       name: 'less-redone',
       sentence: 'If the progress is in the log, fewer steps are done again.',
-      ...{ measure: 'steps-redone', less: 'in-the-log', than: 'with-the-worker', expect: holds },
+      measure: 'steps-redone',
+      less: 'in-the-log',
+      than: 'with-the-worker',
+      expect: holds,
     },
     {
       name: 'least-redone',
       sentence: 'If a worker that has lost its job is refused, even fewer steps are done again.',
-      ...{ measure: 'steps-redone', less: 'fenced', than: 'in-the-log', expect: holds },
+      measure: 'steps-redone',
+      less: 'fenced',
+      than: 'in-the-log',
+      expect: holds,
     },
   ],
   variants: [

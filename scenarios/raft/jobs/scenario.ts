@@ -43,8 +43,14 @@ export const scenario: Scenario = {
     // The server leads before the job is handed in: the Master does not ask again.
     keepsPrompt: true,
     prompt: [
-      ...['raft/electionTimeout', 'master/begin', 'Master>S1', 'Master>W1', 'Master>W2'],
-      ...['S1>Master', 'S1>W1', 'S1>W2'],
+      'raft/electionTimeout',
+      'master/begin',
+      'Master>S1',
+      'Master>W1',
+      'Master>W2',
+      'S1>Master',
+      'S1>W1',
+      'S1>W2',
     ],
   }),
 };
@@ -74,8 +80,11 @@ function built(variant: string, { servers, steps }: Cluster): Built {
   return {
     nodes: [
       master('Master', {
-        ...{ ...asks, job: 'J1', workers: ['W1', 'W2'] },
-        ...{ begins: within(200, 300), silence: ms(150) },
+        ...asks,
+        job: 'J1',
+        workers: ['W1', 'W2'],
+        begins: within(200, 300),
+        silence: ms(150),
       }),
       ...['W1', 'W2'].map((name) => worker(name, { ...work, step: within(30, 50) })),
       ...servers.map((name) => raftServer(name, name === 'S1' ? first : options)),

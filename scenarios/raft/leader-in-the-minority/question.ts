@@ -22,7 +22,10 @@ export const question: Question = {
     const asked = run.first({ kind: 'begin', node: 'A', nth: 2 });
     const end = soFar.first({ kind: 'end', node: 'A', nth: 2 });
     const sentAway = soFar.first({
-      ...{ kind: 'deliver', node: 'A', type: 'ClientReply', data: { status: 'NOT_LEADER' } },
+      kind: 'deliver',
+      node: 'A',
+      type: 'ClientReply',
+      data: { status: 'NOT_LEADER' },
       after: { kind: 'begin', node: 'A', nth: 2 },
     });
     const resigns = soFar.first({ kind: 'fact', node: 'S1', type: 'resigns' });

@@ -72,7 +72,10 @@ export const lesson: Lesson = {
   id: 'raft/membership',
   title: 'Two servers to remove',
   alsoCalled: [
-    ...['membership change', 'reconfiguration', 'single-server change', 'split brain'],
+    'membership change',
+    'reconfiguration',
+    'single-server change',
+    'split brain',
     'disjoint majorities',
   ],
   theme: 'consensus',
@@ -109,13 +112,20 @@ export const lesson: Lesson = {
     {
       name: 'wall',
       title: 'The wall moves after',
-      ...{ unit: 'ms', least: 0, most: 20, usual: 5 },
+      unit: 'ms',
+      least: 0,
+      most: 20,
+      usual: 5,
     },
   ],
   picture: {
     messages: [
-      ...['RemoveServer', 'RequestVote', 'RequestVoteReply', 'AppendEntries'],
-      ...['ClientRequest', 'ClientReply'],
+      'RemoveServer',
+      'RequestVote',
+      'RequestVoteReply',
+      'AppendEntries',
+      'ClientRequest',
+      'ClientReply',
     ],
     holds: [
       { name: 'voters', part: 'raft', path: ['configuration', 'voters'], nodes: ['S1', 'S2'] },

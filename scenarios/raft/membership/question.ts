@@ -31,7 +31,10 @@ export const question: Question = {
     });
     const right = a && b ? BOTH : a ? S1_AND_S4 : b ? S2_AND_S3 : NEITHER;
     const vote = soFar.first({
-      ...{ kind: 'send', node: 'S4', peer: 'S1', type: 'RequestVoteReply' },
+      kind: 'send',
+      node: 'S4',
+      peer: 'S1',
+      type: 'RequestVoteReply',
       after: WALL,
     });
     const isGranted = (vote?.data as { readonly voteGranted?: boolean } | null)?.voteGranted;

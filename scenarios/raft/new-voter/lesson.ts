@@ -63,8 +63,12 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [
     {
-      ...{ name: 'dies', title: 'S3 dies later, by' },
-      ...{ unit: 'ms', least: 0, most: 1000, usual: 0 },
+      name: 'dies',
+      title: 'S3 dies later, by',
+      unit: 'ms',
+      least: 0,
+      most: 1000,
+      usual: 0,
     },
   ],
   picture: {

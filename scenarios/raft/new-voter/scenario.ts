@@ -41,7 +41,11 @@ function build(variant: string, parameters: Parameters): Built {
   const members = serversNamed(3);
   const servers = serversNamed(4);
   const options = {
-    ...{ servers, members, catchesUp, changes: 'repaired' as const, machine: register() },
+    servers,
+    members,
+    catchesUp,
+    changes: 'repaired' as const,
+    machine: register(),
     heartbeat: ms(200),
   };
   const added: Pattern = { kind: 'deliver', node: 'S1', type: 'AddServer' };
@@ -49,12 +53,17 @@ function build(variant: string, parameters: Parameters): Built {
   return {
     nodes: [
       raftClient('O', {
-        ...{ servers: ['S1'], commands: [{ op: 'AddServer', newServer: 'S4' }] },
-        ...{ think: within(1600, 1650), patience: ms(5000) },
+        servers: ['S1'],
+        commands: [{ op: 'AddServer', newServer: 'S4' }],
+        think: within(1600, 1650),
+        patience: ms(5000),
       }),
       raftClient('A', {
-        ...{ servers: members, commands: writes([...'123456789']), repeat: true },
-        ...{ think: within(80, 110), patience: ms(500) },
+        servers: members,
+        commands: writes([...'123456789']),
+        repeat: true,
+        think: within(80, 110),
+        patience: ms(500),
       }),
       ...servers.map((name) => {
         const electionTimeout = name === 'S1' ? within(400, 410) : within(600, 900);

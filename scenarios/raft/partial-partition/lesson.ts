@@ -66,7 +66,12 @@ export const lesson: Lesson = {
   seed: 4,
   parameters: [
     {
-      ...{ name: 'left', title: 'Still connected', unit: 'choice', least: 0, most: 2, usual: 0 },
+      name: 'left',
+      title: 'Still connected',
+      unit: 'choice',
+      least: 0,
+      most: 2,
+      usual: 0,
       choices: ['in a row', 'in a ring', 'in a star'],
     },
   ],

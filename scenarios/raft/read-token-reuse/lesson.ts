@@ -79,8 +79,12 @@ export const lesson: Lesson = {
   seed: 1,
   parameters: [
     {
-      ...{ name: 'patience', title: 'A asks again after', unit: 'ms' },
-      ...{ least: 100, most: 600, usual: 320 },
+      name: 'patience',
+      title: 'A asks again after',
+      unit: 'ms',
+      least: 100,
+      most: 600,
+      usual: 320,
     },
   ],
   picture: {

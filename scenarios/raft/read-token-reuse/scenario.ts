@@ -34,7 +34,9 @@ const network: Network = {
   ...calmConnections,
   rules: [
     {
-      ...{ type: 'latency', from: 'S1', to: 'A' },
+      type: 'latency',
+      from: 'S1',
+      to: 'A',
       latency: { shape: 'uniform', ...within(360, 400) },
     },
     ...calmConnections.rules,
@@ -49,8 +51,12 @@ function build(variant: string, { patience = 320 }: Parameters): Built {
   const rounds = lookUp(ROUNDS, variant);
   const servers = serversNamed(3);
   const options: RaftOptions = {
-    ...{ servers, machine: register(), reads: 'readIndex', ...rounds },
-    ...{ electionTimeout: within(75, 150), heartbeat: ms(35) },
+    servers,
+    machine: register(),
+    reads: 'readIndex',
+    ...rounds,
+    electionTimeout: within(75, 150),
+    heartbeat: ms(35),
   };
   const first = { ...options, electionTimeout: within(60, 65) };
   const reader = { servers: ['S1'], commands: [{ op: 'read' }], queries: true };

@@ -12,7 +12,10 @@ const walled = { kind: 'partition' } as const;
 const fallen = { kind: 'heal' } as const;
 
 const sentAway: Pattern = {
-  ...{ kind: 'deliver', node: 'A', peer: 'S1', type: 'ClientReply' },
+  kind: 'deliver',
+  node: 'A',
+  peer: 'S1',
+  type: 'ClientReply',
   data: { status: 'NOT_LEADER' },
   after: fallen,
 };

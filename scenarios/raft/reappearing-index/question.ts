@@ -5,7 +5,9 @@ import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const OK_OF_S1: Pattern = {
-  ...{ kind: 'send', node: 'S1', type: 'ClientReply' },
+  kind: 'send',
+  node: 'S1',
+  type: 'ClientReply',
   data: { status: 'OK' },
 };
 

@@ -82,22 +82,29 @@ function build(variant: string, parameters: Parameters): Built {
   const isReplaced = disk === null;
   const servers = isReplaced ? serversNamed(4) : MEMBERS;
   const options = {
-    ...{ servers, members: MEMBERS, heartbeat: ms(50), machine: register() },
+    servers,
+    members: MEMBERS,
+    heartbeat: ms(50),
+    machine: register(),
     ...way.options,
   };
   const lives = ms(parameters['lives'] ?? 15);
   const comesBack = restart('S2', disk === 'empty' ? disk : undefined);
   const tenthOk: Pattern = { kind: 'send', type: 'ClientReply', data: { status: 'OK' }, nth: 10 };
   const operator = raftClient('O', {
-    ...{ servers: ['S1', 'S3'], commands: REPLACEMENT },
-    ...{ think: within(1250, 1300), patience: ms(100) },
+    servers: ['S1', 'S3'],
+    commands: REPLACEMENT,
+    think: within(1250, 1300),
+    patience: ms(100),
   });
   return {
     nodes: [
       ...(isReplaced ? [operator] : []),
       raftClient('A', {
-        ...{ servers: MEMBERS, commands: writes([...'abcdefghijklmnopqrstuvwxyz']) },
-        ...{ think: within(40, 60), patience: ms(100) },
+        servers: MEMBERS,
+        commands: writes([...'abcdefghijklmnopqrstuvwxyz']),
+        think: within(40, 60),
+        patience: ms(100),
       }),
       ...servers.map((name) => {
         const electionTimeout = ELECTION_TIMEOUTS[name] ?? within(150, 300);

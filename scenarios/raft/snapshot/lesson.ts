@@ -25,8 +25,12 @@ const away: readonly Beat[] = [
   },
   {
     when: {
-      ...{ kind: 'deliver', node: 'S1', peer: 'S3', type: 'AppendEntriesReply' },
-      ...{ data: { success: false }, after: back },
+      kind: 'deliver',
+      node: 'S1',
+      peer: 'S3',
+      type: 'AppendEntriesReply',
+      data: { success: false },
+      after: back,
     },
     text: 'S3 refuses the entries that S1 has sent: it lacks some that come before them.',
   },
@@ -99,8 +103,12 @@ export const lesson: Lesson = {
   seed: 14,
   parameters: [
     {
-      ...{ name: 'after', title: 'A snapshot stands for at least', unit: 'entries' },
-      ...{ least: 2, most: 40, usual: 4 },
+      name: 'after',
+      title: 'A snapshot stands for at least',
+      unit: 'entries',
+      least: 2,
+      most: 40,
+      usual: 4,
     },
   ],
   picture: {
@@ -136,7 +144,9 @@ export const lesson: Lesson = {
       title: 'takes every snapshot',
       ends: 'an entry is lost',
       expect: {
-        ...{ 'election-safety': holds, 'leader-append-only': holds, 'log-matching': holds },
+        'election-safety': holds,
+        'leader-append-only': holds,
+        'log-matching': holds,
         ...committing,
         'leader-completeness': sometimes(18),
         'state-machine-safety': sometimes(18),

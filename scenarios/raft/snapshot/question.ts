@@ -11,8 +11,11 @@ export const question: Question = {
   stop(run) {
     const index = run.parameters['after'] ?? 0;
     const due = run.first({
-      ...{ kind: 'fact', node: 'S1', type: 'applied' },
-      ...{ data: { index }, after: AWAY },
+      kind: 'fact',
+      node: 'S1',
+      type: 'applied',
+      data: { index },
+      after: AWAY,
     });
     return due && run.before(due).first(BACK) === null ? due : null;
   },
@@ -56,8 +59,11 @@ export const question: Question = {
         : prose`It is sent the entries that are left, again and again. S3 has to refuse them: it
           does not know what comes before them.`,
       decides: run.first({
-        ...{ kind: 'send', node: 'S3', type: 'AppendEntriesReply' },
-        ...{ data: { success: false }, after: BACK },
+        kind: 'send',
+        node: 'S3',
+        type: 'AppendEntriesReply',
+        data: { success: false },
+        after: BACK,
       }),
       label: 'S3 needs older entries',
       shows: appended,

@@ -63,7 +63,10 @@ function build(variant: string, parameters: Parameters): Built {
   const mistake = lookUp(MISTAKES, variant);
   const servers = serversNamed(3);
   const options: RaftOptions = {
-    ...{ ...USUAL_TIMES, ...mistake, servers, machine: counter() },
+    ...USUAL_TIMES,
+    ...mistake,
+    servers,
+    machine: counter(),
     snapshotAfter: parameters['after'] ?? 4,
     // Else each server that comes back would first depose the leader.
     preVote: 'full',
@@ -84,7 +87,10 @@ function build(variant: string, parameters: Parameters): Built {
       ...[heal(), crash('S1')].map((fault) => when(S2_LEAVES, fault, S1_DIES)),
     ],
     claims: claimsOf(lesson, variant, [
-      ...[stillAnswers(), committedEntryLost(), sameLogOtherState(), aCommandCommits()],
+      stillAnswers(),
+      committedEntryLost(),
+      sameLogOtherState(),
+      aCommandCommits(),
       ...safety(),
     ]),
     ends: ms(2600),

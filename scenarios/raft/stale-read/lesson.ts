@@ -59,8 +59,14 @@ export const lesson: Lesson = {
   id: 'raft/stale-read',
   title: 'Reading at the leader',
   alsoCalled: [
-    ...['stale read', 'linearizable read', 'ReadIndex', 'lease read', 'leader lease'],
-    ...['CheckQuorum', 'clock drift', 'split brain'],
+    'stale read',
+    'linearizable read',
+    'ReadIndex',
+    'lease read',
+    'leader lease',
+    'CheckQuorum',
+    'clock drift',
+    'split brain',
   ],
   theme: 'consensus',
   question: 'S1 has been the leader so far. May it answer a read by itself?',
@@ -102,8 +108,12 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: [
-      ...['ClientQuery', 'ClientRequest', 'ClientReply', 'RequestVote'],
-      ...['TransferLeadership', 'TimeoutNow'],
+      'ClientQuery',
+      'ClientRequest',
+      'ClientReply',
+      'RequestVote',
+      'TransferLeadership',
+      'TimeoutNow',
     ],
     holds: [{ name: 'x', part: 'raft', path: ['state'] }],
   },
@@ -233,7 +243,10 @@ export const lesson: Lesson = {
         },
         {
           when: {
-            ...{ kind: 'send', node: 'S3', type: 'RequestVoteReply', data: { voteGranted: false } },
+            kind: 'send',
+            node: 'S3',
+            type: 'RequestVoteReply',
+            data: { voteGranted: false },
             after: { kind: 'restart' },
           },
           text: prose`S3 refuses. It may have heard from a leader just before it died, and that

@@ -8,7 +8,7 @@ const written = { kind: 'end', node: 'B', nth: 2 } as const;
 
 export const question: Question = {
   // In the one with a restart S1 may still lead by then.
-  variants: [...['local', 'read-index', 'check-quorum', 'lease-clock-stops', 'lease-handed-over']],
+  variants: ['local', 'read-index', 'check-quorum', 'lease-clock-stops', 'lease-handed-over'],
 
   stop: asks,
 
@@ -93,7 +93,10 @@ const WHY_IT_ANSWERS: Readonly<Record<string, string>> = {
 /** What S1 says to A's second question while the wall stands. */
 function answerIn(run: Played): TraceEvent | null {
   const answer = run.first({
-    ...{ kind: 'send', node: 'S1', peer: 'A', type: 'ClientReply' },
+    kind: 'send',
+    node: 'S1',
+    peer: 'A',
+    type: 'ClientReply',
     after: asks,
   });
   const falls = run.first({ kind: 'heal' });

@@ -125,7 +125,8 @@ function wall(...others: readonly string[]) {
 const BETWEEN: Fault = {
   type: 'partition',
   wall: {
-    ...{ type: 'bridge', node: 'S3' },
+    type: 'bridge',
+    node: 'S3',
     sides: [
       ['A', 'S1'],
       ['B', 'S2'],
@@ -146,7 +147,10 @@ function standsStill(node: string, lasts: Micros): readonly ScriptedFault[] {
 /** It dies while a request for its vote is on the way, and is back before that arrives. */
 function forgets(node: string): readonly ScriptedFault[] {
   const asked: Pattern = {
-    ...{ kind: 'send', node: 'S2', peer: node, type: 'RequestVote' },
+    kind: 'send',
+    node: 'S2',
+    peer: node,
+    type: 'RequestVote',
     after: { kind: 'partition' },
   };
   return [

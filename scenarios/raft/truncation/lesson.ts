@@ -56,8 +56,12 @@ export const lesson: Lesson = {
   seed: 24,
   parameters: [
     {
-      ...{ name: 'late', title: 'A late message takes up to', unit: 'ms' },
-      ...{ least: 20, most: 400, usual: 200 },
+      name: 'late',
+      title: 'A late message takes up to',
+      unit: 'ms',
+      least: 20,
+      most: 400,
+      usual: 200,
     },
   ],
   picture: {

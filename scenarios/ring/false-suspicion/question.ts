@@ -34,7 +34,10 @@ export const question: Question = {
     const stopsItself = run.first({ kind: 'step', node: 'A', enters: 'suspended' });
     if (stopsItself) {
       return {
-        ...{ right: 0, decides: stopsItself, label: 'A stops by itself', shows: stopsItself },
+        right: 0,
+        decides: stopsItself,
+        label: 'A stops by itself',
+        shows: stopsItself,
         happened: 'A stopped by itself.',
         because: prose`It has a lease, and stops when it has not known for 600 ms whether the Master
           hears it.`,
@@ -45,7 +48,10 @@ export const question: Question = {
     const job = jobAfter(run);
     if (!job) {
       return {
-        ...{ right: 0, decides: order, label: 'A is told to stop', shows: run.first(givenUp) },
+        right: 0,
+        decides: order,
+        label: 'A is told to stop',
+        shows: run.first(givenUp),
         happened: 'A had stopped already.',
         because: prose`The Master had told all to stop ${apart(order, falls)} before the network
           failed.${run.variant === 'lease' ? '' : ' Otherwise A would have worked on.'}`,
@@ -55,7 +61,10 @@ export const question: Question = {
     const gaveUp = run.first(givenUp);
     const late = `The Master had given A up ${apart(gaveUp, job)} before A finished this job.`;
     return {
-      ...{ right: refused ? 2 : 1, decides: job, shows: refused ?? job, measure },
+      right: refused ? 2 : 1,
+      decides: job,
+      shows: refused ?? job,
+      measure,
       label: refused ? 'This result is refused' : 'A works on',
       happened: refused ? 'A worked on, and its result was refused.' : 'A worked on.',
       because: !gaveUp

@@ -36,7 +36,11 @@ export const question: Question = {
     const measure = timeFrom(again, comes);
     if (!written) {
       return {
-        ...{ right: 2, decides: comes, label: 'between the two reads', shows: again, measure },
+        right: 2,
+        decides: comes,
+        label: 'between the two reads',
+        shows: again,
+        measure,
         happened: 'The new list waits for ever, and so does the whole ring.',
         because: prose`It came ${apart(comes, again)} before the job’s second read, which has to
           wait for it now. And it waits for the job, so neither can go on.`,
@@ -44,7 +48,9 @@ export const question: Question = {
     }
     const isAtOnce = written.at === comes?.at;
     return {
-      ...{ right: isAtOnce ? 1 : 0, decides: again ?? comes, shows: written },
+      right: isAtOnce ? 1 : 0,
+      decides: again ?? comes,
+      shows: written,
       happened: isAtOnce ? 'It did not have to wait.' : 'It waited until the job was done.',
       because: becauseOf(run, `It had to wait for ${apart(comes, done)}`),
       label: again ? 'The job reads again' : 'The new list arrives',

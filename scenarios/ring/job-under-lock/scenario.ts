@@ -27,7 +27,11 @@ export const scenario: Scenario = {
   /** B alone, and D joins. */
   smallest: (variant) => ({
     ...build(variant, {
-      ...{ ...D_JOINS, jobs: 2, members: ['B'], to: ['B', 'D'], resize: within(0, 0) },
+      ...D_JOINS,
+      jobs: 2,
+      members: ['B'],
+      to: ['B', 'D'],
+      resize: within(0, 0),
       work: { B: within(4, 4), D: within(0, 0) },
     }),
     endless: [],

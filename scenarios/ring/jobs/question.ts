@@ -25,7 +25,10 @@ export const question: Question = {
     const job = doneIn(run);
     const syncTo = run.first({ kind: 'fact', type: 'believes', data: { about: 'sync_to' } });
     const again = run.first({
-      ...{ kind: 'fact', type: 'executed', data: { request: job }, nth: 2 },
+      kind: 'fact',
+      type: 'executed',
+      data: { request: job },
+      nth: 2,
     });
     const results = run.all({ kind: 'fact', type: 'committed', data: { key: job } });
     const from = saidIn(syncTo, 'value');

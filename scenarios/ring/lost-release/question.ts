@@ -23,21 +23,30 @@ export const question: Question = {
     const told = run.first({ kind: 'deliver', node: 'A', type: 'SYNC', data: { phase: 3 } });
     if (!lost) {
       return {
-        ...{ right: 1, decides: told, label: 'A is told to go on', shows: goesOn },
+        right: 1,
+        decides: told,
+        label: 'A is told to go on',
+        shows: goesOn,
         happened: 'A went on at once.',
         because: 'Its connection did not break this time, and the message arrived.',
       };
     }
     if (goesOn) {
       return {
-        ...{ right: 0, decides: told, label: 'said again', shows: goesOn },
+        right: 0,
+        decides: told,
+        label: 'said again',
+        shows: goesOn,
         happened: 'A went on a little later.',
         because: prose`The message was lost. A did not answer, so the Master sent it again, and it
           arrived ${apart(lost, told)} later.`,
       };
     }
     return {
-      ...{ right: 2, decides: lost, label: '“go on” is lost', shows: null },
+      right: 2,
+      decides: lost,
+      label: '“go on” is lost',
+      shows: null,
       happened: 'A stands still for ever.',
       because:
         run.variant === 'the-advice'

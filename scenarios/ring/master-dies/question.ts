@@ -45,7 +45,10 @@ function releases(run: Played): Answer {
   const told = run.first(release);
   if (told?.node === 'Master') {
     return {
-      ...{ right: 0, decides: told, label: 'The Master says “go on”', shows: dead },
+      right: 0,
+      decides: told,
+      label: 'The Master says “go on”',
+      shows: dead,
       happened: 'The Master told them in time.',
       because: `Its SYNC 3, “go on”, was sent ${apart(told, dead)} before it died.`,
     };
@@ -53,13 +56,19 @@ function releases(run: Played): Answer {
   const leads = run.first({ kind: 'fact', type: 'leads', node: 'Deputy' });
   return told
     ? {
-        ...{ right: 1, decides: leads, label: 'The deputy takes over', shows: told },
+        right: 1,
+        decides: leads,
+        label: 'The deputy takes over',
+        shows: told,
         happened: 'The deputy told them.',
         because: prose`It had heard nothing from the Master for a while, and took over
           ${apart(dead, leads)} after the Master’s death.`,
       }
     : {
-        ...{ right: 2, decides: dead, label: 'The Master dies', shows: null },
+        right: 2,
+        decides: dead,
+        label: 'The Master dies',
+        shows: null,
         happened: 'No one told them, and they stand still for ever.',
         because: prose`The Master died before it had all answers. The members have stopped, and none
           of them may decide for the others.`,
@@ -82,14 +91,20 @@ function commands(run: Played): Answer {
   const asks = run.first({ kind: 'send', node: 'Deputy', type: 'ClientRequest', after: wall });
   if (!deputy) {
     return {
-      ...{ right: 0, decides: asks, label: 'The deputy may not take over', shows: asks },
+      right: 0,
+      decides: asks,
+      label: 'The deputy may not take over',
+      shows: asks,
       happened: 'Only the Master commands them.',
       because: prose`The deputy asked the record whether it may take over. The record still hears
         the Master, and refused.`,
     };
   }
   return {
-    ...{ right: master ? 2 : 1, decides: deputy, label: 'The deputy takes over', shows: deputy },
+    right: master ? 2 : 1,
+    decides: deputy,
+    label: 'The deputy takes over',
+    shows: deputy,
     happened: master ? 'Both of them command the members.' : 'Only the deputy commands them.',
     because: prose`The deputy had heard nothing from the Master for 300 ms, and took it for dead.
       The members obey both, because they cannot tell which of them counts.`,

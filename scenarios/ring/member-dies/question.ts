@@ -36,7 +36,10 @@ export const question: Question = {
     if (!goesOn && standsStill(run, 'B')) {
       const asked = last ? 'SYNC 2' : 'SYNC 1';
       return {
-        ...{ ...base, right: 2, decides: dead, label: `A has not answered ${asked}` },
+        ...base,
+        right: 2,
+        decides: dead,
+        label: `A has not answered ${asked}`,
         happened: 'The others stand still for ever.',
         because: prose`When A died, the Master had no answer to ${asked} from it. It will wait for
           that for ever.`,
@@ -44,19 +47,20 @@ export const question: Question = {
     }
     if (noticed && (!goesOn || noticed.index < goesOn.index)) {
       return {
-        ...{ ...base, right: 0, decides: noticed, label: 'The Master gives A up' },
+        ...base,
+        right: 0,
+        decides: noticed,
+        label: 'The Master gives A up',
         happened: 'The others went on when the Master had given A up.',
         because: prose`A had not answered for too long. The Master noticed that
           ${apart(dead, noticed)} after A’s death, and began a new round without it.`,
       };
     }
     return {
-      ...{
-        ...base,
-        right: 1,
-        decides: last,
-        label: `A has answered SYNC ${saidIn(last, 'phase')}`,
-      },
+      ...base,
+      right: 1,
+      decides: last,
+      label: `A has answered SYNC ${saidIn(last, 'phase')}`,
       happened: 'The others went on as planned.',
       because: prose`A had given its last answer in time, ${apart(last, dead)} before it died. The
         Master did not need another one to let the others go on.`,

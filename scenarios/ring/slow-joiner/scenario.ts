@@ -30,8 +30,12 @@ export const scenario: Scenario = {
   smallest: (variant) => ({
     ...build(variant, {
       ...D_JOINS,
-      ...{ jobs: 1, members: ['A'], to: ['A', 'D'], resize: within(0, 0) },
-      ...{ work: { A: within(0, 0), D: within(0, 0) }, listens: { D: within(0, 0) } },
+      jobs: 1,
+      members: ['A'],
+      to: ['A', 'D'],
+      resize: within(0, 0),
+      work: { A: within(0, 0), D: within(0, 0) },
+      listens: { D: within(0, 0) },
     }),
     endless: [],
     // What A does, and when, changes nothing for D.

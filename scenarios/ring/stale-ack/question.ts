@@ -26,21 +26,27 @@ export const question: Question = {
     const base = { decides: arrives, shows: arrives, measure: timeFrom(asked, arrives) };
     if (fate === 'in time') {
       return {
-        ...{ ...base, right: 0, label: `after ${late}: in time` },
+        ...base,
+        right: 0,
+        label: `after ${late}: in time`,
         happened: 'The Master counted it for this question.',
         because: `It came ${late} after the question, and the Master was still waiting for it.`,
       };
     }
     if (fate === 'taken for another') {
       return {
-        ...{ ...base, right: 1, label: 'counts for the new question' },
+        ...base,
+        right: 1,
+        label: 'counts for the new question',
         happened: 'The Master counted it for its next question.',
         because: prose`It came ${late} after the question, when the Master had given up and asked
           again. No number says which question it answers, and A is at work by now.`,
       };
     }
     return {
-      ...{ ...base, right: 2, label: 'comes too late' },
+      ...base,
+      right: 2,
+      label: 'comes too late',
       happened: 'The Master ignored it.',
       because: BECAUSE_IGNORED[fate] ?? '',
     };

@@ -68,8 +68,12 @@ export const lesson: Lesson = {
   seed: 5,
   parameters: [
     {
-      ...{ name: 'away', title: 'The server is back after', unit: 'ms' },
-      ...{ least: 100, most: 12_000, usual: 300 },
+      name: 'away',
+      title: 'The server is back after',
+      unit: 'ms',
+      least: 100,
+      most: 12_000,
+      usual: 300,
     },
   ],
   picture: { messages: ['request', 'reply'] },

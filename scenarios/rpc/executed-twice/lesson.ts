@@ -80,8 +80,12 @@ export const lesson: Lesson = {
   seed: 3,
   parameters: [
     {
-      ...{ name: 'slow', title: 'Slow requests, of 100', unit: 'times' },
-      ...{ least: 0, most: 100, usual: 10 },
+      name: 'slow',
+      title: 'Slow requests, of 100',
+      unit: 'times',
+      least: 0,
+      most: 100,
+      usual: 10,
     },
   ],
   picture: {

@@ -25,23 +25,31 @@ export const question: Question = {
     const name = saidIn(again, 'request').replace('C#', 'Job ');
     if (again) {
       return {
-        ...{ right: 1, happened: `${name} was done again.` },
+        right: 1,
+        happened: `${name} was done again.`,
         because: whyAgain(run, again),
-        ...{ decides: firstOf(run, again), label: `${name} is done`, shows: again },
+        decides: firstOf(run, again),
+        label: `${name} is done`,
+        shows: again,
       };
     }
     if (missing) {
       return {
-        ...{ right: 2, happened: `${missing.replace('C#', 'Job ')} was never done.` },
+        right: 2,
+        happened: `${missing.replace('C#', 'Job ')} was never done.`,
         because: prose`The server had written down that it would do it, and died before it did.
           When C asked again, the job looked done.`,
-        ...{ decides: run.last({ kind: 'crash' }), label: 'written down, and not done' },
+        decides: run.last({ kind: 'crash' }),
+        label: 'written down, and not done',
         shows: null,
       };
     }
     return {
-      ...{ right: 0, happened: 'Each job was done once.', because: ONCE[run.variant] ?? '' },
-      ...{ decides: run.last(DONE), shows: run.last({ kind: 'end', node: 'C' }) },
+      right: 0,
+      happened: 'Each job was done once.',
+      because: ONCE[run.variant] ?? '',
+      decides: run.last(DONE),
+      shows: run.last({ kind: 'end', node: 'C' }),
     };
   },
 

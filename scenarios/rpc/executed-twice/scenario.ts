@@ -51,7 +51,8 @@ const patienceRunsOut = { script: [] };
 /** It may die twice, at any moments, and come back at any later ones, but before C gives up. */
 const serverDies = {
   script: [
-    ...[at(0, crash('S')), at(0, crash('S'))],
+    at(0, crash('S')),
+    at(0, crash('S')),
     when({ kind: 'crash' }, restart('S'), { times: 2 }),
   ],
   patient: ['client/patience'],

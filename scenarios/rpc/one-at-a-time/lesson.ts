@@ -75,7 +75,10 @@ export const lesson: Lesson = {
     {
       name: 'no-detour',
       sentence: 'Threads answer B sooner than workers behind a queue: two messages fewer.',
-      ...{ measure: 'longest-wait', less: 'threads', than: 'ready-list', expect: holds },
+      measure: 'longest-wait',
+      less: 'threads',
+      than: 'ready-list',
+      expect: holds,
     },
   ],
   variants: [

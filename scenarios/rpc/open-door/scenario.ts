@@ -47,7 +47,9 @@ function build(variant: string): Built {
   const { server, api, other } = way;
   const asks = (keys: Partial<Keys>) => {
     return {
-      ...{ servers: ['FlowMachine'], think: { low: 0, high: ms(200) }, patience: [] },
+      servers: ['FlowMachine'],
+      think: { low: 0, high: ms(200) },
+      patience: [],
       socket: { keys: keysOf(keys) },
     };
   };

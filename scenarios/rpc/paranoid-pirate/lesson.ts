@@ -84,8 +84,12 @@ export const lesson: Lesson = {
   seed: 14,
   parameters: [
     {
-      ...{ name: 'away', title: 'The queue is back after', unit: 'ms' },
-      ...{ least: 100, most: 10_000, usual: 3500 },
+      name: 'away',
+      title: 'The queue is back after',
+      unit: 'ms',
+      least: 100,
+      most: 10_000,
+      usual: 3500,
     },
   ],
   picture: { messages: ['READY', 'request', 'reply'] },

@@ -64,8 +64,12 @@ export const lesson: Lesson = {
   seed: 2,
   parameters: [
     {
-      ...{ name: 'away', title: 'The server is down for', unit: 'ms' },
-      ...{ least: 100, most: 8000, usual: 3000 },
+      name: 'away',
+      title: 'The server is down for',
+      unit: 'ms',
+      least: 100,
+      most: 8000,
+      usual: 3000,
     },
   ],
   picture: {

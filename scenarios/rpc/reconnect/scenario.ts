@@ -47,9 +47,12 @@ function build(variant: string, parameters: Parameters, requests: number): Built
   return {
     nodes: [
       rpcClient('C', {
-        ...{ servers: ['S'], requests, think: { low: 0, high: seconds(1) } },
+        servers: ['S'],
+        requests,
+        think: { low: 0, high: seconds(1) },
         // It does not ask again: after 2.5 s it has another question. Nor does it look at numbers.
-        ...{ patience: [once], compares: false },
+        patience: [once],
+        compares: false,
         ...way,
       }),
       rpcServer('S', { work: { takes: [{ low: ms(200), high: ms(600) }] } }),

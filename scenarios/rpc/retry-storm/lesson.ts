@@ -87,12 +87,18 @@ export const lesson: Lesson = {
     {
       name: 'less-work-by-backoff',
       sentence: 'If clients wait longer each time, the server works less often.',
-      ...{ measure: 'times-worked', less: 'backoff', than: 'fixed', expect: holds },
+      measure: 'times-worked',
+      less: 'backoff',
+      than: 'fixed',
+      expect: holds,
     },
     {
       name: 'less-work-by-deadline',
       sentence: 'With a deadline in the request, the server works less often.',
-      ...{ measure: 'times-worked', less: 'deadline', than: 'fixed', expect: holds },
+      measure: 'times-worked',
+      less: 'deadline',
+      than: 'fixed',
+      expect: holds,
     },
   ],
   variants: [

@@ -60,7 +60,9 @@ export const lesson: Lesson = {
     {
       name: 'fewer-in-vain-by-threads',
       sentence: 'With a thread for each request, fewer requests are left without an answer.',
-      ...{ measure: 'never-answered', less: 'thread-per-request', than: 'req-and-rep' },
+      measure: 'never-answered',
+      less: 'thread-per-request',
+      than: 'req-and-rep',
       expect: holds,
     },
   ],

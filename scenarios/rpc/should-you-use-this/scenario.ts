@@ -65,14 +65,19 @@ const BUILDS: Readonly<Record<string, () => readonly NodeSpec[]>> = {
   'raft-with-sessions': () => [
     ...RAFT.map((name) =>
       raftServer(name, {
-        ...{ servers: RAFT, machine: counter(), heartbeat: ms(50) },
+        servers: RAFT,
+        machine: counter(),
+        heartbeat: ms(50),
         electionTimeout: { low: ms(150), high: ms(300) },
       }),
     ),
     ...CLIENTS.map((name) =>
       raftClient(name, {
-        ...{ servers: RAFT, commands: [{ op: 'add', by: 1 }], key: 'jobs' },
-        ...{ think: thinks(name), patience: ms(500) },
+        servers: RAFT,
+        commands: [{ op: 'add', by: 1 }],
+        key: 'jobs',
+        think: thinks(name),
+        patience: ms(500),
       }),
     ),
   ],

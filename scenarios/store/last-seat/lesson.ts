@@ -143,7 +143,9 @@ export const lesson: Lesson = {
         ...seesNoEntry,
         ...ofEach((client) => ({
           when: {
-            ...{ kind: 'lose', node: client, type: 'reply' },
+            kind: 'lose',
+            node: client,
+            type: 'reply',
             after: { kind: 'fact', type: 'committed', data: { value: client } },
           },
           unless: hasSeat(client),

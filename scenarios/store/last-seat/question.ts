@@ -56,7 +56,8 @@ export const question: Question = {
           refused because of its own booking.`,
         decides: run.first({ kind: 'lose', node: first, type: 'reply' }),
         label: 'the answer is lost',
-        ...{ shows, measure },
+        shows,
+        measure,
       };
     }
     const refused = run.all({ kind: 'end', node: other, why: 'fail' }).find(isBooking);

@@ -75,8 +75,12 @@ export const lesson: Lesson = {
   parameters: [
     { name: 'patience', title: 'Clients wait for', unit: 'ms', least: 10, most: 1000, usual: 100 },
     {
-      ...{ name: 'breaks', title: 'A’s connection breaks once in', unit: 'messages' },
-      ...{ least: 2, most: 50, usual: 5 },
+      name: 'breaks',
+      title: 'A’s connection breaks once in',
+      unit: 'messages',
+      least: 2,
+      most: 50,
+      usual: 5,
     },
   ],
   picture: { holds: [{ name: 'car', part: 'store', path: ['entries', 'car', 'content'] }] },

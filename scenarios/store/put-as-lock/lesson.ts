@@ -19,7 +19,9 @@ const alone = {
 const expires: Pattern = { kind: 'timerFired', node: 'server', type: 'expiry' };
 /** The lock is given back for the first time: its `put` made version 1, its removal makes 2. */
 const removed: Pattern = {
-  ...{ kind: 'fact', node: 'server', type: 'committed' },
+  kind: 'fact',
+  node: 'server',
+  type: 'committed',
   data: { version: 2 },
 };
 const answerLost: Pattern = { kind: 'lose', type: 'reply' };
@@ -97,12 +99,20 @@ export const lesson: Lesson = {
   seed: 39,
   parameters: [
     {
-      ...{ name: 'work', title: 'The owner works for up to', unit: 'ms' },
-      ...{ least: 0, most: 150, usual: 120 },
+      name: 'work',
+      title: 'The owner works for up to',
+      unit: 'ms',
+      least: 0,
+      most: 150,
+      usual: 120,
     },
     {
-      ...{ name: 'expiry', title: 'A lock that expires lasts', unit: 'ms' },
-      ...{ least: 10, most: 500, usual: 50 },
+      name: 'expiry',
+      title: 'A lock that expires lasts',
+      unit: 'ms',
+      least: 10,
+      most: 500,
+      usual: 50,
     },
   ],
   picture: { holds: [{ name: 'lock', part: 'store', path: ['entries', 'lock', 'content'] }] },
@@ -241,7 +251,10 @@ export const lesson: Lesson = {
         ),
         ...ofEach((client) => ({
           when: {
-            ...{ kind: 'end', node: client, type: 'remove_if', why: 'fail' },
+            kind: 'end',
+            node: client,
+            type: 'remove_if',
+            why: 'fail',
             after: { ...answerLost, node: client },
           },
           text: prose`${client} had already given the lock back. Its second \`remove_if\` does not

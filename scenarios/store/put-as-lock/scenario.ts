@@ -34,8 +34,10 @@ const WAYS: Readonly<Record<string, Way>> = {
   'expiry-and-remove-if': { ...plain, trouble: 'a death', expires: true, release: 'remove_if' },
   'put-again': { ...plain, trouble: 'breaks' },
   'look-and-remove-if': {
-    ...{ release: 'remove_if', onSilence: 'look' },
-    ...{ trouble: 'breaks', expires: false },
+    release: 'remove_if',
+    onSilence: 'look',
+    trouble: 'breaks',
+    expires: false,
   },
 };
 

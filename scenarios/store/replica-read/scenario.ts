@@ -49,7 +49,11 @@ function build(variant: string, parameters: Parameters): Built {
   const readsReplicas = lookUp(READS, variant);
   const pause = parameters['pause'] ?? 60;
   const hive = {
-    ...{ founders: ['N1', 'N2', 'N3'], ids, contents, replication: 2, readsReplicas },
+    founders: ['N1', 'N2', 'N3'],
+    ids,
+    contents,
+    replication: 2,
+    readsReplicas,
     stabilization: { least: ms(50), most: ms(50) },
   };
   const update = { type: 'update', alias: 'car', content: 'sedan' } as const;

@@ -50,7 +50,10 @@ function build(variant: string, parameters: Parameters): Built {
   const way = lookUp(WAYS, variant);
   const gap = parameters['gap'] ?? 20;
   const hive = {
-    ...{ founders: ['N1', 'N2'], ids, contents, stabilization: CHECKS },
+    founders: ['N1', 'N2'],
+    ids,
+    contents,
+    stabilization: CHECKS,
     migration: 'join, refuse, pull',
   } as const;
   const get = { after: within(0, 40), request: { type: 'get', alias: 'car' } } as const;

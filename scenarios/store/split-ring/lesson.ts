@@ -74,7 +74,10 @@ export const lesson: Lesson = {
     {
       name: 'sooner-without-a-majority',
       sentence: 'Where each part goes on, a put is answered sooner.',
-      ...{ measure: 'wait-for-put', less: 'rejoin', than: 'quorum', expect: sometimes(5) },
+      measure: 'wait-for-put',
+      less: 'rejoin',
+      than: 'quorum',
+      expect: sometimes(5),
     },
   ],
   variants: [

@@ -49,7 +49,10 @@ function build(variant: string, parameters: Parameters): Built {
   // A put that the wall has caught is answered once it has fallen, so clients wait longer, too.
   const longer = Math.max(0, stands - USUAL);
   const hive = {
-    ...{ founders: ['N1', 'N2', 'N3'], ids, contents: {}, byMajority },
+    founders: ['N1', 'N2', 'N3'],
+    ids,
+    contents: {},
+    byMajority,
     stabilization: { least: ms(50), most: ms(100) },
   };
   const client = (name: string, node: string) => {

@@ -140,7 +140,10 @@ export const lesson: Lesson = {
         },
         {
           when: {
-            ...{ kind: 'end', node: 'A', type: 'remove_if', why: 'fail' },
+            kind: 'end',
+            node: 'A',
+            type: 'remove_if',
+            why: 'fail',
             data: { error: 'unmatched_content' },
           },
           text: '`unmatched_content`: a letter has come since A read. A reads again.',

@@ -45,7 +45,8 @@ export const question: Question = {
     if (run.variant !== 'get-and-update') {
       const broken = right > 0 ? run.first({ kind: 'lose', node: 'A', type: 'reply' }) : null;
       return {
-        ...{ right, happened },
+        right,
+        happened,
         because: broken
           ? 'A’s call had taken them out of the box, and then its answer was lost.'
           : (SAFE[run.variant] ?? ''),
@@ -57,7 +58,8 @@ export const question: Question = {
     const next = nextLetter(run);
     const came = beforeOrAfter(next, emptied);
     return {
-      ...{ right, happened },
+      right,
+      happened,
       because:
         right === 0
           ? 'No letter came between A’s `get` and its `update`.'

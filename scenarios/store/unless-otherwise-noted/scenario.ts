@@ -33,7 +33,8 @@ const ends = ['car', 'bike'];
 const WAYS: Readonly<Record<string, Way>> = {
   'remove-all': {
     call: { type: 'remove_all' },
-    ...{ contents: fleet, looksAt: ends },
+    contents: fleet,
+    looksAt: ends,
     // A node is started anew while all entries are removed.
     script: [at(ms(40), crash('N3')), at(ms(80), restart('N3'))],
   },
@@ -42,11 +43,15 @@ const WAYS: Readonly<Record<string, Way>> = {
       type: 'run_batch',
       operations: Object.keys(fleet).map((alias) => ({ type: 'update', alias, content: 'blue' })),
     },
-    ...{ contents: fleet, looksAt: ends, script: [] },
+    contents: fleet,
+    looksAt: ends,
+    script: [],
   },
   'one-entry': {
     call: { type: 'compare_and_swap', alias: 'fleet', comparand: 'all red', content: 'all blue' },
-    ...{ contents: { fleet: 'all red' }, looksAt: ['fleet'], script: [] },
+    contents: { fleet: 'all red' },
+    looksAt: ['fleet'],
+    script: [],
   },
 };
 

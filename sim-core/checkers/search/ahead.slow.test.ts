@@ -88,7 +88,12 @@ it('a call that is settled comes at once, after those that it has to wait for', 
   const read = { ...call('read', ''), args: {}, value: ['b'] };
   const calls = [call('add', 'a'), call('add', 'b'), call('add', 'c'), read];
   expect(set.settled?.([...calls, call('remove', 'c'), call('contains', 'b', false)])).toEqual([
-    ...[[3], [5], null, null, null, null],
+    [3],
+    [5],
+    null,
+    null,
+    null,
+    null,
   ]);
 });
 

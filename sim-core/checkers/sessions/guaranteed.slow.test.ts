@@ -92,7 +92,8 @@ describe('a session', () => {
 
   it('has calls that no client waits for: from their sending to the first answer', () => {
     const asks = (request: string, what: string) => [
-      ...[sends('A', 'store', request), answered(request, what)],
+      sends('A', 'store', request),
+      answered(request, what),
       event('deliver', { node: 'A', request }),
     ];
     expect(broken([...reads('A#1', 'car 5'), ...asks('A#2', 'car 3')])).toEqual([

@@ -61,8 +61,18 @@ function puttingIn(values: readonly Json[]): PlainCall[] {
 }
 
 const NOBODYS: HistoryOperation = {
-  ...{ node: '', process: 0, name: 'enqueue', key: '', args: {}, request: '', point: -1 },
-  ...{ begun: -1, ended: -1, outcome: 'ok', value: null, error: '' },
+  node: '',
+  process: 0,
+  name: 'enqueue',
+  key: '',
+  args: {},
+  request: '',
+  point: -1,
+  begun: -1,
+  ended: -1,
+  outcome: 'ok',
+  value: null,
+  error: '',
 };
 
 function explainEmptyQueue(calls: readonly PlainCall[]): QuickAnswer | null {

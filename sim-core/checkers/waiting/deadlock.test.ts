@@ -192,7 +192,10 @@ describe('a deadlock', () => {
   it('may be a thread alone, if the lock does not know it again', () => {
     const again = (who: string, mode: 'shared' | 'exclusive', behind?: 'writers'): Said =>
       states(who, {
-        ...{ fact: 'wants', resource: 'x', mode, again: true },
+        fact: 'wants',
+        resource: 'x',
+        mode,
+        again: true,
         ...(behind ? { behind } : {}),
       });
     expect(verdict([has('A', 'x'), again('A', 'exclusive')])).toMatchObject({

@@ -25,8 +25,11 @@ describe('a message', () => {
 
   it('that never arrives is lost when it would have been due, unless the log ends there', () => {
     const { lines, notices, spans } = tellingOf([
-      ...[send(0, 'A', 'B', 'm1'), deliver(400, 'B', 'm1')],
-      ...[send(1000, 'A', 'B', 'm2'), send(2000, 'A', 'B', 'm3'), note(2300, 'A', 'over')],
+      send(0, 'A', 'B', 'm1'),
+      deliver(400, 'B', 'm1'),
+      send(1000, 'A', 'B', 'm2'),
+      send(2000, 'A', 'B', 'm3'),
+      note(2300, 'A', 'over'),
     ]);
     expect(lines).toContain('1.400  B <- A  ✕ put {"x":1} lost:');
     expect(spans.journeys.map(({ fate }) => fate)).toEqual(['delivered', 'lost', 'underway']);
@@ -35,7 +38,9 @@ describe('a message', () => {
 
   it('that arrives twice was doubled on its way', () => {
     const { spans } = tellingOf([
-      ...[send(0, 'A', 'B', 'm1'), deliver(400, 'B', 'm1'), deliver(400, 'B', 'm1')],
+      send(0, 'A', 'B', 'm1'),
+      deliver(400, 'B', 'm1'),
+      deliver(400, 'B', 'm1'),
       deliver(900, 'B', 'm1'),
     ]);
     expect(spans.journeys).toMatchObject([
@@ -48,8 +53,12 @@ describe('a message', () => {
 
 describe('the order of events', () => {
   const calm = [
-    ...[send(0, 'A', 'B', 'm1'), deliver(400, 'B', 'm1'), note(450, 'B', 'done')],
-    ...[send(500, 'B', 'A', 'm2'), deliver(950, 'A', 'm2'), note(2000, 'A', 'done')],
+    send(0, 'A', 'B', 'm1'),
+    deliver(400, 'B', 'm1'),
+    note(450, 'B', 'done'),
+    send(500, 'B', 'A', 'm2'),
+    deliver(950, 'A', 'm2'),
+    note(2000, 'A', 'done'),
   ];
 
   it('does not depend on that of the lines', () => {
@@ -81,8 +90,11 @@ describe('the order of events', () => {
 
   it('is right although clocks drift: what comes before its cause is moved behind it', () => {
     const drifting = [
-      ...[send(0, 'A', 'B', 'm1'), deliver(-1000, 'B', 'm1')],
-      ...[send(5000, 'B', 'A', 'm2'), deliver(4000, 'A', 'm2'), note(4500, 'A', 'done')],
+      send(0, 'A', 'B', 'm1'),
+      deliver(-1000, 'B', 'm1'),
+      send(5000, 'B', 'A', 'm2'),
+      deliver(4000, 'A', 'm2'),
+      note(4500, 'A', 'done'),
     ].map(sinceLong);
     const { lines, notices } = tellingOf(drifting);
     expect(lines).toEqual([
@@ -152,11 +164,12 @@ describe('a node', () => {
     const call = (at: number, id: string) => ({ at, kind: 'begin', node: 'A', id, type: id });
     const end = { kind: 'end', node: 'A', outcome: 'ok' };
     const { spans } = tellingOf([
-      ...[call(0, 'a'), call(1, 'b'), call(2, 'c'), call(3, 'd')],
-      ...[
-        { ...end, at: 4, cause: 'b', value: 7 },
-        { ...end, at: 5 },
-      ],
+      call(0, 'a'),
+      call(1, 'b'),
+      call(2, 'c'),
+      call(3, 'd'),
+      { ...end, at: 4, cause: 'b', value: 7 },
+      { ...end, at: 5 },
     ]);
     expect(spans.operations).toMatchObject([
       { name: 'a', outcome: 'info', ended: 6, error: 'still open at the end of the recording' },
@@ -196,8 +209,11 @@ it('what an event has to have is written down, even if it is empty', () => {
 
 it('what is mended is written down mended', () => {
   const events = [
-    ...[deliver(0, 'B', 'm1'), send(500, 'A', 'B', 'm1'), send(600, 'A', 'B', 'm2')],
-    ...[note(9000, 'A', 'over'), { at: 700, kind: 'begin', node: 'A', type: 'get' }],
+    deliver(0, 'B', 'm1'),
+    send(500, 'A', 'B', 'm1'),
+    send(600, 'A', 'B', 'm2'),
+    note(9000, 'A', 'over'),
+    { at: 700, kind: 'begin', node: 'A', type: 'get' },
   ];
   const mended = opened(fileOf(events));
   const text = writeRecording(mended);

@@ -199,7 +199,10 @@ type FactFields = {
 };
 
 const SHARE = {
-  ...{ resource: TEXT, mode: oneOf(['shared', 'exclusive']), 'by?': TEXT, 'in?': TEXT },
+  resource: TEXT,
+  mode: oneOf(['shared', 'exclusive']),
+  'by?': TEXT,
+  'in?': TEXT,
 };
 const DROPS = ['full', 'no peer', 'no subscriber', 'peer left', 'no condition', 'no call'] as const;
 const ENTRY = { index: COUNT, term: COUNT, command: ANYTHING, 'configuration?': OBJECT };
@@ -222,7 +225,9 @@ export const FACTS: FactFields = {
   dropped: { to: TEXT, why: oneOf(DROPS) },
   wants: {
     ...SHARE,
-    ...{ 'again?': SWITCH, 'behind?': oneOf(['writers', 'earlier requests']), 'pool?': SWITCH },
+    'again?': SWITCH,
+    'behind?': oneOf(['writers', 'earlier requests']),
+    'pool?': SWITCH,
   },
   holds: SHARE,
   releases: { ...SHARE, 'again?': SWITCH },

@@ -144,8 +144,17 @@ function leftBroken(trace: Trace): ReadonlySet<string> {
 }
 
 const LASTING: ReadonlySet<string> = new Set([
-  ...['crash', 'restart', 'pause', 'resume', 'partition', 'heal', 'clog', 'unclog'],
-  ...['weather', 'slowSync', 'clock'],
+  'crash',
+  'restart',
+  'pause',
+  'resume',
+  'partition',
+  'heal',
+  'clog',
+  'unclog',
+  'weather',
+  'slowSync',
+  'clock',
 ]);
 
 function forget(broken: Set<string>, beginning: string): void {

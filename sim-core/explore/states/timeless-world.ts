@@ -67,8 +67,17 @@ export function asEntry(fault: Fault): PendingAction {
 
 /** Draws that only say how long something takes, or whether the network fails by itself. */
 const OF_NO_ACCOUNT: ReadonlySet<string> = new Set([
-  ...['latency', 'tail', 'offset', 'reordering', 'overtaken', 'loss', 'duplication'],
-  ...['timer', 'service', 'sync', 'connect'],
+  'latency',
+  'tail',
+  'offset',
+  'reordering',
+  'overtaken',
+  'loss',
+  'duplication',
+  'timer',
+  'service',
+  'sync',
+  'connect',
 ]);
 
 /** Whether a draw of this kind can change what a node does, and not only when. */

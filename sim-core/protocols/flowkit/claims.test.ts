@@ -17,7 +17,9 @@ describe('a user', () => {
   it('waits for ever if nothing comes, and not if it died', () => {
     const open = ends('colleague', 'info', 'still open at the end of the run');
     expect(judged(waitsForEver(), [gets('colleague'), open])).toMatchObject({
-      ...{ outcome: 'violated', witness: [0], premises: 1 },
+      outcome: 'violated',
+      witness: [0],
+      premises: 1,
       sentence: 'The colleague has waited for an answer since 0 ms.',
     });
     const died = [gets('colleague'), crashes('A'), ends('colleague', 'info', 'crashed')];
@@ -46,7 +48,8 @@ describe('a query', () => {
 
   it('is made by two processes if the second begins before the first has ended', () => {
     expect(judged(twoOwners(), [makes('A: Q'), makes('B: Q')])).toMatchObject({
-      ...{ outcome: 'violated', witness: [0, 1] },
+      outcome: 'violated',
+      witness: [0, 1],
       sentence: 'A is making table Q, and B begins to make it, too.',
     });
   });

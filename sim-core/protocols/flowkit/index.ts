@@ -100,7 +100,10 @@ export function flowMachine(name: NodeId, options: FlowMachineOptions): NodeSpec
       maker(who, making, rest),
     ),
     definePart({
-      ...{ name: 'pool', machine: poolChart, timers: {}, durable: [] },
+      name: 'pool',
+      machine: poolChart,
+      timers: {},
+      durable: [],
       options: { threads, isAlone },
     }),
     ...(how.lease === null ? [] : [keeper(how.lease)]),
@@ -118,7 +121,10 @@ function serving(options: FlowMachineOptions): readonly Part[] {
   const { serverThreads = DEFAULTS.serverThreads } = options;
   return [
     definePart({
-      ...{ name: 'server', machine: serverChart, timers: {}, durable: [] },
+      name: 'server',
+      machine: serverChart,
+      timers: {},
+      durable: [],
       options: { threads: serverThreads },
     }),
     action({ retriesFailed, queries }),
@@ -138,7 +144,10 @@ export function flowApi(name: NodeId, { flowmachines, patience }: FlowApiOptions
   const connects = flowmachines.map((one) => address(one, 'router'));
   return defineNode(name, 'servers', [
     definePart({
-      ...{ name: 'api', machine: apiChart, timers: {}, durable: [] },
+      name: 'api',
+      machine: apiChart,
+      timers: {},
+      durable: [],
       options: { connects },
     }),
     apiRequest(patience ?? null),
@@ -160,7 +169,10 @@ export function flowClient(name: NodeId, api: NodeId, asking: Asking, pace: Aski
   return defineNode(name, 'clients', [
     flowclient(asking, pace),
     definePart({
-      ...{ name: 'http', machine: httpChart, timers: {}, durable: [] },
+      name: 'http',
+      machine: httpChart,
+      timers: {},
+      durable: [],
       options: { server: api },
     }),
   ]);
@@ -190,8 +202,11 @@ export function flowMachineOf2018(name: NodeId, options: ClaimantsOptions): Node
 function keeper(lease: number): Part {
   const half = { low: ms(lease / 2), high: ms(lease / 2) };
   return definePart({
-    ...{ name: 'keeper', machine: keeperChart, durable: [] },
-    ...{ timers: { renews: half }, options: { lease } },
+    name: 'keeper',
+    machine: keeperChart,
+    durable: [],
+    timers: { renews: half },
+    options: { lease },
   });
 }
 

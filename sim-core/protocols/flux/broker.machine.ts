@@ -65,8 +65,10 @@ const on = {
     { guard: when(overlay.isParent), target: 'unheard' },
     {
       actions: [
-        ...[reply(broken.fail), call(broken.failHere)],
-        ...[send(broken.disconnect), call(broken.disconnectHere)],
+        reply(broken.fail),
+        call(broken.failHere),
+        send(broken.disconnect),
+        call(broken.disconnectHere),
         update(broken.lose),
       ],
     },

@@ -16,7 +16,12 @@ const idle = states('S', { fact: 'leads', term: 0 });
 function hears(seq: number): Said {
   const key = 'heartbeat.pulse';
   return states('S', {
-    ...{ fact: 'observed', watcher: 'S/jobs', key, version: seq, value: seq, response: seq },
+    fact: 'observed',
+    watcher: 'S/jobs',
+    key,
+    version: seq,
+    value: seq,
+    response: seq,
   });
 }
 

@@ -44,8 +44,11 @@ const cutOff = {
   on: {
     invoke: {
       actions: [
-        ...[update(handle.takeUp), begin(handle.operation)],
-        ...[end(handle.unsent), call(handle.unsentResult), update(handle.putDown)],
+        update(handle.takeUp),
+        begin(handle.operation),
+        end(handle.unsent),
+        call(handle.unsentResult),
+        update(handle.putDown),
       ],
     },
     start: { actions: call(handle.unsentFuture) },

@@ -62,7 +62,8 @@ export function fluxInstance(instance: Instance): readonly NodeSpec[] {
     threads === 'own' ? modules(rank) : modules(rank).map(withoutThread);
   return Array.from({ length: size }, (_, rank) =>
     brokerNode(loaded(rank), {
-      ...{ rank, tree },
+      rank,
+      tree,
       ...(resendsEvents ? { kept: [] } : {}),
       ...(noticesBreaks ? {} : { noticesBreaks }),
     }),

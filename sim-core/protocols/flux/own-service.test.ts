@@ -2,7 +2,11 @@ import { expect, it } from 'vitest';
 import { wayOf, type Broker, type ModuleRpc } from './rules.ts';
 
 const broker = {
-  ...{ self: 'rank1', rank: 1, tree: { size: 3, fanout: 2 }, lost: [], registered: {} },
+  self: 'rank1',
+  rank: 1,
+  tree: { size: 3, fanout: 2 },
+  lost: [],
+  registered: {},
   services: { kvs: ['kvs.getroot'] },
 } as unknown as Broker;
 

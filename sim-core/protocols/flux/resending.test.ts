@@ -52,8 +52,11 @@ function heard(resendsEvents: boolean): unknown[] {
   const { events } = watch({
     nodes: [
       ...fluxInstance({
-        ...{ size: 3, fanout: 1, modules: () => [] },
-        ...{ resendsEvents, noticesBreaks: false },
+        size: 3,
+        fanout: 1,
+        modules: () => [],
+        resendsEvents,
+        noticesBreaks: false,
       }),
       fluxClient('herald', { rank: 0, program: herald }),
       fluxClient('listener', { rank: 2, program: listener }),

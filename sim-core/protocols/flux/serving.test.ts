@@ -69,8 +69,11 @@ const echo = {
 
 function say(words: string): PartCall {
   return invoke({
-    ...{ operation: 'say', key: '', topic: 'echo.say' },
-    ...{ payload: { words }, returns: 'words' },
+    operation: 'say',
+    key: '',
+    topic: 'echo.say',
+    payload: { words },
+    returns: 'words',
   });
 }
 

@@ -118,7 +118,9 @@ describe('monotonic-reads', () => {
 describe('wait-version-never-early', () => {
   const waits = (had: number, store?: string) => [
     event('begin', {
-      ...{ node: 'A', type: 'wait_version', request: 'A#1' },
+      node: 'A',
+      type: 'wait_version',
+      request: 'A#1',
       data: { process: 0, key: '.', args: { rootseq: 3 } },
     }),
     reads('A#1', had, store),
@@ -179,7 +181,10 @@ describe('append-stream-is-a-prefix', () => {
     const elsewhere = makes('B#4', 4, 'q', 'log', 'x');
     expect(asked(name, [...log, elsewhere, follows(true), tells(4, 'ab')]).outcome).toBe('holds');
     const above = states('rank0', {
-      ...{ fact: 'committed', store: PRIMARY, key: 'logs', version: 5 },
+      fact: 'committed',
+      store: PRIMARY,
+      key: 'logs',
+      version: 5,
       value: { type: 'dir', data: {} },
     });
     const within = [makes('B#1', 1, 'a', 'logs.log'), above, follows(true, 'logs.log')];

@@ -55,7 +55,10 @@ export function kvsModules(rank: number, options: KvsOptions = {}): readonly Par
   const { rootref, cache } = filledWith(options.contents ?? {});
   const storesSlowly = rank === 0 && busy !== undefined;
   const settings = {
-    ...{ namespaces, merges, fallsBack, answersFirst },
+    namespaces,
+    merges,
+    fallsBack,
+    answersFirst,
     ...(storesSlowly ? { storesSlowly } : {}),
   };
   const machine =

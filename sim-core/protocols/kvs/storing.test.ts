@@ -36,13 +36,16 @@ it('drops a transaction whose namespace is removed meanwhile, if only to be made
     invoke({
       topic: `kvs.namespace-${what}`,
       payload: { namespace: 'x' },
-      ...{ operation: what, key: 'x' },
+      operation: what,
+      key: 'x',
     });
   const commitInX = (key: string) =>
     invoke({
       topic: 'kvs.commit',
       payload: { namespace: 'x', ops: [kvs.put(key, '1')], flags: [] },
-      ...{ operation: 'commit', key, args: { key } },
+      operation: 'commit',
+      key,
+      args: { key },
     });
   const { events } = watch({
     nodes: [

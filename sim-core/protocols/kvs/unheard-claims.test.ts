@@ -18,7 +18,11 @@ const believes = (node: string, value: string) =>
   states(node, { fact: 'believes', about: 'limit', value });
 
 const committed = states('rank0', {
-  ...{ fact: 'committed', store: 'primary', key: 'limit', version: 1, value: '20' },
+  fact: 'committed',
+  store: 'primary',
+  key: 'limit',
+  version: 1,
+  value: '20',
 });
 
 const [words] = UNHEARD;

@@ -159,7 +159,11 @@ export function watcherChart(hasOwnRoot: boolean) {
 function bornFor({ key: id, opened }: PartInput): Watcher {
   const { msg, key, flags, namespace } = opened as unknown as WatchLookup;
   return {
-    ...{ id, msg, key, flags, namespace },
+    id,
+    msg,
+    key,
+    flags,
+    namespace,
     rootseq: -1,
     initial_rootseq: -1,
     matchtag: 0,

@@ -10,7 +10,9 @@ const learns = (by) => states(by, { fact: 'holds', resource: 'lock', mode: 'excl
 const has = (process, value) => states(process, { fact: 'believes', about: 'number', value });
 const writes = (process) =>
   event('fact', {
-    ...{ node: 'file', type: 'committed', request: `${process}#1` },
+    node: 'file',
+    type: 'committed',
+    request: `${process}#1`,
     data: { store: 'storage', key: 'file', value: '1', version: 2 },
   });
 
@@ -20,7 +22,8 @@ describe('the number of a lock’s owner', () => {
     const right = [...given, has('A', 1), has('B', 2)];
     expect(judged(tokenGrows(), right)).toMatchObject({ outcome: 'holds', premises: 1 });
     expect(judged(tokenGrows(), [...given, has('B', 1), has('A', 2)])).toMatchObject({
-      ...{ outcome: 'violated', sentence: 'B got the lock after A, and has the lower number.' },
+      outcome: 'violated',
+      sentence: 'B got the lock after A, and has the lower number.',
     });
   });
 
@@ -48,7 +51,8 @@ describe('a write', () => {
     const claim = olderTokenAfterNewer();
     expect(judged(claim, [...both, writes('A'), writes('B')]).outcome).toBe('holds');
     expect(judged(claim, [...both, writes('B'), writes('A')])).toMatchObject({
-      ...{ outcome: 'violated', sentence: 'A wrote after B, which got the lock later.' },
+      outcome: 'violated',
+      sentence: 'A wrote after B, which got the lock later.',
     });
   });
 });

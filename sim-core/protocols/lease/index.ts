@@ -39,7 +39,10 @@ export function leaseHolder(
 export function storageServer(name: NodeId, checks: Checks): NodeSpec {
   return defineNode(name, 'storage', [
     definePart({
-      ...{ name: 'storage', machine: storageChart, timers: {}, durable: [] },
+      name: 'storage',
+      machine: storageChart,
+      timers: {},
+      durable: [],
       options: { checks },
     }),
   ]);

@@ -42,7 +42,10 @@ export function lockChart(rules: LockRules, resource: string): AnyStateMachine {
     context: { fields: rules.free, holders: [], waiting: [] },
     initial: 'quiet',
     on: {
-      ...{ acquire, acquire_read: acquire, acquire_write: acquire, promote: acquire },
+      acquire,
+      acquire_read: acquire,
+      acquire_write: acquire,
+      promote: acquire,
       release: [
         { guard: when(after.isNotHeld), actions: call(after.raiseRuntimeError) },
         { actions: [fact(says.releases), update(after.released), call(tellYes)] },

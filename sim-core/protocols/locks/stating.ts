@@ -26,7 +26,8 @@ export function stating(rules: LockRules, resource: string) {
       return [
         ...(givesUp ? [{ fact: 'releases', ...wanted, mode: mine.mode } as const] : []),
         {
-          ...{ fact: 'wants', ...wanted },
+          fact: 'wants',
+          ...wanted,
           ...(left > 0 ? { again: true } : {}),
           ...(behind ? { behind } : {}),
         },

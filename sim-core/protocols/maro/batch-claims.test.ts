@@ -37,7 +37,8 @@ it('compares rounds within a batch, and not between two', () => {
   const first = batch(['W1', 'W2'], { payloads: [1, 1] });
   expect(outcome(claim, first, batch(['W3', 'W1'], { payloads: [2, 2] }))).toBe('holds');
   expect(judged(claim, [first, batch(['W3', 'W1'], { payloads: [1, 2] })])).toMatchObject({
-    ...{ outcome: 'violated', witness: [1] },
+    outcome: 'violated',
+    witness: [1],
     sentence: 'The batch has W3’s answer of round 1 and W1’s answer of round 2.',
   });
 });
@@ -64,7 +65,8 @@ describe('an event that never fires', () => {
 
   it('does not, though all have answered', () => {
     expect(judged(claim, [...works('W1'), ...works('W2')])).toMatchObject({
-      ...{ outcome: 'violated', witness: [1, 3] },
+      outcome: 'violated',
+      witness: [1, 3],
     });
     expect(outcome(claim, ...works('W1'))).toBe('holds');
     expect(outcome(claim, ...works('W1'), ...works('W2'), batch(['W1']))).toBe('holds');
@@ -73,7 +75,9 @@ describe('an event that never fires', () => {
 
 describe('the table’s error', () => {
   const fails = event('fact', {
-    ...{ node: 'M', type: 'noticed', data: { about: TABLE_ERROR, value: 'KeyError' } },
+    node: 'M',
+    type: 'noticed',
+    data: { about: TABLE_ERROR, value: 'KeyError' },
   });
   const push = event('call', { node: 'M', type: 'push' });
 
@@ -81,7 +85,8 @@ describe('the table’s error', () => {
     const claim = claims.everyMessageFails();
     expect(outcome(claim, fails, push, batch(['W1']))).toBe('holds');
     expect(judged(claim, [push, fails, push, fails])).toMatchObject({
-      ...{ outcome: 'violated', witness: [1] },
+      outcome: 'violated',
+      witness: [1],
       sentence: '2 messages failed with a KeyError.',
     });
   });
@@ -90,7 +95,8 @@ describe('the table’s error', () => {
     const called = judged(claims.handlerIsCalled(), [fails]);
     expect(called.sentence).toBe('No handler was called: the table raised KeyError.');
     expect(judged(claims.neverFires(['W1']), [fails])).toMatchObject({
-      ...{ outcome: 'violated', witness: [0] },
+      outcome: 'violated',
+      witness: [0],
     });
   });
 });

@@ -41,7 +41,8 @@ describe('a call that waits for the dead', () => {
 
   it('waits for one that has died, and not for another', () => {
     expect(judged(claim, [...sends, dies('W1')])).toMatchObject({
-      ...{ outcome: 'violated', witness: [0, 2] },
+      outcome: 'violated',
+      witness: [0, 2],
       sentence: 'M’s send to W1 waits for an answer from W1, which is dead.',
     });
     expect(outcome(claim, ...sends, dies('W2'))).toBe('holds');
@@ -71,7 +72,8 @@ describe('an acknowledgement that is taken for the result', () => {
 
   it('ends a call while its work goes on, or before it has begun', () => {
     expect(judged(claim, [...sends, works, returns])).toMatchObject({
-      ...{ outcome: 'violated', witness: [2, 3] },
+      outcome: 'violated',
+      witness: [2, 3],
       sentence: 'M’s send to W1 has returned, but the work is still going on.',
     });
     expect(outcome(claim, ...sends, returns)).toBe('violated');

@@ -70,8 +70,18 @@ export interface Forwarding extends From, Forward {
 }
 
 const NO_CALL: Omit<Call, 'name' | 'from'> = {
-  ...{ outbox: [], sent: 0, topic: null, ids: [], waits: false, isText: false },
-  ...{ pending: [], replies: [], timeout: 0, message: null, looks: 0, closed: 0 },
+  outbox: [],
+  sent: 0,
+  topic: null,
+  ids: [],
+  waits: false,
+  isText: false,
+  pending: [],
+  replies: [],
+  timeout: 0,
+  message: null,
+  looks: 0,
+  closed: 0,
 };
 
 export function newCall(name: string, from: string, rest: Partial<Call>): Call {
@@ -84,7 +94,10 @@ function made(proxy: Proxy, drafts: readonly Draft[]) {
   const outbox = drafts.map((draft, place): Message => {
     const { tag, destination, payload = {}, session_type = 'task' } = draft;
     return {
-      ...{ tag, source: self, destination, payload },
+      tag,
+      source: self,
+      destination,
+      payload,
       session_id: `${self}#${proxy.sessions + place + 1}.${destination}`,
       message_id: `${self}-${proxy.messages + place + 1}`,
       session_type,

@@ -22,7 +22,11 @@ export interface Made {
 
 /** Calls of a proxy that wait for answers. */
 export const WAITING: ReadonlySet<string> = new Set([
-  ...['send', 'scatter', 'broadcast', 'receive_by_id', 'close'],
+  'send',
+  'scatter',
+  'broadcast',
+  'receive_by_id',
+  'close',
 ]);
 
 export class CallsMade {
@@ -35,7 +39,7 @@ export class CallsMade {
     const name = `${node} ${n}`;
     if (kind === 'begin') {
       const { key } = data as { readonly key: string };
-      const made = { ...{ node, name: type, key, request, begun: index, at }, ...GOING_ON };
+      const made = { node, name: type, key, request, begun: index, at, ...GOING_ON };
       this.open.set(name, this.all.length);
       this.all.push(made);
       return made;

@@ -15,7 +15,10 @@ it('asks for None: v0.1 fails, later versions return at once', () => {
 it('loses what it took from its cache before it found too many, in v0.1', () => {
   const steps = [
     ...['worker_1', 'worker_2', 'worker_3'].map((to) => ({ call: 'isend', to })),
-    ...[reply('a', 's1'), reply('b', 's2'), reply('c', 's2'), reply('d', 's3')],
+    reply('a', 's1'),
+    reply('b', 's2'),
+    reply('c', 's2'),
+    reply('d', 's3'),
     { call: 'receive_by_id', ids: ['s3'] },
     { call: 'receive_by_id', ids: ['s1', 's2'] },
   ];
@@ -34,7 +37,9 @@ it('forwards a payload of 0 as none, in v0.1', () => {
 
 it('answers itself after it has forwarded the message, and ends', () => {
   const steps = [
-    ...[job, RECEIVE, { call: 'forward', message: 'q1', to: 'worker_2' }],
+    job,
+    RECEIVE,
+    { call: 'forward', message: 'q1', to: 'worker_2' },
     { call: 'reply', message: 'q1' },
   ];
   expect(answersTo(steps, 'v0.3').at(-1)).toEqual({ exit: 64 });

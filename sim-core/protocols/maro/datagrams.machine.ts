@@ -93,7 +93,12 @@ function mayRead({ reader, inbox }: End): boolean {
 function received({ self, reader, inbox: [first] }: End): PartCall {
   const { as = '', body = null, about = '' } = first ?? {};
   const payload: Omit<Received, 'type'> = {
-    ...{ socket: self, error: '', envelope: [], as, body, about },
+    socket: self,
+    error: '',
+    envelope: [],
+    as,
+    body,
+    about,
   };
   return { part: reader, type: 'received', payload: { ...payload } };
 }

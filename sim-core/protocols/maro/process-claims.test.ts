@@ -27,7 +27,10 @@ it('tells a process that ends itself from one that is killed', () => {
 
 it('gives up with the exception of its start', () => {
   const fails = event('end', {
-    ...{ node: 'M', type: 'Proxy', why: 'fail', data: { error: 'PeersMissError 1002' } },
+    node: 'M',
+    type: 'Proxy',
+    why: 'fail',
+    data: { error: 'PeersMissError 1002' },
   });
   expect(judged(claims.givesUp(), [joins('M'), fails]).sentence).toBe(
     'M did not find its peers, and gave up: PeersMissError 1002.',
@@ -48,7 +51,9 @@ describe('whom a master lists', () => {
     const claim = claims.listsTheDead('M');
     const lists = [joins('M'), joined('M', ['W1', 'W2'])];
     expect(judged(claim, [ends('W2'), ...lists])).toMatchObject({
-      ...{ outcome: 'violated', witness: [0, 2], sentence: 'M lists W2, which is dead.' },
+      outcome: 'violated',
+      witness: [0, 2],
+      sentence: 'M lists W2, which is dead.',
     });
     expect(outcome(claim, ...lists, ends('W2'))).toBe('holds');
     expect(outcome(claim, ends('W2'), event('restart', { node: 'W2' }), ...lists)).toBe('holds');
@@ -69,10 +74,14 @@ describe('tasks', () => {
     );
     const claim = claims.taskLost(tasks);
     expect(judged(claim, [...sent, works('W1', 'one'), works('W2', 'two')])).toMatchObject({
-      ...{ outcome: 'holds', premises: 2, sentence: '2 tasks, each begun.' },
+      outcome: 'holds',
+      premises: 2,
+      sentence: '2 tasks, each begun.',
     });
     expect(judged(claim, [...sent, works('W1', 'one')])).toMatchObject({
-      ...{ outcome: 'violated', premises: 2, sentence: 'Two was never begun.' },
+      outcome: 'violated',
+      premises: 2,
+      sentence: 'Two was never begun.',
     });
     expect(judged(claim, [])).toMatchObject({ outcome: 'holds', premises: 0 });
   });
@@ -90,7 +99,8 @@ describe('tasks', () => {
     const claim = claims.outOfOrder(tasks);
     expect(outcome(claim, works('W1', 'one'), works('W2', 'two'))).toBe('holds');
     expect(judged(claim, [works('W2', 'two'), works('W1', 'one')])).toMatchObject({
-      ...{ outcome: 'violated', witness: [0, 1] },
+      outcome: 'violated',
+      witness: [0, 1],
     });
   });
 });

@@ -14,14 +14,18 @@ const redis = redisServer('redis', { scripts: PEER_SCRIPTS });
 
 const master = (acts, options = {}) =>
   component('master', {
-    ...{ component_type: 'master', expected_peers: { worker: 1 }, runs: [caller(acts)] },
+    component_type: 'master',
+    expected_peers: { worker: 1 },
+    runs: [caller(acts)],
     ...options,
   });
 
 const worker = (name, options = {}, runs = []) =>
   component(name, {
-    ...{ component_type: name.replace(/_\d$/, ''), expected_peers: { master: 1 } },
-    ...{ runs: [caller([]), ...runs], ...options },
+    component_type: name.replace(/_\d$/, ''),
+    expected_peers: { master: 1 },
+    runs: [caller([]), ...runs],
+    ...options,
   });
 
 /** With which code the master ended, and when, in tenths of a second. Messages take 1 ms. */
@@ -38,7 +42,9 @@ const sendsAt = (time, to) => ({ at: seconds(time), asks: () => task(to) });
 
 describe('a start', () => {
   const gaveUp = (tenths) => ({
-    ...{ code: 1, at: tenths, error: 'InformationUncompletedError 1003' },
+    code: 1,
+    at: tenths,
+    error: 'InformationUncompletedError 1003',
   });
 
   it('looks five times in v0.1, and ten times since', () => {
@@ -84,7 +90,8 @@ describe('with rejoin', () => {
     const types = { ...on, expected_peers: { worker: 1, worker_eval: 1 } };
     const nodes = [
       master([sendsAt(20, 'worker_eval_1')], types),
-      ...[worker('worker_1', on, leaves), worker('worker_eval_1', on)],
+      worker('worker_1', on, leaves),
+      worker('worker_eval_1', on),
     ];
     expect(endOf(nodes)).toBe(null);
   });

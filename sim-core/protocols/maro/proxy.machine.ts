@@ -80,7 +80,8 @@ const idle = {
         guard: when(calling.hasNoSession),
         target: 'raising',
         actions: [
-          ...[update(calling.beginReply), update(answering.raises({ error: 'AttributeError' }))],
+          update(calling.beginReply),
+          update(answering.raises({ error: 'AttributeError' })),
         ],
       },
       { target: 'beginning', actions: update(calling.beginReply) },
@@ -90,7 +91,8 @@ const idle = {
         guard: when(calling.hasNoSession),
         target: 'raising',
         actions: [
-          ...[update(calling.beginForward), update(answering.raises({ error: 'AttributeError' }))],
+          update(calling.beginForward),
+          update(answering.raises({ error: 'AttributeError' })),
         ],
       },
       { target: 'beginning', actions: update(calling.beginForward) },
@@ -100,7 +102,7 @@ const idle = {
       {
         guard: when(reading.refusesNone),
         target: 'raising',
-        actions: [...[update(reading.beginById), update(answering.raises({ error: 'TypeError' }))]],
+        actions: [update(reading.beginById), update(answering.raises({ error: 'TypeError' }))],
       },
       { target: 'beginning', actions: update(reading.beginById) },
     ],
@@ -193,15 +195,18 @@ const receiving = {
         guard: when(reading.isTextWanted),
         target: 'raising',
         actions: [
-          ...[call(reading.readOn), update(reading.take)],
+          call(reading.readOn),
+          update(reading.take),
           update(answering.raises({ error: 'AttributeError' })),
         ],
       },
       {
         guard: when(reading.hasNext),
         actions: [
-          ...[fact(reading.resumes), fact(reading.swallowed)],
-          ...[call(reading.readOn), update(reading.take)],
+          fact(reading.resumes),
+          fact(reading.swallowed),
+          call(reading.readOn),
+          update(reading.take),
         ],
       },
       { guard: when(reading.isTimed), target: 'listening' },
@@ -225,9 +230,7 @@ const ending = {
       {
         guard: when(answering.isOperation),
         target: 'idle',
-        actions: [
-          ...[end(answering.returned), call(answering.answer), update(answering.forgetCall)],
-        ],
+        actions: [end(answering.returned), call(answering.answer), update(answering.forgetCall)],
       },
       { target: 'idle', actions: [call(answering.answer), update(answering.forgetCall)] },
     ],

@@ -61,7 +61,10 @@ export function registerTable({ events, peers, rules }: Handlers): Part {
     rules: { ...tables.USUAL_RULES, ...rules },
   };
   return definePart({
-    ...{ name: 'table', machine: tableChart, timers: {}, durable: [] },
+    name: 'table',
+    machine: tableChart,
+    timers: {},
+    durable: [],
     options: options as unknown as Payload,
   });
 }

@@ -36,7 +36,9 @@ export function isUnderway(queue: Queue, received: Received): boolean {
 export function answerAgain(queue: Queue, received: Received): PartCall {
   const { envelope, about } = received;
   return sendTo('frontend', {
-    ...{ as: 'reply', envelope, about },
+    as: 'reply',
+    envelope,
+    about,
     body: knownOf(queue, received)?.answer ?? null,
   });
 }

@@ -78,8 +78,7 @@ describe('the Paranoid Pirate’s worker', () => {
   it('sleeps twice as long each time, up to 32 s', () => {
     const sleeps = courseOf(heard(), 300).filter(([, what]) => what === 'gives the queue up');
     expect(sleeps.map(([, , sleep]) => sleep).slice(0, 10)).toEqual([
-      ...[1, 2, 4, 8, 16],
-      ...[32, 32, 32, 32, 32],
+      1, 2, 4, 8, 16, 32, 32, 32, 32, 32,
     ]);
   });
 
@@ -139,22 +138,8 @@ describe('the Paranoid Pirate’s queue', () => {
     );
   const answers = (job, client) => sendTo('it', { as: job, body: job, envelope: [client, ''] });
   const played = [
-    pool(
-      'W1',
-      ...[
-        [0.1, says('READY')],
-        [0.5, says('HEARTBEAT')],
-      ],
-      [0.9, answers('j1', 'c1')],
-    ),
-    pool(
-      'W2',
-      ...[
-        [0.2, says('READY')],
-        [1.2, says('HEARTBEAT')],
-      ],
-      [9, answers('j2', 'c2')],
-    ),
+    pool('W1', [0.1, says('READY')], [0.5, says('HEARTBEAT')], [0.9, answers('j1', 'c1')]),
+    pool('W2', [0.2, says('READY')], [1.2, says('HEARTBEAT')], [9, answers('j2', 'c2')]),
     client('c1', 'j1', 0.3),
     client('c2', 'j2', 0.6),
     client('c3', 'j3', 0.7),
@@ -207,8 +192,12 @@ function play(nodes, address, ends, see) {
       links: 'ordered',
       rules: [{ type: 'latency', latency: { shape: 'fixed', micros: ms(1) } }],
     },
-    ...{ script: [], interventions: [], bounds: BOUNDS },
-    ...{ ends: seconds(ends), choices: keyedLuck(1), stepper: standardStepper() },
+    script: [],
+    interventions: [],
+    bounds: BOUNDS,
+    ends: seconds(ends),
+    choices: keyedLuck(1),
+    stepper: standardStepper(),
     recorder: {
       event: (event) => void events.push(event),
       settled(place, node) {

@@ -21,8 +21,10 @@ import * as queueing from './queueing.ts';
 const queue = chartOf<Queue, Heard>()();
 
 const giveAndListen = [
-  ...[call(queueing.give), update(queueing.unlist)],
-  ...[call(queueing.listenToClients), update(queueing.noteReading)],
+  call(queueing.give),
+  update(queueing.unlist),
+  call(queueing.listenToClients),
+  update(queueing.noteReading),
 ];
 
 const hearWorker = [update(queueing.list), call(queueing.passOn), update(keys.noteAnswer)];

@@ -79,8 +79,15 @@ const LIVES = 100_000;
 function initial({ self, opened, lives = 0 }: PartInput): Connections {
   const { server, size } = opened as Pick<Connections, 'server' | 'size'>;
   return {
-    ...{ self: self.node, server, size, taken: [], waiting: [], isDown: false, losses: lives },
-    ...{ sent: lives * LIVES, pending: {} },
+    self: self.node,
+    server,
+    size,
+    taken: [],
+    waiting: [],
+    isDown: false,
+    losses: lives,
+    sent: lives * LIVES,
+    pending: {},
   };
 }
 

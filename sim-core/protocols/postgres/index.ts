@@ -22,7 +22,10 @@ export function postgres(name: NodeId): NodeSpec {
     definePart({ name: 'postgres', machine: postgresChart, ...plain }),
     definePart({ name: 'queries', machine: queriesChart, ...plain }),
     definePart({
-      ...{ name: 'query', machine: queryChart, durable: [], instances: true },
+      name: 'query',
+      machine: queryChart,
+      durable: [],
+      instances: true,
       timers: { runs: (context) => (context as unknown as Query).takes },
     }),
   ]);

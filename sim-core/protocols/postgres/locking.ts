@@ -28,7 +28,13 @@ type Party = { readonly by: string; readonly from: NodeId };
 type Pending = Asked & { readonly runs: boolean };
 
 export const EMPTY: Postgres = {
-  ...{ tables: {}, rows: {}, reading: [], asked: [], gone: [], sessions: {}, heard: {} },
+  tables: {},
+  rows: {},
+  reading: [],
+  asked: [],
+  gone: [],
+  sessions: {},
+  heard: {},
 };
 
 /** What a statement is about that it has to have for itself. */

@@ -42,7 +42,9 @@ describe('a table', () => {
       ],
     });
     expect(answers.filter((one) => one.includes('B'))).toEqual([
-      ...['22 B false', '57 B false', '72 B true'],
+      '22 B false',
+      '57 B false',
+      '72 B true',
     ]);
   });
 
@@ -106,6 +108,10 @@ it('connections are lent, and there is no more than there is', () => {
   const events = playNodes([puppet('A', [connections('DB', 2)], acts), postgres('DB')], [], 100);
   const facts = events.filter(({ kind }) => kind === 'fact');
   expect(facts.map(({ type, data: { by } }) => `${type} ${by}`)).toEqual([
-    ...['holds Q1', 'holds Q2', 'wants Q3', 'releases Q1', 'holds Q3'],
+    'holds Q1',
+    'holds Q2',
+    'wants Q3',
+    'releases Q1',
+    'holds Q3',
   ]);
 });

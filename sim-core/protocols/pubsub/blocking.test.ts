@@ -13,16 +13,19 @@ const FINE = { isTakenForDead: false, hangs: false };
 
 it.each([
   [
-    ...['its main loop waits for ever: it is taken for dead, and goes on', loop(null)],
+    'its main loop waits for ever: it is taken for dead, and goes on',
+    loop(null),
     { isTakenForDead: true, hangs: true, lastBeat: 0.2 },
   ],
   ['its main loop waits a while at a time: all is well', loop(ms(50)), { ...FINE, lastBeat: 1 }],
   [
-    ...['a thread waits, and looks at a flag in between: it goes on', thread('by a flag')],
+    'a thread waits, and looks at a flag in between: it goes on',
+    thread('by a flag'),
     { ...FINE, hangs: true, lastBeat: 1 },
   ],
   [
-    ...['a thread waits until its context ends: all is well', thread('with the context')],
+    'a thread waits until its context ends: all is well',
+    thread('with the context'),
     { ...FINE, lastBeat: 1 },
   ],
 ])('%s', (_name, listening, expected) => {

@@ -57,7 +57,9 @@ describe('the first message', () => {
   it('is not missed by one that was down', () => {
     const told = [...waits('B'), crashes('B'), ...publishes(1), ...gets('A', 1)];
     expect(judged(claim, told)).toMatchObject({
-      ...{ outcome: 'holds', sentence: 'A got 1, the first number.', premises: 1 },
+      outcome: 'holds',
+      sentence: 'A got 1, the first number.',
+      premises: 1,
     });
     expect(judged(claim, [...publishes(1), crashes('A')])).toMatchObject({ premises: 0 });
   });
@@ -78,10 +80,13 @@ describe('a subscriber', () => {
     const claim = hasGaps(FAST_READER_HAS_GAPS, 'A');
     const one = [...some, ...gets('A', 5), ...gets('A', 1)];
     expect(judged(claim, one)).toMatchObject({
-      ...{ outcome: 'violated', sentence: 'A got 4 of 5: 4 is missing.', witness: [7, 15] },
+      outcome: 'violated',
+      sentence: 'A got 4 of 5: 4 is missing.',
+      witness: [7, 15],
     });
     expect(judged(claim, [...publishes(1, 2, 3, 4, 5), ...gets('A', 2)])).toMatchObject({
-      ...{ outcome: 'violated', sentence: 'A got 1 of 5: 1 and 3 to 5 are missing.' },
+      outcome: 'violated',
+      sentence: 'A got 1 of 5: 1 and 3 to 5 are missing.',
     });
     expect(judged(claim, [...some, ...gets('A', 1, 4, 5)]).outcome).toBe('holds');
     const two = [...publishes(1, 2, 3, 4, 5), ...gets('A', 1, 4)];
@@ -102,7 +107,9 @@ describe('a subscriber', () => {
   it('gets the last, or does not', () => {
     const waiting = [...some, ...waits('A')];
     expect(judged(lastIsHeard(['A']), waiting)).toMatchObject({
-      ...{ outcome: 'violated', sentence: 'A never got 5, the last number.', premises: 1 },
+      outcome: 'violated',
+      sentence: 'A never got 5, the last number.',
+      premises: 1,
     });
     expect(judged(lastIsHeard(['A']), waiting, true).outcome).toBe('unknown');
     const all = [...some, ...gets('A', 4, 5), ...waits('B')];
@@ -124,7 +131,8 @@ describe('a publisher', () => {
   it('begins, or is seen at the end not to have begun', () => {
     expect(judged(publishingBegins(), publishes(1))).toMatchObject({ outcome: 'holds' });
     expect(judged(publishingBegins(), waits('A'))).toMatchObject({
-      ...{ outcome: 'violated', witness: [0] },
+      outcome: 'violated',
+      witness: [0],
     });
   });
 
@@ -173,7 +181,8 @@ describe('a process that blocks', () => {
     const beats = event('send', { node: 'B', peer: 'M', type: 'heartbeat' });
     const arrives = caused(event('deliver', { node: 'M', type: 'heartbeat' }), 0);
     expect(judged(heartbeatNotSent('B'), [beats, dead])).toMatchObject({
-      ...{ outcome: 'holds', premises: 1 },
+      outcome: 'holds',
+      premises: 1,
     });
     expect(judged(heartbeatNotSent('B'), [beats, arrives, dead]).outcome).toBe('violated');
   });

@@ -107,16 +107,25 @@ export function listener(name: NodeId, options: ListenerOptions): NodeSpec {
           { ...main(listening.ends), thread: 'main' },
         ]),
     definePart({
-      ...{ name: 'subscriber', machine: blockingSubscriberChart, thread, ...plain },
+      name: 'subscriber',
+      machine: blockingSubscriberChart,
+      thread,
+      ...plain,
       options: { sockets: [NEWS], topic: NEWS, credit: 0 },
     }),
     definePart({
-      ...{ name: 'health', machine: healthChart, thread: 'main', ...plain },
+      name: 'health',
+      machine: healthChart,
+      thread: 'main',
+      ...plain,
       timers: { period: { low: period, high: period } },
       options: { monitor: address(by, 'monitor') },
     }),
     simplifiedSocket(NEWS, 'SUB', {
-      ...{ thread: 'io', opens: false, connects: [address(from, NEWS)], topics: [NEWS] },
+      thread: 'io',
+      opens: false,
+      connects: [address(from, NEWS)],
+      topics: [NEWS],
     }),
   ]);
 }

@@ -48,7 +48,12 @@ function nodesFor({ news, gap, work, mark }, { nodrop = false, onCredit = false 
   const credit = onCredit ? mark + 1 : 0;
   return [
     publisher('P', {
-      ...{ handshake, subscribers: 2, start: 0, news, gap, onCredit },
+      handshake,
+      subscribers: 2,
+      start: 0,
+      news,
+      gap,
+      onCredit,
       socket: { ...marks, nodrop },
     }),
     subscriber('A', { ...common, credit, work: 0 }),

@@ -204,7 +204,11 @@ function rulesOf(program: ClientProgram) {
 
 /** What an operator asks of a leader: see `messages.ts`. */
 const OPERATORS = [
-  ...['AddServer', 'AddLearner', 'RemoveServer', 'ChangeConfiguration', 'TransferLeadership'],
+  'AddServer',
+  'AddLearner',
+  'RemoveServer',
+  'ChangeConfiguration',
+  'TransferLeadership',
 ];
 
 function mayBeRefused({ commands, registers }: ClientProgram): boolean {

@@ -88,14 +88,23 @@ describe('known answers about snapshots', () => {
     const last = snapshotIndex + terms.length;
     driven.take({
       type: 'AppendEntries',
-      ...{ term: 9, leaderId: 'S2', from: 'S2', entries: [], leaderCommit: commitIndex },
-      ...{ prevLogIndex: last, prevLogTerm: terms.at(-1) ?? snapshotTerm },
+      term: 9,
+      leaderId: 'S2',
+      from: 'S2',
+      entries: [],
+      leaderCommit: commitIndex,
+      prevLogIndex: last,
+      prevLogTerm: terms.at(-1) ?? snapshotTerm,
     });
     expect(driven.server.commitIndex).toBe(commitIndex);
     const effects = driven.take({
       type: 'InstallSnapshot',
-      ...{ term: 9, leaderId: 'S2', from: 'S2', ...snapshot },
-      ...{ lastConfig: configurationOf(['S1', 'S2', 'S3']), data: NOTHING },
+      term: 9,
+      leaderId: 'S2',
+      from: 'S2',
+      ...snapshot,
+      lastConfig: configurationOf(['S1', 'S2', 'S3']),
+      data: NOTHING,
     });
     const facts = effects.flatMap(({ type, params }) => (type === 'fact' ? params : []));
     expect(facts.some(({ fact }) => fact === 'installed')).toBe(then.stateReplaced);
@@ -166,8 +175,13 @@ it.each(rows('votes', 40))('a known answer about votes: %s', (_, row) => {
   if (voter.leaderId !== null) {
     driven.take({
       type: 'AppendEntries',
-      ...{ term: currentTerm, leaderId: voter.leaderId, from: voter.leaderId },
-      ...{ prevLogIndex: lastLogIndex, prevLogTerm: lastLogTerm, entries: [], leaderCommit: 0 },
+      term: currentTerm,
+      leaderId: voter.leaderId,
+      from: voter.leaderId,
+      prevLogIndex: lastLogIndex,
+      prevLogTerm: lastLogTerm,
+      entries: [],
+      leaderCommit: 0,
     });
     const isOver = LEAST_ELECTION_TIMEOUT <= voter.heardMsAgo;
     if (isOver) driven.take({ type: 'leaderTimeout', key: '' });

@@ -79,7 +79,9 @@ function answersIn(tiny: Partial<Tiny>): unknown {
 
 function stateAfter(tiny: Partial<Tiny>, options: Partial<LibraryOptions> = {}) {
   const cluster = {
-    ...{ servers: SERVERS, machine: counter(), heartbeat: ms(50) },
+    servers: SERVERS,
+    machine: counter(),
+    heartbeat: ms(50),
     electionTimeout: { low: ms(150), high: ms(300) },
   };
   const library = raftLibrary({ servers: SERVERS, patience: ms(100), ...options });

@@ -13,8 +13,14 @@ const setsTimer = (effects, name) =>
   effects.some(({ type, params }) => type === 'setTimer' && params.name === name);
 
 const HEARTBEAT = {
-  ...{ type: 'AppendEntries', term: 1, leaderId: 'S2', from: 'S2' },
-  ...{ prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 },
+  type: 'AppendEntries',
+  term: 1,
+  leaderId: 'S2',
+  from: 'S2',
+  prevLogIndex: 0,
+  prevLogTerm: 0,
+  entries: [],
+  leaderCommit: 0,
 };
 
 describe('with PreVote', () => {
@@ -161,7 +167,11 @@ describe('a server that restarts', () => {
 
   it('has what its snapshot stands for, and drops what the log still has of it', () => {
     const snapshot = {
-      ...{ lastIndex: 2, lastTerm: 1, state: 'x', sessions: {}, clock: 0 },
+      lastIndex: 2,
+      lastTerm: 1,
+      state: 'x',
+      sessions: {},
+      clock: 0,
       configuration: configurationOf(['S1', 'S2']),
     };
     const log = [1, 1, 3].map(entry);
@@ -199,15 +209,14 @@ describe('a server that restarts after half of a write', () => {
     const driven = startServer({ snapshotAfter: 9 }, { currentTerm: 1 });
     const before = driven.server;
     driven.take({
-      ...{
-        type: 'InstallSnapshot',
-        term: 2,
-        leaderId: 'S2',
-        from: 'S2',
-        lastIndex: 4,
-        lastTerm: 2,
-      },
-      ...{ lastConfig: before.configuration, data: { state: 'x', sessions: {}, clock: 0 } },
+      type: 'InstallSnapshot',
+      term: 2,
+      leaderId: 'S2',
+      from: 'S2',
+      lastIndex: 4,
+      lastTerm: 2,
+      lastConfig: before.configuration,
+      data: { state: 'x', sessions: {}, clock: 0 },
     });
     const withSnapshot = tornDisks(before, driven).filter(({ snapshot }) => snapshot !== null);
     expect(new Set(withSnapshot.map(({ currentTerm }) => currentTerm))).toEqual(new Set([2]));
@@ -239,7 +248,10 @@ describe('a snapshot', () => {
     const driven = startServer({ snapshotAfter: 9, changes: 'joint', sessionTimeout: 1000 });
     const sessions = { 2: { sequenceNum: 1, response: 'x', lastActive: 70 } };
     const effects = driven.take({
-      ...{ ...brings, lastIndex: 4, lastTerm: 1, lastConfig: configurationOf(['S1', 'S2']) },
+      ...brings,
+      lastIndex: 4,
+      lastTerm: 1,
+      lastConfig: configurationOf(['S1', 'S2']),
       data: { ...data, sessions, clock: 70 },
     });
     expect(setsTimer(effects, 'electionTimeout')).toBe(true);
@@ -281,8 +293,13 @@ describe('a snapshot', () => {
     const driven = startServer({ snapshotAfter: 1, changes: 'joint', members: ['S2', 'S3'] });
     driven.take({
       type: 'AppendEntries',
-      ...{ term: 1, leaderId: 'S2', from: 'S2', prevLogIndex: 0, prevLogTerm: 0 },
-      ...{ entries: [entry(1), entry(1)], leaderCommit: 2 },
+      term: 1,
+      leaderId: 'S2',
+      from: 'S2',
+      prevLogIndex: 0,
+      prevLogTerm: 0,
+      entries: [entry(1), entry(1)],
+      leaderCommit: 2,
     });
     expect(driven.server).toMatchObject({ lastApplied: 2, firstIndex: 1 });
   });

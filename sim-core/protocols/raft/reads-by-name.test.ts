@@ -6,7 +6,9 @@ import type { Server } from './server.ts';
 import { log, reply, server } from './testing/servers.ts';
 
 const leader = server({
-  ...{ currentTerm: 3, log: log('3'), commitIndex: 1 },
+  currentTerm: 3,
+  log: log('3'),
+  commitIndex: 1,
   mistake: 'names rounds after reads',
 });
 

@@ -102,8 +102,21 @@ export function asksForLeader({ preVote, refusesVotesWhileLed }: Settings): bool
 
 /** Inputs that may lead to an entry of the log, or to its being applied. */
 export const STAMPED = [
-  ...['electionTimeout', 'RequestVoteReply', 'AppendEntries', 'AppendEntriesReply'],
-  ...['InstallSnapshot', 'InstallSnapshotReply', 'ClientRequest', 'RegisterClient', 'KeepAlive'],
-  ...['AddServer', 'AddLearner', 'RemoveServer', 'ChangeConfiguration', 'transferTimeout'],
-  ...['heartbeat', 'roundTimeout', 'TimeoutNow'],
+  'electionTimeout',
+  'RequestVoteReply',
+  'AppendEntries',
+  'AppendEntriesReply',
+  'InstallSnapshot',
+  'InstallSnapshotReply',
+  'ClientRequest',
+  'RegisterClient',
+  'KeepAlive',
+  'AddServer',
+  'AddLearner',
+  'RemoveServer',
+  'ChangeConfiguration',
+  'transferTimeout',
+  'heartbeat',
+  'roundTimeout',
+  'TimeoutNow',
 ] as const;

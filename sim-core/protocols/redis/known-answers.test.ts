@@ -155,8 +155,14 @@ describe('a copy', () => {
 
   it('keeps what it has when the old master comes back, which is its copy from then on', () => {
     const steps = [
-      ...[['A', SET('car', 'old')], 150, ['A', SET('car', 'new')], 100, ['A', GET('car')]],
-      ...[['B', SET('car', 'x')], 10, ['A', GET('car')]],
+      ['A', SET('car', 'old')],
+      150,
+      ['A', SET('car', 'new')],
+      100,
+      ['A', GET('car')],
+      ['B', SET('car', 'x')],
+      10,
+      ['A', GET('car')],
     ];
     const script = [at(ms(20), crash('R')), at(ms(200), restart('R'))];
     const [first, ...later] = answersTo(steps, { nodes, servers, script });
@@ -173,7 +179,9 @@ describe('a copy', () => {
       ['A', GET('car')],
     ];
     expect(answersTo(steps, { nodes, servers, script: [at(ms(20), crash('R'))] })).toEqual([
-      ...['OK', 'x', null],
+      'OK',
+      'x',
+      null,
     ]);
   });
 

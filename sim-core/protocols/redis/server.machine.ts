@@ -75,8 +75,12 @@ export function serverChart(scripts: Scripts, keeps: boolean, shebang = false): 
     { guard: when(rules.isCopy), actions: reply(shebang ? rules.refuseWrite : answerAsReplica) },
     {
       actions: [
-        ...[update(carryOut), update(rules.recordClientOffset), fact(rules.committed), ...file],
-        ...[reply(rules.tellReply), send(rules.propagate)],
+        update(carryOut),
+        update(rules.recordClientOffset),
+        fact(rules.committed),
+        ...file,
+        reply(rules.tellReply),
+        send(rules.propagate),
       ],
     },
   ];
@@ -99,14 +103,14 @@ export function serverChart(scripts: Scripts, keeps: boolean, shebang = false): 
       propagate: { guard: when(rules.isCopy), actions: [update(copy), ...file] },
       'REPLCONF GETACK': { actions: reply(rules.sayHowFar) },
       'REPLCONF ACK': {
-        actions: [
-          ...[update(rules.noteHowFar), reply(rules.answerServed), update(rules.forgetServed)],
-        ],
+        actions: [update(rules.noteHowFar), reply(rules.answerServed), update(rules.forgetServed)],
       },
       waited: { actions: [reply(rules.answerLate), update(rules.forgetLate)] },
       expiry: {
         actions: [
-          ...[fact(rules.toldExpired), send(rules.propagateExpired), update(rules.expire)],
+          fact(rules.toldExpired),
+          send(rules.propagateExpired),
+          update(rules.expire),
           ...file,
         ],
       },

@@ -75,8 +75,17 @@ export function initialServer({ self, opened, restored, clock = 0 }: PartInput):
   const { copies = [], master = '' } = opened as ServerOptions;
   const { db = {}, offset = 0 } = (restored ?? {}) as Partial<Server>;
   return {
-    ...{ self: self.node, db, offset, reply: null, changed: [], now: clock, due: 0 },
-    ...{ copies, master, acknowledged: {}, waiting: [] },
+    self: self.node,
+    db,
+    offset,
+    reply: null,
+    changed: [],
+    now: clock,
+    due: 0,
+    copies,
+    master,
+    acknowledged: {},
+    waiting: [],
     ...(copies.length > 0 || master !== '' ? { clientOffsets: {} } : {}),
   };
 }

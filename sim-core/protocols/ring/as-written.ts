@@ -85,8 +85,12 @@ function masterNode(name: NodeId, start: MasterStart, ring: Ring, options: AsWri
     name: 'master',
     machine: masterChart(settingsOf(ring, options), start),
     timers: {
-      ...{ resize: ring.resize, pause, patience: exactly(after), again: exactly(again) },
-      ...{ alive: exactly(ALIVE), silence: exactly(SILENCE) },
+      resize: ring.resize,
+      pause,
+      patience: exactly(after),
+      again: exactly(again),
+      alive: exactly(ALIVE),
+      silence: exactly(SILENCE),
     },
     durable: [],
   });

@@ -15,25 +15,31 @@ describe('a ring', () => {
   it('has stopped for ever if all its living members have', () => {
     const told = [stops('A'), stops('B'), crashes('B')];
     expect(judged(ringStoppedForEver(), told)).toMatchObject({
-      ...{ outcome: 'violated', premises: 2 },
+      outcome: 'violated',
+      premises: 2,
       sentence: 'A stands still at the end, and no other member is at work.',
     });
     expect(judged(ringStoppedForEver(), [...told, goesOn('A')])).toMatchObject({
-      ...{ outcome: 'holds', premises: 2 },
+      outcome: 'holds',
+      premises: 2,
     });
   });
 
   it('is not judged where no member stops', () => {
     for (const claim of [ringStoppedForEver(), memberStandsForEver()]) {
       expect(judged(claim, [goesOn('A')])).toMatchObject({
-        ...{ outcome: 'holds', premises: 0, sentence: 'No member was told to stop.' },
+        outcome: 'holds',
+        premises: 0,
+        sentence: 'No member was told to stop.',
       });
     }
   });
 
   it('that does not run its jobs shows it at the end', () => {
     expect(judged(theRingResumes(2), [goesOn('A'), goesOn('B')])).toMatchObject({
-      ...{ outcome: 'violated', witness: [1], sentence: 'Jobs 1 and 2 were never run.' },
+      outcome: 'violated',
+      witness: [1],
+      sentence: 'Jobs 1 and 2 were never run.',
     });
   });
 });

@@ -52,7 +52,9 @@ export function ring(options: RingOptions): readonly NodeSpec[] {
   const { threaded = {} } = options;
   const nodes = Object.entries(work).map(([name, range]) => {
     const start: MemberStart = {
-      ...{ clock, members, masters: masters.map((master) => master.name) },
+      clock,
+      members,
+      masters: masters.map((master) => master.name),
       listens: subscribers.includes(name),
     };
     const threads = threaded[name];

@@ -198,7 +198,9 @@ export function learnOf({ clock }: Master, { jobs }: Submitted): Partial<Master>
 /** All hear of it, and one of them owns it. */
 export function announce({ subscribers, clock }: Master): readonly Outgoing[] {
   return subscribers.map((member) => ({
-    ...{ to: address(member, 'member'), type: 'JOB', payload: { job: clock.jobs } },
+    to: address(member, 'member'),
+    type: 'JOB',
+    payload: { job: clock.jobs },
     request: jobName(clock.jobs),
   }));
 }

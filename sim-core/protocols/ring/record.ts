@@ -94,18 +94,22 @@ export function ringRecord({
   refuses = true,
 }: RecordOptions): StateMachine {
   const initial: RingRecord = {
-    ...{ epoch: 0, phase: 3, sync_to: 0, members, of: members, since: 0, wanted: members },
-    ...{
-      taking: members,
-      master,
-      term: 1,
-      beat: 1,
-      jobs: clock.jobs,
-      answers: {},
-      done: 0,
-      again: [],
-      results: {},
-    },
+    epoch: 0,
+    phase: 3,
+    sync_to: 0,
+    members,
+    of: members,
+    since: 0,
+    wanted: members,
+    taking: members,
+    master,
+    term: 1,
+    beat: 1,
+    jobs: clock.jobs,
+    answers: {},
+    done: 0,
+    again: [],
+    results: {},
   };
 
   function decide(record: RingRecord, command: RecordCommand): RingRecord | null {

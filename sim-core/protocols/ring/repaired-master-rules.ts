@@ -299,9 +299,19 @@ export function learn(master: RepairedMaster, { response }: Decision): Partial<R
   const { term, epoch, phase, of, since, wanted, taking, again, members, sync_to, beat, jobs } =
     response.record;
   return {
-    ...{ term, epoch, phase, since, taking, again, beat, next: members, syncTo: sync_to },
+    term,
+    epoch,
+    phase,
+    since,
+    taking,
+    again,
+    beat,
+    next: members,
+    syncTo: sync_to,
     wanted: master.told ? master.wanted : wanted,
-    ...{ members: phase === 3 ? members : of, heard: [], decides: null },
+    members: phase === 3 ? members : of,
+    heard: [],
+    decides: null,
     clock: { ...master.clock, jobs },
     ...(phase === 1 ? { syncTo: 0, present: [], lost: [] } : {}),
   };

@@ -139,7 +139,7 @@ function releasing({ haveAllResumed }: rules.RepairedRules, { secondList }: Repa
 }
 
 function deputy() {
-  const acts = [...[update(rules.learn), fact(rules.leads), update(rules.startAfresh), awaitCheck]];
+  const acts = [update(rules.learn), fact(rules.leads), update(rules.startAfresh), awaitCheck];
   return createStateConfig({
     entry: awaitSilence,
     on: {

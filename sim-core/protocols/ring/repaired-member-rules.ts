@@ -203,7 +203,10 @@ function install(member: RepairedMember): Partial<RepairedMember> {
   if (next === null) return member;
   const isIn = next.includes(self);
   const installed = {
-    ...{ ...member, members: isIn ? next : [], next: null, since: isIn ? epoch : NO_LIST },
+    ...member,
+    members: isIn ? next : [],
+    next: null,
+    since: isIn ? epoch : NO_LIST,
     ran: members.length === 0 ? ran : { members, upTo: done },
   };
   return { ...installed, upNext: ownAfter(installed, syncTo) };

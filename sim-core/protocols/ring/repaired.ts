@@ -68,7 +68,10 @@ export function repairedMasters(ring: Ring, repairs: Repairs): readonly NodeSpec
     const acts = name === MASTER;
     const machine = repairedMasterChart(settings, { clock, members, subscribers, acts });
     const timers = {
-      ...{ resize, check: exactly(check), again: exactly(AGAIN), silence: exactly(SILENCE) },
+      resize,
+      check: exactly(check),
+      again: exactly(AGAIN),
+      silence: exactly(SILENCE),
       ...(secondResize ? { secondResize: exactly(secondResize.after) } : {}),
     };
     const part = definePart({ name: 'master', machine, timers, durable: [] });

@@ -26,11 +26,19 @@ export function threadedMember(
   const rest = quarters(work, 3);
   return [
     definePart({
-      ...{ name: 'member', machine: syncChart, timers: {}, durable: [], thread: 'SYNC' },
+      name: 'member',
+      machine: syncChart,
+      timers: {},
+      durable: [],
+      thread: 'SYNC',
       options: start,
     }),
     definePart({
-      ...{ name: 'jobs', machine: jobsChart, timers: { first, rest }, durable: [], thread: 'jobs' },
+      name: 'jobs',
+      machine: jobsChart,
+      timers: { first, rest },
+      durable: [],
+      thread: 'jobs',
       options: { ...start, readsAgain },
     }),
     lock(LIST, kind),

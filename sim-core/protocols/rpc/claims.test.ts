@@ -55,7 +55,10 @@ describe('what is said of clients', () => {
     const sentence = 'A asked at 0 ms, and still waits for the answer at 0.002 ms.';
     expect(judged(waitsForEver(), told)).toMatchObject({ outcome: 'violated', sentence });
     expect(judged(anotherIsServed('A'), told)).toMatchObject({
-      ...{ outcome: 'violated', sentence: 'A was not answered.', witness: [0], premises: 1 },
+      outcome: 'violated',
+      sentence: 'A was not answered.',
+      witness: [0],
+      premises: 1,
     });
     expect(judged(anotherIsServed('C'), told)).toMatchObject(noPremise);
     expect(judged(anotherIsServed('B'), told)).toMatchObject({ outcome: 'holds', premises: 1 });
@@ -75,7 +78,9 @@ describe('an answer over a new connection', () => {
   it('comes, or does not, to one that asks over it', () => {
     expect(judged(claim, [asks('A'), stands, hears('A')])).toMatchObject({ outcome: 'holds' });
     expect(judged(claim, [asks('A'), stands])).toMatchObject({
-      ...{ outcome: 'violated', witness: [0, 1], premises: 1 },
+      outcome: 'violated',
+      witness: [0, 1],
+      premises: 1,
     });
   });
 

@@ -41,7 +41,9 @@ export function httpServerChart(work: serving.Work) {
     id: 'server',
     context: ({ input }) => ({
       ...serving.initialServing(input, 'nothing'),
-      ...{ threads: {}, taken: 0, takes: { low: 0, high: 0 } },
+      threads: {},
+      taken: 0,
+      takes: { low: 0, high: 0 },
     }),
     initial: 'serving',
     states: {

@@ -76,7 +76,10 @@ export function rpcClient(name: NodeId, options: ClientOptions): NodeSpec {
   const connects = servers.map((to) => (to.includes('/') ? to : `${to}/rep`));
   return defineNode(name, 'clients', [
     definePart({
-      ...{ name: 'client', machine, timers, durable: [] },
+      name: 'client',
+      machine,
+      timers,
+      durable: [],
       ...(saysUntil
         ? { reads: { think: ['clock'], patience: ['clock'], received: ['clock'] } }
         : {}),

@@ -78,9 +78,14 @@ describe('the Lazy Pirate', () => {
       6.2,
     ],
     [
-      ...['dies on receipt three times', takes(1000)],
+      'dies on receipt three times',
+      takes(1000),
       [1, 2, 3].flatMap((nth) => [onReceipt(nth), back(0.2, nth)]),
-      ...[3, 3, 0, 'abandoned', 7.5],
+      3,
+      3,
+      0,
+      'abandoned',
+      7.5,
     ],
   ])('%s', (_server, server, script, sends, started, finished, outcome, when) => {
     const course_ = course(server, script);

@@ -41,7 +41,9 @@ export function serverChart(work: serving.Work, remembers: serving.Remembers) {
     id: 'server',
     context: ({ input }) => ({
       ...serving.initialServing(input, remembers),
-      ...{ job: null, takes: { low: 0, high: 0 }, taken: 0 },
+      job: null,
+      takes: { low: 0, high: 0 },
+      taken: 0,
     }),
     initial: 'listening',
     states: {

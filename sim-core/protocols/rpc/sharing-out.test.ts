@@ -23,8 +23,12 @@ function answered(server, servers) {
       links: 'ordered',
       rules: [{ type: 'latency', latency: { shape: 'fixed', micros: 100 } }],
     },
-    ...{ script: [], interventions: [], bounds: BOUNDS, ends: seconds(2) },
-    ...{ choices: keyedLuck(1), stepper: standardStepper() },
+    script: [],
+    interventions: [],
+    bounds: BOUNDS,
+    ends: seconds(2),
+    choices: keyedLuck(1),
+    stepper: standardStepper(),
     recorder: {
       event({ kind, node, at, why, data }) {
         if (kind === 'begin') took[node] = -at;

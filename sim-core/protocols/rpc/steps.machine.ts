@@ -38,7 +38,9 @@ export function stepServerChart(steps: readonly ServerStep[]) {
     id: 'server',
     context: ({ input }) => ({
       ...serving.initialServing(input, 'with the effect'),
-      ...{ job: null, taken: 0, isAnswered: false },
+      job: null,
+      taken: 0,
+      isAnswered: false,
     }),
     initial: 'listening',
     states: {

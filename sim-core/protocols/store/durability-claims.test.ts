@@ -51,8 +51,12 @@ describe('an acknowledged write', () => {
 
   it('may be followed by others in any order of their answers', () => {
     const both = [
-      ...[calls('A#1', 'update', 'car'), calls('B#1', 'update', 'car')],
-      ...[commits('A#1', 'car=a', 1), commits('B#1', 'car=b', 2), ends('B#1'), ends('A#1')],
+      calls('A#1', 'update', 'car'),
+      calls('B#1', 'update', 'car'),
+      commits('A#1', 'car=a', 1),
+      commits('B#1', 'car=b', 2),
+      ends('B#1'),
+      ends('A#1'),
     ];
     const reading = [calls('A#2', 'get', 'car'), reads('A#2', 'car', 1)];
     expect(judged(lost, [...both, ...reading])).toMatchObject({ outcome: 'violated', premises: 2 });

@@ -135,7 +135,9 @@ describe('it holds that', () => {
       'what was removed and put again is another one',
       acknowledgedPutOverwritten(),
       [
-        ...[...putsLock, ...does('A#2', 'remove lock'), ...does('B#1', 'put lock B')],
+        ...putsLock,
+        ...does('A#2', 'remove lock'),
+        ...does('B#1', 'put lock B'),
         ...does('A#3', 'get lock', 'B'),
       ],
     ],
@@ -162,11 +164,9 @@ describe('it holds that', () => {
       'what a client writes again when it restarts is read',
       acknowledgedUpdateLost(contents),
       [
-        ...[
-          ...updatesSedan,
-          ...does('B#1', 'update car coupe'),
-          ...does('A#2', 'update car sedan'),
-        ],
+        ...updatesSedan,
+        ...does('B#1', 'update car coupe'),
+        ...does('A#2', 'update car sedan'),
         ...does('A#3', 'get car', 'sedan'),
       ],
     ],

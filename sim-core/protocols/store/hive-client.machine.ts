@@ -94,8 +94,14 @@ export function hiveClientChart({ nodes, attempts, rests, replicas }: FinderSett
   return finder.createMachine({
     id: 'store',
     context: ({ input }) => ({
-      ...{ self: input.self.node, sent: 0, request: null, batch: null },
-      ...{ known: nodes, searches: 0, found: [], failures: 0 },
+      self: input.self.node,
+      sent: 0,
+      request: null,
+      batch: null,
+      known: nodes,
+      searches: 0,
+      found: [],
+      failures: 0,
     }),
     initial: 'idle',
     states: {

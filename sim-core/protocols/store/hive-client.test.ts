@@ -75,8 +75,10 @@ describe('a call', () => {
   it('goes to the node that has the entry, and is looked for each time', () => {
     const events = run({ errands: [get('bus'), get('car')] });
     expect(sent(events)).toEqual([
-      ...['0.0 find_successor N1', '2.0 get N2'],
-      ...['4.0 find_successor N1', '6.0 get N1'],
+      '0.0 find_successor N1',
+      '2.0 get N2',
+      '4.0 find_successor N1',
+      '6.0 get N1',
     ]);
   });
 
@@ -88,7 +90,10 @@ describe('a call', () => {
     });
     const calls = sent(events).filter((words) => !words.includes('find_successor'));
     expect(calls.map((words) => words.slice(words.indexOf(' ') + 1))).toEqual([
-      ...['get N3', 'get N2', 'update N2', 'get N2'],
+      'get N3',
+      'get N2',
+      'update N2',
+      'get N2',
     ]);
   });
 
@@ -99,7 +104,10 @@ describe('a call', () => {
       hive: { replication: 2, readsReplicas: 'never' },
     });
     expect(sent(events)).toEqual([
-      ...['0.0 find_successor N1', '2.0 get N3', '4.0 find_successor N2', '6.0 get N2'],
+      '0.0 find_successor N1',
+      '2.0 get N3',
+      '4.0 find_successor N2',
+      '6.0 get N2',
     ]);
   });
 });
@@ -117,7 +125,9 @@ describe('a node that does not answer', () => {
     const dead = [at(0, isolate('A'))];
     const events = run({ errands: [get('car')], script: dead });
     expect(sent(events)).toEqual([
-      ...['0.0 find_successor N1', '50.0 find_successor N2', '100.0 find_successor N3'],
+      '0.0 find_successor N1',
+      '50.0 find_successor N2',
+      '100.0 find_successor N3',
     ]);
     expect(ended(events)).toEqual(['150.0 get fail timeout']);
   });
@@ -128,7 +138,9 @@ describe('a node that does not answer', () => {
       script: [at(500, pause('N1')), at(50_500, resume('N1'))],
     });
     expect(sent(events)).toEqual([
-      ...['0.0 find_successor N1', '50.0 find_successor N2', '53.0 get N1'],
+      '0.0 find_successor N1',
+      '50.0 find_successor N2',
+      '53.0 get N1',
     ]);
   });
 
@@ -155,8 +167,12 @@ describe('run_batch', () => {
     const operations = [put('bus', 'green'), get(''), get('car'), get('van'), get('')];
     const events = run({ errands: [batch(...operations)] });
     expect(sent(events)).toEqual([
-      ...['0.0 find_successor N1', '2.0 put N2', '4.0 find_successor N1', '6.0 get N1'],
-      ...['8.0 find_successor N1', '10.0 get N1'],
+      '0.0 find_successor N1',
+      '2.0 put N2',
+      '4.0 find_successor N1',
+      '6.0 get N1',
+      '8.0 find_successor N1',
+      '10.0 get N1',
     ]);
     expect(ended(events)).toEqual(['12.0 run_batch ok']);
     expect(resultsOf(events)).toEqual([
@@ -203,7 +219,9 @@ describe('remove_all', () => {
     const answers = ended(events);
     expect(answers[0]).toBe('6.0 remove_all ok');
     expect(answers.slice(1).map((words) => words.split(' ').at(-1))).toEqual([
-      ...['alias_not_found', 'alias_not_found', 'alias_not_found'],
+      'alias_not_found',
+      'alias_not_found',
+      'alias_not_found',
     ]);
     const removals = events.filter(({ type }) => type === 'committed');
     expect(removals.map(({ node }) => node)).toEqual(['N1', 'N2', 'N3']);

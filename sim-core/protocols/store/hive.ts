@@ -95,7 +95,9 @@ export function hiveNode(name: NodeId, options: HiveOptions, newcomer?: Newcomer
   const ring = definePart({
     name: 'ring',
     machine: ringChart({
-      ...{ ...settings, id, contact: newcomer?.contact ?? null },
+      ...settings,
+      id,
+      contact: newcomer?.contact ?? null,
       leaves: leaves[name] !== undefined,
     }),
     timers: {

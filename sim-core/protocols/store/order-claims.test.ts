@@ -12,9 +12,12 @@ const makesSecond = (version: number) => commits('A#2', 'stock3=502', version);
 
 /** Both are underway together, and the second arrives first. */
 const changed = [
-  ...[first, second], // 0, 1
-  ...[makesSecond(1), makesFirst(2)], // 2, 3
-  ...[ends('A#2'), ends('A#1')], // 4, 5
+  first,
+  second, // 0, 1
+  makesSecond(1),
+  makesFirst(2), // 2, 3
+  ends('A#2'),
+  ends('A#1'), // 4, 5
 ];
 
 const looks = (value: string) => [calls('A#3', 'get', 'stock3'), ends('A#3', value)];

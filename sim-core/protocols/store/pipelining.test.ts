@@ -22,7 +22,9 @@ it('has all its calls underway together, each with a number and a handle of its 
   const { events } = run(false, 'ordered');
   const begun = events.filter(({ kind }) => kind === 'begin');
   expect(begun.map(({ part, request }) => `${part} ${request}`)).toEqual([
-    ...['handle#1 A#1', 'handle#2 A#2', 'handle#3 A#3'],
+    'handle#1 A#1',
+    'handle#2 A#2',
+    'handle#3 A#3',
     'handle#4 A#4', // It looks when the others have been answered.
   ]);
   const ended = events.findIndex(({ kind }) => kind === 'end');
@@ -42,7 +44,9 @@ it('looks when everything has been answered, in whatever order', () => {
       /^(begin|end)$/.test(kind),
     );
     expect(calls.map(({ kind, type }) => `${kind} ${type}`).slice(-3)).toEqual([
-      ...['end update', 'begin get', 'end get'],
+      'end update',
+      'begin get',
+      'end get',
     ]);
   }
 });

@@ -193,7 +193,10 @@ export function place(shard: Shard, placed: Placed): Partial<Shard> {
   const hadAnother = shard.predecessor !== null && shard.predecessor.node !== predecessor?.node;
   const mine = Object.keys(shard.copies).filter((alias) => isOwn(placed, alias));
   return {
-    ...{ owns, predecessor, successors, ...takeOver(shard, mine) },
+    owns,
+    predecessor,
+    successors,
+    ...takeOver(shard, mine),
     moved: shard.moved || hadAnother,
     pulls: pullsAmong(shard, placed),
   };

@@ -40,8 +40,10 @@ describe('an increment is lost', () => {
 it('every thread adds one: what is read, or refused, adds nothing', () => {
   const one = [calls('A#1', 'update', 'counter'), ends('A#1')];
   const others = [
-    ...[calls('A#2', 'get', 'counter'), ends('A#2', '11')],
-    ...[calls('A#3', 'compare_and_swap', 'counter'), ends('A#3', '!unmatched_content 11')],
+    calls('A#2', 'get', 'counter'),
+    ends('A#2', '11'),
+    calls('A#3', 'compare_and_swap', 'counter'),
+    ends('A#3', '!unmatched_content 11'),
   ];
   const claim = everyThreadAddsOne(2);
   expect(judged(claim, [...one, ...others])).toMatchObject({ outcome: 'violated' });
@@ -74,8 +76,10 @@ describe('threads that share a handle', () => {
 
   it('make both calls one after the other if they have a mutex', () => {
     expect(told(true)).toEqual([
-      ...['2 T1 get 10', '4 T1 update ok'],
-      ...[expect.stringMatching(/^6.* T2 get 11$/), expect.stringMatching(/^8.* T2 update ok$/)],
+      '2 T1 get 10',
+      '4 T1 update ok',
+      expect.stringMatching(/^6.* T2 get 11$/),
+      expect.stringMatching(/^8.* T2 update ok$/),
     ]);
   });
 });

@@ -282,7 +282,12 @@ export function close(socket: Socket): Partial<Socket> {
   const staying = option(socket, 'linger') === 0 ? [] : socket.pipes.filter(isToLinger);
   return {
     pipes: staying.map((pipe) => changed(pipe, { closing: true, inbox: [] })),
-    ...{ writer: null, reader: null, talksTo: '', envelope: [], about: '', topics: [] },
+    writer: null,
+    reader: null,
+    talksTo: '',
+    envelope: [],
+    about: '',
+    topics: [],
   };
 }
 

@@ -59,7 +59,14 @@ type Asked<Call> = Omit<Call, 'type' | 'from'>;
 
 /** What a socket takes for a call and not for a message. */
 const CALLS: ReadonlySet<string> = new Set([
-  ...['send', 'recv', 'open', 'close', 'term', 'linger', 'connect', 'disconnect'],
+  'send',
+  'recv',
+  'open',
+  'close',
+  'term',
+  'linger',
+  'connect',
+  'disconnect',
 ]);
 
 /** `zmq_send`; answered with `sent`. */

@@ -56,7 +56,10 @@ const leave = [send(sending.outbox), update(sending.afterOutbox)];
 const write = {
   guard: when(sending.mayWrite),
   actions: [
-    ...[fact(sending.drops), call(sending.sent), send(sending.straight), update(sending.queue)],
+    fact(sending.drops),
+    call(sending.sent),
+    send(sending.straight),
+    update(sending.queue),
     clearTimer(timer('sndtimeo')),
   ],
 };
@@ -65,8 +68,10 @@ const write = {
 const read = {
   guard: when(receiving.mayRead),
   actions: [
-    ...[fact(receiving.resumes), call(receiving.received)],
-    ...[send(receiving.report), update(receiving.afterRead)],
+    fact(receiving.resumes),
+    call(receiving.received),
+    send(receiving.report),
+    update(receiving.afterRead),
     clearTimer(timer('rcvtimeo')),
   ],
 };
@@ -129,13 +134,18 @@ const breaks = {
 };
 
 const stands = [
-  ...[reply(connecting.greetBack), update(connecting.connect)],
-  ...[send(topics.subscribeAnew), ...leave],
+  reply(connecting.greetBack),
+  update(connecting.connect),
+  send(topics.subscribeAnew),
+  ...leave,
 ];
 
 const close = [
-  ...[fact(receiving.resumes), send(connecting.fins), update(connecting.close)],
-  ...[clearTimer(timer('rcvtimeo')), clearTimer(timer('sndtimeo'))],
+  fact(receiving.resumes),
+  send(connecting.fins),
+  update(connecting.close),
+  clearTimer(timer('rcvtimeo')),
+  clearTimer(timer('sndtimeo')),
 ];
 
 const disconnect = [send(connecting.finTo), update(connecting.disconnectFrom)];
@@ -178,8 +188,11 @@ const always = {
   term: {
     target: 'ending',
     actions: [
-      ...[fact(receiving.resumes), call(ending.interrupt), update(ending.end)],
-      ...[clearTimer(timer('rcvtimeo')), clearTimer(timer('sndtimeo'))],
+      fact(receiving.resumes),
+      call(ending.interrupt),
+      update(ending.end),
+      clearTimer(timer('rcvtimeo')),
+      clearTimer(timer('sndtimeo')),
     ],
   },
   '*': { actions: update(receiving.arrive) },

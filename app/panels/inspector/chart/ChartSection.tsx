@@ -46,7 +46,7 @@ export default function ChartSection({ run, event }: ChartSectionProps) {
     <Tabs.Root value={part} onValueChange={(name) => setChosen({ event, part: name })}>
       {parts.length > 1 && <PartTabs parts={parts} node={node} />}
       <Tabs.Content value={part} tabIndex={-1}>
-        <PartChart key={part} {...{ run, event, part, chart, taken }} />
+        <PartChart key={part} run={run} event={event} part={part} chart={chart} taken={taken} />
       </Tabs.Content>
     </Tabs.Root>
   );

@@ -30,7 +30,7 @@ export function Taken({ picture, steps, use, onUse }: TakenProps) {
     <div className={styles['taken']} role="group" aria-label="What ran">
       {known ? (
         known.map(({ key, microstep }) => (
-          <Small key={key} {...{ picture, microstep, use, onUse }} />
+          <Small key={key} picture={picture} microstep={microstep} use={use} onUse={onUse} />
         ))
       ) : (
         <p className={styles['refused']}>Running up to here again …</p>
@@ -74,8 +74,8 @@ function Small({ picture, microstep, use, onUse }: SmallProps) {
           </div>
         );
       })}
-      <Ways {...{ picture, microstep, rule }} />
-      {refused.length > 0 && <Refused {...{ picture, refused, rule }} />}
+      <Ways picture={picture} microstep={microstep} rule={rule} />
+      {refused.length > 0 && <Refused picture={picture} refused={refused} rule={rule} />}
       {input === 'xstate.init' && <p className={styles['refused']}>in {chartWords(value)}</p>}
     </div>
   );

@@ -116,7 +116,12 @@ export function tablesAt(run: Told, until: number, part: string): readonly Table
     const unwanted = events.length === 0 ? [] : come.filter((one) => !isWanted(table, one.message));
     return [
       {
-        ...{ node: run.trace.nodes[lane]?.name ?? '', lane, table, failure, pushes, unwanted },
+        node: run.trace.nodes[lane]?.name ?? '',
+        lane,
+        table,
+        failure,
+        pushes,
+        unwanted,
         events: kept.handlers.map(([name, event]) => {
           const fires = kept.batches.some((batch) => batch.name === name);
           const now = events.find((one) => one.name === name);
@@ -150,7 +155,8 @@ function treeOf(condition: Condition, asked: Asked): TreeNow {
   const pushed = (message: Message) =>
     come.findLast((one) => one.message.message_id === message.message_id) ?? [];
   return {
-    ...{ unit, need: need.ok ? need.value : null },
+    unit,
+    need: need.ok ? need.value : null,
     cutFrom:
       need.ok && !condition.percent && need.value < condition.amount ? condition.amount : null,
     there: countedIn(taken.length > 0 ? taken : waiting, table.rules.counts),

@@ -79,7 +79,17 @@ export function silenceWords(messages: number, isOver: boolean): string {
 }
 
 const WORDS: readonly string[] = [
-  ...['None', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine', 'Ten'],
+  'None',
+  'One',
+  'Two',
+  'Three',
+  'Four',
+  'Five',
+  'Six',
+  'Seven',
+  'Eight',
+  'Nine',
+  'Ten',
 ];
 
 /** "twice", "3 times" */

@@ -193,7 +193,10 @@ function Signs({ ring, isOfBars }: SignsProps) {
 }
 
 const WORDS: Readonly<Record<JobState, string>> = {
-  ...{ done: 'done', runs: 'in hand', waits: 'to do', twice: 'run twice' },
+  done: 'done',
+  runs: 'in hand',
+  waits: 'to do',
+  twice: 'run twice',
 };
 
 /** As shares of the picture, which is as large as there is room. */

@@ -118,7 +118,9 @@ function sectorsOf(
     const owner = owners[from] ?? '';
     const hasRoom = owner.length <= SHORT && (end - begin) * radius > 8 * owner.length + 8;
     return {
-      ...{ owner, list, isDisputed: owner !== other[from] },
+      owner,
+      list,
+      isDisputed: owner !== other[from],
       path: arcPath(circleAt(radius), begin + gap, end - gap),
       label: hasRoom ? onCircle(circleAt(radius), (begin + end) / 2) : null,
     };

@@ -143,9 +143,13 @@ function masterAt(moment: Moment, part: string): MasterNow | null {
   if (!master) return null;
   const { phase, heard, syncTo, members, next = null } = master.context;
   return {
-    ...{ name: master.name, lane: master.lane },
-    ...{ phase: Number(phase), heard: namesIn(heard), syncTo: Number(syncTo) },
-    ...{ members: namesIn(members), next: next === null ? null : namesIn(next) },
+    name: master.name,
+    lane: master.lane,
+    phase: Number(phase),
+    heard: namesIn(heard),
+    syncTo: Number(syncTo),
+    members: namesIn(members),
+    next: next === null ? null : namesIn(next),
   };
 }
 

@@ -60,7 +60,13 @@ describe('a queue', () => {
       { taken: 5, places: 7 },
     );
     expect(cellsOf(queue)).toEqual([
-      ...['to be sent', 'to be sent', 'free', 'free', 'underway', 'to be read', 'read'],
+      'to be sent',
+      'to be sent',
+      'free',
+      'free',
+      'underway',
+      'to be read',
+      'read',
     ]);
   });
 

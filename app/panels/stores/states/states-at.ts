@@ -89,8 +89,10 @@ function slotsIn(fields: ReturnType<typeof fieldsOf>, kept: SlotsKept, node: str
     return Array.isArray(held) ? held.map((one) => nameOf(fieldsOf(one)[kept.name], node)) : [];
   };
   return {
-    ...{ node, title: kept.title, size: Number(fields[kept.size] ?? 0) },
-    ...{ taken: names(kept.taken).map((name) => ({ name, waits: false })) },
+    node,
+    title: kept.title,
+    size: Number(fields[kept.size] ?? 0),
+    taken: names(kept.taken).map((name) => ({ name, waits: false })),
     waiting: names(kept.waiting),
   };
 }

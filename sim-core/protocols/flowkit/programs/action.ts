@@ -31,7 +31,11 @@ type Memory = {
 };
 
 const NOTHING: Memory = {
-  ...{ key: '', action: 'poll_query', query: '', envelope: [], about: '' },
+  key: '',
+  action: 'poll_query',
+  query: '',
+  envelope: [],
+  about: '',
   left: [],
 };
 

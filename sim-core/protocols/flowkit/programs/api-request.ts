@@ -27,7 +27,11 @@ type Memory = {
 };
 
 const NOTHING: Memory = {
-  ...{ key: '', endpoint: 'POST run', query: '', to: '' as Address, about: '' },
+  key: '',
+  endpoint: 'POST run',
+  query: '',
+  to: '' as Address,
+  about: '',
   isAllowed: false,
 };
 

@@ -49,7 +49,12 @@ type Memory = {
 type States = Readonly<Record<string, ProgramState<Memory, Result>>>;
 
 const NOTHING: Memory = {
-  ...{ query: '', by: '', number: '', needs: [], reads: [], includes: [] },
+  query: '',
+  by: '',
+  number: '',
+  needs: [],
+  reads: [],
+  includes: [],
   takes: { low: 0, high: 0 },
 };
 

@@ -31,14 +31,18 @@ export function workingService(working: WorkingStyle, work: Micros): readonly Pa
     case 'inline':
       return [
         definePart({
-          ...{ ...common, machine: inline, timers: {} },
+          ...common,
+          machine: inline,
+          timers: {},
           service: { 'jobs.report': takes(work) },
         }),
       ];
     case 'slices':
       return [
         definePart({
-          ...{ ...common, machine: sliced, timers: { slice: takes(0) } },
+          ...common,
+          machine: sliced,
+          timers: { slice: takes(0) },
           service: { slice: takes(SLICE) },
         }),
       ];
@@ -46,7 +50,11 @@ export function workingService(working: WorkingStyle, work: Micros): readonly Pa
       return [
         definePart({ ...common, machine: asynchronous, timers: {} }),
         definePart({
-          ...{ name: 'worker', durable: [], thread: 'worker', machine: worker, timers: {} },
+          name: 'worker',
+          durable: [],
+          thread: 'worker',
+          machine: worker,
+          timers: {},
           service: { 'worker.report': takes(work) },
         }),
       ];

@@ -31,7 +31,9 @@ export function diary({ key, pages, think }: Diary): Part {
   const next = ({ page }: Memory): Partial<Memory> => ({ page: page + 1 });
   const isThere = ({ page }: Memory, { value }: HandleResult): boolean => value === `page ${page}`;
   const surprised = (_memory: Memory, { value }: HandleResult): Fact => ({
-    ...{ fact: 'noticed', about: key, value },
+    fact: 'noticed',
+    about: key,
+    value,
   });
   return connectedProgram<Memory, HandleResult>({
     memory: { page: 1 },

@@ -45,7 +45,10 @@ function publishing(): PartCall {
     topic: 'event.publish',
     nodeid: 0,
     payload: { topic: MAINTENANCE, payload: { value: 'tonight' } },
-    ...{ operation: 'publish', key: MAINTENANCE, args: { value: 'tonight' }, returns: 'seq' },
+    operation: 'publish',
+    key: MAINTENANCE,
+    args: { value: 'tonight' },
+    returns: 'seq',
   });
 }
 
@@ -79,7 +82,9 @@ const watching = agent.createMachine({
   context: {},
   entry: call(() =>
     rpc({
-      ...{ matchtag: 1, topic: 'kvs-watch.lookup', flags: ['streaming'] },
+      matchtag: 1,
+      topic: 'kvs-watch.lookup',
+      flags: ['streaming'],
       payload: { key: MAINTENANCE, flags: ['WATCH'], namespace: 'primary' },
     }),
   ),

@@ -120,7 +120,8 @@ const CALLS: Readonly<Record<string, (...words: string[]) => PartCall>> = {
   watch: (key = '', ...flags) => kvs.watch(key, key, flags as WatchFlag[]),
   stream: (key = '', ...flags) =>
     start(key, {
-      ...{ topic: 'kvs-watch.lookup', flags: ['streaming'] },
+      topic: 'kvs-watch.lookup',
+      flags: ['streaming'],
       payload: { key, flags: ['STREAM', ...flags], namespace: PRIMARY },
     }),
   cancel: (key = '') => cancel(key),

@@ -43,8 +43,13 @@ export function answersTo(steps: readonly Step[], version: Version): readonly ob
   );
   const timeout = version === 'v0.1' ? (steps.find((step) => step.timeout)?.timeout ?? 0) : 0;
   const master = component(SELF, {
-    ...{ component_type: 'master', expected_peers: { worker: 3 }, knows: { worker: WORKERS } },
-    ...{ version, catches: true, receive_timeout: ms(timeout), runs: [caller(acts)] },
+    component_type: 'master',
+    expected_peers: { worker: 3 },
+    knows: { worker: WORKERS },
+    version,
+    catches: true,
+    receive_timeout: ms(timeout),
+    runs: [caller(acts)],
   });
   const seen: Seen[] = [];
   const events = playNodes(
@@ -110,7 +115,11 @@ class Names {
     const { arrives = '', session = '', from = '', tag = '', to = SELF, plain } = step;
     const { type = 'task', stage = 'task_complete' } = step;
     const message: Message = {
-      ...{ tag, source: from, destination: String(to), payload: {}, message_id: arrives },
+      tag,
+      source: from,
+      destination: String(to),
+      payload: {},
+      message_id: arrives,
       session_id: this.session(session),
       ...(plain ? {} : { session_type: type, session_stage: stage }),
     };

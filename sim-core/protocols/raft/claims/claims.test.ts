@@ -373,7 +373,9 @@ describe('it is violated that', () => {
     // What did not happen is seen at the end.
     const seen = witness.length > 0 ? witness : [story.length - 1];
     expect(judged(claim, story)).toMatchObject({
-      ...{ outcome: 'violated', premises: Math.max(1, premises), witness: seen },
+      outcome: 'violated',
+      premises: Math.max(1, premises),
+      witness: seen,
     });
   });
 });

@@ -79,7 +79,9 @@ describe('a cluster without a leader', () => {
 
 function step(node: string, number: number): Said {
   return event('fact', {
-    ...{ node, part: 'work', type: 'executed' },
+    node,
+    part: 'work',
+    type: 'executed',
     data: { request: `step ${number} of J1` },
   });
 }

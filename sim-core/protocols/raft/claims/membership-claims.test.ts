@@ -91,8 +91,14 @@ describe('nothing-commits-meanwhile', () => {
 describe('a server that comes back', () => {
   const [x, y] = ['1/1 x', '2/1 y'];
   const dies = [
-    ...[leads('S1', 1), appends('S1', x), appends('S1', y), appends('S2', x), appends('S2', y)],
-    ...[applies('S1', x), applies('S1', y), crashes('S2')], // 7
+    leads('S1', 1),
+    appends('S1', x),
+    appends('S1', y),
+    appends('S2', x),
+    appends('S2', y),
+    applies('S1', x),
+    applies('S1', y),
+    crashes('S2'), // 7
   ];
   const until = untilTheLogIsBack('S2', ['S2', 'S4']);
   const again = appliedAgain('S2', ['S2', 'S4']);

@@ -36,8 +36,11 @@ describe('same-log-other-state', () => {
   it('takes what a snapshot stands for as part of the log', () => {
     const told = [
       ...one,
-      ...[appends('S1', '2/1 y'), becomes('S1', 2, 7)],
-      ...[installs('S2', '1/1'), appends('S2', '2/1 y'), becomes('S2', 2, 8)],
+      appends('S1', '2/1 y'),
+      becomes('S1', 2, 7),
+      installs('S2', '1/1'),
+      appends('S2', '2/1 y'),
+      becomes('S2', 2, 8),
     ];
     expect(judged(sameLogOtherState(), told).witness).toEqual([3, 6]);
   });

@@ -78,7 +78,8 @@ export function workerChart({ master, steps, reportsEvery }: WorkerProgram) {
           step: [
             { guard: when(isLast), target: 'finishing', actions: [update(goOn), fact(done)] },
             {
-              ...{ target: 'working', reenter: true },
+              target: 'working',
+              reenter: true,
               actions: [update(goOn), fact(done), call(progress)],
             },
           ],

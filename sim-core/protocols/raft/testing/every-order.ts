@@ -61,7 +61,10 @@ export function inEveryOrder(configuration: Configuration): Searched {
 function beginning(moves: Moves, { servers, before }: Configuration): World {
   let world: World = {
     servers: servers.map(({ name }) => moves.start(name, null)),
-    ...{ seen: moves.nothingSeen, made: 0, underway: [], last: null },
+    seen: moves.nothingSeen,
+    made: 0,
+    underway: [],
+    last: null,
   };
   for (const [first, heard] of before) {
     const post = [moves.number(first)];

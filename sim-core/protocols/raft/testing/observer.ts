@@ -30,8 +30,13 @@ export type Seen = {
 };
 
 export const NOTHING_SEEN: Seen = {
-  ...{ leaders: {}, committed: [], states: {}, commands: {} },
-  ...{ told: 0, queries: {}, broken: null },
+  leaders: {},
+  committed: [],
+  states: {},
+  commands: {},
+  told: 0,
+  queries: {},
+  broken: null,
 };
 
 /** What one server did with one input. */

@@ -49,7 +49,10 @@ function standingOf(role: string, server: Server): string {
   const places = `[${[...before, ...log.map(entryWords)].join(' ')}]`;
   const members = first === undefined ? [] : [membersWords(server.configuration)];
   const words = [
-    ...[`term ${currentTerm}`, `votedFor ${votedFor}`, places, `commit ${commitIndex}`],
+    `term ${currentTerm}`,
+    `votedFor ${votedFor}`,
+    places,
+    `commit ${commitIndex}`,
     ...members,
   ];
   return `= ${self} ${role.padEnd(9)} ${words.join(', ')}, state ${JSON.stringify(state)}`;

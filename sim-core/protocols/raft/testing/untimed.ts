@@ -161,8 +161,14 @@ function something(world: World, frequencies: Frequencies, draw: Draw): void {
 
 /** Timers of parts that may be off: then nothing comes of them. Most often a leader is missed. */
 const OTHERS = [
-  ...['quorumTimeout', 'roundTimeout', 'transferTimeout', 'lease'],
-  ...['leaderTimeout', 'leaderTimeout', 'leaderTimeout', 'leaderTimeout'],
+  'quorumTimeout',
+  'roundTimeout',
+  'transferTimeout',
+  'lease',
+  'leaderTimeout',
+  'leaderTimeout',
+  'leaderTimeout',
+  'leaderTimeout',
 ];
 
 interface How {

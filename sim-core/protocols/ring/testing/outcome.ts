@@ -58,8 +58,14 @@ export function resized(
     settled: (_step, { name, parts }) => void states.set(name, chartState(parts)),
   };
   runWorld({
-    ...{ nodes, network: DATAGRAMS, ends: ms(12_000), script: [], interventions: [] },
-    ...{ bounds: BOUNDS, choices: keyedLuck(1), stepper: standardStepper() },
+    nodes,
+    network: DATAGRAMS,
+    ends: ms(12_000),
+    script: [],
+    interventions: [],
+    bounds: BOUNDS,
+    choices: keyedLuck(1),
+    stepper: standardStepper(),
     ...more,
     recorder,
   });

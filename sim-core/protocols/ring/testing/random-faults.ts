@@ -44,7 +44,9 @@ export function randomRun(seed: number): RandomRun {
     change,
     options: { repairs, resize: exactly(400 + draw.number('resize', 300)) },
     more: {
-      ...{ network, choices, ends: ms(11_000) },
+      network,
+      choices,
+      ends: ms(11_000),
       script: faults.flatMap(({ script = [] }) => script),
       interventions: faults.flatMap(({ interventions = [] }) => interventions),
     },
@@ -84,7 +86,8 @@ function faultOf(
       return messageFault(draw, ordered);
     case 'death':
       return {
-        ...{ words: `${node} dies at ${when}`, dead: [node] },
+        words: `${node} dies at ${when}`,
+        dead: [node],
         script: [at(ms(when), crash(node))],
       };
     case 'outage': {

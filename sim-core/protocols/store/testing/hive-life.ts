@@ -26,8 +26,16 @@ export interface Life {
 
 /** One is called like something that every object has. */
 const ALIASES = [
-  ...['bike', 'boat', 'constructor', 'bus', 'cab', 'car'],
-  ...['lock', 'tram', 'truck', 'van'],
+  'bike',
+  'boat',
+  'constructor',
+  'bus',
+  'cab',
+  'car',
+  'lock',
+  'tram',
+  'truck',
+  'van',
 ];
 export const CONTENTS = Object.fromEntries(ALIASES.slice(0, 6).map((alias) => [alias, 'first']));
 
