@@ -1,4 +1,4 @@
-/** What matters of Raft's messages, for every family whose servers agree by it. */
+/** Display text for Raft's messages, shared by every family whose servers use Raft. */
 import type { Guide, Names } from '../sim-core/trace/guide.ts';
 
 export const RAFT_SAYS: Names = {
@@ -15,6 +15,6 @@ export const RAFT_SAYS: Names = {
 };
 
 export const RAFT_STEPS: NonNullable<Guide['steps']> = {
-  sends: { 'vote: yes': 'votes for {peer}', 'vote: no': 'refuses to vote for {peer}' },
-  gets: { 'vote: yes': 'gets the vote of {peer}', 'vote: no': 'does not get the vote of {peer}' },
+  sends: { 'vote: yes': 'votes for {peer}', 'vote: no': 'denies {peer} its vote' },
+  gets: { 'vote: yes': 'receives {peer}’s vote', 'vote: no': 'is denied {peer}’s vote' },
 };

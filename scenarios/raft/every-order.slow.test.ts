@@ -1,6 +1,6 @@
 /**
- * Each race of the family in its smallest form, on the lesson's own servers: it is there with the
- * mistake, and in no order with the cure.
+ * Exhaustive interleavings of each race in the family, in minimal form and on the lesson's own
+ * servers. Some interleaving must trigger the bug, and none may break the fixed variant.
  */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
@@ -31,7 +31,7 @@ const operates = (to, request, command) => asks(to, request, command.op, { comma
 const removes = (to, request, oldServer) =>
   operates(to, request, { op: 'RemoveServer', oldServer });
 
-/** S1 leads, and all know what is committed. */
+/** Prefix after which S1 is leader and all servers know the commit index. */
 const LED = [
   [stands('S1'), ALL],
   [beats('S1'), ALL],
@@ -39,10 +39,10 @@ const LED = [
 
 const WITHOUT_S3 = ['S1', 'S2'];
 
-/** S3 needs a snapshot that stands for A's command. */
+/** Prefix after which S3 needs a snapshot that covers A's command. */
 const BEHIND = [...LED, [adds('S1', 'A#1'), WITHOUT_S3], [beats('S1'), WITHOUT_S3]];
 
-/** Sessions 2 and 3, and a command of the first. */
+/** Prefix that registers sessions 2 and 3 and commits a command of session 2. */
 const REGISTERED = [
   ...LED,
   [operates('S1', 'A#0', { op: 'RegisterClient' }), ALL],
@@ -74,7 +74,7 @@ const LATE_HEARTBEAT = {
   },
 };
 
-/** Three are enough for Figure 8. */
+/** Three servers are enough for Figure 8. */
 function threeServers(variant) {
   const servers = ['S1', 'S2', 'S3'];
   const rules = { commitsOldTerms: variant === 'counts-old-terms', appendsNoOp: false };
@@ -82,10 +82,10 @@ function threeServers(variant) {
   return servers.map((name) => raftServer(name, options));
 }
 
-/** S3 misses its leader, twice. That the others do not, rests on time. */
+/** S3 times out and campaigns twice. The others do not time out, which is a timing assumption. */
 function disturbance(story, before, breaks, cures) {
   return {
-    race: `S3 stands, in story ${story}`,
+    race: `S3 campaigns, in story ${story}`,
     lesson: 'disruptive-server',
     parameters: { story },
     before: [...LED, ...before],
@@ -111,14 +111,14 @@ const RACES = [
     cures: ['on-the-disk'],
   },
   {
-    race: 'a message is overtaken, and then another server leads',
+    race: 'a message is overtaken, and then another server becomes leader',
     lesson: 'truncation',
     moves: [writes('S1', 'A#1'), writes('S1', 'B#1'), stands('S2')],
     breaks: { always: 'Leader Completeness' },
     cures: ['on-conflict'],
   },
   {
-    race: 'two entries of old terms wait at one index, and both their servers stand',
+    race: 'two old-term entries share an index, and both their servers campaign',
     lesson: 'figure-8',
     servers: threeServers,
     before: [
@@ -135,7 +135,7 @@ const RACES = [
     cures: ['counts-its-own-term'],
   },
   {
-    race: 'a command is sent again, to the old leader and to a new one',
+    race: 'a command is retried at the old leader and at a new one',
     lesson: 'duplicate-command',
     moves: [
       ...['S1', 'S1', 'S2'].map((to) => gives(to, 'A#1', { op: 'acquire', owner: 'A' })),
@@ -145,7 +145,7 @@ const RACES = [
     cures: ['session'],
   },
   {
-    race: 'a command is sent again while time passes for two servers',
+    race: 'a command is retried while the clocks of two servers advance',
     lesson: 'expired-session',
     before: REGISTERED,
     moves: [
@@ -159,21 +159,21 @@ const RACES = [
     cures: ['by-the-log'],
   },
   {
-    race: 'the old leader is asked what a new one has overwritten',
+    race: 'the old leader serves a read of a value that a new one has overwritten',
     lesson: 'stale-read',
     moves: [stands('S2'), writes('S2', 'B#1'), reads('S1', 'A#1'), beats('S1'), misses('S3')],
     breaks: { local: 'Reads', 'check-quorum': 'Reads' },
     cures: ['read-index'],
   },
   {
-    race: 'a new leader is asked what the old one has written',
+    race: 'a new leader serves a read of a value that the old one has written',
     lesson: 'stale-read',
     moves: [writes('S1', 'B#1'), stands('S2'), reads('S2', 'A#1')],
     breaks: { local: 'Reads' },
     cures: ['read-index'],
   },
   {
-    race: 'a server leads twice, and a heartbeat of its first term is late',
+    race: 'a server leads twice, and a heartbeat of its first term is delayed',
     lesson: 'stale-read',
     before: [...LED, [restarts('S1'), []], ...LED],
     moves: [LATE_HEARTBEAT, stands('S2'), writes('S2', 'B#1'), reads('S1', 'A#1')],
@@ -181,7 +181,7 @@ const RACES = [
     cures: ['read-index'],
   },
   {
-    race: 'the old leader is asked what has been read at a new one',
+    race: 'the old leader serves a read after a new one has served one',
     lesson: 'stale-read',
     before: [...LED, [writes('S1', 'B#1'), ['S2']]],
     moves: [stands('S2'), reads('S2', 'A#1'), reads('S1', 'A#2')],
@@ -189,7 +189,7 @@ const RACES = [
     cures: ['read-index'],
   },
   {
-    race: 'a read is asked twice, and another one in between',
+    race: 'a read is retried, with another read in between',
     lesson: 'read-token-reuse',
     moves: [
       ...['A#1', 'A#1', 'B#1'].map((request) => reads('S1', request)),
@@ -207,7 +207,7 @@ const RACES = [
     cures: ['by-index-and-term'],
   },
   {
-    race: 'a snapshot comes again after the next entry',
+    race: 'a snapshot is delivered again after the next entry',
     lesson: 'snapshot',
     parameters: { after: 2 },
     before: BEHIND,
@@ -216,7 +216,7 @@ const RACES = [
     cures: ['state-and-sessions'],
   },
   {
-    race: 'a command is sent again to a leader that has it in a snapshot',
+    race: 'a command is retried at a leader that has it in a snapshot',
     lesson: 'snapshot',
     parameters: { after: 2 },
     before: BEHIND,
@@ -225,7 +225,7 @@ const RACES = [
     cures: ['state-and-sessions'],
   },
   {
-    race: 'a follower restarts, and the third server stands',
+    race: 'a follower restarts, and the third server campaigns',
     lesson: 'recovery',
     before: [...LED, [writes('S1', 'A#1'), ALL], [writes('S1', 'A#2'), ALL]],
     moves: (variant) => [
@@ -238,7 +238,7 @@ const RACES = [
     cures: ['its-log', 'snapshot-and-log'],
   },
   {
-    race: 'a learner takes the place of a follower, and the third server stands',
+    race: 'a learner replaces a follower, and the third server campaigns',
     lesson: 'recovery',
     before: [...LED, [operates('S1', 'O#1', { op: 'AddLearner', newServer: 'S4' }), ALL]],
     moves: [operates('S1', 'O#2', SWAP), stands('S3')],
@@ -254,7 +254,8 @@ const RACES = [
     cures: ['repaired', 'joint-consensus'],
   },
   disturbance(0, [], ['plain', REFUSED, BY_LOGS], ['pre-vote']),
-  // By logs alone it rests on more: that S3 does not stand once it has caught up.
+  // PreVote by logs alone would also have to assume that S3 does not campaign once it has caught
+  // up.
   disturbance(1, [[writes('S1', 'A#1'), WITHOUT_S3]], ['plain', REFUSED], ['pre-vote']),
   disturbance(2, REMOVED, ['plain', BY_LOGS], [REFUSED, 'pre-vote']),
   disturbance(3, REMOVED, ['plain'], [REFUSED, BY_LOGS, 'pre-vote']),
@@ -270,11 +271,11 @@ describe.each(RACES)('raft/$lesson: $race', ({ lesson, breaks, cures, ...race })
     return inEveryOrder({ servers, before, moves: own, wrong });
   };
 
-  it.each(Object.entries(breaks))('goes wrong in some order: %s', (variant, property) => {
+  it.each(Object.entries(breaks))('fails in some interleaving: %s', (variant, property) => {
     expect(search(variant).broken).toMatch(property);
   });
 
-  it.each(cures)('goes wrong in no order: %s', (variant) => {
+  it.each(cures)('passes in every interleaving: %s', (variant) => {
     const { broken, path, states } = search(variant);
     expect({ broken, path }).toEqual({ broken: null, path: [] });
     expect(states).toBeGreaterThan(50);

@@ -1,6 +1,6 @@
 /**
- * What the lesson about elections says of the time-outs: that they differ avoids split votes, and
- * that they are long keeps a leader. The thesis asks for both: “broadcastTime ≪ electionTimeout”.
+ * Timeout figures quoted in the election lesson. Timeouts that differ avoid split votes, and long
+ * timeouts keep a leader in place. The thesis requires both: “broadcastTime ≪ electionTimeout”.
  */
 import { expect, it } from 'vitest';
 import type { Range } from '../../sim-core/base/integers.ts';
@@ -13,14 +13,14 @@ import { scenario as election } from './election/scenario.ts';
 const RUNS = 40;
 
 it.each([
-  ['150 to 300 ms, and a leader is deposed in most runs', { low: 150, high: 300 }, 30],
-  ['600 to 750 ms, and none is', { low: 600, high: 750 }, 0],
-])('messages take up to 100 ms, time-outs %s', (_, timeouts, deposed) => {
+  ['of 150 to 300 ms depose a leader in most runs', { low: 150, high: 300 }, 30],
+  ['of 600 to 750 ms depose no leader', { low: 600, high: 750 }, 0],
+])('with latency up to 100 ms, timeouts %s', (_, timeouts, deposed) => {
   const seeds = Array.from({ length: RUNS }, (_, place) => place + 1);
   expect(seeds.filter((seed) => leadersOf(timeouts, seed) > 1)).toHaveLength(deposed);
 });
 
-/** How many elections are won in a run in which no server dies. */
+/** Counts the elections won in a run without crashes. */
 function leadersOf({ low, high }: Range, seed: number): number {
   const servers = serversNamed(5);
   const electionTimeout = { low: ms(low), high: ms(high) };

@@ -1,15 +1,15 @@
-/** Which server has which entry, as their facts tell it: what questions about Raft read. */
+/** Server logs, reconstructed from facts for the Raft questions. */
 import type { Played } from '../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 
 export interface Entry {
   readonly index: number;
   readonly term: number;
-  /** What its command writes: `a`. Empty for any other command. */
+  /** The value that the command writes, such as `a`. Empty for any other command. */
   readonly value: string;
 }
 
-/** The entries of each server's log, by their places. */
+/** The entries of each server's log, by index. */
 export type Logs = ReadonlyMap<string, ReadonlyMap<number, Entry>>;
 
 export function logsIn(run: Played): Logs {
@@ -18,12 +18,12 @@ export function logsIn(run: Played): Logs {
   return logs;
 }
 
-/** The servers that have this entry, and not just another one in its place. */
+/** Returns the servers that have this entry, with the same index and term. */
 export function serversWith({ index, term }: Entry, logs: Logs): readonly string[] {
   return [...logs].filter(([, log]) => log.get(index)?.term === term).map(([server]) => server);
 }
 
-/** The servers with an entry that writes this. */
+/** Returns the servers with an entry that writes this value. */
 export function serversWriting(value: string, logs: Logs): readonly string[] {
   const writes = (entry: Entry) => entry.value === value;
   return [...logs].filter(([, log]) => [...log.values()].some(writes)).map(([server]) => server);
@@ -32,11 +32,11 @@ export function serversWriting(value: string, logs: Logs): readonly string[] {
 export interface Spread {
   readonly entry: Entry;
   readonly event: TraceEvent;
-  /** Whether a leader of a later term had been elected by then. */
+  /** True if a leader of a later term had been elected by then. */
   readonly isOld: boolean;
 }
 
-/** Each time that a written value came to be on so many servers, and no more. */
+/** Returns each moment at which a write reached exactly this number of servers. */
 export function spreadsIn(run: Played, servers: number): readonly Spread[] {
   const logs = new Map<string, Map<number, Entry>>();
   const found: Spread[] = [];
@@ -51,7 +51,7 @@ export function spreadsIn(run: Played, servers: number): readonly Spread[] {
   return found;
 }
 
-/** Each time that a server which had this entry deleted it. */
+/** Returns each event in which a server deleted this entry. */
 export function deletionsOf(entry: Entry, run: Played): readonly TraceEvent[] {
   const logs = new Map<string, Map<number, Entry>>();
   const found: TraceEvent[] = [];
@@ -87,7 +87,7 @@ interface LogFields {
   readonly command?: { readonly command?: { readonly value?: string } } | null;
 }
 
-/** As Raft’s servers state them: see `kernel/facts.ts`. */
+/** Reads the fields of a Raft server's fact. See `kernel/facts.ts`. */
 function fieldsOf(event: TraceEvent): LogFields {
   return event.data as unknown as LogFields;
 }

@@ -1,4 +1,7 @@
-/** One server that hears no leader, and three attempts to keep it from deposing the others'. */
+/**
+ * Disruptive server: a server loses contact with the leader. Three ways to stop it from deposing
+ * that leader.
+ */
 import {
   A_COMMAND_COMMITS,
   HEALTHY_LEADER_DEPOSED,
@@ -15,12 +18,12 @@ const resigned = { kind: 'fact', type: 'resigns', node: 'S1' } as const;
 const lost: readonly Beat[] = [
   {
     when: walled,
-    text: 'A wall cuts S3 off. S1, which leads, and S2 are a majority, and go on without it.',
+    text: 'A partition isolates S3. Leader S1 and S2 form a majority and continue without it.',
   },
   {
     when: removed,
-    text: prose`An operator has removed S3. The others go on without it, and S3 is not told that
-      this is decided.`,
+    text: prose`An operator has removed S3. The others continue without it, and S3 never learns that
+      its removal is committed.`,
   },
 ];
 
@@ -28,16 +31,16 @@ const stands: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'stands', node: 'S3', after: walled },
     unless: back,
-    text: prose`S3 hears no leader, so it wants to lead. It begins a new term and asks for votes,
-      again and again. The wall stops every request.`,
+    text: prose`S3 hears from no leader, so it starts a new term and requests votes, again and
+      again. The partition drops every request.`,
   },
   {
     when: { ...back, after: { kind: 'fact', type: 'stands', node: 'S3', after: walled } },
-    text: 'The wall falls. S3 is back, and its term is later than that of the others.',
+    text: 'The partition heals. S3 rejoins with a higher term than the others.',
   },
   {
     when: { kind: 'fact', type: 'stands', node: 'S3', after: removed },
-    text: 'S3 hears no leader, so it wants to lead. It begins a new term, and asks for votes.',
+    text: 'S3 hears from no leader, so it starts a new term and requests votes.',
   },
 ];
 
@@ -51,36 +54,39 @@ const refusal: Beat = {
     data: { success: false },
   },
   unless: resigned,
-  text: 'S1’s term is older than S3’s: S3 refuses its heartbeat, and says in which term it is.',
+  text: 'S1’s term is lower than S3’s, so S3 rejects the heartbeat and replies with its own term.',
 };
 
 const deposed: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'leads', node: 'S3', after: removed },
-    text: 'S3 has won, and leads a cluster to which it does not belong.',
+    text: 'S3 wins and now leads a cluster that it is not a member of.',
   },
   {
     when: resigned,
-    text: prose`S1 hears of the later term, and has to resign, although the others have followed it
-      all the time.`,
+    text: prose`S1 sees the higher term and must step down, although the others never stopped
+      following it.`,
   },
   {
     when: { kind: 'fact', type: 'leads', after: resigned },
-    text: 'There is a leader again. In between, no command could be committed.',
+    text: 'There is a leader again. No command could be committed in the meantime.',
   },
 ];
 
 const asked: readonly Beat[] = [
-  { when: { ...back, after: walled }, text: 'The wall falls. S3 is back, in the term it had.' },
+  {
+    when: { ...back, after: walled },
+    text: 'The partition heals. S3 rejoins with its term unchanged.',
+  },
   {
     when: { kind: 'send', type: 'PreVoteReply', peer: 'S3', data: { voteGranted: true } },
-    text: prose`S3 has asked whether it would win. The answer is yes: its log is as up to date as
-      the other’s. Whether there is a leader does not matter.`,
+    text: prose`S3 has asked whether it would win. The reply is yes, because its log is as up to
+      date as the voter’s. The voter ignores whether there is a leader.`,
   },
   {
     when: { kind: 'send', type: 'PreVoteReply', peer: 'S3', data: { voteGranted: false } },
     unless: resigned,
-    text: 'S3 has asked whether it would win. The answer is no, and so it begins no new term.',
+    text: 'S3 has asked whether it would win. The reply is no, so it does not start a new term.',
   },
   {
     when: {
@@ -92,7 +98,7 @@ const asked: readonly Beat[] = [
       data: { success: true },
     },
     unless: resigned,
-    text: 'S3 hears S1 again, and follows it as before.',
+    text: 'S3 hears from S1 again and follows it as before.',
   },
 ];
 
@@ -100,7 +106,7 @@ const always = { ...safe, 'a-command-commits': holds };
 
 export const lesson: Lesson = {
   id: 'raft/disruptive-server',
-  title: 'One server hears no leader',
+  title: 'One server loses its leader',
   alsoCalled: [
     'Disruptive server',
     'PreVote',
@@ -112,34 +118,35 @@ export const lesson: Lesson = {
     'term inflation',
   ],
   theme: 'consensus',
-  question: 'One server no longer hears the leader. Does it disturb the others?',
+  question: 'One server stops hearing from the leader. Does it disrupt the others?',
   source: raftThesis('Sections 4.2.3 and 9.6'),
   text: [
-    prose`While S3 was alone it heard no leader, so it began one election after the other, each in
-      a later term. A server that hears of a later term takes it over, and a leader resigns. So
-      when S3 comes back, S1 has to resign, although nothing was wrong with it.`,
-    prose`Servers can refuse to vote while they hear a leader. That stops a server which was removed
-      from the cluster, and asks for votes. It does not stop one that comes back: S3 refuses S1’s
-      heartbeats, because S1’s term is older than its own. S1 has to give way, or S3 could never
-      follow it again.`,
-    prose`With *PreVote* a server first asks whether it would win, and keeps its term until then. If
-      the others only compare logs, they say yes to every server whose log is up to date. If they
-      also say no while they hear a leader, S3 disturbs none of them, however it was lost.`,
-    prose`Both cures rest on time: a heartbeat has to come before the shortest election time-out is
-      over. If heartbeats are late, a healthy leader can still be deposed.`,
+    prose`While S3 was isolated it heard from no leader, so it started one election after another,
+      each in a higher term. A server that sees a higher term adopts it, and a leader steps down. So
+      when S3 rejoins, S1 must step down although it was healthy.`,
+    prose`Servers can deny votes while they hear from a leader. That stops a removed server from
+      winning votes. It does not stop a server that rejoins: S3 rejects S1’s heartbeats because S1’s
+      term is lower than its own. S1 must step down, or S3 could never follow it again.`,
+    prose`With *PreVote*, a server first asks whether it would win, and keeps its term until it
+      knows. If the others only compare logs, they say yes to any server whose log is up to date. If
+      they also say no while they hear from a leader, S3 never disrupts them, however it lost
+      contact.`,
+    prose`Both fixes depend on timing: a heartbeat must arrive within the minimum election timeout.
+      If heartbeats are late, a healthy leader can still be deposed.`,
   ],
-  footnote: prose`In the thesis a removed server does not get the entry that removes it, so its log
-    is soon behind. Here it gets that entry if its log is to be up to date, as in etcd.`,
+  footnote: prose`In the thesis, a removed server does not receive the entry that removes it, so its
+    log soon falls behind. Here, if you choose an up-to-date log, it receives that entry, as in
+    etcd.`,
   advice: prose`We recommend the Pre-Vote extension in deployments that would benefit from
     additional robustness.`,
-  challenge: prose`Votes are *refused while a leader is heard*, and yet S1 is deposed. In which
-    other cases does it help?`,
+  challenge: prose`Servers *deny votes while they have a leader*, yet S1 is deposed. In which other
+    cases does this rule help?`,
   goal: {
     variant: 'votes-refused',
     by: { story: [2, 3] },
     keeps: ['healthy-leader-deposed'],
-    why: prose`A server that was removed gets no more heartbeats, so it has none to refuse. It can
-      only ask for votes, and those who hear S1 do not even take its term.`,
+    why: prose`A removed server receives no more heartbeats, so it has none to reject. It can only
+      request votes, and servers that hear from S1 do not even adopt its term.`,
   },
   seed: 27,
   parameters: [
@@ -151,10 +158,10 @@ export const lesson: Lesson = {
       most: 3,
       usual: 0,
       choices: [
-        'comes back, no write meanwhile',
-        'comes back after a write',
-        'was removed, its log is up to date',
-        'was removed, its log is behind',
+        'rejoins, no write meanwhile',
+        'rejoins after a write',
+        'was removed, log up to date',
+        'was removed, log behind',
       ],
     },
   ],
@@ -178,7 +185,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'votes-refused',
-      title: 'no votes while a leader is heard',
+      title: 'no votes while there is a leader',
       ends: 'S1 is deposed',
       expect: { ...always, 'healthy-leader-deposed': breaks },
       story: [
@@ -192,8 +199,7 @@ export const lesson: Lesson = {
             data: { voteGranted: false },
           },
           unless: resigned,
-          text: prose`S3 gets no vote from a server that hears S1, and that server does not take
-            over its term.`,
+          text: prose`A server that hears from S1 denies S3 its vote and does not adopt S3’s term.`,
         },
         refusal,
         ...deposed,
@@ -209,7 +215,7 @@ export const lesson: Lesson = {
     {
       id: 'pre-vote',
       title: 'full PreVote',
-      ends: 'S1 leads on',
+      ends: 'S1 stays leader',
       expect: { ...always, 'healthy-leader-deposed': holds },
       story: [...lost, ...asked],
     },

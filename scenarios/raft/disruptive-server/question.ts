@@ -1,4 +1,4 @@
-/** S3 has heard no leader for a while. Who leads once the others hear from it? */
+/** Question: S3 has not heard from a leader for a while. Who leads once it contacts the others? */
 import type { Played } from '../../../sim-core/run/played.ts';
 import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 
@@ -15,13 +15,13 @@ export const question: Question = {
     const wall = run.first({ kind: 'partition' });
     return {
       text: wall
-        ? prose`S3 was cut off for a while, and is about to come back. S1 has led the others all the
-          time. Who will lead them in half a second?`
-        : prose`S3 was removed from the cluster, and does not know it. It hears no leader, and wants
-          to be one. S1 leads the others. Who will lead them in half a second?`,
+        ? prose`S3 was isolated for a while and is about to rejoin. S1 has led the others
+          throughout. Who will be leader in half a second?`
+        : prose`S3 does not know that it was removed from the cluster. It hears from no leader and
+          starts an election. S1 leads the others. Who will be leader in half a second?`,
       choices: [
-        { text: 'S1, undisturbed', because: 'The others are content with it.' },
-        { text: 'S3', because: 'It is the first to ask for votes.' },
+        { text: 'S1, undisturbed', because: 'The others have no reason to replace it.' },
+        { text: 'S3', because: 'It is the first to request votes.' },
         { text: 'S1 or S2, newly elected', because: 'S3 forces an election.' },
       ],
     };
@@ -41,15 +41,15 @@ export const question: Question = {
       happened: resigns ? `${leader}, newly elected.` : 'S1, undisturbed.',
       because: resigns ? whyDeposed(run) : whyNot(run),
       decides: resigns,
-      label: resigns ? 'S1 has to resign' : '',
+      label: resigns ? 'S1 must step down' : '',
       shows: next ?? null,
     };
   },
 
   often: (variant) => OFTEN[variant] ?? null,
   next: {
-    ask: 'What would S1 lose if it just ignored the later term?',
-    answer: 'S3, for ever: a server never follows a leader whose term is older than its own.',
+    ask: 'What would S1 lose if it just ignored the higher term?',
+    answer: 'S3, forever: a server never follows a leader whose term is lower than its own.',
   },
 };
 
@@ -64,23 +64,23 @@ const OFTEN: Readonly<Record<string, HowOften>> = {
   plain: NEXT_LEADER,
   'votes-refused': NEXT_LEADER,
   'pre-vote-by-logs': {
-    ask: 'In how many of 100 runs does S1 have to resign?',
+    ask: 'In how many of 100 runs must S1 step down?',
     counts: [1, 2],
-    yes: 'had S1 resign',
-    no: 'had S1 lead on',
+    yes: 'made S1 step down',
+    no: 'kept S1 as leader',
   },
 };
 
 function whyDeposed(run: Played): string {
   return run.variant === 'pre-vote-by-logs'
-    ? prose`S3 asked whether it would win before it heard from S1. Its log was up to date, so the
-      others said yes.`
-    : prose`S3 had begun new terms while it heard no leader. S1 heard of the latest one, and then it
-      had to resign.`;
+    ? prose`S3 sent its PreVote before it heard from S1. Its log was up to date, so the others said
+      yes.`
+    : prose`S3 started new terms while it had no leader. When S1 saw the latest term, it had to step
+      down.`;
 }
 
 function whyNot(run: Played): string {
   return run.variant === 'votes-refused'
-    ? 'The others heard S1, and so they did not even take S3’s term.'
-    : 'S3 begins no new term before enough others say that it would win.';
+    ? 'The others were hearing from S1, so they did not even adopt S3’s term.'
+    : 'S3 starts no new term until enough servers say that it would win.';
 }

@@ -1,6 +1,7 @@
 /**
- * S1 leads: its timers are the shortest. S3 loses touch with it, in one of four ways: by a wall
- * that falls again, or because an operator removes it. Nothing ever befalls the others.
+ * Disruptive server scenario. S1 has the shortest timeouts and becomes leader. S3 loses contact
+ * with it, through a temporary partition or because an operator removes it. With a log that is or
+ * is not up to date, that makes four cases. The other servers suffer no faults.
  */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -26,13 +27,13 @@ const RULES: Readonly<Record<string, Pick<RaftOptions, 'refusesVotesWhileLed' | 
 };
 
 interface Story {
-  /** Else it is removed. */
+  /** True if S3 is partitioned and rejoins, false if it is removed. */
   readonly comesBack: boolean;
-  /** S3 has all that the others have. */
+  /** True if S3 has every entry that the others have. */
   readonly isUpToDate: boolean;
 }
 
-/** By the parameter `story`. */
+/** Indexed by the parameter `story`. */
 const STORIES: readonly Story[] = [
   { comesBack: true, isUpToDate: true },
   { comesBack: true, isUpToDate: false },
@@ -40,7 +41,7 @@ const STORIES: readonly Story[] = [
   { comesBack: false, isUpToDate: false },
 ];
 
-/** A's first command is on all servers by then. */
+/** Time at which S3 loses contact. All servers have A's first command by then. */
 const LOST = ms(400);
 
 export const scenario: Scenario = {
@@ -48,14 +49,14 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: prose`It rests on time: the others refuse S3 only as long as heartbeats reach them
-    within their time-out.`,
+  whyNoSmallest: prose`This claim depends on elapsed time: the others reject S3 only while
+    heartbeats reach them within their timeout.`,
 };
 
 function build(variant: string, parameters: Parameters): Built {
   const rules = RULES[variant];
   const story = STORIES[parameters['story'] ?? 0];
-  assert(rules !== undefined && story !== undefined, `a way to build ${variant}`);
+  assert(rules !== undefined && story !== undefined, `unknown variant ${variant}`);
   const { comesBack, isUpToDate } = story;
   const servers = serversNamed(comesBack ? 3 : 4);
   const options: RaftOptions = {
@@ -67,7 +68,7 @@ function build(variant: string, parameters: Parameters): Built {
   };
   const first = { ...options, electionTimeout: { low: ms(100), high: ms(110) } };
   const returns = LOST + ms(parameters['away'] ?? 600);
-  // Its second command comes while S3 is away.
+  // A sends its second command while S3 is isolated.
   const commands = writes(comesBack && !isUpToDate ? ['1', '2'] : ['1']);
   const client = { commands, think: within(200, 250), patience: ms(100) };
   const operator = {
@@ -89,7 +90,10 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/** For the five properties. Each follower may miss its leader once, whenever that is. */
+/**
+ * Minimal model for the five safety properties. Each follower's leader timeout may fire once, at
+ * any point.
+ */
 function smallest(variant: string): Smallest {
   const timeouts = { 'raft/leaderTimeout': 1 };
   return smallCluster(build(variant, {}), {

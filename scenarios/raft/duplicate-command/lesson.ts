@@ -1,4 +1,4 @@
-/** A command that is sent twice because its answer was lost, and a lock held by oneself. */
+/** Duplicate command: a client retries after a lost reply and is locked out by its own lock. */
 import {
   A_COMMAND_COMMITS,
   APPLIED_TWICE,
@@ -13,62 +13,62 @@ const lost = { kind: 'lose', type: 'ClientReply', data: { status: 'OK' } } as co
 const silence: readonly Beat[] = [
   {
     when: { kind: 'begin', type: 'acquire' },
-    text: 'A asks for the lock. Its command has a number, the same on every copy and retry.',
+    text: 'A requests the lock. Its command carries a sequence number, which stays the same on every duplicate and retry.',
   },
   {
     when: lost,
-    text: 'An answer is lost. The command was carried out, and A does not know.',
+    text: 'A reply is lost. The command was executed, but A does not know that.',
   },
   {
     when: { kind: 'send', type: 'ClientRequest', after: lost },
-    text: 'A has waited long enough, and asks again: the same command, with the same number.',
+    text: 'A times out and retries the same command with the same sequence number.',
   },
 ];
 
 const again: readonly Beat[] = [
   {
     when: { violated: 'applied-twice' },
-    text: 'The same command is in the log twice, and a server carries it out a second time.',
+    text: 'The command is in the log twice, and a server executes it a second time.',
   },
   {
     when: { violated: 'refused-by-own-lock' },
-    text: 'A is told that the lock is taken. A itself has it.',
+    text: 'A gets the reply that the lock is taken. The holder is A itself.',
   },
 ];
 
 export const lesson: Lesson = {
   id: 'raft/duplicate-command',
-  title: 'A lock and a lost answer',
+  title: 'A lock and a lost reply',
   alsoCalled: ['Locked out by your own lock', 'exactly once', 'idempotence', 'duplicate request'],
   theme: 'consensus',
-  question: 'The answer is lost, and the client asks again. Who has the lock?',
+  question: 'The reply is lost and the client retries. Who holds the lock?',
   source: raftPaper('Section 8'),
   text: [
     prose`Raft keeps one log, and every server applies it in the same order. But Raft does *not*
-      know that two entries are the same command, sent twice because the answer to the first was
-      lost. The first one takes the lock for A; the second one finds it taken, and A is refused.`,
-    prose`The cure is a *session* for each client: the number of its last command, and the answer
-      to it. If a command with the same number comes again, the server gives that answer, and
-      carries out nothing. Sessions are part of the replicated state, so a new leader knows them
-      as well.`,
+      know that two entries are the same command, sent twice because the first reply was lost. The
+      first entry acquires the lock for A. The second finds the lock taken, and A is rejected.`,
+    prose`The fix is a *session* for each client, which stores the sequence number of its last
+      command and the response. If the same number arrives again, the server returns that response
+      and executes nothing. Sessions are part of the replicated state, so a new leader has them
+      too.`,
   ],
   advice: prose`The solution is for clients to assign unique serial numbers to every command. Then,
     the state machine tracks the latest serial number processed for each client, along with the
     associated response.`,
-  challenge: prose`Make A ten times as impatient. It sends many more commands twice. Why is it
-    refused hardly any more often?`,
+  challenge: prose`Make A’s timeout ten times shorter. It sends many more commands twice. Why is it
+    hardly ever rejected more often?`,
   goal: {
     variant: 'no-session',
     by: { patience: [10, 10] },
     shows: [{ violated: 'applied-twice' }],
-    why: prose`Commands are carried out twice in nearly every run now. A is refused only where
-      the first answer was lost, and no more answers are lost than before.`,
+    why: prose`Nearly every run now executes a command twice. But A is rejected only when the first
+      reply is lost, and no more replies are lost than before.`,
   },
   seed: 15,
   parameters: [
     {
       name: 'patience',
-      title: 'A asks again after',
+      title: 'A retries after',
       unit: 'ms',
       least: 10,
       most: 500,
@@ -76,7 +76,7 @@ export const lesson: Lesson = {
     },
     {
       name: 'lost',
-      title: 'Of A’s messages, one is lost in',
+      title: 'A’s messages are lost one in',
       unit: 'messages',
       least: 3,
       most: 50,
@@ -92,7 +92,7 @@ export const lesson: Lesson = {
     {
       id: 'no-session',
       title: 'no session',
-      ends: 'refused by its own lock',
+      ends: 'locked out by its own lock',
       expect: {
         ...safe,
         'refused-by-own-lock': sometimes(28),
@@ -100,7 +100,7 @@ export const lesson: Lesson = {
         'a-command-commits': holds,
       },
       story: [...silence, ...again],
-      otherwise: 'No command was carried out twice this time.',
+      otherwise: 'No command was executed twice this time.',
     },
     {
       id: 'session',
@@ -116,7 +116,7 @@ export const lesson: Lesson = {
         ...silence,
         {
           when: { kind: 'fact', type: 'recalled' },
-          text: 'The server knows this number: it repeats its answer, and carries out nothing.',
+          text: 'The server recognises the sequence number. It returns the cached reply and executes nothing.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** A command whose answer was lost is sent again. How often is it carried out? */
+/** Question: a client retries a command whose reply was lost. How often is it executed? */
 import { prose, type Question } from '../../vocabulary.ts';
 
 const OK = { status: 'OK' };
@@ -8,12 +8,12 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'A' },
 
   ask: ({ parameters }) => ({
-    text: prose`A has six commands. Of its messages one in ${String(parameters['lost'])} is lost,
-      so it repeats each command until it is answered. How many will be carried out?`,
+    text: prose`A has six commands. One in ${String(parameters['lost'])} of its messages is lost, so
+      it retries each command until it gets a reply. How many will be executed?`,
     choices: [
-      { text: 'six', because: 'A stops when it is answered.' },
-      { text: 'more than six', because: 'Some are carried out a second time.' },
-      { text: 'fewer than six', because: 'Some are lost on the way.' },
+      { text: 'six', because: 'A stops once it gets a reply.' },
+      { text: 'more than six', because: 'Some are executed a second time.' },
+      { text: 'fewer than six', because: 'Some are lost in transit.' },
     ],
   }),
 
@@ -27,13 +27,13 @@ export const question: Question = {
       const isLost = lost !== null && lost.index < again.index;
       return {
         right: 1,
-        happened: 'More than six: one was carried out twice.',
+        happened: 'More than six: one was executed twice.',
         because: isLost
-          ? prose`The answer was lost, and not the command. When A asked again, the command had
-            already been carried out.`
-          : 'A did not wait long enough for the answer. It asked again, and both were carried out.',
+          ? prose`The reply was lost, not the command. By the time A retried, the command had
+            already been executed.`
+          : 'A timed out before the reply arrived. It retried, and both copies were executed.',
         decides: isLost ? lost : again,
-        label: isLost ? 'the answer is lost' : 'carried out again',
+        label: isLost ? 'the reply is lost' : 'executed again',
         shows: again,
         measure,
       };
@@ -43,23 +43,24 @@ export const question: Question = {
       right: done === COMMANDS ? 0 : 2,
       happened:
         done === COMMANDS
-          ? 'Six, each of them once.'
-          : `Fewer: A has had ${done} answers when the run ends.`,
+          ? 'Six, each exactly once.'
+          : `Fewer: A had received ${done} replies when the run ended.`,
       because: lost
-        ? 'An answer was lost. A asked again, and the server knew the command by its number.'
-        : 'No answer was lost. A command that is lost on the way to the leader does no harm.',
+        ? 'A reply was lost. A retried, and the server recognised the command by its sequence ' +
+          'number.'
+        : 'No reply was lost. A command that is lost before it reaches the leader does no harm.',
       decides: lost,
-      ...(lost ? { label: 'the answer is lost' } : {}),
+      ...(lost ? { label: 'the reply is lost' } : {}),
       shows: run.last({ kind: 'end', node: 'A' }),
       measure,
     };
   },
 
   often: {
-    ask: 'In how many of 100 runs is a command carried out twice?',
+    ask: 'In how many of 100 runs is a command executed twice?',
     counts: [1],
-    yes: 'carried a command out twice',
-    no: 'carried each command out once',
-    by: { title: 'How many answers with ok were lost', unit: 'times' },
+    yes: 'executed a command twice',
+    no: 'executed each command once',
+    by: { title: 'Number of ok replies lost', unit: 'times' },
   },
 };

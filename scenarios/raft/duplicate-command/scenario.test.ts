@@ -1,11 +1,11 @@
-/** A client that asks again as late as a visitor can choose still has its commands carried out. */
+/** Commands still commit with the longest client timeout that a user can choose. */
 import { expect, it } from 'vitest';
 import { run } from '../../../sim-core/run/run.ts';
 import { scenario as duplicateCommand } from './scenario.ts';
 
 const { id, variants, parameters = [] } = duplicateCommand.lesson;
 
-it.each(variants)('a command commits however patient A is: $id', ({ id: variant }) => {
+it.each(variants)('a command commits with A’s longest timeout: $id', ({ id: variant }) => {
   const patience = parameters.find(({ name }) => name === 'patience')?.most ?? 0;
   const outcomes = [18, 19, 20].map((seed) => {
     const spec = { scenario: id, variant, parameters: { patience }, seed, interventions: [] };

@@ -1,4 +1,4 @@
-/** A client takes a lock and gives it back, over a network that loses some of what it is told. */
+/** Duplicate command scenario. A client acquires and releases a lock over a lossy network. */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
@@ -20,10 +20,10 @@ const SESSIONS: Readonly<Record<string, boolean>> = { 'no-session': false, sessi
 const ACQUIRE = { op: 'acquire', owner: 'A' };
 const RELEASE = { op: 'release', owner: 'A' };
 
-/** How long A usually waits for an answer, in milliseconds. */
+/** A's default timeout, in milliseconds. */
 const USUAL = 100;
 
-/** Of so many of its messages one is usually lost. */
+/** By default, one in this many of A's messages is lost. */
 const ONE_IN = 10;
 
 export const scenario: Scenario = { lesson, question, build, smallest };
@@ -50,12 +50,15 @@ function build(variant: string, parameters: Parameters): Built {
       aCommandCommits(),
       ...safety(),
     ]),
-    // A request may be lost several times before one is carried out.
+    // A request may be lost several times before it is executed.
     ends: ms(2000 + 10 * Math.max(0, patience - USUAL) + 500 * Math.max(0, ONE_IN - lost)),
   };
 }
 
-/** A takes the lock, and may lose its patience once: it asks the old leader again, or a new one. */
+/**
+ * Minimal model. A acquires the lock and may time out once, then retries at the old leader or a new
+ * one.
+ */
 function smallest(variant: string): Smallest {
   return smallCluster(build(variant, {}), {
     ...IN_A_ROW,

@@ -1,4 +1,4 @@
-/** Terms, votes, and the vote that is split. */
+/** Leader election: terms, votes and split votes. */
 import {
   ELECTIONS_ARE_HELD,
   NO_LEADER,
@@ -20,29 +20,29 @@ import { raftPaper, safe } from '../safe.ts';
 const stands: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'stands' },
-    text: prose`The first timer runs out. This server goes to term 1, votes for itself, and asks
-      the others for their votes.`,
+    text: prose`The first election timer fires. This server moves to term 1, votes for itself and
+      requests votes from the others.`,
   },
   {
     when: { kind: 'fact', type: 'stands', data: { term: 1 }, nth: 2 },
-    text: prose`A second candidate in the same term: its timer ran out before the first one’s
-      request reached it. It has voted for itself, and a server votes only once in a term.`,
+    text: prose`A second candidate appears in the same term: its timer fired before the first
+      candidate’s request arrived. It has voted for itself, and a server votes only once per term.`,
   },
   {
     when: { kind: 'send', type: 'RequestVoteReply', data: { term: 1, voteGranted: false } },
-    text: 'This server refuses its vote: it has already voted in term 1.',
+    text: 'This server denies its vote because it has already voted in term 1.',
   },
   {
     when: { violated: 'split-vote' },
-    text: prose`A timer runs out again, and no candidate has a majority: the vote was split. In
-      the next term every server may vote again.`,
+    text: prose`A timer fires again and no candidate has a majority: the vote was split. Every
+      server may vote again in the next term.`,
   },
 ];
 
 const leads: Beat = {
   when: { kind: 'fact', type: 'leads' },
-  text: prose`A majority has voted for this server in one term. It leads, and tells the others at
-    once. From now on its heartbeats keep their timers from running out.`,
+  text: prose`A majority has voted for this server in one term. It becomes leader and notifies the
+    others at once. From now on its heartbeats reset their election timers.`,
 };
 
 const elected: readonly Beat[] = [...stands, leads];
@@ -52,44 +52,45 @@ const NOT_SPLIT = 'No vote was split this time.';
 export const lesson: Lesson = {
   id: 'raft/election',
   title: 'An election',
-  alsoCalled: ['leader election', 'randomized time-outs'],
+  alsoCalled: ['leader election', 'randomized timeouts'],
   theme: 'consensus',
-  question: 'Each server waits, and then asks to be elected. What if all wait equally long?',
+  question: 'Each server waits and then starts an election. What if they all wait equally long?',
   source: raftPaper('Sections 5.2 and 9.3'),
   text: [
-    prose`A server that hears of no leader for a while stands for election: it begins a new
-      *term*, votes for itself, and asks the others. Each server has one vote in each term, and a
-      candidate with a majority leads. If two stand at almost the same time, they may split the
-      votes: neither has a majority, and all wait again.`,
-    prose`Time-outs that *differ* avoid split votes: they have to differ by more than a message
-      takes. If all are the same, every vote is split. If they differ by up to 10 ms, and messages
-      take up to 20 ms, five runs in six have a split vote, and one in twenty has no leader after
-      a second and a half. If they differ by up to 150 ms, two runs in a hundred have a split
-      vote, and all have a leader.`,
-    prose`*Long* time-outs keep the leader in place: its heartbeats have to arrive before a follower
-      loses patience. Where messages take up to 100 ms, time-outs of 150 to 300 ms depose a healthy
-      leader in 30 of 40 runs within three seconds, and time-outs of 600 to 750 ms in none.`,
-    prose`Four servers do not agree more easily than three, because their votes can be split two
-      and two. Of three, four and five servers, *four* have a split vote most often: in one run in
-      eleven.`,
+    prose`A server that hears from no leader for a while becomes a candidate: it starts a new
+      *term*, votes for itself and requests votes from the others. Each server has one vote per
+      term, and a candidate with a majority becomes leader. Two candidates that start at almost the
+      same time may split the vote. Then neither has a majority, and all servers wait again.`,
+    prose`Timeouts that *differ* avoid split votes, provided that they differ by more than the
+      message latency. If they are all equal, every vote is split. If they differ by up to 10 ms and
+      messages take up to 20 ms, five runs in six have a split vote, and one in twenty has no leader
+      after 1.5 seconds. If they differ by up to 150 ms, two runs in a hundred have a split vote,
+      and every run elects a leader.`,
+    prose`*Long* timeouts keep the leader in place, because its heartbeats must arrive before a
+      follower times out. When messages take up to 100 ms, timeouts of 150 to 300 ms depose a
+      healthy leader within three seconds in 30 of 40 runs. Timeouts of 600 to 750 ms do so in
+      none.`,
+    prose`Four servers do not agree more easily than three, because their votes can split two
+      against two. Among clusters of three, four and five servers, *four* split the vote most often:
+      in one run in eleven.`,
   ],
   advice: prose`Raft uses randomized election timeouts to ensure that split votes are rare and that
     they are resolved quickly.`,
-  challenge: prose`Let messages take up to 50 ms: nearly every vote is split. By how much do
-    time-outs have to differ in such a network, so that one server is elected at once?`,
+  challenge: prose`Let messages take up to 50 ms, so that nearly every vote is split. By how much
+    must timeouts differ on such a network for the first election to succeed?`,
   goal: {
     variant: 'nearly-equal',
     by: { travel: [50, 100], spread: [50, 300] },
     keeps: ['split-vote', 'one-leader'],
-    why: prose`No vote was split. Time-outs that differ by several times what a message takes are
-      hardly ever split; with less it is luck.`,
+    why: prose`No vote was split. Timeouts that differ by several times the message latency hardly
+      ever split a vote. With a smaller spread it is down to chance.`,
   },
   seed: 3,
   parameters: [
     { name: 'travel', title: 'A message takes up to', unit: 'ms', least: 2, most: 100, usual: 20 },
     {
       name: 'spread',
-      title: 'Time-outs differ by another',
+      title: 'Extra timeout spread',
       unit: 'ms',
       least: 0,
       most: 300,
@@ -97,7 +98,7 @@ export const lesson: Lesson = {
     },
     {
       name: 'longer',
-      title: 'All time-outs are longer by',
+      title: 'All timeouts are longer by',
       unit: 'ms',
       least: 0,
       most: 600,
@@ -106,7 +107,7 @@ export const lesson: Lesson = {
   ],
   picture: {
     messages: ['RequestVote', 'RequestVoteReply'],
-    holds: [{ name: 'votes for', part: 'raft', path: ['votedFor'] }],
+    holds: [{ name: 'votedFor', part: 'raft', path: ['votedFor'] }],
   },
   claims: [SPLIT_VOTE, ONE_LEADER, NO_LEADER, ELECTIONS_ARE_HELD, ...SAFETY],
   variants: [
@@ -127,14 +128,14 @@ export const lesson: Lesson = {
       id: 'equal',
       title: 'all the same',
       ends: 'never a leader',
-      // Without a leader there is nothing that the five properties could be held to.
+      // The five safety properties are not exercised without a leader.
       expect: { 'split-vote': breaks, 'no-leader': holds, 'elections-are-held': holds },
       story: [
         ...stands,
         {
           when: { kind: 'fact', type: 'stands', data: { term: 3 } },
-          text: prose`All have waited equally long again, and so all stand at once again. It will
-            be the same in every term.`,
+          text: prose`All servers have waited equally long again, so they all become candidates at
+            once again. The same will happen in every term.`,
         },
       ],
     },

@@ -1,4 +1,6 @@
-/** Servers and nothing else: how long it takes until one of them leads, if ever. */
+/**
+ * Election scenario. Servers without clients, to show how long it takes to elect a leader, if ever.
+ */
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { electionSafety, safety } from '../../../sim-core/protocols/raft/claims/claims.ts';
@@ -55,14 +57,14 @@ function build(variant: string, parameters: Parameters): Built {
       electionsAreHeld(),
       ...safety(),
     ]),
-    // Ten time-outs, however long they are.
+    // Leaves time for ten election timeouts of any length.
     ends: ms(1500 + 10 * longer),
   };
 }
 
 /**
- * Two candidates, once each. Of more than three servers only the votes: no entry arrives, so
- * nothing is asked of logs.
+ * Minimal model: two candidates, one election each. With more than three servers only the votes are
+ * modelled: no entry is delivered, so the claims about logs are not checked.
  */
 function smallest(variant: string): Smallest | null {
   if (variant === 'equal') return null;
@@ -78,8 +80,11 @@ function smallest(variant: string): Smallest | null {
 
 function whyNoSmallest(variant: string): string {
   if (variant === 'equal') {
-    return 'It rests on time: none wins only because all time-outs run out at the same moment.';
+    return (
+      'This claim depends on elapsed time: no candidate wins only because all timers fire at ' +
+      'the same moment.'
+    );
   }
-  return prose`More than three servers have too many states once entries arrive: only their votes
-    are searched.`;
+  return prose`With more than three servers, replicating entries produces too many states, so only
+    the votes are model-checked.`;
 }

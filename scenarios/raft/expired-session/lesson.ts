@@ -1,4 +1,4 @@
-/** Servers that forget a client, and what they make of its last command. */
+/** Session expiry: servers forget a client, and then its last command arrives again. */
 import {
   A_COMMAND_COMMITS,
   APPLIED_TWICE,
@@ -18,69 +18,70 @@ const silence: readonly Beat[] = [
   },
   {
     when: cutOff,
-    text: prose`A’s command has been carried out, but A is cut off now. It will not get the answer,
-      and asks again and again.`,
+    text: prose`A’s command has been executed, but A is now isolated. It does not get the reply and
+      keeps retrying.`,
   },
   {
     when: { kind: 'restart', node: 'S3' },
-    text: 'S3 has restarted. It will carry out its log once more, from the first entry on.',
+    text: 'S3 has restarted. It will replay its log from the first entry.',
   },
   {
     when: back,
-    text: 'A is back, and still waits for its answer.',
+    text: 'A is reconnected and still waiting for its reply.',
   },
 ];
 
 const remembered: Beat = {
   when: { kind: 'fact', type: 'recalled', data: { request: 'A#1' } },
-  text: 'A server that remembers A’s command does not carry it out again.',
+  text: 'A server that remembers A’s command does not execute it again.',
 };
 
 const again: Beat = {
   when: { violated: 'applied-twice' },
-  text: prose`A server that has forgotten A takes it for a new client, and carries out its command a
+  text: prose`A server that has forgotten A treats it as a new client and executes its command a
     second time.`,
 };
 
-const NOT_FORGOTTEN = 'A was still remembered when it came back, so its command counted once.';
+const NOT_FORGOTTEN =
+  'A’s session was still alive when A reconnected, so its command was executed once.';
 
 export const lesson: Lesson = {
   id: 'raft/expired-session',
   title: 'A client that was silent',
   alsoCalled: ['session expiry', 'deduplication window', 'idempotency key', 'exactly once'],
   theme: 'consensus',
-  question: 'Servers cannot remember every client for ever. When may they forget one?',
+  question: 'Servers cannot remember every client forever. When may they forget one?',
   source: raftThesis('Section 6.3'),
   text: [
-    prose`So that no command is carried out twice, each server remembers the last command of every
-      client. Most clients never come back, and no server can know which. So sooner or later it has
-      to forget some.`,
-    prose`If each server goes by *its own clock*, some forget a client that others remember. Then
-      its command comes again: some carry it out, some do not. Their logs are the same, and their
-      states are not. Nothing in Raft ever notices.`,
-    prose`So the *log* has to say what time it is. The leader stamps every entry, and all servers
-      forget the same clients at the same entry. That keeps them together. But if they take a
-      forgotten client for a new one, they all carry out its command a second time.`,
-    prose`Therefore a client *registers* before its first command. Servers that do not know its
-      session refuse the command, and it is told that the session has expired. That does not mean
-      “not carried out”: A’s command was. A client that is idle can keep its session by saying so
-      now and then.`,
+    prose`To avoid executing a command twice, each server remembers the last command of every
+      client. Most clients never return, and no server can know which ones will. So sooner or later
+      it has to forget some.`,
+    prose`If each server uses *its own clock*, some forget a client that others remember. When the
+      client retries, some execute the command again and some do not. Their logs are equal, but
+      their states differ. Nothing in Raft ever detects this.`,
+    prose`So the time must come from the *log*. The leader timestamps every entry, and all servers
+      expire the same sessions at the same entry. That keeps their states equal. But if they treat a
+      forgotten client as a new one, they all execute its command a second time.`,
+    prose`A client therefore *registers* before its first command. Servers that do not know its
+      session reject the command and reply that the session has expired. That does not mean “not
+      executed”: A’s command was executed. An idle client can keep its session by sending
+      keep-alives.`,
   ],
   advice: prose`Session expiry must be deterministic, just as normal state machine operations must
     be.`,
-  challenge: prose`Stay with *a new session*, and let sessions last longer, until A’s command counts
-    once. How would a server know that it is long enough?`,
+  challenge: prose`Stay with *a new session* and make sessions last longer, until A’s command is
+    executed only once. How could a server know that this is long enough?`,
   goal: {
     variant: 'a-new-session',
     by: { timeout: [1000, 3000] },
     keeps: ['applied-twice'],
-    why: prose`A was back before it was forgotten. But no server can know how long a client will be
-      silent: every limit is too short for some client.`,
+    why: prose`A reconnected before its session expired. But no server can know how long a client
+      will be silent, so any limit is too short for some client.`,
   },
   seed: 2,
   parameters: [
     { name: 'timeout', title: 'A session lasts', unit: 'ms', least: 200, most: 3000, usual: 500 },
-    { name: 'away', title: 'A is cut off for', unit: 'ms', least: 100, most: 2000, usual: 700 },
+    { name: 'away', title: 'A is isolated for', unit: 'ms', least: 100, most: 2000, usual: 700 },
   ],
   picture: {
     messages: ['ClientRequest', 'ClientReply'],
@@ -104,8 +105,8 @@ export const lesson: Lesson = {
         again,
         {
           when: { violated: 'same-log-other-state' },
-          text: prose`The same log, and two values of *x*: some servers had forgotten A, and some
-            had not.`,
+          text: prose`The logs are equal, but *x* has two values: some servers had forgotten A and
+            some had not.`,
         },
       ],
       otherwise: NOT_FORGOTTEN,
@@ -113,7 +114,7 @@ export const lesson: Lesson = {
     {
       id: 'a-new-session',
       title: 'a new session',
-      ends: 'carried out twice',
+      ends: 'executed twice',
       expect: {
         ...safe,
         'same-log-other-state': holds,
@@ -125,8 +126,8 @@ export const lesson: Lesson = {
     },
     {
       id: 'by-the-log',
-      title: 'by the log, and refused',
-      ends: 'refused, and told so',
+      title: 'by the log, and rejected',
+      ends: 'rejected as expired',
       expect: {
         ...safe,
         'same-log-other-state': holds,
@@ -143,8 +144,8 @@ export const lesson: Lesson = {
             type: 'ClientReply',
             data: { status: 'SESSION_EXPIRED' },
           },
-          text: prose`A is told that its session has expired. Its command was not carried out *this*
-            time. Whether it was before, A cannot know.`,
+          text: prose`A learns that its session has expired. Its command was not executed *this*
+            time. A cannot know whether it was executed earlier.`,
         },
       ],
     },

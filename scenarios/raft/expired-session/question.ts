@@ -1,4 +1,4 @@
-/** A's command comes a second time, after a long silence. How often does it count? */
+/** Question: A retries its command after a long silence. How often is it executed? */
 import { apart, earlierOf, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
@@ -15,12 +15,12 @@ export const question: Question = {
   ask(run) {
     const silent = apart(run.first(CARRIED_OUT), run.last({ kind: 'send', node: 'A' }));
     return {
-      text: prose`*x* was 0, and A’s *add 1* has been carried out. A never got the answer, and asks
-        again, ${silent} later. What will *x* be on the three servers?`,
+      text: prose`*x* was 0, and A’s *add 1* has been executed. A never got the reply and retries
+        ${silent} later. What will *x* be on the three servers?`,
       choices: [
         { text: '1 on all', because: 'The same command counts only once.' },
         { text: '2 on all', because: 'They have forgotten A.' },
-        { text: '1 here, 2 there', because: 'Only some of them remember A.' },
+        { text: '1 on some, 2 on others', because: 'Only some of them remember A.' },
       ],
     };
   },
@@ -39,8 +39,8 @@ export const question: Question = {
       happened: isSame ? `${first} on all.` : `${values.join(', ')}: they differ.`,
       because: isForgotten
         ? whyForgotten(right)
-        : prose`A was still remembered: while it was away, no
-        other command came late enough to show that its session had run out.`,
+        : prose`A’s session was still alive: while A was isolated, no other command arrived late
+          enough to expire it.`,
       decides: judgedAgain(run),
       label: isForgotten ? 'A has been forgotten' : 'A is remembered',
       shows: run.last({ kind: 'fact', type: 'became' }),
@@ -52,29 +52,30 @@ export const question: Question = {
     variant === 'by-the-log'
       ? null
       : {
-          ask: 'In how many of 100 runs is A’s command carried out twice?',
+          ask: 'In how many of 100 runs is A’s command executed twice?',
           counts: [1, 2],
-          yes: 'carried it out twice',
-          no: 'carried it out once',
-          by: { title: 'When B’s last command before that came, after A’s', unit: 'ms' },
+          yes: 'executed it twice',
+          no: 'executed it once',
+          by: { title: 'Time from A’s command to B’s last one before the retry', unit: 'ms' },
         },
   next: {
-    ask: 'Whose promise is broken?',
-    answer: 'Raft’s: servers that carry out the same log are in the same state.',
+    ask: 'Which guarantee is violated?',
+    answer: 'Raft’s: servers that apply the same log reach the same state.',
   },
 };
 
 function whyForgotten(right: number): string {
   if (right === 2) {
-    return prose`Each server went by its own clock. Some had forgotten A, and carried its command
-      out again; for S3, which had restarted, A was there only a moment ago.`;
+    return prose`Each server used its own clock. Some had forgotten A and executed its command
+      again. S3 had restarted, so by its clock A was active a moment ago.`;
   }
   return right === 1
-    ? 'All servers had forgotten A by the same entry, and all took it for a new client.'
-    : 'All servers had forgotten A, and refused its command. A is told that its session expired.';
+    ? 'All servers had forgotten A at the same entry, and all treated it as a new client.'
+    : 'All servers had forgotten A and rejected its command. A learns that its session has ' +
+        'expired.';
 }
 
-/** Where a server carries the command out again, recalls it, or A is told that it is refused. */
+/** Returns the first outcome of the retry: executed again, served from the cache, or rejected. */
 function judgedAgain(run: Played): TraceEvent | null {
   const about = { kind: 'fact', data: { request: 'A#1' }, after: AGAIN } as const;
   const [carried, recalled] = ['executed', 'recalled'].map((type) => run.first({ ...about, type }));
@@ -82,7 +83,10 @@ function judgedAgain(run: Played): TraceEvent | null {
   return earlierOf(earlierOf(carried ?? null, recalled ?? null), refused);
 }
 
-/** What the leader carried out last before A was back: by that it knows how late it is. */
+/**
+ * Returns the last command that the leader executed before A's retry. Its timestamp is the
+ * cluster's current time.
+ */
 function lastBefore(run: Played): TraceEvent | null {
   const again = run.first(AGAIN);
   const others = { kind: 'fact', type: 'executed', node: 'S1', after: CARRIED_OUT } as const;

@@ -1,7 +1,7 @@
 /**
- * A’s command is carried out, and its answer is lost: A is cut off, and asks again when it is back.
- * Meanwhile B’s reads go on, and with them the clock of the log. S3 restarts. The variants are how
- * long the servers remember A.
+ * Session expiry scenario. A’s command is executed, but A is partitioned before the reply arrives
+ * and retries when the partition heals. Meanwhile B’s reads advance the log's clock, and S3
+ * restarts. The variants differ in how the servers expire A's session.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -37,7 +37,9 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: 'It rests on time: a session expires by a clock, and among states none moves.',
+  whyNoSmallest:
+    'This claim depends on elapsed time: sessions expire by a clock, and clocks do not ' +
+    'advance in model checking.',
 };
 
 function build(variant: string, parameters: Parameters): Built {
@@ -78,7 +80,8 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /**
- * For the five properties: A registers and adds, and there is a second leader. No session expires.
+ * Minimal model for the five safety properties. A registers and adds, and a second leader is
+ * elected. No session expires.
  */
 function smallest(variant: string): Smallest {
   return smallCluster(build(variant, {}), {

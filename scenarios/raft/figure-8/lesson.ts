@@ -1,4 +1,4 @@
-/** Figure 8: an entry of an older term, on a majority, and overwritten. */
+/** Figure 8: an entry of an older term is replicated on a majority and still overwritten. */
 import {
   A_COMMAND_COMMITS,
   COMMITTED_ENTRY_OVERWRITTEN,
@@ -10,33 +10,32 @@ import { raftPaper, safe } from '../safe.ts';
 const leaders: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'leads' },
-    text: prose`(a) A leader has been elected. Its entries reach only some of the others, or none.
-      Then it dies.`,
+    text: prose`(a) A leader is elected. Its entries reach only some of the others, or none. Then it
+      crashes.`,
   },
   {
     when: { kind: 'fact', type: 'leads', nth: 2 },
-    text: prose`(b) The second election, in a later term. If its winner does not have the entry of
-      the term before, it puts its own at the same index. It will die as well.`,
+    text: prose`(b) A second leader is elected in a later term. If it lacks the previous term’s
+      entry, it puts its own at the same index. It will crash too.`,
   },
   {
     when: { kind: 'fact', type: 'leads', nth: 3 },
-    text: prose`(c) The third election. Its winner may have led before. It sends the others what is
-      in its log, with entries of older terms. These may now be on a majority. Are they
-      committed?`,
+    text: prose`(c) A third leader is elected, possibly one that has led before. It replicates its
+      log, including entries of older terms. These may now be on a majority. Are they committed?`,
   },
 ];
 
 const replaced: Beat = {
   when: { violated: 'committed-entry-overwritten' },
-  text: prose`(d) An entry that had been applied is gone, and another command is in its place. It
-    comes from a leader that never had the first entry, and won all the same: its last entry was
-    of a later term.`,
+  text: prose`(d) An entry that had been applied is overwritten by another command. The command
+    comes from a leader that never had the first entry. That leader won anyway, because its last
+    entry had a higher term.`,
 };
 
 const settled: Beat = {
   when: { kind: 'fact', type: 'applied' },
-  text: prose`A leader has an entry of *its own* term on a majority. That commits this entry
-    and all before it: a server without that entry can no longer be elected.`,
+  text: prose`A leader has replicated an entry of *its own* term on a majority. That commits this
+    entry and all earlier ones: a server without the entry can no longer win an election.`,
 };
 
 const NOTHING_REPLACED = prose`No committed entry was overwritten this time. It happens in about
@@ -50,17 +49,17 @@ export const lesson: Lesson = {
   question: 'An entry is on three of five servers. Can it still be lost?',
   source: raftPaper('Figure 8 and section 5.4.2'),
   text: [
-    prose`An entry of the leader’s *own* term is safe once it is on a majority. An entry of an
-      older term is not: it can be on three of five servers, and a server that does not have it
-      can still win, because its last entry is of a later term than theirs. As leader it then puts
-      its own entry in that place, on all servers.`,
-    prose`So a leader counts copies only of entries of its own term. Older entries are committed
-      together with these, because they come before them.`,
-    prose`Crashing servers at random did not show this in a thousand runs. So here the faults are
-      aimed: each new leader reaches only a few of the others, and dies 120 ms later.`,
-    prose`A leader that begins its term with a no-op *hides* the mistake: a message that brings an
-      old entry also brings the no-op after it, so the old entry is never on a majority alone.
-      Nothing breaks, but the rule is still wrong. It would break as soon as messages had a size
+    prose`An entry of the leader’s *own* term is safe once it is on a majority. An entry of an older
+      term is not. It can be on three of five servers, and a server without it can still win if its
+      last entry has a higher term than theirs. That leader then overwrites the index with its own
+      entry on all servers.`,
+    prose`So a leader counts replicas only for entries of its own term. Older entries are committed
+      along with these, because they come earlier in the log.`,
+    prose`Crashing servers at random did not trigger this bug in a thousand runs. So the faults here
+      are targeted: each new leader reaches only a few of the others and crashes 120 ms later.`,
+    prose`A leader that starts its term with a no-op *hides* the bug. Any message that carries an
+      old entry also carries the no-op after it, so the old entry is never on a majority alone.
+      Nothing breaks, but the rule is still wrong. It would fail as soon as messages had a size
       limit.`,
   ],
   advice: prose`Raft never commits log entries from previous terms by counting replicas. Only log
@@ -71,8 +70,7 @@ export const lesson: Lesson = {
     variant: 'counts-old-terms',
     by: 'hand',
     keeps: ['committed-entry-overwritten'],
-    why: prose`Without that message no committed entry is overwritten. The rule is as wrong as
-      before.`,
+    why: prose`Without that message no committed entry is overwritten. The rule is still wrong.`,
   },
   seed: 930,
   parameters: [],

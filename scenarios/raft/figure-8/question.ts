@@ -1,31 +1,31 @@
-/** An entry is on three of five servers. Is it safe? */
+/** Question: an entry is on three of five servers. Is it safe? */
 import type { Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { deletionsOf, logsIn, serversWith, spreadsIn, type Entry, type Spread } from '../logs.ts';
 
-/** Of five. */
+/** Majority of five servers. */
 const MAJORITY = 3;
 
 export const question: Question = {
   stop: (run) => run.events[(spreadIn(run)?.event.index ?? Infinity) + 1] ?? null,
 
   ask(run) {
-    // What is asked about has happened just now.
+    // The run stops right after the event that the question is about.
     const spread = spreadsIn(run, MAJORITY).at(-1);
     const value = spread?.entry.value ?? '';
     const having = spread ? serversWith(spread.entry, logsIn(run)).toSorted() : [];
     return {
-      text: prose`Command *${value}* is on three of the five servers now: ${having.join(', ')}. Will
-        it still be there in the end?`,
+      text: prose`Command *${value}* is now on three of the five servers: ${having.join(', ')}. Will
+        it still be there at the end?`,
       choices: [
         { text: 'yes', because: 'Three of five are a majority.' },
         {
-          text: 'no, and no server ever carries it out',
+          text: 'no, and no server ever applies it',
           because: 'A later leader may not have it.',
         },
         {
-          text: 'no, though servers have carried it out',
+          text: 'no, although servers have applied it',
           because: 'Even then a later leader may not have it.',
         },
       ],
@@ -42,22 +42,24 @@ export const question: Question = {
     const carriers = new Set(applied.map(({ node }) => node)).size;
     const deletions = isThere ? [] : deletionsOf(entry, run);
     const last = deletions.at(-1);
-    // The log of the server that leads by then is the one that counts.
+    // The deciding log is that of the leader at the time of the last deletion.
     const winner = last
       ? run.before(last).last({ kind: 'fact', type: 'leads' })
       : spread && nextLeaderWith(spread, run);
     const name = winner?.node ?? '';
     const instead = logs.get(name)?.get(index)?.value ?? '';
-    const won = prose`${name} did not have it, and was elected all the same: its last entry was of a
-      later term.`;
+    const won = prose`${name} did not have it but was elected anyway, because its last entry had a
+      higher term.`;
     return {
       right: isThere ? 0 : carriers === 0 ? 1 : 2,
       happened: isThere
         ? `Yes: *${value}* is still there.`
         : carriers === 0
-          ? `No: *${instead}* is there instead. No server had carried out *${value}*.`
-          : `No: *${instead}* is there, though ${carriers} servers had carried out *${value}*.`,
-      because: isThere ? whyThere(run.variant, isOld) : `${won} Then it put its own in that place.`,
+          ? `No: *${instead}* overwrote it. No server had applied *${value}*.`
+          : `No: *${instead}* overwrote it, although ${carriers} servers had applied *${value}*.`,
+      because: isThere
+        ? whyThere(run.variant, isOld)
+        : `${won} It then overwrote that index with its own entry.`,
       decides: winner,
       label: winner ? `${name} is elected${last ? ' without' : ', and has'} ${value}` : '',
       shows: deletions.find(({ index: at }) => at > (winner?.index ?? 0)) ?? null,
@@ -65,8 +67,8 @@ export const question: Question = {
   },
 
   next: {
-    ask: 'Whose promise is broken?',
-    answer: 'Raft’s: what one server has carried out, no other ever replaces.',
+    ask: 'Which guarantee is violated?',
+    answer: 'Raft’s: once a server has applied an entry, no server ever replaces it.',
   },
 };
 
@@ -74,14 +76,17 @@ const NONE: Entry = { index: 0, term: 0, value: '' };
 
 function whyThere(variant: string, isOld: boolean): string {
   if (variant === 'counts-old-terms-behind-a-no-op') {
-    return 'A newer entry had come with it. A server that has neither of them cannot win.';
+    return 'A newer entry was replicated with it. A server that has neither entry cannot win.';
   }
   return isOld
-    ? 'Each later leader had it. That was luck: of an older term, it could still be replaced.'
-    : 'It was of the leader’s own term. A server without it cannot win against these three.';
+    ? 'Every later leader happened to have it. As an entry of an older term, it could still ' +
+        'have been replaced.'
+    : 'It was from the leader’s own term. A server without it cannot win against these three.';
 }
 
-/** The first to be elected after an entry came to be on a majority, of those that have it. */
+/**
+ * Returns the first election, after the entry reached a majority, of a leader that has the entry.
+ */
 function nextLeaderWith({ entry, event }: Spread, run: Played): TraceEvent | null {
   const elections = run.all({ kind: 'fact', type: 'leads' });
   const hasIt = (election: TraceEvent) => {
@@ -91,8 +96,9 @@ function nextLeaderWith({ entry, event }: Spread, run: Played): TraceEvent | nul
 }
 
 /**
- * When an entry comes to be on a majority: the first of an older term, else the first of any. Some
- * are deleted and come back: then the last time before a server carries it out.
+ * Returns the moment at which an entry reaches a majority: the first entry of an older term, or
+ * else the first of any term. If the entry is deleted and replicated again, returns the last such
+ * moment before a server applies it.
  */
 function spreadIn(run: Played): Spread | null {
   const spreads = spreadsIn(run, MAJORITY);

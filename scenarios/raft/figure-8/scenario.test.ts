@@ -1,10 +1,10 @@
-/** What Figure 8 shows can be seen: the entry that is replaced is another command. */
+/** The overwrite in Figure 8 must be visible: the new entry has to hold a different command. */
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { run } from '../../../sim-core/run/run.ts';
 import { scenario as figure8 } from './scenario.ts';
 
-it('replaces a committed command by another one in the run that a visitor meets first', () => {
+it('overwrites a committed command with a different one in the default run', () => {
   const { id, seed, variants } = figure8.lesson;
   const variant = variants[0]?.id ?? '';
   const events: TraceEvent[] = [];

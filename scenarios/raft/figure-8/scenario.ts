@@ -1,6 +1,6 @@
 /**
- * Five servers under a nemesis: each new leader reaches only some of the others, and dies. That is
- * what makes the leaders of Figure 8, one after the other, without a script that lists them.
+ * Figure 8 scenario. Five servers run under a nemesis: each new leader reaches only some of the
+ * others and then crashes. This produces the sequence of leaders in Figure 8 without scripting it.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -30,10 +30,10 @@ const RULES: Readonly<Record<string, Pick<RaftOptions, 'commitsOldTerms' | 'appe
   'counts-old-terms-behind-a-no-op': { commitsOldTerms: true, appendsNoOp: true },
 };
 
-/** So many leaders die, and then no more. */
+/** Number of leaders that crash. */
 const DEATHS = 12;
 
-/** More than it can send before the run ends. */
+/** More commands than the client can send before the run ends. */
 const COMMANDS = 'abcdefghijklmnopqrstuvwxyz';
 
 export const scenario: Scenario = {
@@ -53,8 +53,8 @@ function build(variant: string): Built {
     commands: writes([...COMMANDS]),
     think: { low: ms(0), high: ms(300) },
     patience: ms(30),
-    // Each server once. It sends another command to the next leader, so that entries can be told
-    // apart by what they write.
+    // The client tries each server once. The next leader then gets a different command, so entries
+    // can be distinguished by the value that they write.
     attempts: servers.length,
   };
   return {
@@ -71,15 +71,16 @@ function build(variant: string): Built {
 }
 
 /**
- * Three servers are enough: S1 and S3 lead in turn, by the vote of S2, and each has an entry of its
- * own at one index. They do not hear each other, so S3 stands in vain before it is ahead.
+ * Minimal model. Three servers are enough: S1 and S3 lead in turn with S2's vote, and each has its
+ * own entry at the same index. They cannot reach each other, so S3 loses elections until its term
+ * is ahead.
  */
 function smallest(variant: string): Smallest {
   return smallCluster(build(variant), {
     servers: threeServers(RULES[variant] ?? {}),
     clients: [writesOnce('A', 'S1'), writesOnce('B', 'S3')],
     stands: { S1: 2, S3: 3 },
-    // What clients are told is not asked.
+    // No claim here is about replies to clients.
     endless: [...apart('S1', 'S3'), '>:ClientReply'],
   });
 }

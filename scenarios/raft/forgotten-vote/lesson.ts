@@ -1,4 +1,4 @@
-/** A vote that was not on the disk. */
+/** Forgotten vote: a vote that was not persisted. */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import {
   A_COMMAND_COMMITS,
@@ -15,70 +15,70 @@ const crash = { kind: 'crash' } as const;
 const voted: readonly Beat[] = [
   {
     when: granted,
-    text: 'A server votes for a candidate. Its vote is on its way, and cannot be taken back.',
+    text: 'A server votes for a candidate. Its vote is in flight and cannot be taken back.',
   },
-  { when: { ...crash, after: granted }, text: 'A server dies right after it has voted.' },
+  { when: { ...crash, after: granted }, text: 'A server crashes right after it has voted.' },
 ];
 
 const twice: Beat = {
   when: { violated: 'two-leaders-in-a-term' },
-  text: prose`A second leader of the same term. Each was elected by a majority: one server has
-    voted twice, and does not know it.`,
+  text: prose`A second leader is elected in the same term. Each has a majority, because one server
+    has unknowingly voted twice.`,
 };
 
 export const lesson: Lesson = {
   id: 'raft/forgotten-vote',
-  title: 'A voter that comes back',
+  title: 'A voter restarts',
   alsoCalled: ['A forgotten vote', 'double vote', 'persistent state', 'amnesia'],
   theme: 'consensus',
-  question: 'A server votes, dies, and comes back. May it vote again?',
+  question: 'A server votes, crashes and restarts. May it vote again?',
   source: raftPaper('Figure 2: persistent state'),
   text: [
-    prose`A term has at most one leader because no server votes twice in it. A vote that is only
-      in memory is forgotten when the server dies, while the candidate still counts it. The server
-      comes back, another candidate asks, and it votes again. Then one term has two majorities,
-      and two leaders.`,
-    prose`So the vote must be on the disk *before* it is sent. A store that acknowledges a write
-      before it is durable makes the same mistake.`,
-    prose`Crashes at random would hardly ever show this: a voter has to die in the few
-      milliseconds between the requests of two candidates. So here every server dies as soon as it
-      has voted for another one, and comes back a little later.`,
+    prose`A term has at most one leader because no server votes twice in it. A vote held only in
+      memory is lost when the server crashes, but the candidate still counts it. The server
+      restarts, another candidate asks, and it votes again. Now one term has two majorities and two
+      leaders.`,
+    prose`So the vote must be on disk *before* it is sent. A store that acknowledges a write before
+      it is durable has the same bug.`,
+    prose`Random crashes would hardly ever trigger this: a voter must crash in the few milliseconds
+      between two candidates’ requests. So here every server crashes as soon as it has voted for
+      another, and restarts shortly afterwards.`,
   ],
   advice: 'Updated on stable storage before responding to RPCs.',
-  challenge: prose`Let the voter stay away for longer. When does its second vote come too late to
-    do harm?`,
+  challenge: prose`Keep the voter down for longer. When does its second vote come too late to do
+    harm?`,
   goal: {
     variant: 'in-memory',
     by: { down: [3, 100] },
     keeps: ['two-leaders-in-a-term'],
-    why: prose`When the voter came back, the election of that term was over, and it could not vote
+    why: prose`By the time the voter restarted, that term’s election was over, so it could not vote
       in it again.`,
   },
   seed: 1,
   parameters: [
-    { name: 'down', title: 'A voter is back after', unit: 'ms', least: 1, most: 100, usual: 2 },
+    { name: 'down', title: 'A voter restarts after', unit: 'ms', least: 1, most: 100, usual: 2 },
   ],
   picture: {
     messages: ['RequestVote', 'RequestVoteReply'],
-    holds: [{ name: 'votes for', part: 'raft', path: ['votedFor'] }],
+    holds: [{ name: 'votedFor', part: 'raft', path: ['votedFor'] }],
   },
   claims: [TWO_LEADERS_IN_A_TERM, ONE_LEADER, A_COMMAND_COMMITS, ...SAFETY],
   variants: [
     {
       id: 'in-memory',
-      title: 'the vote in memory',
+      title: 'vote in memory',
       ends: 'two leaders',
       expect: {
         'two-leaders-in-a-term': sometimes(38),
         'one-leader': holds,
-        // Very seldom every term has a split vote, or two leaders that depose each other.
+        // Very rarely, every term has a split vote or two leaders that depose each other.
         'a-command-commits': { is: 'sometimes', share: ratio(1, 5000) },
       },
       story: [
         ...voted,
         {
           when: { kind: 'restart' },
-          text: 'It is back. Its disk has the term, but not the vote.',
+          text: 'The server restarts. Its disk has the term but not the vote.',
         },
         twice,
       ],
@@ -86,8 +86,8 @@ export const lesson: Lesson = {
     },
     {
       id: 'on-the-disk',
-      title: 'the vote on the disk',
-      ends: 'one leader a term',
+      title: 'vote on disk',
+      ends: 'one leader per term',
       expect: {
         ...safe,
         'two-leaders-in-a-term': holds,
@@ -98,7 +98,7 @@ export const lesson: Lesson = {
         ...voted,
         {
           when: { kind: 'restart' },
-          text: 'It is back. Its disk has the term, and for whom it voted in it.',
+          text: 'The server restarts. Its disk has both the term and the vote.',
         },
       ],
     },

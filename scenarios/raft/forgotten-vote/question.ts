@@ -1,4 +1,4 @@
-/** A server votes, dies, and is back at once. Does its vote still count? */
+/** Question: a server votes, crashes and restarts at once. Does its vote still count? */
 import { saidIn } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -11,12 +11,12 @@ export const question: Question = {
     const asked = run.last({ kind: 'deliver', type: 'RequestVote' });
     const down = String(run.parameters['down'] ?? 0);
     return {
-      text: prose`${asked?.node ?? ''} is about to vote for ${asked?.peer ?? ''}. Then it dies, and
-        is back after ${down} ms. How many servers will be elected in this term?`,
+      text: prose`${asked?.node ?? ''} is about to vote for ${asked?.peer ?? ''}. It then crashes
+        and restarts after ${down} ms. How many servers will be elected in this term?`,
       choices: [
         { text: 'one', because: 'Each server has only one vote.' },
-        { text: 'two', because: 'The voter may vote once more.' },
-        { text: 'none', because: 'The vote dies with the voter.' },
+        { text: 'two', because: 'The voter may vote again.' },
+        { text: 'none', because: 'The vote is lost in the crash.' },
       ],
     };
   },
@@ -38,10 +38,11 @@ export const question: Question = {
         leaders.length === 0 ? 'None.' : `${leaders.length === 1 ? 'One' : 'Two'}: ${names}.`,
       because:
         leaders.length > 1
-          ? prose`${again?.node ?? ''} did not remember its vote, and gave ${again?.peer ?? ''}
-            another. Each of the two has a majority.`
+          ? prose`${again?.node ?? ''} forgot its vote and voted again, for ${again?.peer ?? ''}.
+            Both candidates have a majority.`
           : run.variant === 'on-the-disk'
-            ? 'The vote was on the disk before it was sent. So the voter knew of it afterwards.'
+            ? 'The vote was on disk before it was sent, so the voter remembered it after the ' +
+              'restart.'
             : again
               ? `${again.node} voted twice, but that was not enough for a second majority.`
               : 'No other server asked the voter while it could still have voted again.',
@@ -55,10 +56,10 @@ export const question: Question = {
     ask: 'In how many of 100 runs does this term have two leaders?',
     counts: [1],
     yes: 'had two leaders',
-    no: 'had no two leaders',
+    no: 'had at most one leader',
   },
   next: {
-    ask: 'Whose promise is broken?',
-    answer: 'Raft’s: at most one leader in a term.',
+    ask: 'Which guarantee is violated?',
+    answer: 'Raft’s: at most one leader per term.',
   },
 };

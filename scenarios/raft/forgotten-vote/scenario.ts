@@ -1,4 +1,7 @@
-/** Three servers whose timers are close together. Each voter dies right after its vote is sent. */
+/**
+ * Forgotten vote scenario. Three servers have similar timeouts, and each voter crashes right after
+ * sending its vote.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
@@ -59,7 +62,10 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/** Two candidates, and a voter that may die once. No client: the logs have the leaders' no-ops. */
+/**
+ * Minimal model: two candidates and a voter that may crash once. There is no client, so the logs
+ * hold only the leaders' no-ops.
+ */
 function smallest(variant: string): Smallest {
   return smallCluster(build(variant, {}), {
     stands: { S1: 1, S3: 1 },

@@ -1,4 +1,4 @@
-/** A leader that has to restart: how long do clients wait? */
+/** Leadership transfer: how long clients wait when the leader has to restart. */
 import {
   A_COMMAND_COMMITS,
   LONGEST_WAIT,
@@ -25,30 +25,30 @@ export const lesson: Lesson = {
     'maintenance',
   ],
   theme: 'consensus',
-  question: 'S1 leads, and needs an update. How long do its clients wait?',
+  question: 'Leader S1 needs an update. How long do its clients wait?',
   source: raftThesis('Section 3.10'),
   text: [
-    prose`Raft goes on without S1, but not at once. The others cannot know that S1 is restarting.
-      They wait for an election time-out, as if it had died, and only then elect another leader.
-      Until then no command is carried out, and A is sent back to S1 by servers that still take it
-      for the leader.`,
-    prose`An operator who knows that S1 is going to restart can have it *hand over* first. S1 takes
-      no more commands, sends S2 what is still missing in its log, and then tells it to stand for
-      election now. To the other servers it looks as if S2’s time-out had been very short. So the
-      rules of elections need no exception, and S1 can restart as a follower.`,
-    prose`If S2 does not win, because it dies, say, S1 goes on leading after an election time-out.
-      Then the operator can try another server.`,
+    prose`Raft continues without S1, but not immediately. The others cannot know that S1 is
+      restarting. They wait for an election timeout, as if it had crashed, and only then elect a new
+      leader. Until then no command is executed, and servers that still consider S1 the leader
+      redirect A to it.`,
+    prose`An operator who knows that S1 will restart can *transfer leadership* first. S1 stops
+      accepting commands, brings S2’s log up to date and then asks S2 to start an election
+      immediately. To the other servers it looks as if S2 had a very short timeout. So the election
+      rules need no exception, and S1 can restart as a follower.`,
+    prose`If S2 does not win, for example because it crashes, S1 resumes as leader after an election
+      timeout. The operator can then try another server.`,
   ],
   advice: prose`This brief unavailability can be avoided by having the leader transfer its
     leadership to another server before it steps down.`,
-  challenge: prose`Just restart S1, but make it very fast: 20 ms. Why does A wait for so much longer
-    than that?`,
+  challenge: prose`Just restart S1, but very quickly: in 20 ms. Why does A wait so much longer than
+    that?`,
   goal: {
     variant: 'restart',
     by: { down: [20, 50] },
     shows: [{ violated: 'no-leader-for-long' }],
-    why: prose`A server that starts is a follower, even if it was the leader before. So S1 was back
-      soon, but it waited for an election time-out like the others.`,
+    why: prose`A server always starts as a follower, even if it was leader before. S1 restarted
+      quickly, but then waited for an election timeout like the others.`,
   },
   seed: 1,
   parameters: [
@@ -63,7 +63,7 @@ export const lesson: Lesson = {
   pairs: [
     {
       name: 'shorter-silence',
-      sentence: 'If the leader hands over first, its client waits for less time.',
+      sentence: 'If the leader transfers leadership first, its client waits less.',
       measure: 'longest-wait',
       less: 'transfer',
       than: 'restart',
@@ -74,10 +74,10 @@ export const lesson: Lesson = {
     {
       id: 'restart',
       title: 'just restart',
-      ends: 'no leader for an election time-out',
+      ends: 'no leader for an election timeout',
       expect: { ...always, 'no-leader-for-long': breaks },
       story: [
-        { when: restarts, text: 'S1 stops, to be restarted. The others are not told.' },
+        { when: restarts, text: 'S1 stops for its restart. The others are not notified.' },
         {
           when: {
             kind: 'deliver',
@@ -87,34 +87,34 @@ export const lesson: Lesson = {
             data: { status: 'NOT_LEADER', leaderHint: 'S1' },
           },
           unless: { kind: 'restart' },
-          text: 'A has asked another server, and is sent back to S1: that still counts as the leader.',
+          text: 'A has tried another server and is redirected to S1, which that server still considers the leader.',
         },
         {
           when: { kind: 'fact', type: 'stands', after: restarts },
-          text: 'A server has not heard from S1 for an election time-out, and stands for election.',
+          text: 'A server has not heard from S1 for an election timeout and becomes a candidate.',
         },
         {
           when: { kind: 'fact', type: 'leads', after: restarts },
-          text: 'There is a leader again, and commands are carried out.',
+          text: 'There is a leader again, and commands are executed.',
         },
       ],
     },
     {
       id: 'transfer',
-      title: 'hand over first',
-      ends: 'the next leader is there at once',
+      title: 'transfer first',
+      ends: 'a new leader at once',
       expect: { ...always, 'no-leader-for-long': holds },
       story: [
-        { when: asked, text: 'The operator asks S1 to hand over to S2.' },
+        { when: asked, text: 'The operator asks S1 to transfer leadership to S2.' },
         {
           when: { kind: 'send', node: 'S1', type: 'TimeoutNow' },
-          text: 'S2’s log has all that S1’s has. S1 tells it to stand for election now.',
+          text: 'S2’s log is up to date with S1’s. S1 asks S2 to start an election immediately.',
         },
         {
           when: { kind: 'fact', node: 'S2', type: 'leads', after: asked },
-          text: 'S2 is elected, and no server had to wait for a time-out.',
+          text: 'S2 is elected, and no server had to wait for a timeout.',
         },
-        { when: restarts, text: 'S1 no longer leads, and can be restarted.' },
+        { when: restarts, text: 'S1 is no longer leader and can be restarted.' },
       ],
     },
   ],

@@ -1,4 +1,4 @@
-/** A leader is about to restart. What does that mean for its client? */
+/** Question: the leader is about to restart. How does that affect its client? */
 import { apart, earlierOf, violationIn, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -6,12 +6,12 @@ export const question: Question = {
   stop: updateOf,
 
   ask: ({ parameters }) => ({
-    text: prose`S1 leads, and has to restart for an update. That takes ${String(parameters['down'])}
-      ms. For how long will no command be carried out?`,
+    text: prose`Leader S1 has to restart for an update, which takes ${String(parameters['down'])}
+      ms. For how long will no command be executed?`,
     choices: [
       { text: 'hardly at all', because: 'Another server takes over.' },
-      { text: 'until the others miss S1', because: 'Only then do they elect a leader.' },
-      { text: 'until S1 is back', because: 'S1 is the leader.' },
+      { text: 'until the others time out', because: 'Only then do they elect a leader.' },
+      { text: 'until S1 has restarted', because: 'S1 is the leader.' },
     ],
   }),
 
@@ -32,18 +32,18 @@ export const question: Question = {
         ? `Until ${next} was elected, ${apart(stops, leads)} later.`
         : `Hardly at all: ${next} took over.`,
       because: isLong
-        ? prose`The others were not told that S1 was gone. They waited for an election time-out, as
-          they do for a leader that is only slow.`
-        : prose`S1 told ${next} to stand for election. So ${next} did not wait for a time-out, and
-          led ${apart(told, leads)} later.`,
+        ? prose`The others were not notified that S1 was down. They waited for an election timeout,
+          as they would for a leader that is merely slow.`
+        : prose`S1 asked ${next} to start an election. So ${next} did not wait for a timeout and was
+          leader ${apart(told, leads)} later.`,
       decides: told ?? missed,
-      label: told ? `S1 tells ${next} to stand` : `S1 is missed, after ${apart(stops, missed)}`,
+      label: told ? `S1 asks ${next} to take over` : `timeout, after ${apart(stops, missed)}`,
       shows: leads,
     };
   },
 };
 
-/** The operator begins with the update: by asking S1 to hand over, or by stopping it. */
+/** Returns the start of the update: the operator either requests a transfer or stops S1. */
 function updateOf(run: Played) {
   return earlierOf(run.first({ kind: 'crash' }), run.first({ kind: 'begin', node: 'Operator' }));
 }

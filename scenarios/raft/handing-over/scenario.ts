@@ -1,6 +1,6 @@
 /**
- * S1 leads, and has to restart, while a client gives one command after the other. The variants
- * differ in whether an operator has S1 hand over to S2 first.
+ * Leadership transfer scenario. Leader S1 has to restart while a client submits one command after
+ * another. The variants differ in whether an operator first transfers leadership to S2.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
@@ -25,7 +25,7 @@ import { asksOnce, IN_A_ROW, smallCluster } from '../small-cluster.ts';
 
 const SERVERS = serversNamed(3);
 
-/** When the operator begins. */
+/** Time at which the operator starts, in milliseconds. */
 const UPDATE = 450;
 
 interface Way {
@@ -81,7 +81,10 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/** For the five properties: a write, and S2 stands, by itself or because it is told to. */
+/**
+ * Minimal model for the five safety properties: one write, and S2 campaigns after a timeout or on
+ * request.
+ */
 function smallest(variant: string): Smallest {
   const built = build(variant, {});
   const operators = built.nodes.filter(({ name }) => name === 'Operator');

@@ -1,4 +1,7 @@
-/** A worker falls silent in the middle of its job: what does the next one have to do again? */
+/**
+ * Jobs in the log: a worker goes silent in the middle of a job, and its successor repeats some
+ * steps.
+ */
 import {
   EXECUTED_TWICE,
   NO_JOB_IS_LOST,
@@ -17,12 +20,12 @@ const silence: readonly Beat[] = [
   },
   {
     when: { kind: 'pause', node: 'W1' },
-    text: 'W1 falls silent. It is not dead, but for the others there is no difference.',
+    text: 'W1 goes silent. It is only paused, but to the others that looks like a crash.',
   },
   {
     when: { kind: 'fact', node: 'Master', type: 'noticed', data: { about: 'W1' } },
-    text: prose`The Master has not heard from W1 for 150 ms, and suspects that it is dead. It says
-      so to the log, and the job is open again.`,
+    text: prose`The Master has not heard from W1 for 150 ms and suspects that it has crashed. It
+      records this in the log, which reopens the job.`,
   },
 ];
 
@@ -30,26 +33,26 @@ const taken = { kind: 'step', node: 'W2', enters: 'working' } as const;
 
 const goesOn: Beat = {
   when: taken,
-  text: 'W2 gets the job, and with it the last step that was reported. It goes on from there.',
+  text: 'W2 gets the job and the last reported step. It continues from there.',
 };
 
 const back: Beat = {
   when: { kind: 'resume', node: 'W1', after: taken },
-  text: 'W1 is back. For all it knows, the job is still its own, and it goes on with it.',
+  text: 'W1 resumes. It believes that it still owns the job and carries on.',
 };
 
 const twice: Beat = {
   when: { violated: 'result-recorded-twice' },
-  text: 'Both workers have finished, and the job gets a second result in the place of the first.',
+  text: 'Both workers have finished, and a second result overwrites the first.',
 };
 
-const IN_TIME = 'W1 was back before the Master missed it.';
+const IN_TIME = 'W1 resumed before the Master suspected it.';
 
 const usually = sometimes(87);
 
 export const lesson: Lesson = {
   id: 'raft/jobs',
-  title: 'A worker falls silent',
+  title: 'A worker goes silent',
   alsoCalled: [
     'fencing token',
     'zombie worker',
@@ -59,37 +62,37 @@ export const lesson: Lesson = {
     'Jobs through the log',
   ],
   theme: 'exactly-once',
-  question: prose`A worker falls silent in the middle of its job, and another one takes over. What
-    is done twice?`,
+  question: prose`A worker goes silent in the middle of its job, and another takes over. What is
+    done twice?`,
   source: { document: DOCUMENT, where: 'RPC Protocol' },
   text: [
-    prose`W1 has done some of a job’s ten steps when it falls silent, and the job goes to W2. If
-      only W1 knows how far it has come, W2 has to begin with step 1. But workers can also report
-      their progress to a log that several servers keep by Raft. Then W2 goes on after the last step
-      that was reported.`,
-    prose`W1 is not dead, though. When it is back, it goes on with a job that is no longer its own.
-      So each time that the job is given away, the log gives it a higher number, its *assignment*.
-      What comes with an older number is refused, and then W1 stops. Such a number is also called a
-      *fencing token*. Without it, the job gets two results.`,
-    prose`Some steps are done twice even so. **A silent worker cannot be told from a dead one**, and
-      what it does before it hears of the log again, the log cannot prevent. So the result is
-      *recorded* once, but the work may be *done* twice. If a step charges a card, the card may be
-      charged twice, unless the bank knows each step by a key.`,
+    prose`W1 has done some of a job’s ten steps when it goes silent, and the job passes to W2. If
+      only W1 knows its progress, W2 must start at step 1. But workers can also report their
+      progress to a log that several servers replicate with Raft. Then W2 continues after the last
+      reported step.`,
+    prose`However, W1 has not crashed. When it resumes, it continues a job that it no longer owns.
+      So each time the job is assigned, the log gives it a higher *assignment* number, also called a
+      *fencing token*. A report with a stale token is rejected, and W1 then stops. Without the
+      token, the job gets two results.`,
+    prose`Even so, some steps are done twice. **A silent worker is indistinguishable from a crashed
+      one**, and the log cannot prevent what the worker does before it next contacts the log. So the
+      result is *recorded* once, but the work may be *done* twice. If a step charges a card, the
+      card may be charged twice, unless the bank deduplicates steps by a key.`,
   ],
-  footnote: prose`The document proposes to keep the progress in Raft’s log, and says no more about
-    it. The Master, the workers and their commands are ours. A worker here reports every second
+  footnote: prose`The document proposes keeping progress in Raft’s log and gives no details. The
+    Master, the workers and their commands are our design. Here a worker reports every second
     step.`,
   advice: prose`Since it can be used to keep track of each nodes progress as well, it can be used to
     more accurately re-assign work to nodes in the case of a node failing, resulting in quicker, and
     less wasteful disaster recovery.`,
-  challenge: prose`For how long may W1 be silent before a step is done twice? And why does the
-    Master not simply wait for longer?`,
+  challenge: prose`How long can W1 be silent before a step is done twice? And why does the Master
+    not simply wait longer?`,
   goal: {
     variant: 'fenced',
     by: { silent: [10, 80] },
     keeps: ['executed-twice'],
-    why: prose`W1 was back before the Master gave it up. If the Master waited for longer, fewer
-      steps would be done twice. But the job of a worker that is really dead would lie idle for
+    why: prose`W1 resumed before the Master gave up on it. If the Master waited longer, fewer steps
+      would be done twice. But the job of a worker that has really crashed would be idle for
       longer.`,
   },
   seed: 1,
@@ -115,7 +118,7 @@ export const lesson: Lesson = {
   pairs: [
     {
       name: 'less-redone',
-      sentence: 'If the progress is in the log, fewer steps are done again.',
+      sentence: 'If progress is kept in the log, fewer steps are repeated.',
       measure: 'steps-redone',
       less: 'in-the-log',
       than: 'with-the-worker',
@@ -123,7 +126,7 @@ export const lesson: Lesson = {
     },
     {
       name: 'least-redone',
-      sentence: 'If a worker that has lost its job is refused, even fewer steps are done again.',
+      sentence: 'If a worker that has lost its job is rejected, even fewer steps are repeated.',
       measure: 'steps-redone',
       less: 'fenced',
       than: 'in-the-log',
@@ -145,7 +148,7 @@ export const lesson: Lesson = {
         ...silence,
         {
           when: taken,
-          text: 'W2 gets the job. Only W1 knows how far it has come, so W2 begins with step 1.',
+          text: 'W2 gets the job. Only W1 knows its progress, so W2 starts at step 1.',
         },
         back,
         twice,
@@ -167,7 +170,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'fenced',
-      title: 'and old workers are refused',
+      title: 'plus fencing tokens',
       ends: 'one result, and few steps done twice',
       expect: {
         ...safe,
@@ -181,8 +184,8 @@ export const lesson: Lesson = {
         back,
         {
           when: { kind: 'fact', node: 'W1', type: 'noticed' },
-          text: prose`The log refuses W1’s report: the job was given away since, and W1’s assignment
-            is an old one. W1 stops. The steps that it did meanwhile are done twice all the same.`,
+          text: prose`The log rejects W1’s report, because the job has been reassigned and W1’s
+            token is stale. W1 stops. The steps that it did in the meantime are still done twice.`,
         },
       ],
       otherwise: IN_TIME,

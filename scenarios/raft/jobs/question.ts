@@ -1,4 +1,4 @@
-/** One worker falls silent, and another takes over. Where does it begin? */
+/** Question: a worker goes silent and another takes over. At which step does it start? */
 import { saidIn } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
@@ -12,11 +12,11 @@ export const question: Question = {
   ask(run) {
     const done = stepOf(run.last({ ...STEP, node: 'W1' }));
     return {
-      text: prose`W1 has done *${String(done)}* of the job’s ten steps, and has fallen silent. W2 is
-        about to take over. With which step will it begin?`,
+      text: prose`W1 has done *${String(done)}* of the job’s ten steps and has gone silent. W2 is
+        about to take over. At which step will it start?`,
       choices: [
         { text: `step ${done + 1}`, because: `The first ${done} are done.` },
-        { text: 'step 1', because: 'Only W1 knows how far it has come.' },
+        { text: 'step 1', because: 'Only W1 knows its progress.' },
         { text: 'one in between', because: 'Perhaps W1 has not reported every step.' },
       ],
     };
@@ -32,16 +32,16 @@ export const question: Question = {
     const reported = saidIn(report, 'step');
     return {
       right: begins === done + 1 ? 0 : begins === 1 ? 1 : 2,
-      happened: `W2 begins with step ${begins}.`,
+      happened: `W2 starts at step ${begins}.`,
       because: !report
-        ? prose`The log knew whose job it was, and not how far it had come. Only W1 knew that, and
-          it does not answer.`
+        ? prose`The log recorded who owned the job, but not its progress. Only W1 knew that, and W1
+          is not responding.`
         : begins === done + 1
-          ? `W1’s last report was of step ${reported}, and it had done no other since.`
-          : prose`W1’s last report was of step ${reported}. It had done step ${String(done)} as
-            well, and not yet reported it.`,
+          ? `W1 last reported step ${reported} and had done no further step.`
+          : prose`W1 last reported step ${reported}. It had also done step ${String(done)} but had
+            not reported it yet.`,
       decides: run.first({ kind: 'end', node: 'W2', type: 'claim' }),
-      label: report ? `The log knows of step ${reported}` : 'The log knows of no step',
+      label: report ? `The log records step ${reported}` : 'The log records no step',
       shows: first,
     };
   },
@@ -50,19 +50,19 @@ export const question: Question = {
     variant === 'with-the-worker'
       ? null
       : {
-          ask: 'In how many of 100 runs does W2 begin with a step that W1 has done?',
+          ask: 'In how many of 100 runs does W2 start at a step that W1 has done?',
           counts: [1, 2],
-          yes: 'began with a step that was done',
-          no: 'began with a new step',
+          yes: 'repeated a step',
+          no: 'started at a new step',
         },
 
   next: {
-    ask: 'W1 comes back, and finishes the job as well. Whose result is recorded?',
-    answer: 'Both: the log does not ask whose job it is now.',
+    ask: 'W1 resumes and also finishes the job. Whose result is recorded?',
+    answer: 'Both: the log does not check who owns the job now.',
   },
 };
 
-/** The number in `step 4 of J1`; 0 before the first. */
+/** Parses the number in `step 4 of J1`. Returns 0 before the first step. */
 function stepOf(event: TraceEvent | null): number {
   return Number(saidIn(event, 'request').split(' ')[1] ?? 0);
 }

@@ -1,6 +1,6 @@
 /**
- * W1 has a job, and falls silent in the middle of it. The Master gives it up, and W2 gets the job.
- * The variants differ in what the log knows.
+ * Jobs scenario. W1 is paused in the middle of a job. The Master gives up on it, and W2 gets the
+ * job. The variants differ in what the log records.
  */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
@@ -36,11 +36,11 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  /** Whose command comes first, and when the Master gives up whom, is all that matters. */
+  /** Only the order of the commands and of the Master's timeouts matters. */
   smallest: (variant) => ({
     ...built(variant, { servers: ['S1'], steps: 1 }),
     endless: ['raft/heartbeat', 'work/alive', 'client/patience'],
-    // The server leads before the job is handed in: the Master does not ask again.
+    // The server becomes leader before the job is submitted, because the Master does not retry.
     keepsPrompt: true,
     prompt: [
       'raft/electionTimeout',
@@ -64,7 +64,7 @@ const USUAL: Cluster = { servers: serversNamed(3), steps: 10 };
 
 function build(variant: string, parameters: Parameters): Built {
   const silent = ms(parameters['silent'] ?? 300);
-  // Time for both workers to finish.
+  // Leaves time for both workers to finish.
   const ends = Math.max(ms(1300), ms(1000) + silent);
   return { ...built(variant, USUAL), script: fallsSilent(silent), ends };
 }
@@ -101,7 +101,7 @@ function built(variant: string, { servers, steps }: Cluster): Built {
   };
 }
 
-/** One time in eight it is back before it is missed. */
+/** Pauses W1. In one run in eight it resumes before the Master suspects it. */
 function fallsSilent(silent: Micros): readonly ScriptedFault[] {
   return [
     at(ms(500), pause('W1')),

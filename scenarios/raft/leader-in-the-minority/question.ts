@@ -1,4 +1,4 @@
-/** A leader behind a wall, with too few others. What does it say to its client? */
+/** Question: a leader is partitioned into a minority. What does it reply to its client? */
 import { apart } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -6,13 +6,13 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'A', nth: 2 },
 
   ask: () => ({
-    text: prose`S1 leads, but a wall has cut it off from three of the five servers. A asks S1 to
-      write *2*. What will A be told while the wall stands?`,
+    text: prose`Leader S1 is partitioned from three of the five servers. A asks S1 to write *2*.
+      What response will A get during the partition?`,
     choices: [
       { text: 'ok', because: 'S1 is the leader.' },
-      { text: 'that it has failed', because: 'S1 has no majority.' },
-      { text: 'nothing', because: 'S1 waits for the others.' },
-      { text: 'to ask another server', because: 'S1 notices that it is cut off.' },
+      { text: 'failed', because: 'S1 has no majority.' },
+      { text: 'no reply', because: 'S1 waits for the others.' },
+      { text: 'try another server', because: 'S1 notices that it is partitioned.' },
     ],
   }),
 
@@ -32,12 +32,12 @@ export const question: Question = {
     const right = end ? (end.why === 'ok' ? 0 : 1) : sentAway ? 3 : 2;
     return {
       right,
-      happened: ['Ok.', 'That it has failed.', 'Nothing.', 'To ask another server.'][right]!,
+      happened: ['Ok.', 'Failed.', 'No reply.', 'Try another server.'][right]!,
       because: sentAway
-        ? prose`S1 had not heard from a majority for too long, and stepped down. It does not say
-          “failed”: it cannot know that.`
-        : prose`For all S1 knows, the others are only slow, and so it waits for them. No answer is
-          not a no.`,
+        ? prose`S1 had not heard from a majority for too long and stepped down. It does not report
+          “failed”, because it cannot know that.`
+        : prose`For all S1 knows, the others are merely slow, so it waits for them. A missing reply
+          does not mean that the write failed.`,
       decides:
         resigns ??
         run.first({
@@ -46,15 +46,13 @@ export const question: Question = {
           type: 'appended',
           after: { kind: 'begin', node: 'A', nth: 2 },
         }),
-      label: resigns
-        ? `S1 steps down, after ${apart(asked, resigns)}`
-        : 'in its log, and no further',
+      label: resigns ? `S1 steps down, after ${apart(asked, resigns)}` : 'appended, not committed',
       shows: sentAway ?? end ?? falls,
     };
   },
 
   next: {
-    ask: 'Whose promise is broken?',
-    answer: 'None. A was never told anything that is not true.',
+    ask: 'Which guarantee is violated?',
+    answer: 'None. A never received a false reply.',
   },
 };

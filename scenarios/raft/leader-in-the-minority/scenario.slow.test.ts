@@ -1,11 +1,11 @@
-/** What happens to the leader of the majority when the wall falls. */
+/** Stability of the majority's leader when the partition heals. */
 import { expect, it } from 'vitest';
 import { run } from '../../../sim-core/run/run.ts';
 import { scenario as leaderInTheMinority } from './scenario.ts';
 
 const SEEDS = Array.from({ length: 30 }, (_, place) => place + 1);
 
-/** How many leaders resign after the wall has fallen. */
+/** Counts the leaders that step down after the partition heals. */
 function deposedIn(variant, seed) {
   let hasFallen = false;
   let deposed = 0;
@@ -18,10 +18,10 @@ function deposedIn(variant, seed) {
   return deposed;
 }
 
-it('a healthy leader is deposed by a server that comes back with a newer term', () => {
+it('a server that rejoins with a higher term deposes a healthy leader', () => {
   expect(SEEDS.filter((seed) => deposedIn('steps-down', seed) === 0)).toEqual([]);
 });
 
-it('it stays where a server asks whether it would win before it stands', () => {
+it('the leader stays if servers use PreVote', () => {
   expect(SEEDS.filter((seed) => deposedIn('pre-vote', seed) > 0)).toEqual([]);
 });

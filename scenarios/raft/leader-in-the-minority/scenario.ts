@@ -1,7 +1,7 @@
 /**
- * S1 leads: its timers are the shortest. Then a wall leaves it and S2 with client A on one side,
- * and a majority with client B on the other. The variants differ in what S1 makes of the silence,
- * and in how it stands for election again.
+ * Leader in the minority scenario. S1 has the shortest timeouts and becomes leader. A partition
+ * then leaves S1, S2 and client A on one side, and the majority and client B on the other. The
+ * variants differ in whether S1 steps down and whether it uses PreVote.
  */
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -29,7 +29,10 @@ import { question } from './question.ts';
 import { IN_A_ROW, smallCluster, threeServers } from '../small-cluster.ts';
 
 interface Way extends Pick<RaftOptions, 'stepsDownWithoutQuorum' | 'preVote'> {
-  /** S1 stands for election first. With PreVote it needs more time to win. */
+  /**
+   * S1's election timeout, which makes it the first candidate. With PreVote it needs more time to
+   * win.
+   */
   readonly first: Range;
 }
 
@@ -39,7 +42,7 @@ const WAYS: Readonly<Record<string, Way>> = {
   'pre-vote': { stepsDownWithoutQuorum: true, preVote: 'full', first: within(100, 110) },
 };
 
-/** A's first command is answered by then, and its second not yet sent. */
+/** Start of the partition: after the reply to A's first command and before its second is sent. */
 const WALL = ms(390);
 
 export const scenario: Scenario = {
@@ -47,7 +50,9 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: 'It rests on a script: it is about what happens while the lesson’s wall stands.',
+  whyNoSmallest:
+    'This claim depends on the fault script: it is about what happens during the lesson’s ' +
+    'partition.',
 };
 
 function build(variant: string, parameters: Parameters): Built {
@@ -80,8 +85,9 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /**
- * For the five properties: three servers in a row. A leader may miss its majority once, and a
- * follower its leader. There is no wall, of which the other claims speak.
+ * Minimal model for the five safety properties: three servers in a chain. A leader's quorum timeout
+ * and a follower's leader timeout may each fire once. The other claims need the partition, which
+ * this model lacks.
  */
 function smallest(variant: string): Smallest {
   const { first: _, ...rules } = WAYS[variant] ?? {};

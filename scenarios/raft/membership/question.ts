@@ -1,4 +1,6 @@
-/** Two leaders remove each other, and a wall stands between them. Who can go on? */
+/**
+ * Question: two leaders on opposite sides of a partition remove each other. Which side can commit?
+ */
 import type { Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -13,12 +15,12 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'S2', type: 'RemoveServer' },
 
   ask: () => ({
-    text: prose`Of four servers, S1 is removing S2, and S2 is told to remove S1. A wall leaves S1
-      with S4, and S2 with S3: who can still take writes?`,
+    text: prose`Of four servers, S1 is removing S2, and S2 is asked to remove S1. A partition leaves
+      S1 with S4, and S2 with S3: who can still commit writes?`,
     choices: [
-      { text: 'neither side', because: 'Two of four are no majority.' },
-      { text: 'both sides', because: 'Each leaves one server out.' },
-      { text: 'S1 and S4', because: 'S1 was the first to lead.' },
+      { text: 'neither side', because: 'Two of four are not a majority.' },
+      { text: 'both sides', because: 'Each excludes one server.' },
+      { text: 'S1 and S4', because: 'S1 was the first leader.' },
       { text: 'S2 and S3', because: 'S2 is the latest leader.' },
     ],
   }),
@@ -52,30 +54,36 @@ export const question: Question = {
     variant === 'joint-consensus'
       ? null
       : {
-          ask: 'In how many of 100 runs can both sides take writes?',
+          ask: 'In how many of 100 runs can both sides commit writes?',
           counts: [BOTH],
           yes: 'had two majorities',
-          no: 'had one at most',
+          no: 'had at most one',
         },
   next: {
     ask: 'Could it also happen with five servers?',
-    answer: prose`No. Without one of them there are four, and a majority of four is three. Two times
-      three are more than five, so the two sides would share a server.`,
+    answer: prose`No. Removing one server leaves four, and a majority of four is three. Two groups
+      of three among five servers always overlap.`,
   },
 };
 
 function whyIn({ variant }: Played, right: number): string {
   if (variant === 'joint-consensus') {
-    return 'Until its change is over, each side needs three of the old four servers. It has two.';
+    return (
+      'Until its change completes, each side needs three of the old four servers. Each has only ' +
+      'two.'
+    );
   }
   if (right === BOTH) {
-    return 'Each side has two of the three servers that it counts. The two sides share no server.';
+    return (
+      'Each side has two of the three servers in its own configuration. The two majorities are ' +
+      'disjoint.'
+    );
   }
   if (right === S1_AND_S4) {
-    return prose`S1 had made its change, and needs two of three. S2 must first commit an entry of
-      its own term, on three of four.`;
+    return prose`S1 had already made its change and needs two of three. S2 must first commit an
+      entry of its own term on three of four.`;
   }
-  const heard = 'S4 had heard from S2 before the wall moved, and did not vote for S1.';
+  const heard = 'S4 heard from S2 before the partition shifted and did not vote for S1.';
   if (right === S2_AND_S3) return heard;
-  return `${heard} And S2 has no entry of its own term on three of four servers yet.`;
+  return `${heard} And S2 does not yet have an entry of its own term on three of four servers.`;
 }

@@ -1,6 +1,6 @@
 /**
- * Four servers, and two operators who each take one out: O tells S1 to remove S2, and P tells S2 to
- * remove S1. Two walls keep each of the two leaders from hearing of the other's change:
+ * Membership change scenario with four servers and two operators. O asks S1 to remove S2, and P
+ * asks S2 to remove S1. Two partitions keep each leader from learning of the other's change:
  *
  *     S1 | S2 S3 S4      S1 leads, and removes S2. S2 is elected, by S3 and S4.
  *     S1 S4 | S2 S3      S2 removes S1. S4 has not heard from S2 yet, and votes for S1.
@@ -35,7 +35,7 @@ const CHANGES: Readonly<Record<string, NonNullable<RaftOptions['changes']>>> = {
   'joint-consensus': 'joint',
 };
 
-/** S1 is the first leader, and S2 the next: their timers are the shortest. */
+/** S1 and S2 have the shortest timeouts, so S1 is the first leader and S2 the second. */
 const ELECTION_TIMEOUTS: Readonly<Record<string, Range>> = {
   S1: within(100, 110),
   S2: within(150, 160),
@@ -96,14 +96,15 @@ function build(variant: string, parameters: Parameters): Built {
       aCommandCommits(),
       ...safety(),
     ]),
-    // Time for another election, and for an answer.
+    // Leaves time for another election and a reply.
     ends: ms(1800),
   };
 }
 
 /**
- * The two operators, no client and no wall. S1 leads, then S2, and S1 stands again. Left out: what
- * S1 and S3 tell each other, the entries of each leader for the other, and answers to operators.
+ * Minimal model: the two operators, no client and no partition. S1 leads, then S2, and then S1
+ * campaigns again. Omitted are messages between S1 and S3, each leader's entries for the other, and
+ * replies to operators.
  */
 function smallest(variant: string): Smallest {
   const removes = (name: string, leader: string, oldServer: string) =>
@@ -124,8 +125,11 @@ function smallest(variant: string): Smallest {
 
 function whyNoSmallest(_variant: string, claim: string): string {
   if (claim === 'committed-on-both-sides') {
-    return 'It rests on a script: it is about the two sides of the lesson’s walls.';
+    return (
+      'This claim depends on the fault script: it is about the two sides of the lesson’s ' +
+      'partitions.'
+    );
   }
-  return prose`It takes four servers, three elections and entries between the leaders: over a
-    million states.`;
+  return prose`This claim needs four servers, three elections and entries between the leaders, which
+    is over a million states.`;
 }

@@ -1,4 +1,4 @@
-/** A fourth server that has no log yet, and one of the old three that dies. */
+/** New voter: a fourth server joins with an empty log, and one of the original three crashes. */
 import {
   A_COMMAND_COMMITS,
   NOTHING_COMMITS_MEANWHILE,
@@ -10,7 +10,7 @@ import { raftThesis, safe } from '../safe.ts';
 
 const added: Beat = {
   when: { kind: 'begin', node: 'O' },
-  text: 'O adds S4 to the three servers. Its disk is empty, and its connection is slow.',
+  text: 'O adds S4 to the three servers. S4 has an empty disk and a slow connection.',
 };
 
 /** @param text what S1 does first */
@@ -20,14 +20,14 @@ function asked(text: string): Beat {
 
 const arrived = { kind: 'fact', type: 'appended', node: 'S4' } as const;
 
-/** @param text who is left, while S4 has nothing */
+/** @param text which servers remain while S4's log is still empty */
 function dies(text: string): Beat {
   return { when: { kind: 'crash', node: 'S3' }, unless: arrived, text };
 }
 
 const diesLate: Beat = {
   when: { kind: 'crash', node: 'S3', after: arrived },
-  text: 'S3 dies. S4 has the log by now, so three of four are left.',
+  text: 'S3 crashes. S4 has the log by now, so three of four servers remain.',
 };
 
 const always = { ...safe, 'still-answers': holds, 'a-command-commits': holds };
@@ -37,34 +37,34 @@ export const lesson: Lesson = {
   title: 'A fourth server',
   alsoCalled: ['learner', 'non-voting member', 'add a server', 'availability gap', 'catch up'],
   theme: 'consensus',
-  question: 'A cluster gets one more server. Can it bear a failure at once?',
+  question: 'A cluster gains a server. Can it tolerate a failure right away?',
   source: raftThesis('Section 4.2.1'),
   text: [
-    prose`With three servers a majority is two, so one may die. With four it is three, and one may
-      die as well. But a server that has just been added does not have the log, and cannot take a
-      new entry before it has all that come before it. Until then the cluster is really three
-      servers that *all* have to be there.`,
-    prose`So a new server is a *learner* first: it gets the log, and counts in no majority. Only
-      when it has caught up does it become a voter.`,
-    prose`In Raft the leader sees to that in rounds. A round is over when the new server has what
-      was in the log when the round began. Each is shorter than the one before, and after ten of
-      them there is hardly anything left to send.`,
+    prose`With three servers a majority is two, so one may crash. With four it is three, so again
+      one may crash. But a newly added server does not have the log, and cannot accept a new entry
+      until it has all the earlier ones. Until then, the cluster is really three servers that must
+      *all* be up.`,
+    prose`So a new server starts as a *learner*: it receives the log but does not count towards any
+      majority. It becomes a voter only once it has caught up.`,
+    prose`In Raft the leader does this in rounds. A round ends when the new server has every entry
+      that was in the log at the start of the round. Each round is shorter than the last, and after
+      ten there is hardly anything left to send.`,
   ],
   advice: prose`Raft introduces an additional phase before the configuration change, in which a new
     server joins the cluster as a non-voting member.`,
-  challenge: prose`Let S3 die later. How long does the cluster depend on all three of its old
+  challenge: prose`Crash S3 later. For how long does the cluster depend on all three original
     servers?`,
   goal: {
     variant: 'a-voter-at-once',
     by: { dies: [400, 1000] },
     keeps: ['nothing-commits-meanwhile'],
-    why: prose`S4 had the log before S3 died. With S1 and S2 that makes three of four.`,
+    why: prose`S4 had the log before S3 crashed. With S1 and S2 that makes three of four.`,
   },
   seed: 1,
   parameters: [
     {
       name: 'dies',
-      title: 'S3 dies later, by',
+      title: 'Delay S3’s crash by',
       unit: 'ms',
       least: 0,
       most: 1000,
@@ -80,20 +80,20 @@ export const lesson: Lesson = {
     {
       id: 'a-voter-at-once',
       title: 'a voter at once',
-      ends: 'all wait for it',
+      ends: 'commits stall',
       expect: { ...always, 'nothing-commits-meanwhile': breaks },
       story: [
         added,
         asked(prose`S1 appends the new configuration at once. From now on there are four voters, and
           a majority of four is three.`),
-        dies(prose`S3 dies. Three of the four voters are left. One of them is S4, and the log is
-          still on its way there.`),
+        dies(prose`S3 crashes. Three of the four voters remain, but one of them is S4, which is
+          still waiting for the log.`),
         { when: arrived, text: 'The first entries reach S4.' },
         diesLate,
         {
           when: { violated: 'nothing-commits-meanwhile' },
-          text: prose`Only now is A’s write committed. It was on S1 and S2 long ago, and had to wait
-            for S4.`,
+          text: prose`Only now is A’s write committed. It reached S1 and S2 long ago, but had to
+            wait for S4.`,
         },
       ],
     },
@@ -104,14 +104,14 @@ export const lesson: Lesson = {
       expect: { ...always, 'nothing-commits-meanwhile': holds },
       story: [
         added,
-        asked(prose`S1 sends S4 the log, and changes nothing else yet. There are still three voters,
+        asked(prose`S1 sends S4 the log and changes nothing else yet. There are still three voters,
           and a majority of three is two.`),
-        dies('S3 dies. S1 and S2 are two of three, and go on without it.'),
+        dies('S3 crashes. S1 and S2 are two of three and continue without it.'),
         { when: arrived, text: 'The first entries reach S4.' },
         diesLate,
         {
           when: { kind: 'end', node: 'O', why: 'ok' },
-          text: 'S4 has caught up, and is a voter from now on.',
+          text: 'S4 has caught up and becomes a voter.',
         },
       ],
     },

@@ -1,4 +1,7 @@
-/** A fourth server has just been added, and one of the first three dies. How long does A wait? */
+/**
+ * Question: a fourth server has just joined, and one of the first three crashes. How long does A
+ * wait?
+ */
 import { apart, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
@@ -6,16 +9,16 @@ import { prose, type Question } from '../../vocabulary.ts';
 const DEATH = { kind: 'crash', node: 'S3' } as const;
 
 export const question: Question = {
-  // What is asked about has happened just now.
+  // The run stops right after the event that the question is about.
   stop: (run) => run.events[(run.first(DEATH)?.index ?? Infinity) + 1] ?? null,
 
   ask: () => ({
-    text: prose`Three servers have got a fourth, S4, which has no entries yet. A writes something,
-      and S3 dies: when is A’s write confirmed?`,
+    text: prose`A fourth server, S4, has joined with an empty log. A sends a write and S3 crashes:
+      when is the write acknowledged?`,
     choices: [
-      { text: 'as fast as ever', because: 'Two of the old three are left.' },
-      { text: 'when S4 has caught up', because: 'It has to help out.' },
-      { text: 'when S3 is back', because: 'One of them is missing.' },
+      { text: 'as fast as ever', because: 'Two of the original three remain.' },
+      { text: 'when S4 has caught up', because: 'S4 is needed for a majority.' },
+      { text: 'when S3 restarts', because: 'One server is missing.' },
     ],
   }),
 
@@ -33,21 +36,22 @@ export const question: Question = {
       because: isLate
         ? prose`S4 is one of four voters, and three are needed. S1 and S2 had to wait until S4 had
           the log.`
-        : prose`S4 gets the log as a learner, and does not vote yet. S1 and S2 are two of three.`,
+        : prose`S4 receives the log as a learner and does not vote yet. S1 and S2 are two of
+          three.`,
       decides: copied ?? null,
-      label: 'S4 has it, too',
+      label: 'S4 has it too',
       shows: told,
     };
   },
 
   next: {
-    ask: 'Would it be better to add S4 before one of the others is in trouble?',
-    answer: prose`Yes. Until a new server has the log, it can only make things worse: it raises the
-      number that a majority needs.`,
+    ask: 'Would it be better to add S4 before another server fails?',
+    answer: prose`Yes. Until a new server has the log, it can only make things worse, because it
+      increases the size of a majority.`,
   },
 };
 
-/** What servers state of the entry that holds this request. */
+/** Returns the servers' facts about the entry that holds this request. */
 function stated(run: Played, type: 'appended' | 'applied', request: string): readonly TraceEvent[] {
   return run.all({ kind: 'fact', type }).filter(({ data }) => {
     const { command } = data as unknown as { readonly command: Command | null };

@@ -1,6 +1,7 @@
 /**
- * Three servers get a fourth, over a slow connection: it takes a while until it has the log. In the
- * middle of that one of the old servers dies. The variants differ in when the new one may vote.
+ * New voter scenario. A fourth server joins over a slow connection, so it needs a while to receive
+ * the log. Meanwhile one of the original servers crashes. The variants differ in when the new
+ * server may vote.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -25,7 +26,7 @@ const CATCHES_UP: Readonly<Record<string, boolean>> = {
   'a-learner-first': true,
 };
 
-/** The way to S4. An entry is about a hundred bytes. */
+/** Bandwidth of the link to S4. An entry is about a hundred bytes. */
 const BYTES_PER_SECOND = 9000;
 
 export const scenario: Scenario = {
@@ -33,7 +34,8 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: 'It rests on time: on how long the log takes to reach the new server.',
+  whyNoSmallest:
+    'This claim depends on elapsed time: how long the log takes to reach the new server.',
 };
 
 function build(variant: string, parameters: Parameters): Built {
@@ -82,7 +84,10 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/** For the five properties: S3 is dead from the start, S4 is added, and S2 may stand. */
+/**
+ * Minimal model for the five safety properties. S3 is down from the start, S4 is added, and S2 may
+ * campaign.
+ */
 function smallest(variant: string): Smallest {
   return smallCluster(build(variant, {}), {
     clients: [asksOnce('O', ['S1'], { op: 'AddServer', newServer: 'S4' })],

@@ -1,4 +1,7 @@
-/** Connections between some servers break: leader after leader, or one that can do nothing. */
+/**
+ * Partial partition: broken links between some servers cause endless elections or a leader that
+ * cannot commit.
+ */
 import {
   A_COMMAND_COMMITS,
   COMMITS_WITH_BROKEN_CONNECTIONS,
@@ -15,15 +18,15 @@ const resigned = { kind: 'fact', type: 'resigns', after: broken } as const;
 
 const breaksUp: Beat = {
   when: broken,
-  text: prose`Some connections between servers break, and stay broken: *Topology* shows which. All
-    four servers run on, and the client still reaches each of them.`,
+  text: prose`Some links between servers break permanently; *Topology* shows which. All four servers
+    keep running, and the client can still reach each of them.`,
 };
 
 const always = { ...safe, 'a-command-commits': holds };
 
 export const lesson: Lesson = {
   id: 'raft/partial-partition',
-  title: 'Some connections break',
+  title: 'Some links break',
   alsoCalled: [
     'Partial partition',
     'partial network partition',
@@ -34,34 +37,35 @@ export const lesson: Lesson = {
     'CheckQuorum',
   ],
   theme: 'consensus',
-  question: 'Not every server reaches every other one. Can they still agree on a leader?',
+  question: 'Not every server can reach every other. Can they still agree on a leader?',
   source: raftThesis('Sections 4.2.3 and 6.2'),
   text: [
-    prose`What is left connects four servers in a row. S2 and S3 reach two others each, so both
-      have a majority. S1 and S4 reach only one. Any of them may lead when the connections break.`,
-    prose`In every case some server does not hear the leader. It begins a new term, its neighbour
-      takes that over, and the leader has to resign. The next one fares no better. **Nothing has
-      crashed, and yet there are about two elections a second, for ever.**`,
-    prose`If servers refuse to vote while they hear a leader, S2 or S3 can lead in peace. But so can
-      S1. It cannot commit anything, because it reaches only S2. And S2 hears it, so S2 votes for no
-      other server, and without S2 none gets a majority.`,
-    prose`So a leader also has to step down if no majority answers it. Each of the two rules rests
-      on time-outs, and each alone is not enough: it takes both.`,
+    prose`The remaining links connect the four servers in a chain. S2 and S3 each reach two others,
+      so both have a majority. S1 and S4 reach only one. Any of them may be leader when the links
+      break.`,
+    prose`Whichever server leads, some server cannot hear it. That server starts a new term, its
+      neighbour adopts the term, and the leader must step down. The next leader fares no better.
+      **Nothing has crashed, yet there are about two elections a second, forever.**`,
+    prose`If servers deny votes while they hear from a leader, S2 or S3 can stay leader. But so can
+      S1, which reaches only S2 and cannot commit anything. S2 hears from S1, so it votes for no
+      other server, and no candidate gets a majority without S2.`,
+    prose`So a leader must also step down when no majority replies to it. Both rules depend on
+      timeouts, and neither is enough alone.`,
   ],
-  footnote: prose`As in the paper, about one run in 25 is even worse: S1 has a command that S2
-    lacks, and S2 one that S3 lacks. No server votes for one whose log is behind its own, so none
-    ever gets three votes.`,
+  footnote: prose`With the rules of the paper, about one run in 25 is even worse: S1 has a command
+    that S2 lacks, and S2 has one that S3 lacks. No server votes for a candidate whose log is behind
+    its own, so none ever gets three votes.`,
   advice: prose`A leader in Raft steps down if an election timeout elapses without a successful
     round of heartbeats to a majority of its cluster; this allows clients to retry their requests
     with another server.`,
-  challenge: prose`Votes are *refused while a leader is heard*. Which connections have to be left,
-    so that no leader is ever stuck?`,
+  challenge: prose`Servers *deny votes while they have a leader*. Which links must remain so that no
+    leader is ever stuck?`,
   goal: {
     variant: 'votes-refused',
     by: { left: [1, 1] },
     keeps: ['leads-for-ever-without-a-majority', 'commits-with-broken-connections'],
-    why: prose`In a ring every server reaches two others. So each of them has a majority when it
-      leads, and can commit.`,
+    why: prose`In a ring every server reaches two others. So any leader has a majority and can
+      commit.`,
   },
   seed: 4,
   parameters: [
@@ -72,13 +76,14 @@ export const lesson: Lesson = {
       least: 0,
       most: 2,
       usual: 0,
-      choices: ['in a row', 'in a ring', 'in a star'],
+      choices: ['in a chain', 'in a ring', 'in a star'],
     },
   ],
   outcomes: {
     parameter: 'left',
     claim: 'leads-for-ever-without-a-majority',
-    title: 'How often a leader without a majority leads for ever (endless elections do not count)',
+    title:
+      'How often a leader without a majority never steps down (not counting endless elections)',
   },
   picture: {
     messages: ['RequestVote', 'RequestVoteReply', 'ClientRequest', 'ClientReply'],
@@ -106,23 +111,23 @@ export const lesson: Lesson = {
         breaksUp,
         {
           when: resigned,
-          text: prose`The leader resigns. A server that does not hear it has begun a later term, and
-            word of that has reached it.`,
+          text: prose`The leader steps down. A server that cannot hear it has started a higher term,
+            and that term has spread to the leader.`,
         },
         {
           when: { kind: 'fact', type: 'leads', after: resigned },
-          text: 'Another election is won, in a later term.',
+          text: 'Another leader is elected, in a higher term.',
         },
         {
           when: { ...resigned, nth: 3 },
-          text: 'The third leader resigns, for the same reason as the first.',
+          text: 'The third leader steps down for the same reason as the first.',
         },
       ],
     },
     {
       id: 'votes-refused',
-      title: 'no votes while a leader is heard',
-      ends: 'stuck, or at peace',
+      title: 'no votes while there is a leader',
+      ends: 'stuck or stable',
       expect: {
         ...always,
         'no-leader-lasts': holds,
@@ -138,20 +143,20 @@ export const lesson: Lesson = {
             data: { voteGranted: false },
             after: broken,
           },
-          text: 'A server hears no leader, asks for votes, and is refused.',
+          text: 'A server hears from no leader and requests votes, but is denied.',
         },
         {
           when: { violated: 'leads-for-ever-without-a-majority' },
-          text: prose`The leader takes this command, and can never commit it. It reaches only one
-            other server, and leads on all the same.`,
+          text: prose`The leader accepts this command but can never commit it. It reaches only one
+            other server, yet remains leader.`,
         },
       ],
-      otherwise: 'This time a server led that reached two others: with itself, a majority.',
+      otherwise: 'This time the leader reached two other servers, which gave it a majority.',
     },
     {
       id: 'steps-down',
       title: 'and leaders step down',
-      ends: 'at peace',
+      ends: 'stable',
       expect: {
         ...always,
         'no-leader-lasts': holds,
@@ -166,7 +171,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'fact', type: 'leads', after: broken },
-          text: prose`Three of four servers have voted for the next leader, so it reaches a
+          text: prose`Three of four servers have voted for the next leader, so it can reach a
             majority.`,
         },
       ],

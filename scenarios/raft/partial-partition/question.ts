@@ -1,16 +1,12 @@
-/** Connections between servers have broken, and one of them leads. How does it go on? */
+/** Question: links between servers have broken while one of them is leader. What happens next? */
 import { timeFrom, violationIn, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 
 const BROKEN = { kind: 'partition' } as const;
 const LEADS = { kind: 'fact', type: 'leads' } as const;
 
-/** By the parameter `left`. */
-const LEFT = [
-  'S1 to S2, S2 to S3, and S3 to S4',
-  'S1 to S2, S2 to S3, S3 to S4, and S4 to S1',
-  'those of S2 with each of the others',
-];
+/** The remaining links, indexed by the parameter `left`. */
+const LEFT = ['S1-S2, S2-S3 and S3-S4', 'S1-S2, S2-S3, S3-S4 and S4-S1', 'S2-S1, S2-S3 and S2-S4'];
 
 export const question: Question = {
   stop: { kind: 'timerFired', type: 'electionTimeout', after: BROKEN },
@@ -18,13 +14,23 @@ export const question: Question = {
   ask(run) {
     const leader = run.last(LEADS)?.node ?? '';
     return {
-      text: prose`Some connections between the servers have broken. Left are
-        ${LEFT[run.parameters['left'] ?? 0] ?? ''}. ${leader} leads. What will happen?`,
+      text: prose`Some links between the servers have broken. Only
+        ${LEFT[run.parameters['left'] ?? 0] ?? ''} still work. ${leader} is leader. What will
+        happen?`,
       choices: [
-        { text: `${leader} leads on, and all is well`, because: 'Enough of them hear it.' },
-        { text: `${leader} leads on, and can commit nothing`, because: 'Too few of them hear it.' },
-        { text: 'There is a new leader, and then peace', because: 'They find one that fits.' },
-        { text: 'There are elections without end', because: 'Some server never hears the leader.' },
+        {
+          text: `${leader} stays leader, and all is well`,
+          because: 'Enough servers hear from it.',
+        },
+        {
+          text: `${leader} stays leader but cannot commit`,
+          because: 'Too few servers hear from it.',
+        },
+        {
+          text: 'A new leader is elected and stays',
+          because: 'They find one that reaches a majority.',
+        },
+        { text: 'Elections never end', because: 'Some server never hears from the leader.' },
       ],
     };
   },
@@ -39,28 +45,28 @@ export const question: Question = {
     return {
       right,
       happened: [
-        `${leader} leads on, and all is well.`,
-        `${leader} leads on, and can commit nothing.`,
-        `${last} leads, and then there is peace.`,
+        `${leader} stays leader, and all is well.`,
+        `${leader} stays leader but cannot commit.`,
+        `${last} is elected and stays leader.`,
         elected.length > 0
           ? `${elected.length} new leaders in ten seconds.`
-          : 'Elections without end, and no leader.',
+          : 'Endless elections, and no leader.',
       ][right]!,
       because: [
-        prose`${leader} reaches two others, and they vote for no other server as long as they hear
+        prose`${leader} reaches two others, and they vote for no other server while they hear from
           it.`,
-        prose`${leader} reaches only one other server. That one hears it, and so it votes for no
+        prose`${leader} reaches only one other server. That server hears from it, so it votes for no
           other.`,
-        prose`${leader} stepped down, because no majority answered it. ${last} reaches enough of the
+        prose`${leader} stepped down because no majority replied. ${last} reaches enough of the
           others.`,
         elected.length > 0
-          ? prose`Whichever server leads, another one does not hear it, and begins a later term.
-            Then the leader has to resign.`
-          : prose`None gets three votes: a server does not vote for one whose log is behind its
-            own.`,
+          ? prose`Whichever server leads, another cannot hear it and starts a higher term. The
+            leader must then step down.`
+          : prose`No candidate gets three votes: a server does not vote for one whose log is behind
+            its own.`,
       ][right]!,
       decides: resigns,
-      label: resigns ? `${resigns.node} resigns` : '',
+      label: resigns ? `${resigns.node} steps down` : '',
       shows: elected[0] ?? null,
     };
   },
@@ -68,19 +74,19 @@ export const question: Question = {
   often: (variant) => OFTEN[variant] ?? null,
   next: {
     ask: 'Which servers have crashed?',
-    answer: 'None. Each of them runs, and reaches at least one of the others.',
+    answer: 'None. Each is running and reaches at least one other server.',
   },
 };
 
 const OFTEN: Readonly<Record<string, HowOften>> = {
   'votes-refused': {
-    ask: 'In how many of 100 runs can the leader commit nothing?',
+    ask: 'In how many of 100 runs is the leader unable to commit?',
     counts: [1],
     yes: 'had a leader that was stuck',
     no: 'had a leader with a majority',
   },
   'steps-down': {
-    ask: 'In how many of 100 runs does it take a new leader?',
+    ask: 'In how many of 100 runs is a new leader needed?',
     counts: [2],
     yes: 'had a new leader',
     no: 'kept the old one',
@@ -92,7 +98,7 @@ function leaderAtBreak(run: Played): string {
   return (broke ? run.before(broke).last(LEADS)?.node : null) ?? '';
 }
 
-/** At the end one server has led for a while, and no election has changed that. */
+/** True if the same server has been leader for a while at the end of the run. */
 function isQuiet(run: Played): boolean {
   const changes = run.events.filter(({ kind, type }) => {
     return kind === 'fact' && (type === 'leads' || type === 'resigns');

@@ -1,6 +1,7 @@
 /**
- * Four servers, any of which may lead. Then connections between them break, and stay broken. The
- * variants differ in whether a server that hears a leader votes, and how long a leader leads.
+ * Partial partition scenario. Any of four servers may become leader, and then some links between
+ * them break permanently. The variants differ in whether a server with a leader grants votes, and
+ * whether a leader without a majority steps down.
  */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
@@ -30,19 +31,19 @@ const RULES: Readonly<Record<string, Rules>> = {
   'steps-down': { refusesVotesWhileLed: true, stepsDownWithoutQuorum: true },
 };
 
-/** By the parameter `left`: groups of servers that can no longer reach each other. */
+/** Groups of servers that can no longer reach each other, indexed by the parameter `left`. */
 const BROKEN: readonly (readonly (readonly (readonly string[])[])[])[] = [
   // S1 - S2 - S3 - S4
   [
     [['S1'], ['S3', 'S4']],
     [['S2'], ['S4']],
   ],
-  // The same, and S4 - S1
+  // The same chain, plus S4 - S1
   [
     [['S1'], ['S3']],
     [['S2'], ['S4']],
   ],
-  // S2 with each of the others
+  // A star around S2
   [[['S1'], ['S3'], ['S4']]],
 ];
 
@@ -79,8 +80,8 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /**
- * For the five properties: three servers in a row. A leader may miss its majority once, and a
- * follower its leader.
+ * Minimal model for the five safety properties: three servers in a chain. A leader's quorum timeout
+ * and a follower's leader timeout may each fire once.
  */
 function smallest(variant: string): Smallest {
   return smallCluster(build(variant, {}), {

@@ -1,4 +1,6 @@
-/** An answer to an old question, counted for a new one because both have the same name. */
+/**
+ * Request ID reuse: a delayed confirmation of an old read counts for a new read with the same ID.
+ */
 import {
   A_COMMAND_COMMITS,
   READ_OLDER_THAN_ACKNOWLEDGED,
@@ -13,74 +15,73 @@ const fallen = { kind: 'heal' } as const;
 const before: readonly Beat[] = [
   {
     when: { kind: 'begin', node: 'A' },
-    text: prose`A reads *x*. Before S1 answers, it asks S2 and S3 whether it still leads. One of
-      them is enough.`,
+    text: prose`A reads *x*. Before replying, S1 asks S2 and S3 to confirm that it is still leader.
+      One confirmation is enough.`,
   },
   {
     when: walled,
-    text: prose`One has confirmed it, and S1 has answered A. Now a wall cuts S1 off from both. What
-      was on its way is held back, and arrives when the wall falls.`,
+    text: prose`One follower has confirmed, and S1 has replied to A. Now a partition separates S1
+      from both followers. Messages in flight are delayed until it heals.`,
   },
   {
     when: { kind: 'fact', type: 'leads', after: walled },
     unless: fallen,
-    text: 'S2 and S3 no longer hear from S1, and elect another leader.',
+    text: 'S2 and S3 no longer hear from S1 and elect another leader.',
   },
   {
     when: { kind: 'end', node: 'C', why: 'ok', data: { value: '2' }, after: walled },
     unless: fallen,
-    text: 'C has written 2, and is told ok.',
+    text: 'C writes 2 and gets an ack.',
   },
   {
     when: { kind: 'begin', node: 'B', after: walled },
     unless: fallen,
-    text: 'B reads *x* at S1, which still believes that it leads. It asks the others, and waits.',
+    text: 'B reads *x* at S1, which still believes that it is leader. S1 asks the others to confirm and waits.',
   },
   {
     when: { kind: 'send', node: 'A', type: 'ClientQuery', nth: 2 },
     unless: fallen,
-    text: 'The answer to A takes long. A asks again, under the same name as before: `A#1`.',
+    text: 'The reply to A is slow. A retries with the same request ID: `A#1`.',
   },
-  { when: fallen, text: 'The wall falls. What was held back arrives, the oldest first.' },
+  { when: fallen, text: 'The partition heals. The delayed messages arrive, oldest first.' },
 ];
 
 export const lesson: Lesson = {
   id: 'raft/read-token-reuse',
-  title: 'A read that is asked twice',
+  title: 'A read is retried',
   alsoCalled: ['ReadIndex', 'request ID reuse', 'etcd 20418'],
   theme: 'consensus',
-  question: 'A leader asks whether it still leads. Which question does an answer belong to?',
+  question: 'A leader checks that it is still leader. Which check does a confirmation belong to?',
   source: { document: 'etcd, issue 20418 (2025)', where: 'Stale reads caused by process pausing' },
   text: [
-    prose`A leader may have been replaced without knowing it. So before it answers a read, it sends
-      heartbeats, and waits until a majority has confirmed that it still leads. An answer that was
-      sent *before* the read came says nothing about that.`,
-    prose`etcd knew an answer by the name of the read that had asked for it, and that name came from
-      the caller. A caller that hears nothing asks again, under the same name. Then an old answer,
-      to the first time, counts for the second, and confirms with it all reads that have waited for
-      longer. B’s is one of them.`,
-    prose`The leader has to number its questions *itself*, and never use a number twice. Then an old
-      answer is known to be old. The mistake was in etcd for nearly ten years, and was found by
-      pausing processes at random.`,
+    prose`A leader may have been replaced without knowing it. So before it serves a read, it sends
+      heartbeats and waits until a majority confirms that it is still leader. A confirmation sent
+      *before* the read arrived proves nothing.`,
+    prose`etcd matched confirmations to reads by request ID, and the caller chose that ID. A caller
+      that gets no reply retries with the same ID. A delayed confirmation of the first attempt then
+      counts for the retry, and also confirms every read that has waited longer. B’s read is one of
+      them.`,
+    prose`The leader must number its checks *itself* and never reuse a number. Then it can recognise
+      a stale confirmation. The bug was in etcd for nearly ten years and was found by pausing
+      processes at random.`,
   ],
-  footnote: prose`In etcd the leader was paused, and the caller was another server that had been
-    asked by a client. Here a wall holds the old answer back, and clients ask the leader
-    themselves.`,
-  advice: 'Number your own questions. A name that others give you may come twice.',
+  footnote: prose`In etcd the leader was paused, and the caller was another server acting for a
+    client. Here a partition delays the old confirmation, and clients contact the leader directly.`,
+  advice: 'Number your own requests. An ID that others choose may arrive twice.',
   isOurAdvice: true,
-  challenge: 'Make A so patient that B is told the truth. What has A to do with it?',
+  challenge: 'Lengthen A’s timeout until B no longer reads a stale value. Why does A matter?',
   goal: {
     variant: 'named-by-the-caller',
     by: { patience: [400, 600] },
     keeps: ['read-older-than-acknowledged'],
-    why: prose`A does not ask again, so no read with that name is waiting when the old answer comes.
-      S1 throws it away.`,
+    why: prose`A does not retry, so no read with that ID is pending when the old confirmation
+      arrives. S1 discards it.`,
   },
   seed: 1,
   parameters: [
     {
       name: 'patience',
-      title: 'A asks again after',
+      title: 'A retries after',
       unit: 'ms',
       least: 100,
       most: 600,
@@ -95,8 +96,8 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'named-by-the-caller',
-      title: 'named by the caller',
-      ends: 'an old value read',
+      title: 'ID from the caller',
+      ends: 'a stale read',
       expect: {
         ...safe,
         'read-older-than-acknowledged': sometimes(60),
@@ -106,27 +107,27 @@ export const lesson: Lesson = {
         ...before,
         {
           when: { violated: 'read-older-than-acknowledged' },
-          text: prose`B is told that *x* is 1. An old answer to \`A#1\` has confirmed A’s second
-            request, and with it B’s read, which had waited for longer.`,
+          text: prose`B reads that *x* is 1. A delayed confirmation for \`A#1\` has confirmed A’s
+            retry, and with it B’s read, which had waited longer.`,
         },
       ],
-      otherwise: 'B was not told an old value this time.',
+      otherwise: 'B did not read a stale value this time.',
     },
     {
       id: 'numbered-by-the-leader',
       title: 'numbered by the leader',
-      ends: 'told to ask again',
+      ends: 'redirected',
       expect: { ...safe, 'read-older-than-acknowledged': holds, 'a-command-commits': holds },
       story: [
         ...before,
         {
           when: { kind: 'fact', type: 'resigns', node: 'S1', after: fallen },
-          text: prose`S1 hears of a later term, and leads no more. Clients that still wait for it
-            are told to ask another server.`,
+          text: prose`S1 sees a higher term and steps down. It asks its waiting clients to try
+            another server.`,
         },
         {
           when: { kind: 'end', node: 'B', why: 'ok', after: fallen },
-          text: 'B is answered after all, and what it reads is not old.',
+          text: 'B gets a reply after all, and the value is not stale.',
         },
       ],
     },

@@ -1,4 +1,7 @@
-/** A read waits at a leader that leads no more. What is its client told when the wall falls? */
+/**
+ * Question: a read is pending at a deposed leader. What reply does the client get when the
+ * partition heals?
+ */
 import { saidIn, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
@@ -7,8 +10,8 @@ const FALLS = { kind: 'heal' } as const;
 const WRITTEN = { kind: 'end', node: 'C', why: 'ok', nth: 2 } as const;
 
 const BY_NAME = 'named-by-the-caller';
-const NAMED = 'S1 knows reads by name, and an old yes to A’s is on its way.';
-const NUMBERED = 'S1 asks them whether it still leads, in a new round.';
+const NAMED = 'S1 matches confirmations by request ID, and an old one for A is in flight.';
+const NUMBERED = 'S1 asks them to confirm its leadership in a new round.';
 
 export const question: Question = {
   stop: (run) => {
@@ -18,12 +21,12 @@ export const question: Question = {
   },
 
   ask: ({ variant }) => ({
-    text: prose`B reads *x* at S1. The others have another leader, and C has changed *x* from 1
-      to 2. ${variant === BY_NAME ? NAMED : NUMBERED} The wall falls: what is B told?`,
+    text: prose`B reads *x* at S1. The others have a new leader, and C has changed *x* from 1 to 2.
+      ${variant === BY_NAME ? NAMED : NUMBERED} The partition heals: what does B get?`,
     choices: [
-      { text: 'to ask another server', because: 'S1 hears that it leads no more.' },
-      { text: 'that it is 1', because: 'An answer confirms that S1 leads.' },
-      { text: 'that it is 2', because: 'S1 catches up before it answers.' },
+      { text: 'try another server', because: 'S1 learns that it is no longer leader.' },
+      { text: 'the value 1', because: 'A reply confirms that S1 is leader.' },
+      { text: 'the value 2', because: 'S1 catches up before it replies.' },
     ],
   }),
 
@@ -35,14 +38,14 @@ export const question: Question = {
     const right = value === '' ? 0 : value === '1' ? 1 : 2;
     return {
       right,
-      happened: ['To ask another server.', 'That it is 1.', 'That it is 2.'][right]!,
+      happened: ['Try another server.', 'The value 1.', 'The value 2.'][right]!,
       because:
         right === 1
-          ? prose`${cause?.peer ?? ''} had confirmed A’s first request, long ago. That came now, and
-            counted for A’s second one, and for all that had waited for longer.`
-          : prose`S1 heard of a later term before anything confirmed B’s read.`,
+          ? prose`${cause?.peer ?? ''} confirmed A’s first request long ago. That confirmation
+            arrived only now, and counted for A’s retry and every read that had waited longer.`
+          : prose`S1 saw a higher term before anything confirmed B’s read.`,
       decides: cause,
-      label: right === 1 ? 'an old answer' : 'a later term',
+      label: right === 1 ? 'a stale confirmation' : 'a higher term',
       shows: told,
     };
   },
@@ -50,15 +53,15 @@ export const question: Question = {
   often: (variant) =>
     variant === BY_NAME
       ? {
-          ask: 'In how many of 100 runs is B told the old value?',
+          ask: 'In how many of 100 runs does B read the stale value?',
           counts: [1],
-          yes: 'told B the old value',
+          yes: 'gave B the stale value',
           no: 'did not',
         }
       : null,
 };
 
-/** The message that S1 was handling when it sent this. */
+/** Returns the message that S1 was handling when it sent this reply. */
 function causeOf(answer: TraceEvent, run: Played): TraceEvent | null {
   return run.before(answer).last({ kind: 'deliver', node: 'S1' });
 }

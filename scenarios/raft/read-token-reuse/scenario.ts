@@ -1,8 +1,8 @@
 /**
- * S1 leads, and has just answered A's read when a wall leaves it alone with A and B. One of the
- * others has confirmed it too late: over a connection, that answer is held back until the wall
- * falls. Meanwhile there is a new leader, C writes, B reads, and A asks again, because answers take
- * long to reach it.
+ * Request ID reuse scenario. Leader S1 has just replied to A's read when a partition leaves it
+ * alone with A and B. One follower's confirmation is still in flight, and the connection delays it
+ * until the partition heals. Meanwhile a new leader is elected, C writes, B reads, and A retries
+ * because its replies are slow.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -84,8 +84,9 @@ function build(variant: string, { patience = 320 }: Parameters): Built {
 }
 
 /**
- * A and B read at the old leader, and C writes at the new one. A hears nothing and asks once more;
- * a heartbeat brings the second answer to its first round. No client follows a hint.
+ * Minimal model. A and B read at the old leader, and C writes at the new one. A gets no reply and
+ * retries once. A heartbeat triggers the second confirmation of its first round. No client follows
+ * a leader hint.
  */
 function smallest(variant: string): Smallest {
   return smallCluster(build(variant, {}), {

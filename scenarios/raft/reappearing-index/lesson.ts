@@ -1,4 +1,6 @@
-/** A place in the log that is given out twice, and a client that is told ok for another's write. */
+/**
+ * Re-appearing index: a log index is reused, and a client gets the ack for another client's write.
+ */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   A_COMMAND_COMMITS,
@@ -23,28 +25,28 @@ const sentAway: Pattern = {
 const before: readonly Beat[] = [
   {
     when: walled,
-    text: 'A wall rises: S1, which leads, and client A on one side; S2, S3 and B on the other.',
+    text: 'The network partitions: leader S1 and client A are on one side; S2, S3 and B are on the other.',
   },
   {
     when: { kind: 'fact', type: 'appended', node: 'S1', after: walled },
     unless: fallen,
-    text: prose`S1 puts A’s *2* into its log as entry 2. It will tell A ok when entry 2 is carried
-      out. But it reaches no other server.`,
+    text: prose`S1 appends A’s *2* to its log as entry 2. It will acknowledge the write when entry 2
+      is applied. But it cannot reach any other server.`,
   },
   {
     when: { kind: 'fact', type: 'leads', after: walled },
     unless: fallen,
-    text: 'S2 and S3 no longer hear from S1, and elect a leader of their own.',
+    text: 'S2 and S3 no longer hear from S1 and elect their own leader.',
   },
   {
     when: { kind: 'end', node: 'B', why: 'ok' },
     unless: fallen,
-    text: 'B’s *3* is on two of three servers, and B is told ok. There it is entry 2.',
+    text: 'B’s *3* is on two of three servers, and B gets an ack. In their logs it is entry 2.',
   },
-  { when: fallen, text: 'The wall falls. The servers reach each other again.' },
+  { when: fallen, text: 'The partition heals. The servers can reach each other again.' },
   {
     when: { kind: 'fact', type: 'truncated', node: 'S1', after: walled },
-    text: 'S1 deletes its entry 2, and takes over that of the new leader.',
+    text: 'S1 replaces its entry 2 with the new leader’s.',
   },
 ];
 
@@ -53,39 +55,39 @@ export const lesson: Lesson = {
   title: 'Waiting for entry 2',
   alsoCalled: ['re-appearing indices', 'false acknowledgement', 'wrong reply', 'index reuse'],
   theme: 'consensus',
-  question: 'A leader tells its client ok when entry 2 is carried out. Whose entry is that?',
+  question: 'A leader acknowledges a write when entry 2 is applied. Whose entry is that?',
   source: {
     document: 'Gjengset, Students’ Guide to Raft (2016)',
     where: 'Applying client operations; Re-appearing indices',
   },
   text: [
-    prose`A client’s command is put into the log, and the server that took it waits until it is
-      carried out. The simplest way is to remember its *index*: when entry 2 is carried out, the
-      client that waits for it is told ok.`,
-    prose`But an entry that is not committed can be replaced. Another leader gives the same index to
-      another command, and that is the one that is carried out. A is told ok for B’s write, and its
-      own is in no log.`,
-    prose`None of Raft’s own promises is broken by that: the logs agree, and nothing committed is
-      lost. The mistake is in the layer above, and tests of the log alone do not find it.`,
-    prose`An index with its *term* names one entry for ever, since a term has one leader, which
-      gives out each index once. So the server compares both, or the command itself, and tells
-      clients whose entry was replaced to ask again.`,
+    prose`A server appends a client’s command to the log and waits until it is applied. The simplest
+      way is to remember its *index*: when entry 2 is applied, the client waiting for it gets an
+      ack.`,
+    prose`But an uncommitted entry can be replaced. Another leader assigns the same index to another
+      command, and that command is applied instead. A gets the ack for B’s write, while its own
+      write is in no log.`,
+    prose`This violates none of Raft’s own guarantees: the logs agree, and nothing committed is
+      lost. The bug is in the layer above, so tests of the log alone do not find it.`,
+    prose`An index and a *term* together identify one entry forever, because a term has one leader,
+      which assigns each index once. So the server compares both, or the command itself, and asks a
+      client whose entry was replaced to retry.`,
   ],
   advice: prose`Once the operation at that index is sent to \`apply()\`, you can tell whether or not
     the client’s operation succeeded based on whether the operation that came up for that index is
     in fact the one you put there.`,
-  challenge: prose`Let the wall fall sooner, so that A’s ok is true although S1 looks at the index
-    alone.`,
+  challenge: prose`Heal the partition sooner, so that A’s ack is correct although S1 checks only the
+    index.`,
   goal: {
     variant: 'by-index',
     by: { wall: [50, 150] },
     keeps: ['answered-for-another-command'],
-    why: prose`S1 still leads when the wall falls, and commits its own entry 2. The index stands for
-      the right command, by luck.`,
+    why: prose`S1 is still leader when the partition heals and commits its own entry 2. The index
+      happens to refer to the right command.`,
   },
   seed: 1,
   parameters: [
-    { name: 'wall', title: 'The wall stands', unit: 'ms', least: 50, most: 1000, usual: 400 },
+    { name: 'wall', title: 'The partition lasts', unit: 'ms', least: 50, most: 1000, usual: 400 },
   ],
   picture: {
     messages: ['ClientRequest', 'ClientReply', 'AppendEntries'],
@@ -98,7 +100,7 @@ export const lesson: Lesson = {
     {
       id: 'by-index',
       title: 'by its index',
-      ends: 'ok for another’s write',
+      ends: 'ack for another’s write',
       expect: {
         ...safe,
         'answered-for-another-command': sometimes(82),
@@ -108,26 +110,26 @@ export const lesson: Lesson = {
         ...before,
         {
           when: { violated: 'answered-for-another-command' },
-          text: prose`A is told ok. But *2* was never written: entry 2 is B’s *3*.`,
+          text: prose`A gets an ack, but *2* was never written: entry 2 is B’s *3*.`,
         },
       ],
-      otherwise: 'A’s own write was carried out this time before it was told ok.',
+      otherwise: 'This time A’s own write was applied before it was acknowledged.',
     },
     {
       id: 'by-index-and-term',
       title: 'by index and term',
-      ends: 'told to ask again',
+      ends: 'redirected',
       expect: { ...safe, 'answered-for-another-command': holds, 'a-command-commits': holds },
       story: [
         ...before,
         {
           when: sentAway,
-          text: prose`S1 leads no more, and tells A to ask another server. It cannot say what will
-            become of A’s write.`,
+          text: prose`S1 is no longer leader and asks A to try another server. It cannot say what
+            will happen to A’s write.`,
         },
         {
           when: { kind: 'end', node: 'A', why: 'ok', after: fallen },
-          text: 'A’s own write is carried out, and A is told ok.',
+          text: 'A’s own write is applied and acknowledged.',
         },
       ],
     },

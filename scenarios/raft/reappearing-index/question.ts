@@ -1,4 +1,4 @@
-/** Two leaders have each put another write at the same index. Who is told ok? */
+/** Question: two leaders have put different writes at the same index. Which client gets the ack? */
 import { looksLike, type Pattern } from '../../../sim-core/kernel/pattern.ts';
 import type { Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
@@ -15,10 +15,10 @@ export const question: Question = {
   stop: (run) => replacementIn(run),
 
   ask: () => ({
-    text: prose`A’s write is entry 2 on S1 alone. On the others entry 2 is B’s write, and S1 is
-      about to take that over. Whom will S1 tell *ok*?`,
+    text: prose`On S1 alone, entry 2 is A’s write. On the others it is B’s write, and S1 is about to
+      adopt that. To whom will S1 reply *ok*?`,
     choices: [
-      { text: 'neither', because: 'A’s write is gone, and B has never asked S1.' },
+      { text: 'neither', because: 'A’s write is gone, and B never contacted S1.' },
       { text: 'A', because: 'A is waiting for entry 2.' },
       { text: 'B', because: 'Entry 2 is B’s write.' },
     ],
@@ -33,27 +33,28 @@ export const question: Question = {
       right: ok ? (ok.peer === 'A' ? 1 : 2) : 0,
       happened: ok ? `${ok.peer}, whose write is gone.` : 'Neither.',
       because: ok
-        ? prose`S1 remembers that A waits for entry 2. It does not look whose write is there now.`
-        : prose`Entry 2 is of another term now, so it is not what A was waiting for.`,
+        ? prose`S1 remembers that A is waiting for entry 2. It does not check whose write is there
+          now.`
+        : prose`Entry 2 now has a different term, so it is not the entry that A was waiting for.`,
       decides: applied,
-      label: 'entry 2 is carried out',
+      label: 'entry 2 is applied',
       shows: ok ?? applied,
     };
   },
 
   next: {
-    ask: 'Which of Raft’s promises is broken?',
-    answer: 'None: all logs agree. The mistake is in who is told.',
+    ask: 'Which of Raft’s guarantees is violated?',
+    answer: 'None: all logs agree. The bug is in who gets the ack.',
   },
 };
 
-/** The message by which S1 gets B's write as entry 2. */
+/** Returns the message in which S1 receives B's write as entry 2. */
 function replacementIn(run: Played): TraceEvent | null {
   const arrived = run.all({ kind: 'deliver', node: 'S1', type: 'AppendEntries' });
   return arrived.find((event) => writerOf(2, event) === 'B') ?? null;
 }
 
-/** The client whose command this message brings at an index. */
+/** Returns the client whose command this message carries at the given index. */
 function writerOf(index: number, { data }: TraceEvent): string | null {
   const { prevLogIndex, entries } = data as unknown as AppendFields;
   return entries[index - prevLogIndex - 1]?.command?.clientId ?? null;

@@ -9,7 +9,7 @@ const DEATH = { kind: 'crash', node: 'S1' } as const;
 
 export const question: Question = {
   variants: ['an-empty-disk', 'its-log', 'snapshot-and-log'],
-  // What is asked about has happened just now.
+  // The run stops right after the event that the question is about.
   stop: (run) => run.events[(run.first(DEATH)?.index ?? Infinity) + 1] ?? null,
 
   ask(run) {
@@ -57,7 +57,7 @@ export const question: Question = {
         }
       : null,
   next: {
-    ask: 'Whose promise is broken?',
+    ask: 'Which guarantee is violated?',
     answer: prose`S2’s. It had told S1 that the write is on its disk, and S1 told A.`,
   },
 };

@@ -57,7 +57,7 @@ export const question: Question = {
         }
       : null,
   next: {
-    ask: 'Whose promise is broken?',
+    ask: 'Which guarantee is violated?',
     answer: 'Raft’s: each leader has all that was acknowledged. This one had said ok too soon.',
   },
 };

@@ -39,7 +39,7 @@ const other: readonly Beat[] = [
 ];
 
 const after: readonly Beat[] = [
-  { when: fallen, text: 'The wall falls.' },
+  { when: fallen, text: 'The partition heals.' },
   {
     when: { kind: 'end', node: 'A', why: 'ok', data: { value: '2' }, after: fallen },
     text: 'A reads 2.',
@@ -103,7 +103,7 @@ export const lesson: Lesson = {
   },
   seed: 1,
   parameters: [
-    { name: 'wall', title: 'The wall stands', unit: 'ms', least: 100, most: 2000, usual: 450 },
+    { name: 'wall', title: 'The partition lasts', unit: 'ms', least: 100, most: 2000, usual: 450 },
     { name: 'pause', title: 'S1 stands still', unit: 'ms', least: 10, most: 1000, usual: 300 },
   ],
   picture: {
