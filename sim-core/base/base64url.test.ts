@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeBase64url, encodeBase64url } from './base64url.ts';
 
-test('says what the platform says', () => {
+test('matches Node’s encoder', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       expect(encodeBase64url(bytes)).toBe(Buffer.from(bytes).toString('base64url'));
@@ -10,7 +10,7 @@ test('says what the platform says', () => {
   );
 });
 
-test('comes back', () => {
+test('round-trips', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       expect(decodeBase64url(encodeBase64url(bytes))).toEqual(bytes);
@@ -18,7 +18,7 @@ test('comes back', () => {
   );
 });
 
-test('a text that decodes is the one spelling of its bytes', () => {
+test('decodes only the canonical encoding', () => {
   fc.assert(
     fc.property(fc.base64String({ maxLength: 40 }), (text) => {
       const bytes = decodeBase64url(text);

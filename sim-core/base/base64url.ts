@@ -1,6 +1,6 @@
 /**
- * Bytes as text that any address, mail or chat leaves alone: RFC 4648 section 5, without padding.
- * Each list of bytes has one text and each text at most one list, so a link has one spelling.
+ * Base64url without padding (RFC 4648 section 5), which passes through URLs, mail and chat
+ * unchanged. The encoding is canonical, so a link has exactly one spelling.
  */
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
@@ -16,7 +16,7 @@ export function encodeBase64url(bytes: Uint8Array): string {
   return text;
 }
 
-/** `null` if the text is not one that `encodeBase64url` makes. */
+/** Returns null if `encodeBase64url` could not have produced the text. */
 export function decodeBase64url(text: string): Uint8Array | null {
   if (text.length % 4 === 1) return null;
   const bytes = new Uint8Array(Math.floor((text.length * 3) / 4));

@@ -1,19 +1,17 @@
 /**
- * One of the two sources of everything that is not fixed in advance. *Luck* gives numbers:
- * latencies, losses, lengths of timers, workloads. The other source is *order* (`kernel/order.ts`):
- * which of the things that could happen next does. A run asks nothing else, so code that answers
- * for both can replay it, change it, or try every way it could have gone.
+ * Random choices, one of the two sources of nondeterminism. They supply latencies, losses, timer
+ * durations and workloads. The other source is the scheduler (`kernel/scheduler.ts`), which picks
+ * the next pending action. A run depends on nothing else, so code that controls both can replay it,
+ * modify it or enumerate its executions.
  */
 
-/**
- * Luck. The same question has the same answer in one run, whenever and however often it is asked.
- */
+/** A keyed RNG. Within a run, the same arguments always return the same value. */
 export interface Choices {
   /**
-   * @param domain what kind of thing is drawn: `latency`, `loss`, `timer`
-   * @param key    for whom: a link and message type, a timer
-   * @param counter the number of the draw under that key, from 0
-   * @returns 32 bits, unsigned
+   * @param domain the purpose of the draw: `latency`, `loss`, `timer`
+   * @param key    the subject of the draw, such as a link and message type, or a timer
+   * @param counter the index of the draw under that key, from 0
+   * @returns an unsigned 32-bit integer
    */
   u32(domain: string, key: string, counter: number): number;
 }

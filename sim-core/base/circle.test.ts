@@ -21,7 +21,7 @@ describe('an arc', () => {
     expect(isOn({ after, upto }, place)).toBe(isThere);
   });
 
-  it('is one of two that make the whole circle', () => {
+  it('and its reverse partition the circle', () => {
     fc.assert(
       fc.property(id, id, id, (one, other, place) => {
         fc.pre(one !== other);
@@ -35,12 +35,12 @@ describe('an arc', () => {
   });
 });
 
-it('a node between two others is neither of them', () => {
+it('isBetween excludes both bounds', () => {
   expect([9, 10, 15, 20, 21].filter((place) => isBetween(place, 10, 20))).toEqual([15]);
   expect([10, 11, 9].filter((place) => isBetween(place, 10, 10))).toEqual([11, 9]);
 });
 
-it('an entry belongs to the first node that comes after it, or is at its place', () => {
+it('an entry belongs to the first node at or after its id', () => {
   const peers = [
     { node: 'N3', id: 50 },
     { node: 'N1', id: 10 },
@@ -53,7 +53,7 @@ it('an entry belongs to the first node that comes after it, or is at its place',
   expect(clockwise(peers, 20).map(({ node }) => node)).toEqual(['N2', 'N3', 'N1']);
 });
 
-it('places are spread over the circle', () => {
+it('ids are spread evenly over the circle', () => {
   const quarters = [0, 0, 0, 0];
   for (let n = 0; n < 1000; n++) quarters[Math.floor((4 * idOf(`entry ${n}`)) / IDS)]! += 1;
   for (const many of quarters) expect(Math.abs(many - 250)).toBeLessThan(50);

@@ -1,30 +1,30 @@
 /**
- * The circle on which nodes and entries have their places, after Chord (Stoica et al., 2001). An
- * entry belongs to the first node at or after its own place: its successor.
+ * Chord's identifier circle (Stoica et al., 2001). An entry belongs to its successor, the first
+ * node whose id is at or after the entry's id.
  *
- *     0 ── N1 ── car ── N2 ── N3 ── 65535      N2 owns what is on ]N1; N2], and so car;
- *     └────────────────<────────────────┘      N1 owns what is on ]N3; N1], over the end.
+ *     0 ── N1 ── car ── N2 ── N3 ── 65535      N2 owns ]N1; N2], which includes car.
+ *     └────────────────<────────────────┘      N1 owns ]N3; N1], which wraps around.
  *
- * Ids have 16 bits, so that they can be read; the product's have 256.
+ * Ids have 16 bits for readability. The real product uses 256.
  */
 import { hashText } from './hash.ts';
 import type { NodeId } from './names.ts';
 
-/** How many places there are. */
+/** Size of the id space. */
 export const IDS = 65_536;
 
-/** A node and its place. */
+/** A node and its id on the circle. */
 export type Peer = { readonly node: NodeId; readonly id: number };
 
-/** From behind one id up to another, clockwise: ]after; upto]. All ids if the two are equal. */
+/** The clockwise interval ]after; upto]. It covers the whole circle if the bounds are equal. */
 export type Arc = { readonly after: number; readonly upto: number };
 
-/** Of an alias, and of a node that was given no id. */
+/** Hashes an alias, or the name of a node without an explicit id, onto the circle. */
 export function idOf(name: string): number {
   return hashText(name) >>> 16;
 }
 
-/** The next place, clockwise. */
+/** Returns the next id clockwise. */
 export function nextId(id: number): number {
   return (id + 1) % IDS;
 }
@@ -33,17 +33,17 @@ export function isOn({ after, upto }: Arc, id: number): boolean {
   return after < upto ? after < id && id <= upto : after < id || id <= upto;
 }
 
-/** One of them ends on the other. */
+/** True if either arc ends inside the other. */
 export function overlap(one: Arc, other: Arc): boolean {
   return isOn(one, other.upto) || isOn(other, one.upto);
 }
 
-/** On neither end: such a node is a better neighbour for both. */
+/** True if `id` is strictly between the bounds. Such a node is a closer neighbour for both. */
 export function isBetween(id: number, after: number, before: number): boolean {
   return id !== before && isOn({ after, upto: before }, id);
 }
 
-/** As one meets them clockwise, from a place on. The first of them has the entry that is there. */
+/** Sorts peers clockwise starting at `from`. The first peer owns that id. */
 export function clockwise(peers: readonly Peer[], from: number): Peer[] {
   const inOrder = [...peers].sort((a, b) => a.id - b.id);
   return [...inOrder.filter(({ id }) => id >= from), ...inOrder.filter(({ id }) => id < from)];

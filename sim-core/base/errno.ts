@@ -1,4 +1,4 @@
-/** Errors of POSIX by their names, with the numbers that Linux gives them. */
+/** POSIX error names with their Linux numbers. */
 export const ERRNO = {
   EPERM: 1,
   ENOENT: 2,
@@ -21,7 +21,7 @@ const NAMES = new Map<number, string>(
   Object.entries(ERRNO).map(([name, number]) => [number, name]),
 );
 
-/** "ENOSYS" for 38; a number without a name is told as it is. */
+/** Returns "ENOSYS" for 38, or "errno N" for an unknown number. */
 export function errorName(errnum: number): string {
   return NAMES.get(errnum) ?? `errno ${errnum}`;
 }

@@ -4,8 +4,8 @@ import { exponential } from './exponential.ts';
 import { LOG2 } from './log2-table.ts';
 import { keyedLuck } from './luck.ts';
 
-describe('the table', () => {
-  it('is the logarithm, rounded', () => {
+describe('the log2 table', () => {
+  it('matches the rounded logarithm', () => {
     const computed = Array.from({ length: 257 }, (_, i) =>
       Math.round(65536 * Math.log2(1 + i / 256)),
     );
@@ -13,8 +13,8 @@ describe('the table', () => {
   });
 });
 
-describe('an exponential length of time', () => {
-  it('is within a thousandth of a mean of -mean ln(u)', () => {
+describe('an exponential duration', () => {
+  it('is within 0.1% of the mean of the exact -mean ln(u)', () => {
     fc.assert(
       fc.property(u32, (draw) => {
         const exact = -1_000_000 * Math.log((draw + 1) / 2 ** 32);
@@ -24,7 +24,7 @@ describe('an exponential length of time', () => {
     );
   });
 
-  it('is never longer for a greater draw', () => {
+  it('never increases with the draw', () => {
     fc.assert(
       fc.property(u32, u32, fc.nat(10_000_000), (a, b, mean) => {
         const [few, many] = [Math.min(a, b), Math.max(a, b)];
@@ -33,7 +33,7 @@ describe('an exponential length of time', () => {
     );
   });
 
-  it('steps down evenly where one power of two follows another', () => {
+  it('is monotonic across powers of two', () => {
     for (let power = 1; power < 32; power++) {
       const edge = 2 ** power - 1;
       expect(exponential(1000, edge - 1)).toBeGreaterThanOrEqual(exponential(1000, edge));
@@ -41,7 +41,7 @@ describe('an exponential length of time', () => {
     }
   });
 
-  it('is whole, at least nothing and at most sixteen means', () => {
+  it('is an integer from 0 to 16 times the mean', () => {
     fc.assert(
       fc.property(u32, fc.integer({ min: 0, max: 2 ** 32 }), (draw, mean) => {
         const length = exponential(mean, draw);
@@ -54,11 +54,11 @@ describe('an exponential length of time', () => {
     expect(exponential(1000, 0xffffffff)).toBe(0);
   });
 
-  it('has the mean it was asked for', () => {
+  it('has the requested mean', () => {
     const luck = keyedLuck(3);
     let sum = 0;
     for (let n = 0; n < 20_000; n++) sum += exponential(10_000, luck.u32('test', 'mean', n));
-    expect(Math.abs(sum / 20_000 - 10_000)).toBeLessThan(283); // four deviations of the mean
+    expect(Math.abs(sum / 20_000 - 10_000)).toBeLessThan(283); // four standard errors
   });
 });
 

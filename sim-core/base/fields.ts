@@ -1,4 +1,4 @@
-/** Objects from elsewhere: which fields they have, and which they should not have. */
+/** Field validation for JSON objects from external input. */
 import type { Json } from './json.ts';
 import { nearest } from './nearest.ts';
 import { quoted } from './quoted.ts';
@@ -14,13 +14,16 @@ export function fieldsOf(value: Json): Fields {
   return isObject(value) ? value : {};
 }
 
-/** "1" is 1 where only a whole number can be meant; anything else stays as it is. */
+/** Parses an integer string such as "1". Returns any other value unchanged. */
 export function asWhole<Value>(value: Value): Value | number {
   const isWritten = typeof value === 'string' && /^\s*-?\d+\s*$/.test(value);
   return isWritten && Number.isSafeInteger(Number(value)) ? Number(value) : value;
 }
 
-/** The word of ours that was meant: `OK` and ` ok ` are `ok`. Anything else stays as it is. */
+/**
+ * Matches a keyword regardless of case and spaces, so `OK` and ` ok ` become `ok`. Returns any
+ * other value unchanged.
+ */
 export function asWord<Value>(value: Value, words: readonly string[]): Value | string {
   if (typeof value !== 'string' || words.includes(value)) return value;
   const plain = value.trim().toLowerCase();
@@ -28,9 +31,9 @@ export function asWord<Value>(value: Value, words: readonly string[]): Value | s
 }
 
 /**
- * Fields that only their author knows, as a note: they are ignored. One that is spelled almost like
- * one of ours is a mistake, and one of ours that does not belong here is as well: the first such.
- * @param ours all that have a meaning somewhere in the file
+ * Returns the first field that is a misspelt or misplaced field of the format, or null. Other
+ * unknown fields are treated as the author's notes and passed to `ignore`.
+ * @param ours all field names that the format uses anywhere in the file
  */
 export function wrongField(
   fields: Fields,
@@ -47,7 +50,7 @@ export function wrongField(
   return null;
 }
 
-/** A field that is not among these: the sentence that refuses it. */
+/** Returns an error message for the first field not in `known`, or null. */
 export function strangeField(has: string, fields: Fields, known: readonly string[]): string | null {
   const strange = Object.keys(fields).find((field) => !known.includes(field));
   return strange === undefined ? null : strangeWords(has, strange, known);

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Hash64, hashText } from './hash.ts';
 
 describe('the rolling hash', () => {
-  it('never changes: digests are in links', () => {
+  it('is stable, because links contain digests', () => {
     expect(digest(() => {})).toMatchInlineSnapshot(`"cc50dcc992ca2f0e"`);
     expect(digest((hash) => hash.word(0))).toMatchInlineSnapshot(`"04bdfad399e5bbcf"`);
     expect(digest((hash) => hash.number(2 ** 40 + 5))).toMatchInlineSnapshot(`"4cd15c6b979e9621"`);
@@ -23,27 +23,27 @@ describe('the rolling hash', () => {
     );
   });
 
-  it('depends on the order, and on what is above 32 bits', () => {
+  it('depends on input order and on bits above 32', () => {
     expect(digest((hash) => (hash.word(1), hash.word(2)))).not.toBe(
       digest((hash) => (hash.word(2), hash.word(1))),
     );
     expect(digest((hash) => hash.number(1))).not.toBe(digest((hash) => hash.number(2 ** 32 + 1)));
   });
 
-  it('depends on where one text ends and the next begins', () => {
+  it('depends on string boundaries', () => {
     expect(digest((hash) => (hash.text('ab'), hash.text('c')))).not.toBe(
       digest((hash) => (hash.text('a'), hash.text('bc'))),
     );
     expect(digest((hash) => hash.text(''))).not.toBe(digest(() => {}));
   });
 
-  it('gives no two of 20 000 neighbours the same digest', () => {
+  it('has no collisions among 20,000 nearby values', () => {
     const seen = new Set<string>();
     for (let n = 0; n < 20_000; n++) seen.add(digest((hash) => hash.number(n * 1000)));
     expect(seen.size).toBe(20_000);
   });
 
-  it('can be asked in between, and goes on as if it had not been', () => {
+  it('is not affected by taking an intermediate digest', () => {
     const hash = new Hash64();
     hash.word(1);
     hash.digest();

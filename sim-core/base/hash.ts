@@ -1,12 +1,12 @@
 /**
- * A 64-bit rolling hash in two 32-bit halves. For fingerprints and keys, not for secrets.
- * Multiply, rotate, xor on 32-bit integers: the same on every engine.
+ * A 64-bit rolling hash in two 32-bit halves, for fingerprints and keys. It is not cryptographic.
+ * It uses only 32-bit multiply, rotate and xor, so every JavaScript engine gives the same result.
  */
 export class Hash64 {
   private low = 0x9e3779b9 | 0;
   private high = 0x85ebca6b | 0;
 
-  /** Takes in 32 bits; what is above them is lost. */
+  /** Hashes the low 32 bits of a value. */
   word(value: number): void {
     const mixed = Math.imul(value ^ (value >>> 15), 0x2c1b3c6d);
     const low = Math.imul(rotate(this.low ^ mixed, 13), 0xcc9e2d51) + 0x52dce729;
@@ -15,25 +15,25 @@ export class Hash64 {
     this.high = high;
   }
 
-  /** Takes in a whole number up to 2^53, and so a time. */
+  /** Hashes an integer up to 2^53, such as a time. */
   number(value: number): void {
     this.word(value | 0);
     this.word(Math.floor(value / 4294967296));
   }
 
-  /** Takes in a text by its UTF-16 code units, and its length. */
+  /** Hashes a string's UTF-16 code units and its length. */
   text(value: string): void {
     this.word(hashText(value));
     this.word(value.length);
   }
 
-  /** Sixteen hexadecimal digits. */
+  /** Returns 16 hexadecimal digits. */
   digest(): string {
     return hex(finish(this.high ^ rotate(this.low, 5))) + hex(finish(this.low));
   }
 }
 
-/** 32 bits of a text (FNV-1a over its code units, then mixed). */
+/** Returns a 32-bit hash of a string (FNV-1a over its code units, then a final mix). */
 export function hashText(text: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);

@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Heap } from './heap.ts';
 
-it('gives what sorting gives, whenever it is asked', () => {
+it('behaves like a sorted list under any sequence of operations', () => {
   fc.assert(
     fc.property(fc.array(fc.option(fc.integer(), { nil: null })), (story) => {
       const heap = new Heap<number>((a, b) => a - b);
       let sorted: number[] = [];
       for (const number of story) {
-        // Null: one is taken out.
+        // Null means take.
         if (number === null) expect(heap.take()).toBe(sorted.shift());
         else {
           heap.add(number);
@@ -21,7 +21,7 @@ it('gives what sorting gives, whenever it is asked', () => {
   );
 });
 
-it('is empty when it is cleared', () => {
+it('is empty after clear', () => {
   const heap = new Heap<string>((a, b) => (a < b ? -1 : 1));
   heap.add('a');
   heap.clear();

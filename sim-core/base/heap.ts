@@ -1,16 +1,16 @@
-/** A binary heap: whatever is first in a total order comes out first. */
+/** A binary min-heap over a total order. */
 export class Heap<T> {
   private readonly items: T[] = [];
 
-  /** @param compare never 0 for two that are both in it: their order would be undefined */
+  /** @param compare must not return 0 for two items in the heap, or their order is undefined */
   constructor(private readonly compare: (a: T, b: T) => number) {}
 
-  /** The first; undefined when it is empty. */
+  /** The smallest item, or undefined if the heap is empty. */
   get first(): T | undefined {
     return this.items[0];
   }
 
-  /** All that are in it, in no order. */
+  /** All items, unordered. */
   get all(): readonly T[] {
     return this.items;
   }
@@ -28,7 +28,7 @@ export class Heap<T> {
     items[place] = item;
   }
 
-  /** Takes the first one out. */
+  /** Removes and returns the smallest item. */
   take(): T | undefined {
     const first = this.items[0];
     const last = this.items.pop();
@@ -40,7 +40,7 @@ export class Heap<T> {
     this.items.length = 0;
   }
 
-  /** From the top to its place. */
+  /** Sifts an item down from the root. */
   private sink(item: T): void {
     const { items, compare } = this;
     let place = 0;

@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { Json } from '../base/json.ts';
 import { DEEPEST, readJson, readJsonLog } from './json-text.ts';
 
-describe('what is JSON', () => {
-  it('is read as the platform reads it', () => {
+describe('valid JSON', () => {
+  it('parses like JSON.parse', () => {
     fc.assert(
       fc.property(anyJson, fc.constantFrom(undefined, 1, '\t'), (value, space) => {
         const text = JSON.stringify(value, null, space);
@@ -14,7 +14,7 @@ describe('what is JSON', () => {
     );
   });
 
-  it('is what the platform takes for it, a letter changed or left out', () => {
+  it('agrees with JSON.parse after one character is changed or removed', () => {
     fc.assert(
       fc.property(anyJson, fc.nat(), fc.constantFrom(...LETTERS), (value, place, letter) => {
         const text = JSON.stringify(value);
@@ -29,73 +29,80 @@ describe('what is JSON', () => {
     );
   });
 
-  it('may name a field like the door to the prototype of all', () => {
+  it('may have a field named __proto__', () => {
     const value = read('{"__proto__": {"x": 1}, "constructor": 2}');
     expect(Object.keys(value as object)).toEqual(['__proto__', 'constructor']);
     expect(Object.getPrototypeOf(value)).toBe(Object.prototype);
   });
 
-  it('may hold half a surrogate pair', () => {
+  it('may contain a lone surrogate', () => {
     expect(read('["\\ud800"]')).toEqual(['\ud800']);
   });
 
-  it.each([DEEPEST, DEEPEST - 1])('may be %i deep', (depth) => {
+  it.each([DEEPEST, DEEPEST - 1])('may be nested %i deep', (depth) => {
     expect(readJson(nested(depth)).ok).toBe(true);
   });
 
-  it('may have more lists and objects than it may be deep, one after the other', () => {
+  it('may have more sibling containers than the depth limit', () => {
     const wide = Array.from({ length: DEEPEST }, () => [[], { a: {} }]);
     expect(read(JSON.stringify(wide))).toEqual(wide);
   });
 });
 
 it.each([
-  ['a comma after the last item', '{"a": [1, 2, ], }', { a: [1, 2] }],
-  ['a comma too many between objects', '[{"a": 1},, {"b": 2},,]', [{ a: 1 }, { b: 2 }]],
-  ['a comma too many between fields', '{"a": 1,, "b": [2]}', { a: 1, b: [2] }],
+  ['a trailing comma', '{"a": [1, 2, ], }', { a: [1, 2] }],
+  ['an extra comma between objects', '[{"a": 1},, {"b": 2},,]', [{ a: 1 }, { b: 2 }]],
+  ['an extra comma between fields', '{"a": 1,, "b": [2]}', { a: 1, b: [2] }],
   ['comments', '// one, two\n[1, /* , */ 2] // three', [1, 2]],
-  ['what is no comment', '["// one", "/* two */", "a,]"]', ['// one', '/* two */', 'a,]']],
-  ['a mark of the byte order', '\ufeff[1]', [1]],
-  ['line ends of old machines', '[1,\r2,\r\n3]', [1, 2, 3]],
-])('%s is read past', (_, text, value) => {
+  [
+    'comment syntax inside a string',
+    '["// one", "/* two */", "a,]"]',
+    ['// one', '/* two */', 'a,]'],
+  ],
+  ['a byte order mark', '\ufeff[1]', [1]],
+  ['CR and CRLF line endings', '[1,\r2,\r\n3]', [1, 2, 3]],
+])('accepts %s', (_, text, value) => {
   expect(read(text)).toEqual(value);
 });
 
-describe('what is not is refused with its place', () => {
+describe('invalid JSON is rejected with its position', () => {
   it.each([
-    ['', 'Line 1, column 1: a value was expected, and here the text ends.'],
+    ['', 'Line 1, column 1: a value was expected, but the input ends here.'],
     ['{"a": 1,\n "b": }', 'Line 2, column 7: a value was expected.'],
-    ['[1, 2', 'Line 1, column 6: “,” or “]” was expected, and here the text ends.'],
+    ['[1, 2', 'Line 1, column 6: “,” or “]” was expected, but the input ends here.'],
     ['[, 1]', 'Line 1, column 2: a value was expected.'],
     ['[1,, 2]', 'Line 1, column 4: a value was expected.'],
-    ['{"a" 1}', 'Line 1, column 6: “:” was expected after the name of a field.'],
-    ['{"a": 1 "b": 2}', 'Line 1, column 9: “,” was expected, or the end of this list or object.'],
-    ['{"a": 1', 'Line 1, column 8: “,” or “}” was expected, and here the text ends.'],
+    ['{"a" 1}', 'Line 1, column 6: “:” was expected after the field name.'],
+    ['{"a": 1 "b": 2}', 'Line 1, column 9: “,” or the end of the list or object was expected.'],
+    ['{"a": 1', 'Line 1, column 8: “,” or “}” was expected, but the input ends here.'],
     ['{, "a": 1}', 'Line 1, column 2: a value was expected.'],
     ['{a: 1}', 'Line 1, column 2: “a” should be in double quotes.'],
     ['[1, tru]', 'Line 1, column 5: “tru” should be in double quotes.'],
     ['[constructor]', 'Line 1, column 2: “constructor” should be in double quotes.'],
-    ['[@]', 'Line 1, column 2: this is not JSON, where names and texts stand in double quotes.'],
-    ["{'a': 1}", /^Line 1, column 2: names and texts should be in double quotes, not in single/],
-    ['# one\n[1]', 'Line 1, column 1: a comment should begin with “//”, not with “#”.'],
-    ['[NaN]', 'Line 1, column 2: JSON has no number for this: leave it out, or write null.'],
-    ['[1, -Infinity]', /^Line 1, column 5: JSON has no number for this/],
-    ['[None]', 'Line 1, column 2: None is called null here.'],
-    ['[True]', 'Line 1, column 2: True is written with a small letter here.'],
-    ['[\0]', 'Line 1, column 2: there is a NUL character here: the file may be damaged.'],
-    ['[1] /* one', 'Line 1, column 5: a comment should end with “*/”.'],
-    ['{"a": 1, "a": 2}', 'Line 1, column 10: the field “a” is there twice.'],
+    ['[@]', 'Line 1, column 2: invalid JSON: names and strings need double quotes.'],
+    ["{'a': 1}", /^Line 1, column 2: names and strings need double quotes, not single/],
+    ['# one\n[1]', 'Line 1, column 1: comments must start with “//”, not “#”.'],
+    ['[NaN]', 'Line 1, column 2: JSON does not support this number: omit it or use null.'],
+    ['[1, -Infinity]', /^Line 1, column 5: JSON does not support this number/],
+    ['[None]', 'Line 1, column 2: use null instead of None.'],
+    ['[True]', 'Line 1, column 2: use true instead of True.'],
+    ['[\0]', 'Line 1, column 2: unexpected NUL character: the file may be corrupt.'],
+    ['[1] /* one', 'Line 1, column 5: unterminated comment: “*/” is missing.'],
+    ['{"a": 1, "a": 2}', 'Line 1, column 10: duplicate field “a”.'],
     ['{}\n{}', `Line 2, column 1: ${NOTHING_MORE}`],
     ['01', `Line 1, column 2: ${NOTHING_MORE}`],
-    ['[1.]', 'Line 1, column 2: a number should end with a digit.'],
-    ['["a', 'Line 1, column 2: a text should end with a quote, on the line it begins on.'],
-    ['["a\n"]', 'Line 1, column 2: a text should end with a quote, on the line it begins on.'],
-    ['["a\t"]', 'Line 1, column 2: a text should have no control character in it.'],
-    ['["\\x"]', /^Line 1, column 2: this text has a “\\” before something/],
-    ['["\\u12"]', /^Line 1, column 2: this text has a “\\” before something/],
-    ['[1e999]', 'Line 1, column 2: “1e999” is more than a number can hold: put it in quotes.'],
-    ['9007199254740993', /^Line 1, column 1: “9007199254740993” is more than a number can hold/],
-    ['\u00a0[]', /^Line 1, column 1: there is a no-break space here/],
+    ['[1.]', 'Line 1, column 2: a number must end with a digit.'],
+    ['["a', 'Line 1, column 2: unterminated string: the closing quote must be on the same line.'],
+    [
+      '["a\n"]',
+      'Line 1, column 2: unterminated string: the closing quote must be on the same line.',
+    ],
+    ['["a\t"]', 'Line 1, column 2: a string must not contain control characters.'],
+    ['["\\x"]', /^Line 1, column 2: invalid escape sequence/],
+    ['["\\u12"]', /^Line 1, column 2: invalid escape sequence/],
+    ['[1e999]', 'Line 1, column 2: “1e999” is too large for a number: put it in quotes.'],
+    ['9007199254740993', /^Line 1, column 1: “9007199254740993” is too large for a number/],
+    ['\u00a0[]', /^Line 1, column 1: unexpected no-break space/],
   ])('%j', (text, sentence) => {
     expect(readJson(text)).toEqual({
       ok: false,
@@ -104,19 +111,19 @@ describe('what is not is refused with its place', () => {
   });
 });
 
-it.each([DEEPEST + 1, 100_000])('is refused %i deep', (depth) => {
+it.each([DEEPEST + 1, 100_000])('rejects nesting %i deep', (depth) => {
   expect(readJson(nested(depth))).toEqual({
     ok: false,
-    error: 'Line 1, column 65: lists and objects should be within at most 64 others.',
+    error: 'Line 1, column 65: lists and objects can be nested at most 64 deep.',
   });
 });
 
-it('is refused where it is wrong first, however deep it goes on', () => {
+it('reports the first error, however deeply the rest is nested', () => {
   const error = 'Line 1, column 2: a value was expected.';
   expect(readJson('[},'.repeat(100_000))).toEqual({ ok: false, error });
 });
 
-it('tells the line of each event of a log', () => {
+it('reports the line of each event in a log', () => {
   const found = readJsonLog('{\n"other": [\n0],\n"events": [\n{"events": [1]},\n\n 2, 3]}', {
     times: [],
     values: [],
@@ -124,13 +131,13 @@ it('tells the line of each event of a log', () => {
   expect(found.ok && [0, 1, 2].map(found.value.lineOf)).toEqual([5, 7, 7]);
 });
 
-const NOTHING_MORE = 'nothing was expected after the end: a file has one list, or one object.';
+const NOTHING_MORE = 'unexpected content after the end: a file must contain one list or object.';
 
-/** What the platform does not take, and people leave in their files. */
+/** Syntax that `readJson` accepts and `JSON.parse` rejects. */
 const MILDER = /\/[/*]|,\s*[\]},]|^\ufeff/;
 
-/** Refusals of texts that the platform takes. */
-const STRICTER = /is there twice|than a number can hold|within at most/;
+/** Errors for texts that `JSON.parse` accepts. */
+const STRICTER = /duplicate field|too large for a number|nested at most/;
 
 const LETTERS = [...'{}[]",:-+.eE019tfn\\u/*\' \t\n\r', '', '//', '/**/', '\ufeff'];
 

@@ -1,24 +1,24 @@
 /**
- * JSON from elsewhere. What `JSON.parse` says of a text that is wrong differs from engine to engine
- * and seldom names a place. It loses digits, takes 1e999 for infinity and the last of two fields of
- * one name, and accepts nesting too deep for a recursive function. So the parser of VS Code's
- * settings goes through the text first, and all of these are refused, with line and column.
+ * JSON parsing for external input. `JSON.parse` gives engine-specific errors that seldom include a
+ * position. It also loses digits, reads 1e999 as infinity, keeps the last of two duplicate fields,
+ * and accepts nesting too deep for a recursive function. VS Code's settings parser therefore scans
+ * the text first and rejects all of these with a line and column.
  *
- * What people leave in a file that they wrote by hand is read past: comments, a comma after the
- * last item, a comma too many between two objects. Between plain values one is refused, for a value
- * may be missing there.
+ * Comments, trailing commas and an extra comma between two objects are accepted, because they are
+ * common in hand-written files. An extra comma between primitive values is rejected, because a
+ * value may be missing.
  */
 import { printParseErrorCode, visit, type JSONVisitor } from 'jsonc-parser';
 import type { Json } from './json.ts';
 import { quoted } from './quoted.ts';
 import { ok, wrong, type Result } from './result.ts';
 
-/** Lists and objects within each other. */
+/** Maximum nesting depth of lists and objects. */
 export const DEEPEST = 64;
 
 export interface JsonText {
   readonly value: Json;
-  /** The line, from 1, on which an event of a log begins. */
+  /** Returns the 1-based line on which an event of a log begins. */
   lineOf(item: number): number;
 }
 
@@ -81,28 +81,28 @@ interface Edit {
   readonly content?: string;
 }
 
-/** Where a token is. The line and the column are counted from 0. */
+/** Position of a token. The line and column are 0-based. */
 type Place = [offset: number, length: number, line: number, column: number];
 
 /**
- * Sees the parts of a text in their order, and throws at the first that is wrong: the parser would
- * mend it and go on, as deep as the text goes.
+ * Visits the tokens in order and throws at the first error. Otherwise the parser would recover and
+ * keep recursing as deep as the text is nested.
  */
 class Visitor implements JSONVisitor {
   /** The line on which each event of a log begins. */
   readonly lines: number[] = [];
   readonly edits: Edit[] = [];
-  /** Whether another object follows the outermost one, as in JSON Lines. */
+  /** True if another object follows the outermost one, as in JSON Lines. */
   hasSecondObject = false;
-  /** What is open here: objects, by the names of their fields so far, and lists. */
+  /** Stack of open containers: the field names seen so far for an object, or null for a list. */
   private readonly open: (Set<string> | null)[] = [];
   /** The field of the outermost object that is being read. */
   private field = '';
   /** The field of the event that is being read, or else the same as `field`. */
   private innerField = '';
-  /** The last comma, while nothing has followed it. */
+  /** Offset of the last comma, until a value or field follows it. */
   private comma: number | null = null;
-  /** Whether the last value was a list or an object. */
+  /** True if the last value was a list or an object. */
   private isAfterGroup = false;
   private isObjectRoot = false;
 
@@ -127,7 +127,7 @@ class Visitor implements JSONVisitor {
   readonly onObjectProperty = (name: string, ...place: Place): void => {
     this.comma = null;
     const names = this.open.at(-1);
-    if (names?.has(name)) this.refuse(`the field ${quoted(name)} is there twice`, place);
+    if (names?.has(name)) this.refuse(`duplicate field ${quoted(name)}`, place);
     names?.add(name);
     const { length: depth } = this.open;
     if (depth === 1) this.field = name;
@@ -143,7 +143,7 @@ class Visitor implements JSONVisitor {
     if (this.isReadAsText(value, written)) {
       this.edits.push({ offset, length, content: `"${written}"` });
     } else if (!isKept(value, written)) {
-      this.refuse(`${quoted(written)} is more than a number can hold: put it in quotes`, place);
+      this.refuse(`${quoted(written)} is too large for a number: put it in quotes`, place);
     }
   };
 
@@ -172,24 +172,24 @@ class Visitor implements JSONVisitor {
     return !isKept(value, written) && !this.syntax.values.includes(this.innerField);
   }
 
-  /** Whether the error is that a sequence ends inside its last object. */
+  /** True if the error means that a sequence ends inside its last object. */
   private isTruncated([offset, length]: Place): boolean {
     const end = this.text.slice(0, -1).trimEnd().length;
     if (offset >= end) return true;
     return this.open.length > 1 && offset + length >= end && this.text[offset] !== '}';
   }
 
-  /** A second comma, where no plain value can be missing before it. */
+  /** Removes a repeated comma that cannot indicate a missing primitive. True if it did. */
   private isCommaTooMany([offset]: Place): boolean {
     const isBetween = this.isAfterGroup || this.open.at(-1) instanceof Set;
     if (this.text[offset] !== ',' || this.comma === null || !isBetween) return false;
-    // It is told of twice in an object.
+    // Inside an object, the parser reports the same comma twice.
     if (this.comma !== offset) this.edits.push({ offset: this.comma, length: 1 });
     this.comma = offset;
     return true;
   }
 
-  /** What stands where JSON has nothing of its kind: another language's way to say it, mostly. */
+  /** Describes a token that is not JSON, typically syntax from another language. */
   private strangerAt([offset]: Place): string {
     const [word = ''] = /^(?:[\w-]+|[^])/.exec(this.text.slice(offset, offset + 40)) ?? [];
     const instead = Object.hasOwn(INSTEAD, word) ? INSTEAD[word] : undefined;
@@ -199,7 +199,7 @@ class Visitor implements JSONVisitor {
   private enter(names: Set<string> | null, place: Place): void {
     this.begin(place);
     if (this.open.length === DEEPEST) {
-      this.refuse(`lists and objects should be within at most ${DEEPEST} others`, place);
+      this.refuse(`lists and objects can be nested at most ${DEEPEST} deep`, place);
     }
     if (this.open.length === 0) this.isObjectRoot = names !== null;
     this.open.push(names);
@@ -212,7 +212,7 @@ class Visitor implements JSONVisitor {
     this.open.pop();
   }
 
-  /** A value begins: an event of a log, or another. */
+  /** Marks the start of a value, and records its line if it is an event of a log. */
   private begin([, , line]: Place): void {
     this.comma = null;
     if (this.open.length === this.eventDepth()) this.lines.push(this.lineNumber(line));
@@ -229,7 +229,7 @@ class Visitor implements JSONVisitor {
   }
 
   private refuse(what: string, [offset, , line, column]: Place): never {
-    const end = offset < this.text.length ? '' : ', and here the text ends';
+    const end = offset < this.text.length ? '' : ', but the input ends here';
     throw new Refusal(`Line ${this.lineNumber(line)}, column ${column + 1}: ${what}${end}.`);
   }
 }
@@ -241,47 +241,47 @@ function describeTruncation(line: number): string {
   );
 }
 
-/** Never leaves this file. */
+/** Aborts the scan. Caught in `parse`. */
 class Refusal extends Error {}
 
-const NO_JSON = 'this is not JSON, where names and texts stand in double quotes';
-const NO_NUMBER = 'JSON has no number for this: leave it out, or write null';
+const NO_JSON = 'invalid JSON: names and strings need double quotes';
+const NO_NUMBER = 'JSON does not support this number: omit it or use null';
 
-/** What other languages write, and what JSON has in its place. */
+/** Error messages for syntax from other languages. */
 const INSTEAD: Readonly<Record<string, string>> = {
-  '#': 'a comment should begin with “//”, not with “#”',
-  "'": 'names and texts should be in double quotes, not in single ones',
-  '\0': 'there is a NUL character here: the file may be damaged',
-  '\u00a0': 'there is a no-break space here, where a plain one should be',
+  '#': 'comments must start with “//”, not “#”',
+  "'": 'names and strings need double quotes, not single quotes',
+  '\0': 'unexpected NUL character: the file may be corrupt',
+  '\u00a0': 'unexpected no-break space: use a normal space',
   NaN: NO_NUMBER,
   Infinity: NO_NUMBER,
   '-Infinity': NO_NUMBER,
-  None: 'None is called null here',
-  undefined: 'undefined is called null here',
-  True: 'True is written with a small letter here',
-  False: 'False is written with a small letter here',
+  None: 'use null instead of None',
+  undefined: 'use null instead of undefined',
+  True: 'use true instead of True',
+  False: 'use false instead of False',
 };
 
-const NO_ESCAPE = 'this text has a “\\” before something that none belongs before';
+const NO_ESCAPE = 'invalid escape sequence in a string';
 
-/** By the parser's names. What is not among these is `NO_JSON`. */
+/** Error messages by the parser's error name. Other errors get `INVALID_JSON`. */
 const PROBLEMS: Readonly<Record<string, string>> = {
-  PropertyNameExpected: 'the name of a field was expected, in quotes',
+  PropertyNameExpected: 'a field name in double quotes was expected',
   ValueExpected: 'a value was expected',
-  ColonExpected: '“:” was expected after the name of a field',
-  CommaExpected: '“,” was expected, or the end of this list or object',
+  ColonExpected: '“:” was expected after the field name',
+  CommaExpected: '“,” or the end of the list or object was expected',
   CloseBraceExpected: '“,” or “}” was expected',
   CloseBracketExpected: '“,” or “]” was expected',
-  EndOfFileExpected: 'nothing was expected after the end: a file has one list, or one object',
-  UnexpectedEndOfComment: 'a comment should end with “*/”',
-  UnexpectedEndOfString: 'a text should end with a quote, on the line it begins on',
-  UnexpectedEndOfNumber: 'a number should end with a digit',
+  EndOfFileExpected: 'unexpected content after the end: a file must contain one list or object',
+  UnexpectedEndOfComment: 'unterminated comment: “*/” is missing',
+  UnexpectedEndOfString: 'unterminated string: the closing quote must be on the same line',
+  UnexpectedEndOfNumber: 'a number must end with a digit',
   InvalidUnicode: NO_ESCAPE,
   InvalidEscapeCharacter: NO_ESCAPE,
-  InvalidCharacter: 'a text should have no control character in it',
+  InvalidCharacter: 'a string must not contain control characters',
 };
 
-/** Large whole numbers may lose digits, and what is larger still becomes infinite. */
+/** False if parsing the number lost integer digits or overflowed to infinity. */
 function isKept(number: number, written: string): boolean {
   const isWhole = /^-?\d+$/.test(written);
   const hasDigits = !isWhole || Number.isSafeInteger(number) || String(number) === written;

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { canonical, type Json } from './json.ts';
 
 describe('the canonical text of a value', () => {
-  it('says what the value is', () => {
+  it('parses back to the value', () => {
     fc.assert(
       fc.property(json, (value) => {
         expect(JSON.parse(canonical(value))).toEqual(value);
@@ -12,7 +12,7 @@ describe('the canonical text of a value', () => {
     );
   });
 
-  it('does not tell in which order the value was built', () => {
+  it('does not depend on field order', () => {
     fc.assert(
       fc.property(json, (value) => {
         expect(canonical(builtBackwards(value))).toBe(canonical(value));
@@ -20,7 +20,7 @@ describe('the canonical text of a value', () => {
     );
   });
 
-  it('tells two values apart exactly if they differ', () => {
+  it('is equal exactly when the values are equal', () => {
     fc.assert(
       fc.property(json, json, (a, b) => {
         const same = canonical(a) === canonical(b);
@@ -43,12 +43,12 @@ describe('the canonical text of a value', () => {
     expect(canonical(value)).toBe(text);
   });
 
-  it.each([NaN, Infinity, -Infinity])('does not exist for %d', (value) => {
+  it.each([NaN, Infinity, -Infinity])('throws for %d', (value) => {
     expect(() => canonical({ deep: [value] })).toThrow('finite numbers only');
   });
 });
 
-/** -0 has no text of its own in JSON. */
+/** The round trip turns -0 into 0, because JSON text does not distinguish them. */
 const json = fc
   .jsonValue({ maxDepth: 4, noUnicodeString: false })
   .map((value) => JSON.parse(JSON.stringify(value)) as Json);

@@ -1,6 +1,6 @@
 /**
- * Plain data and its one canonical text: keys sorted by code unit, no spaces. Two equal values have
- * the same text whatever the order in which they were built, so it may be hashed and compared.
+ * Canonical JSON: keys sorted by code unit, no whitespace. Equal values have the same text
+ * regardless of field order, so the text can be hashed and compared.
  */
 import { assert } from './assert.ts';
 import { compareNames } from './names.ts';
@@ -13,14 +13,14 @@ export type Json =
   | readonly Json[]
   | { readonly [key: string]: Json };
 
-/** Fields that are `undefined` are left out, as if they had never been named. */
+/** JSON that may contain `undefined`. Undefined fields are omitted. */
 export type Loose = Json | undefined | readonly Loose[] | { readonly [key: string]: Loose };
 
-/** The canonical text of a value. Throws on numbers that JSON cannot carry. */
+/** Returns the canonical text of a value. Throws on NaN and infinity. */
 export function canonical(value: Loose): string {
   if (typeof value === 'string') return JSON.stringify(value);
   if (typeof value === 'number') {
-    assert(Number.isFinite(value), 'data holds finite numbers only');
+    assert(Number.isFinite(value), 'data must contain finite numbers only');
     return Object.is(value, -0) ? '0' : String(value);
   }
   if (value === null || value === undefined) return 'null';
@@ -28,7 +28,7 @@ export function canonical(value: Loose): string {
   return isList(value) ? canonicalList(value) : canonicalObject(value);
 }
 
-/** A list whose order means nothing: how often it has each item, by the item's text. */
+/** Converts a list to a multiset: the count of each item, keyed by its canonical text. */
 export function bag(items: readonly Loose[]): { readonly [text: string]: number } {
   const counts = new Map<string, number>();
   for (const text of items.map(canonical)) counts.set(text, (counts.get(text) ?? 0) + 1);
@@ -52,7 +52,7 @@ function canonicalObject(object: { readonly [key: string]: Loose }): string {
   return `{${text}}`;
 }
 
-/** Sorts in place. Most objects have a handful of fields, where insertion is quickest. */
+/** Sorts in place. Insertion sort is fastest for typical objects, which have few fields. */
 function inOrder(keys: string[]): string[] {
   if (keys.length > 16) return keys.sort(compareNames);
   for (let i = 1; i < keys.length; i++) {
@@ -64,7 +64,7 @@ function inOrder(keys: string[]): string[] {
   return keys;
 }
 
-/** Names of fields, as they were written before: `"term":`. */
+/** Cache of serialized field names, such as `"term":`. */
 const QUOTED = new Map<string, string>();
 const MOST_QUOTED = 1000;
 

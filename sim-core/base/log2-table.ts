@@ -1,5 +1,6 @@
 /**
- * round(65536 x log2(1 + i / 256)) for i from 0 to 256: checked in, so that no engine computes it.
+ * Table of round(65536 x log2(1 + i / 256)) for i from 0 to 256. It is checked in so that it does
+ * not depend on the JavaScript engine.
  */
 export const LOG2: readonly number[] = [
   0, 369, 736, 1102, 1466, 1829, 2190, 2551, 2909, 3267, 3623, 3978, 4331, 4683, 5034, 5384, 5732,

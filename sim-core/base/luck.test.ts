@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { HIGHEST_SEED, keyedLuck, philoxBlock } from './luck.ts';
 
 describe('Philox4x32-10', () => {
-  // The vectors of Random123's own tests, `kat_vectors`.
+  // Test vectors from Random123's `kat_vectors`.
   it.each([
     [
       '00000000 00000000 00000000 00000000',
@@ -20,15 +20,15 @@ describe('Philox4x32-10', () => {
       'a4093822 299f31d0',
       'd16cfe09 94fdcceb 5001e420 24126ea1',
     ],
-  ])('turns %s under %s into %s', (counter, key, block) => {
+  ])('maps counter %s and key %s to %s', (counter, key, block) => {
     const [a = 0, b = 0, c = 0, d = 0] = words(counter);
     const [k0 = 0, k1 = 0] = words(key);
     expect(philoxBlock([a, b, c, d], [k0, k1])).toEqual(words(block));
   });
 });
 
-describe('keyed luck', () => {
-  it('answers a question the same whenever and however often it is asked', () => {
+describe('the keyed RNG', () => {
+  it('returns the same values regardless of the order of the draws', () => {
     fc.assert(
       fc.property(seed, fc.array(question, { maxLength: 20 }), (seed, questions) => {
         const luck = keyedLuck(seed);
@@ -39,7 +39,7 @@ describe('keyed luck', () => {
     );
   });
 
-  it('gives whole numbers of 32 bits', () => {
+  it('returns unsigned 32-bit integers', () => {
     fc.assert(
       fc.property(seed, question, (seed, one) => {
         const draw = keyedLuck(seed).u32(...one);
@@ -48,7 +48,7 @@ describe('keyed luck', () => {
     );
   });
 
-  it('depends on every part of the question, and on the seed', () => {
+  it('depends on the seed, domain, key and counter', () => {
     const draw = keyedLuck(7).u32('latency', 'A>B:put', 3);
     expect(keyedLuck(8).u32('latency', 'A>B:put', 3)).not.toBe(draw);
     expect(keyedLuck(7).u32('loss', 'A>B:put', 3)).not.toBe(draw);
@@ -56,7 +56,7 @@ describe('keyed luck', () => {
     expect(keyedLuck(7).u32('latency', 'A>B:put', 4)).not.toBe(draw);
   });
 
-  it('never changes: a fingerprint of last year must still be found', () => {
+  it('is stable, so old fingerprints stay valid', () => {
     const luck = keyedLuck(2012);
     const draws = [0, 1, 2].map((n) => luck.u32('latency', 'A>server:put', n).toString(16));
     expect(draws).toMatchInlineSnapshot(`
@@ -71,7 +71,7 @@ describe('keyed luck', () => {
     );
   });
 
-  it('has no favourite bit', () => {
+  it('has no biased bit', () => {
     const luck = keyedLuck(1);
     const draws = Array.from({ length: 4096 }, (_, n) => luck.u32('loss', 'A>B:ping', n));
     for (let bit = 0; bit < 32; bit++) {

@@ -1,10 +1,10 @@
 /**
- * Keyed luck. A draw says what it is for, and is a pure function of that: there is no stream, so no
- * draw shifts another. "The 17th put from A to the server" has one latency in one seed, whatever
- * else happens.
+ * Keyed random numbers. A draw is a pure function of the seed and its purpose (domain, key,
+ * counter). There is no shared stream, so one draw never shifts another. For a given seed, the 17th
+ * put from A to the server has the same latency whatever else happens.
  *
- * The function is Philox4x32-10 (Salmon, Moraes, Dror and Shaw, "Parallel Random Numbers: As Easy
- * as 1, 2, 3", SC 2011): a counter-based generator on 32-bit integers.
+ * The generator is Philox4x32-10, which is counter-based and uses 32-bit integers (Salmon, Moraes,
+ * Dror and Shaw, "Parallel Random Numbers: As Easy as 1, 2, 3", SC 2011).
  */
 import type { Choices } from './choices.ts';
 import { hashText } from './hash.ts';
@@ -15,10 +15,10 @@ const W0 = 0x9e3779b9;
 const W1 = 0xbb67ae85;
 const ROUNDS = 10;
 
-/** Seeds are whole numbers from 0 to this. */
+/** Seeds are integers from 0 to this value. */
 export const HIGHEST_SEED = 0xffffffff;
 
-/** The luck of a seed. */
+/** Creates the RNG for a seed. */
 export function keyedLuck(seed: number): Choices {
   const hashes = new Map<string, number>();
   const hashOf = (text: string): number => {
@@ -36,10 +36,10 @@ export function keyedLuck(seed: number): Choices {
   };
 }
 
-/** A constant half of the key, so that our draws are not those of another user of Philox. */
+/** The constant half of the key, which makes our draws differ from other users of Philox. */
 const PROJECT = 0x11c0;
 
-/** The first 32 bits of a Philox4x32-10 block. Arguments are unsigned 32-bit numbers. */
+/** Returns the first 32 bits of a Philox4x32-10 block. Arguments are unsigned 32-bit integers. */
 function philox(c0: number, c1: number, c2: number, c3: number, k0: number, k1: number): number {
   let [a, b, c, d] = [c0 | 0, c1 | 0, c2 | 0, c3 | 0];
   let [first, second] = [k0 | 0, k1 | 0];
@@ -60,12 +60,12 @@ function philox(c0: number, c1: number, c2: number, c3: number, k0: number, k1: 
   return a >>> 0;
 }
 
-/** What the last block had beyond its first word. A draw makes no garbage. */
+/** Words 1 to 3 of the last block. The array is reused so that a draw does not allocate. */
 const words = new Uint32Array(4);
 
 /**
- * The upper 32 bits of a 64-bit product, as `multiplyHigh`, but never leaving 32-bit integers: both
- * sums are below 2^32, so that they are right although they may look negative on their way.
+ * Like `multiplyHigh`, but stays within signed 32-bit integers. Both sums are below 2^32, so their
+ * bits are correct even when they appear negative.
  */
 function highOf(a: number, b: number): number {
   const aLow = a & 0xffff;
@@ -79,7 +79,7 @@ function highOf(a: number, b: number): number {
 
 type Four = readonly [number, number, number, number];
 
-/** @internal A whole block, to compare with the published test vectors. */
+/** @internal Returns a whole block, for comparison with the published test vectors. */
 export function philoxBlock(counter: Four, key: readonly [number, number]): Four {
   const first = philox(...counter, ...key);
   const [, second = 0, third = 0, fourth = 0] = words;

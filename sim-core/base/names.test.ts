@@ -28,14 +28,14 @@ describe('the order of names', () => {
     ]);
   });
 
-  it('leaves the list it was given alone', () => {
+  it('does not mutate the input list', () => {
     const names = Object.freeze([{ name: 'b' }, { name: 'a' }]);
     expect(sortedByName(names)[0]).toBe(names[1]);
   });
 });
 
 describe('an address', () => {
-  it('comes apart into what it was made of', () => {
+  it('parses into its node and part', () => {
     expect(parseAddress(address('server', 'store'))).toEqual({ node: 'server', part: 'store' });
     expect(parseAddress('rank2/watcher/7')).toEqual({ node: 'rank2', part: 'watcher/7' });
     expect(parseAddress('server')).toEqual({ node: 'server', part: '' });

@@ -1,12 +1,12 @@
-/** Names, and the one order in which the project ever puts them: by UTF-16 code unit. */
+/** Node names and addresses. Names are always ordered by UTF-16 code unit. */
 
-/** The name of a node: `A`, `server`. Unique in a run, no slash in it. */
+/** A node name, such as `A` or `server`. It is unique within a run and contains no slash. */
 export type NodeId = string;
 
-/** Where a message goes: `node/part`. */
+/** A message destination: `node/part`. */
 export type Address = string;
 
-/** Negative if `a` comes first, 0 if they are the same. No locale: the same on every machine. */
+/** Compares by code unit. It ignores the locale, so the order is the same on every machine. */
 export function compareNames(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
@@ -19,7 +19,7 @@ export function address(node: NodeId, part: string): Address {
   return `${node}/${part}`;
 }
 
-/** The node and part of an address; without a slash the part is empty. */
+/** Splits an address into node and part. Without a slash, the part is empty. */
 export function parseAddress(to: Address): { readonly node: NodeId; readonly part: string } {
   const slash = to.indexOf('/');
   return slash < 0

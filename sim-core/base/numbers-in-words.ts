@@ -1,4 +1,4 @@
-/** Numbers and lists as people read them. */
+/** Formatting of counts, numbers and lists in English. */
 
 /** "1 call", "2 calls", "3 entries". */
 export function count(number: number, noun: string): string {

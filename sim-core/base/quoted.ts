@@ -1,4 +1,4 @@
-/** What was typed or sent, short and clean enough to be quoted in an answer. */
+/** Quotes user input for an error message, truncated and without unprintable characters. */
 export function quoted(input: unknown): string {
   if (typeof input === 'number') return String(input);
   if (input === null || input === undefined) return 'nothing';
@@ -8,8 +8,8 @@ export function quoted(input: unknown): string {
 }
 
 /**
- * Without control characters, halves of surrogate pairs and marks that turn the direction of what
- * follows: on one line, in any terminal.
+ * Replaces control characters, lone surrogates and bidirectional controls, so that the text prints
+ * on one line in any terminal.
  */
 export function printable(text: string): string {
   return text.replace(/[\p{Cc}\p{Cs}\u202a-\u202e\u2066-\u2069]/gu, '\ufffd');

@@ -1,7 +1,7 @@
 /**
- * Wrong input is not a bug, whether typed, followed or dropped in: it is parsed at the edge into a
- * result, and the error is a sentence for the person who gave it, or what such a sentence is made
- * of.
+ * The result of parsing user input, such as typed text, a link or a dropped file. Invalid input is
+ * not a bug, so it is parsed at the boundary and does not throw. The error is a message for the
+ * user, or the data to build one.
  */
 export type Result<T, Wrong = string> =
   | { readonly ok: true; readonly value: T }
@@ -11,7 +11,7 @@ export function ok<T>(value: T): Result<T, never> {
   return { ok: true, value };
 }
 
-/** @param error a whole sentence, for the person whose input it was. */
+/** @param error the error message for the user, as a complete sentence */
 export function wrong(error: string): { readonly ok: false; readonly error: string } {
   return { ok: false, error };
 }

@@ -2,19 +2,19 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { START, at, timeWords, later, ms, seconds } from './time.ts';
 
-describe('a moment', () => {
-  it.each([-1, 0.5, NaN, Infinity, 2 ** 53])('is not %d microseconds', (micros) => {
+describe('an instant', () => {
+  it.each([-1, 0.5, NaN, Infinity, 2 ** 53])('cannot be %d microseconds', (micros) => {
     expect(() => at(micros)).toThrow('whole number of microseconds');
   });
 
-  it('comes later by a length', () => {
+  it('can be advanced by a duration', () => {
     expect(later(later(START, ms(1)), seconds(2))).toBe(2_001_000);
     expect(() => later(START, -1)).toThrow('whole number');
   });
 });
 
-describe('a length of time', () => {
-  it('is whole, or there is none', () => {
+describe('a duration', () => {
+  it('must be a whole number of microseconds', () => {
     expect(ms(1.5)).toBe(1500);
     expect(() => ms(0.0001)).toThrow('whole number of microseconds');
   });
@@ -25,11 +25,11 @@ describe('a length of time', () => {
     [12_400, '12.4 ms'],
     [12_040, '12.04 ms'],
     [60_000_000, '60 s'],
-  ])('of %i µs is said as %s', (micros, words) => {
+  ])('of %i µs is formatted as %s', (micros, words) => {
     expect(timeWords(micros)).toBe(words);
   });
 
-  it('is said exactly', () => {
+  it('is formatted without rounding', () => {
     fc.assert(
       fc.property(fc.nat({ max: 2 ** 31 - 1 }), (micros) => {
         const [words = '', unit] = timeWords(micros).split(' ');

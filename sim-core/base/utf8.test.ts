@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeUtf8, encodeUtf8 } from './utf8.ts';
 
-describe('text as bytes', () => {
-  it('says what the platform says, halves of pairs included', () => {
+describe('UTF-8', () => {
+  it('matches TextEncoder, including lone surrogates', () => {
     fc.assert(
       fc.property(anyText, (text) => {
         expect(encodeUtf8(text)).toEqual(new TextEncoder().encode(text));
@@ -11,7 +11,7 @@ describe('text as bytes', () => {
     );
   });
 
-  it('comes back, half a pair as U+FFFD', () => {
+  it('round-trips, with a lone surrogate as U+FFFD', () => {
     fc.assert(
       fc.property(anyText, (text) => {
         expect(decodeUtf8(encodeUtf8(text))).toBe(text.replace(/\p{Cs}/gu, '\ufffd'));
@@ -20,14 +20,14 @@ describe('text as bytes', () => {
   });
 
   it.each(['\0', '\x7f', '\x80', '\u07ff', '\u0800', '\ud7ff', '\ue000', '\uffff', '\u{10000}'])(
-    'at the edge of a length: %j',
+    'handles the length boundary %j',
     (text) => {
       expect(encodeUtf8(text)).toEqual(new TextEncoder().encode(text));
       expect(decodeUtf8(encodeUtf8(text))).toBe(text);
     },
   );
 
-  it('is read from a place up to another', () => {
+  it('decodes a byte range', () => {
     const bytes = encodeUtf8('a€😀z');
     expect(decodeUtf8(bytes, 1, 8)).toBe('€😀');
     expect(decodeUtf8(bytes, 1, 7)).toBe('€\ufffd\ufffd\ufffd');
@@ -35,11 +35,11 @@ describe('text as bytes', () => {
 });
 
 /**
- * Where the platform says one U+FFFD for a broken sequence, this decoder says one for each of its
- * bytes. What is not broken it reads as the platform does.
+ * TextDecoder emits one U+FFFD per invalid sequence, and this decoder emits one per byte. Valid
+ * sequences decode identically.
  */
-describe('bytes from outside', () => {
-  it('are read as the platform reads them, but for how often U+FFFD is said', () => {
+describe('decoding arbitrary bytes', () => {
+  it('matches TextDecoder except for the number of U+FFFD', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 24 }), (bytes) => {
         expect(once(decodeUtf8(bytes))).toBe(once(platform.decode(bytes)));
@@ -48,7 +48,7 @@ describe('bytes from outside', () => {
     );
   });
 
-  it('of the kind that almost fits, too', () => {
+  it('also matches it for nearly valid sequences', () => {
     const nearly = fc.array(fc.constantFrom(...NEAR_EDGES), { maxLength: 8 });
     fc.assert(
       fc.property(nearly, (bytes) => {

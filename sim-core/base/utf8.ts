@@ -1,7 +1,6 @@
 /**
- * Text to bytes and back: the platform's encoder is not part of the language. A lone surrogate
- * becomes U+FFFD, as everywhere; decoding is for bytes that `encodeUtf8` made or that came from
- * outside, and never throws.
+ * UTF-8 encoding and decoding, implemented here because `TextEncoder` is not part of ECMAScript. A
+ * lone surrogate is encoded as U+FFFD, as is standard. Decoding accepts any bytes and never throws.
  */
 export function encodeUtf8(text: string): Uint8Array {
   const bytes: number[] = [];
@@ -12,7 +11,7 @@ export function encodeUtf8(text: string): Uint8Array {
   return Uint8Array.from(bytes);
 }
 
-/** How many bytes `encodeUtf8` makes of a text, without making them. */
+/** Returns the length of `encodeUtf8(text)` without encoding it. */
 export function utf8Length(text: string): number {
   let bytes = 0;
   for (let i = 0; i < text.length; i++) {
@@ -55,7 +54,7 @@ export function decodeUtf8(bytes: Uint8Array, from = 0, until = bytes.length): s
   return parts.join('');
 }
 
-/** The code point that starts here; one byte and U+FFFD if none does. */
+/** Decodes the code point at an offset. An invalid sequence gives U+FFFD with length 1. */
 function pointAt(bytes: Uint8Array, place: number, until: number) {
   const first = bytes[place]!;
   if (first < 0x80) return { point: first, length: 1 };

@@ -4,8 +4,8 @@ import { at } from '../base/time.ts';
 import { Agenda, type AgendaEntry } from './agenda.ts';
 import { CLASS } from './order.ts';
 
-describe('the agenda', () => {
-  it('gives the same order however its entries came in', () => {
+describe('the event queue', () => {
+  it('returns entries in the same order regardless of insertion order', () => {
     fc.assert(
       fc.property(entries, fc.infiniteStream(fc.nat()), (some, luck) => {
         expect(taken(shuffled(some, luck))).toEqual(taken(some));
@@ -13,7 +13,7 @@ describe('the agenda', () => {
     );
   });
 
-  it('gives all of them, each once, none before an earlier one', () => {
+  it('returns every entry once, in time order', () => {
     fc.assert(
       fc.property(entries, (some) => {
         const order = taken(some);
@@ -24,7 +24,7 @@ describe('the agenda', () => {
     );
   });
 
-  it('says beforehand what it will give', () => {
+  it('lists pending entries in the order that take returns them', () => {
     fc.assert(
       fc.property(entries, (some) => {
         const agenda = filled(some);
@@ -34,7 +34,7 @@ describe('the agenda', () => {
     );
   });
 
-  it('gives nothing that was cancelled or taken out', () => {
+  it('skips cancelled and removed entries', () => {
     fc.assert(
       fc.property(entries, fc.nat(), fc.nat(), (some, first, second) => {
         fc.pre(some.length > 1);
@@ -58,7 +58,7 @@ describe('the agenda', () => {
       { target: 0, source: 9, name: 'to an earlier node' },
       { source: 0, seq: 9, name: 'from an earlier node' },
       { seq: 0, copy: 9, name: 'sent earlier' },
-      { copy: 0, name: 'the message itself' },
+      { copy: 0, name: 'the original copy' },
       { name: 'a name' },
     ];
     for (const one of before) {
@@ -70,17 +70,17 @@ describe('the agenda', () => {
     expect(taken([later, tie])).toEqual(['m', 'a']);
   });
 
-  it('lets faults happen before starts, starts before deliveries, deliveries before timers', () => {
+  it('orders faults, then starts, then deliveries, then timers', () => {
     const { fault, start, delivery, timer } = CLASS;
     expect([fault, start, delivery, timer]).toEqual([0, 1, 2, 3]);
   });
 
-  it('takes out only what is planned', () => {
-    expect(() => new Agenda<null>().remove(entry({}))).toThrow('only what is planned');
+  it('throws when removing an entry that is not queued', () => {
+    expect(() => new Agenda<null>().remove(entry({}))).toThrow('only a queued entry');
   });
 });
 
-/** Few values, so that there are many ties; names of their own. */
+/** Small value ranges produce many ties. Names are unique. */
 const entries = fc
   .array(
     fc.record({

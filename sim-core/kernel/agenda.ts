@@ -1,10 +1,12 @@
 /**
- * What is going to happen, in one total order: time, class, tie, target, source, sequence, copy,
- * name. Nothing in it depends on when an entry was planned, so unrelated code cannot change a tie.
- * Where ties are drawn, equal time-outs do not always favour the first name; entries of one link
- * have one tie, and keep their order.
+ * The event queue. Its order is total: time, class, random tie-break, target, source, sequence
+ * number, copy, name. The order does not depend on when an entry was scheduled or how the nodes
+ * were listed, so unrelated code cannot change how a tie is broken.
  *
- * A cancelled entry stays until it comes up.
+ * A scenario may ask for random tie-breaks, so that equal timeouts do not always favour the first
+ * name. Entries of one link share a tie-break value and keep their order.
+ *
+ * A cancelled entry stays in the heap until it reaches the top.
  */
 import { assert } from '../base/assert.ts';
 import { Heap } from '../base/heap.ts';
@@ -14,20 +16,20 @@ import type { Instant } from '../base/time.ts';
 export interface AgendaEntry<What> {
   at: Instant;
   readonly class: number;
-  /** Place of the node it happens to, among all nodes in order of name. */
+  /** Index of the target node among all nodes sorted by name. */
   readonly target: number;
-  /** Place of the node that caused it, or of the part. */
+  /** Index of the source node or part. */
   readonly source: number;
-  /** Number on the link, or of the fault in its script. */
+  /** Sequence number on the link, or index of the fault in its script. */
   readonly seq: number;
   readonly copy: number;
-  /** A name without a time in it: "A>server put 0". */
+  /** A name that contains no time, such as "A>server put 0". */
   readonly name: string;
   readonly what: What;
   cancelled: boolean;
-  /** Drawn per target, source and instant, where ties are. */
+  /** Random tie-break value, drawn per target, source and instant if enabled. */
   tie?: number;
-  /** What an order calls it: found once, since a search asks for it before every choice. */
+  /** The name that schedulers use. Cached because a search reads it before every choice. */
   called?: string;
 }
 
@@ -47,7 +49,7 @@ function compare(a: AgendaEntry<unknown>, b: AgendaEntry<unknown>): number {
 export class Agenda<What> {
   private readonly heap = new Heap<AgendaEntry<What>>(compare);
 
-  /** @param tieOf the draw for an entry's tie; null: names decide */
+  /** @param tieOf draws an entry's tie-break value; if null, node names break ties */
   constructor(private readonly tieOf: ((entry: AgendaEntry<What>) => number) | null = null) {}
 
   add(entry: AgendaEntry<What>): void {
@@ -55,7 +57,7 @@ export class Agenda<What> {
     this.heap.add(entry);
   }
 
-  /** Takes out the soonest entry; null when there is nothing left. */
+  /** Removes and returns the earliest entry, or null if the queue is empty. */
   take(): AgendaEntry<What> | null {
     for (;;) {
       const entry = this.heap.take();
@@ -63,19 +65,19 @@ export class Agenda<What> {
     }
   }
 
-  /** When the next entry is due, or null. */
+  /** Returns the time of the earliest entry, or null. */
   soonest(): Instant | null {
     while (this.heap.first?.cancelled) this.heap.take();
     return this.heap.first?.at ?? null;
   }
 
-  /** When the last entry is due, or null. */
+  /** Returns the time of the latest entry, or null. */
   latest(): Instant | null {
     const due = this.heap.all.filter((entry) => !entry.cancelled).map(({ at }) => at);
     return due.reduce<Instant | null>((last, at) => (last === null || last < at ? at : last), null);
   }
 
-  /** Everything that is to come, soonest first. */
+  /** Returns all pending entries, earliest first. */
   pending(): AgendaEntry<What>[] {
     return this.heap.all.filter((entry) => !entry.cancelled).sort(compare);
   }
@@ -84,7 +86,7 @@ export class Agenda<What> {
     this.heap.clear();
   }
 
-  /** The soonest entry of which this is true, or null. */
+  /** Returns the earliest entry that matches, or null. */
   first(isIt: (entry: AgendaEntry<What>) => boolean): AgendaEntry<What> | null {
     let first: AgendaEntry<What> | null = null;
     for (const entry of this.heap.all) {
@@ -94,11 +96,13 @@ export class Agenda<What> {
     return first;
   }
 
-  /** Takes out one that is not the soonest. For order-driven runs, whose agendas are tiny. */
+  /**
+   * Removes any entry by rebuilding the heap. Used by scheduler-driven runs, whose queues are tiny.
+   */
   remove(entry: AgendaEntry<What>): void {
     const { all } = this.heap;
     const rest = all.filter((other) => other !== entry);
-    assert(rest.length === all.length - 1, 'only what is planned can be taken out');
+    assert(rest.length === all.length - 1, 'only a queued entry can be removed');
     this.heap.clear();
     for (const other of rest) this.add(other);
   }

@@ -1,14 +1,14 @@
 /**
- * A run that goes by steps: all nodes start, then exactly these things happen, in this order. Time
- * is real. Nothing happens before it is due, so no timer runs out early and no message is faster
- * than its latency; what the steps pass over is late.
+ * Runs that follow an explicit list of steps. All nodes start, then exactly the listed steps
+ * happen, in order. Times stay realistic: no timer fires early and no message arrives faster than
+ * its latency. An action that the steps pass over happens late.
  *
  *     due       vote 12 ms     timer 150 ms     ack 14 ms
  *     steps     vote ──────────timer────────────ack ── crash
  *     happens   12 ms          150 ms           150 ms  151 ms
  *
- * Nothing goes wrong that is not a step: the network loses and doubles nothing by chance, and of
- * the script only the crashes in the middle of a step are left.
+ * Every fault must be a step. The network does not drop or duplicate messages at random, and only
+ * the mid-step crashes of the script are kept.
  */
 import { START, later, ms } from '../base/time.ts';
 import type { Fault } from '../network/faults.ts';
@@ -21,10 +21,10 @@ import { runWokenThreads } from './reactor.ts';
 import { strike } from './strike.ts';
 import type { Bounds, Followed, TakenStep, World, WorldSpec } from './world.ts';
 
-/** A fault that says no time comes so long after the step before it. */
+/** Delay between the previous step and a fault that has no explicit time. */
 const BEFORE_A_FAULT = ms(1);
 
-/** The world without all that would go wrong by itself. */
+/** Removes random loss and duplication, and all faults except mid-step crashes. */
 export function calmed<Spec extends Pick<WorldSpec, 'network' | 'script' | 'interventions'>>(
   spec: Spec,
 ): Spec {
@@ -36,7 +36,10 @@ export function calmed<Spec extends Pick<WorldSpec, 'network' | 'script' | 'inte
   };
 }
 
-/** Starts the nodes of a calmed world and takes the steps, as far as its bounds let it. */
+/**
+ * Starts the nodes and takes the steps until a bound is reached. The spec must have passed through
+ * `withoutRandomFaults`.
+ */
 export function follow(world: World, { steps }: Steps): Followed & { met: keyof Bounds | null } {
   const taken: (TakenStep | null)[] = [];
   for (const entry of world.agenda.pending()) happen(world, entry);
@@ -51,7 +54,7 @@ export function follow(world: World, { steps }: Steps): Followed & { met: keyof 
   return { taken, pending: pending.map(calledOf), met };
 }
 
-/** A name without its numbers: `S1>S2:vote`, `S1/raft/electionTimeout@follower`. */
+/** Strips the numbers from an action name: `S1>S2:vote`, `S1/raft/electionTimeout@follower`. */
 export function kindOf(name: string): string {
   return name.replace(/#\d+~\d+$| \d+$/, '');
 }
@@ -102,8 +105,9 @@ function named({ agenda }: World, name: string): Entry | null {
 }
 
 /**
- * Numbers shift when something before them is gone: where none has this name, the soonest of its
- * kind is meant. Of calls between threads and a disk's writes it always is: they keep their order.
+ * Finds an entry by name, or else the earliest entry of the same kind, because numbers shift when
+ * an earlier step is removed. Calls between threads and disk writes always resolve to the earliest,
+ * because they must keep their order.
  */
 function likeliest(world: World, name: string): Entry | null {
   const exact = named(world, name);
@@ -120,7 +124,7 @@ function calledOf(entry: Entry): string {
   return (entry.called ??= nameOf(entry.what));
 }
 
-/** What a process began before it died stays on the agenda, and does nothing. */
+/** True for an action from before a crash. It stays in the queue but has no effect. */
 function isVoid(what: PendingAction): boolean {
   switch (what.happens) {
     case 'served':

@@ -1,6 +1,11 @@
 /**
- * Carries out what a chart asked for, one effect after the other, in the order it named them. Where
- * one has to wait, for the disk or for room on a link, the rest of the step waits with it.
+ * Effect execution. A step returns its effects as data, and they run here in order. Sends become
+ * in-flight messages, calls go to a thread's mailbox, and timers go to the event queue. Operations,
+ * facts and notes are recorded.
+ *
+ * After a `persist`, the remaining effects wait until the disk has synced. The whole thread waits
+ * too, unless the part declares what its inputs lock (`Part.locks`). A send on a full, blocking
+ * link waits until the link has room.
  */
 import { assert, unreachable } from '../base/assert.ts';
 import { compareNames } from '../base/names.ts';
@@ -30,7 +35,7 @@ export function carryOut(world: World, asking: StepContext, effects: readonly Ef
   carryOn(world, { asking, effects, next: 0, within: 0 });
 }
 
-/** Goes on with the rest of a step. Stops where an effect has to wait, or the node has died. */
+/** Runs the remaining effects of a step. Stops if an effect blocks or the node crashes. */
 export function carryOn(world: World, { asking, effects, next, within }: RestOfStep): void {
   const { node, part } = asking;
   const { lives } = node;
@@ -55,13 +60,19 @@ export function carryOn(world: World, { asking, effects, next, within }: RestOfS
   }
 }
 
-/** The thread waits with the step, or only what the step locks; nothing, if that was all of it. */
+/**
+ * Suspends a step until the disk syncs. Blocks the whole thread if the step has no locks. Otherwise
+ * blocks only the locked keys, and only if effects remain.
+ */
 function awaitDisk(thread: ThreadState, rest: SuspendedStep): void {
   if (rest.asking.locks === null) thread.waiting = rest;
   else if (rest.next < rest.effects.length) thread.syncing = [...thread.syncing, rest];
 }
 
-/** An effect has to wait: in the middle of itself (`again`), or behind it. */
+/**
+ * A blocked effect. If `again` is true it resumes at item `within`. Otherwise the step resumes with
+ * the next effect.
+ */
 interface Stopped {
   readonly again: boolean;
   readonly within: number;
@@ -127,13 +138,13 @@ function carryOutAtOnce(world: World, asking: StepContext, effect: AtOnce): void
   }
 }
 
-/** Where an address leads. Throws if there is no such node. */
+/** Resolves an address. Throws if the node does not exist. */
 function mailbox(world: World, to: Address): Mailbox {
   const known = world.addresses.get(to);
   if (known) return known;
   const slash = to.indexOf('/');
   const node = world.byName.get(slash < 0 ? to : to.slice(0, slash));
-  assert(node !== undefined, `a message has a receiver: ${to}`);
+  assert(node !== undefined, `a message must have an existing receiver: ${to}`);
   const found = { node, part: slash < 0 ? '' : to.slice(slash + 1) };
   world.addresses.set(to, found);
   return found;
@@ -174,7 +185,7 @@ function replyAll(
 
 function reply(world: World, asking: StepContext, { to, ...answer }: ReplyEffect): Stopped | null {
   const receiver = to === undefined ? asking.replyTo : mailbox(world, to);
-  assert(receiver !== null, 'only a message can be answered');
+  assert(receiver !== null, 'only a message can be replied to');
   const { type, payload, request } = answer;
   return send(world, asking, {
     to: receiver,
@@ -203,13 +214,13 @@ function sendOne(
   });
 }
 
-/** A message, addressed. */
+/** A message with resolved addresses. */
 export interface AddressedMessage {
   readonly to: Mailbox;
   readonly type: string;
   readonly payload: Payload;
   readonly request: string;
-  /** Where its answer goes, if not to the sender. */
+  /** Destination of the reply, if it is not the sender. */
   readonly replyTo: Mailbox | null;
   readonly reply: boolean;
 }
@@ -221,11 +232,11 @@ function send(
 ): Stopped | null {
   const { payload } = message;
   const hides = hidesSender(payload) || 'request' in payload || 'replyTo' in payload;
-  assert(!hides, 'no payload has a field called type, from, request or replyTo');
+  assert(!hides, 'a payload must not have a field called type, from, request or replyTo');
   return post(world, part, message, step) ? null : { again: true, within: 0 };
 }
 
-/** A payload is put beside the fields that its input has anyway, and must not hide one of them. */
+/** A payload is merged into its input, so it must not shadow the input's own fields. */
 function hidesSender(payload: Payload): boolean {
   return 'type' in payload || 'from' in payload;
 }
@@ -238,12 +249,12 @@ function callParts(world: World, asking: StepContext, calls: PartCall | readonly
 function callPart(world: World, asking: StepContext, call: PartCall): void {
   const { node, part: caller } = asking;
   const part = node.parts.find(({ name }) => name === call.part);
-  // An instance that has closed takes nothing more: a second answer may come when all is done.
+  // Calls to a closed instance are ignored, because a second reply may arrive after it is done.
   if (part === undefined && node.opened.has(call.part)) return;
-  assert(part !== undefined, `a call finds its part: ${node.name}/${call.part}`);
-  assert(isInputType(call.type), `a call has a type that charts can take: "${call.type}"`);
+  assert(part !== undefined, `a call must name an existing part: ${node.name}/${call.part}`);
+  assert(isInputType(call.type), `a call must have a valid input type: "${call.type}"`);
   const payload = call.payload ?? NOTHING;
-  assert(!hidesSender(payload), 'no payload of a call has a field called type or from');
+  assert(!hidesSender(payload), 'the payload of a call must not have a field called type or from');
   world.bytes += estimateBytes(payload);
   const cause = world.recorder ? tellCall(world, asking, part, call) : tally(world);
   const input = { type: call.type, from: caller.name, ...payload };
@@ -275,7 +286,7 @@ function beginOperation(world: World, asking: StepContext, begun: Begin): void {
 
 function endOperation(world: World, asking: StepContext, { outcome, value, error }: End): void {
   const { node, part } = asking;
-  assert(part.operation !== null, 'an operation that ends has begun');
+  assert(part.operation !== null, 'an operation must begin before it ends');
   const { n, type, key } = part.operation;
   part.operation = null;
   if (outcome === 'info') node.process++;

@@ -1,10 +1,10 @@
-/** The words of charts, tried with the compiler: what must not compile does not. */
+/** Type tests for the state machine DSL, checked by running the compiler. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 
-/** Each line below "wrong" is a mistake; each of the others is none. */
+/** Every line below "wrong" must fail to compile, and all other lines must compile. */
 const CHART = `
 import { chartOf, reply, send, update, when } from '../../../sim-core/kernel/chart.ts';
 type Vote = { readonly type: 'vote'; readonly from: string; readonly term: number };
@@ -30,7 +30,7 @@ chart.createMachine({ context, on: { veto: { actions: reply(grant) } } });
 chart.createMachine({ context: { term: 'first' } });
 `;
 
-it('a rule for one message under the name of another does not compile', () => {
+it('a rule used with the wrong message type does not compile', () => {
   const lines = CHART.split('\n');
   const wrong = lines.indexOf('// wrong') + 1;
   const mistakes = lines.flatMap((line, index) =>
@@ -39,7 +39,7 @@ it('a rule for one message under the name of another does not compile', () => {
   expect(linesWithErrors(CHART)).toEqual(mistakes);
 });
 
-/** Line numbers of which the compiler says something. */
+/** Returns the line numbers that have compiler errors. */
 function linesWithErrors(source: string): number[] {
   const cache = join('node_modules', '.cache');
   mkdirSync(cache, { recursive: true });

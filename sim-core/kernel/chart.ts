@@ -1,13 +1,13 @@
 /**
- * The words in which charts are written: a few lines each over XState's `assign`, guards and
- * parameterised actions. A rule is a pure function of (context, input); these put it where the
- * chart says when.
+ * The DSL for state machines: thin wrappers over XState's `assign`, guards and parameterised
+ * actions. A rule is a pure function of (context, input), and these helpers attach it to a
+ * transition.
  *
  *   const raft = chartOf<Server, Input>()('electionTimeout');
  *   on: { RequestVote: { guard: when(mayVoteFor), actions: [update(vote), send(grantVote)] } }
  *
- * XState keeps narrowing inputs through them: a rule for one message under the name of another does
- * not compile.
+ * XState still narrows input types through the helpers, so using a rule with the wrong message type
+ * does not compile.
  */
 import { assign, setup, type EventObject, type MachineContext } from 'xstate';
 import type {
@@ -25,7 +25,7 @@ import type {
 import type { Fact } from './facts.ts';
 import type { PartInput } from './part.ts';
 
-/** Actions with which a chart asks something of the world. The kernel reads them by name. */
+/** Actions that request an effect. The kernel recognises them by name. */
 export const EFFECT_ACTIONS = [
   'send',
   'broadcast',
@@ -45,10 +45,9 @@ export const EFFECT_ACTIONS = [
 ] as const;
 
 /**
- * XState's `setup` for a chart with this context and these inputs, that waits for these timers.
- * Every delay has the placeholder length 1: XState fires a delay that it does not know at once. The
- * number is never used, the kernel draws from the part's `timers`.
- * @public
+ * Returns XState's `setup` for a state machine with this context, these inputs and these timers.
+ * Every delay gets the placeholder length 1, because XState fires an unknown delay immediately. The
+ * kernel ignores that number and draws the duration from the part's `timers`. @public
  */
 export function chartOf<Context extends MachineContext, Input extends EventObject>() {
   return <const Timer extends string = never>(...timers: readonly Timer[]) =>
@@ -82,28 +81,27 @@ interface Args<Context, Input> {
   readonly event: Input;
 }
 
-/** Any rule, for code that only names it. */
+/** Any rule, for code that needs only its name. */
 export type AnyRule = (...args: never[]) => unknown;
 
-/** The rule behind a guard, an assignment or an effect's parameters; null where there is none. */
+/** Returns the rule wrapped by a guard, an assignment or an effect's parameters, or null. */
 export function ruleBehind(made: unknown): AnyRule | null {
   return typeof made === 'function' ? ((made as { rule?: AnyRule }).rule ?? null) : null;
 }
 
-/** What XState calls in place of a rule carries the rule: a picture of the chart can name it. */
+/** Attaches a rule to its XState wrapper, so that the state diagram can show its name. */
 function behind<Made extends object>(made: Made, rule: AnyRule): Made {
   return Object.assign(made, { rule });
 }
 
-/** A guard: the transition is taken when the rule says yes. @public */
+/** A guard. The transition is taken if the rule returns true. @public */
 export function when<C, I>(rule: Rule<C, I, boolean>) {
   return behind(({ context, event }: Args<C, I>): boolean => rule(context, event), rule);
 }
 
 /**
- * Changes the fields that the rule returns. XState's own type of an assign names the chart's whole
- * union of inputs; all that matters where it is used is which context and input the rule takes.
- * @public
+ * Assigns the context fields that the rule returns. XState types an assign by the machine's whole
+ * input union, so the result is cast to just the rule's context and input. @public
  */
 export function update<C extends MachineContext, I extends EventObject>(
   rule: Rule<C, I, Partial<C>>,
@@ -113,7 +111,7 @@ export function update<C extends MachineContext, I extends EventObject>(
   return action as unknown as (args: Args<C, I>) => void;
 }
 
-/** Sends what the rule returns: one message, several, or none. @public */
+/** Sends the messages that the rule returns (zero or more). @public */
 export function send<C, I>(rule: Rule<C, I, Outgoing | readonly Outgoing[]>) {
   return effect('send', (context: C, input: I) => listOf(rule(context, input)), rule);
 }
@@ -123,20 +121,17 @@ export function broadcast<C, I>(rule: Rule<C, I, Broadcast>) {
   return effect('broadcast', rule);
 }
 
-/**
- * Answers the sender of the current input, or requests that were parked: one, several or none.
- * @public
- */
+/** Replies to the sender of the current input, or to zero or more parked requests. @public */
 export function reply<C, I>(rule: Rule<C, I, ReplyEffect | readonly ReplyEffect[]>) {
   return effect('reply', rule);
 }
 
-/** Forwards an input: its receiver answers the node that first sent it. @public */
+/** Forwards an input. The receiver replies to the original sender. @public */
 export function forward<C, I>(rule: Rule<C, I, Forward>) {
   return effect('forward', rule);
 }
 
-/** Passes inputs to other parts of this node: one, several in this order, or none. @public */
+/** Passes zero or more inputs to other parts of this node, in order. @public */
 export function call<C, I>(rule: Rule<C, I, PartCall | readonly PartCall[]>) {
   return effect('call', rule);
 }
@@ -146,15 +141,12 @@ export function open<C, I>(rule: Rule<C, I, Open>) {
   return effect('open', rule);
 }
 
-/** Closes an instance of a part of this node, its own included. @public */
+/** Closes an instance of a part of this node, which may be the caller itself. @public */
 export function close<C, I>(rule: Rule<C, I, Close>) {
   return effect('close', rule);
 }
 
-/**
- * Sets a timer under a key, anew if it is set. The part's `timers` say how long it runs.
- * @public
- */
+/** Sets or restarts a keyed timer. The part's `timers` give its duration. @public */
 export function setTimer<C, I>(rule: Rule<C, I, KeyedTimer>) {
   return effect('setTimer', rule);
 }
@@ -164,10 +156,7 @@ export function clearTimer<C, I>(rule: Rule<C, I, KeyedTimer>) {
   return effect('clearTimer', rule);
 }
 
-/**
- * Writes the durable fields to the disk; what stands after it waits until they are there.
- * @public
- */
+/** Writes the durable fields to disk. Later effects wait until the write is synced. @public */
 export function persist() {
   return { type: 'persist' } as const;
 }
@@ -182,22 +171,22 @@ export function end<C, I>(rule: Rule<C, I, End>) {
   return effect('end', rule);
 }
 
-/** States what the rule returns: one fact, several, or none. @public */
+/** Records the facts that the rule returns (zero or more). @public */
 export function fact<C, I>(rule: Rule<C, I, Fact | readonly Fact[]>) {
   return effect('fact', (context: C, input: I) => listOf(rule(context, input)), rule);
 }
 
-/** Words for the reader; no code reads them. @public */
+/** Records a note for the user. No code reads notes. @public */
 export function note<C, I>(rule: Rule<C, I, string>) {
   return effect('note', rule);
 }
 
-/** Ends the node's process, with this exit code; nothing that stands after it is done. @public */
+/** Exits the node's process with this exit code. Later effects do not run. @public */
 export function exit<C, I>(rule: Rule<C, I, number>) {
   return effect('exit', rule);
 }
 
-/** @param named the rule as it was given, where what is called only wraps it */
+/** @param named the original rule, if `rule` is only a wrapper around it */
 function effect<const Name extends string, C, I, Params>(
   type: Name,
   rule: Rule<C, I, Params>,

@@ -14,7 +14,7 @@ describe('a node’s clock', () => {
     { ppm: 500_000, after: 3, says: 4 },
     { ppm: -500_000, after: 3, says: 1 },
     { ppm: 1_000_000, after: 7, says: 14 },
-  ])('that drifts $ppm ppm says $says after $after µs', ({ ppm, after, says }) => {
+  ])('that drifts $ppm ppm reads $says after $after µs', ({ ppm, after, says }) => {
     expect(monotonic(drifting(newClock(), ppm, at(0)), at(after))).toBe(says);
   });
 
@@ -26,11 +26,11 @@ describe('a node’s clock', () => {
     { ppm: 100, says: 1_000_100, when: 1_000_000 },
     { ppm: -999_999, says: 1, when: 1_000_000 },
     { ppm: 500_000, says: 36_000_000_000, when: 24_000_000_000 },
-  ])('that drifts $ppm ppm says $says first at $when µs', ({ ppm, says, when }) => {
+  ])('that drifts $ppm ppm first reads $says at $when µs', ({ ppm, says, when }) => {
     expect(timeWhenClockReads(drifting(newClock(), ppm, at(0)), says)).toBe(when);
   });
 
-  it('drifts from now on, and says what it said', () => {
+  it('keeps its reading when the drift changes', () => {
     const slow = drifting(newClock(), -500_000, at(2_000));
     const fast = drifting(slow, 500_000, at(4_000));
     expect([2_000, 4_000].map((now) => monotonic(slow, at(now)))).toEqual([2_000, 3_000]);
@@ -38,14 +38,14 @@ describe('a node’s clock', () => {
     expect(monotonic(drifting(fast, 0, at(6_000)), at(7_000))).toBe(7_000);
   });
 
-  it('jumps where it is read, and not where timers run', () => {
+  it('steps the wall clock but not the monotonic clock', () => {
     const clock = stepped(stepped(newClock(), 5_000), -8_000);
     expect(wallClock(clock, at(1_000))).toBe(-2_000);
     expect(monotonic(clock, at(1_000))).toBe(1_000);
     expect(timeWhenClockReads(clock, 4_000)).toBe(4_000);
   });
 
-  it('never runs backwards, and first shows a time when timeWhenClockReads says', () => {
+  it('never runs backwards, and agrees with timeWhenClockReads', () => {
     fc.assert(
       fc.property(ppms, fc.nat(10_000_000), ppms, fc.nat(10_000_000), (one, since, other, by) => {
         const clock = drifting(drifting(newClock(), one, at(0)), other, at(since));
@@ -61,7 +61,7 @@ describe('a node’s clock', () => {
   });
 
   it.each([-1_000_000, -2_000_000, 0.5])('cannot drift %d ppm', (ppm) => {
-    expect(() => drifting(newClock(), ppm, at(0))).toThrow('still runs forwards');
+    expect(() => drifting(newClock(), ppm, at(0))).toThrow('must still run forwards');
   });
 });
 

@@ -1,7 +1,10 @@
 /**
- * A node's clocks, derived from true time, in whole microseconds. The *monotonic* one runs from 0
- * and drifts; timers run on it. The *wall clock*, which charts may read, is the monotonic one with
- * an offset, and can jump. No chart ever sees true time.
+ * Node clocks, derived from true time in integer microseconds. The monotonic clock starts at 0 and
+ * can drift. The wall clock is the monotonic clock plus an offset, and can jump.
+ *
+ * Timers run on the monotonic clock, so drift stretches them, jumps do not affect them, and a pause
+ * makes them late. A state machine never sees true time. It reads the wall clock (`clock`) or the
+ * monotonic clock (`steady`) only for inputs that its part declares in `reads`.
  */
 import { assert } from '../base/assert.ts';
 import { at, type Instant, type Micros } from '../base/time.ts';
@@ -9,12 +12,12 @@ import { at, type Instant, type Micros } from '../base/time.ts';
 const MILLION = 1_000_000;
 
 export interface Clock {
-  /** The last moment at which the drift changed, and what the monotonic clock said then. */
+  /** Time of the last drift change. The next field is the monotonic reading at that time. */
   readonly since: Instant;
   readonly said: Micros;
-  /** Microseconds gained in a second. */
+  /** Drift, in microseconds gained per second. */
   readonly ppm: number;
-  /** What the wall clock shows beyond the monotonic one. */
+  /** Wall clock minus monotonic clock. */
   readonly offset: Micros;
 }
 
@@ -22,18 +25,18 @@ export function newClock(): Clock {
   return { since: at(0), said: 0, ppm: 0, offset: 0 };
 }
 
-/** What the monotonic clock says at a moment of true time. */
+/** Returns the monotonic clock's reading at a true time. */
 export function monotonic({ since, said, ppm }: Clock, now: Instant): Micros {
   const passed = now - since;
   return ppm === 0 ? said + passed : said + passed + Math.floor((passed * ppm) / MILLION);
 }
 
-/** What the node's own clock shows. */
+/** Returns the wall clock's reading at a true time. */
 export function wallClock(clock: Clock, now: Instant): Micros {
   return monotonic(clock, now) + clock.offset;
 }
 
-/** The first moment of true time at which the monotonic clock says so much. */
+/** Returns the earliest true time at which the monotonic clock reaches `micros`. */
 export function timeWhenClockReads(clock: Clock, micros: Micros): Instant {
   const { since, said, ppm } = clock;
   const wait = micros - said;
@@ -48,8 +51,8 @@ export function stepped(clock: Clock, by: Micros): Clock {
   return { ...clock, offset: clock.offset + by };
 }
 
-/** The clock, drifting so much from now on. Throws if it would stand still or run backwards. */
+/** Changes the drift from `now` on. Throws if the clock would stop or run backwards. */
 export function drifting(clock: Clock, ppm: number, now: Instant): Clock {
-  assert(Number.isInteger(ppm) && ppm > -MILLION, 'a clock that drifts still runs forwards');
+  assert(Number.isInteger(ppm) && ppm > -MILLION, 'a drifting clock must still run forwards');
   return { ...clock, since: now, said: monotonic(clock, now), ppm };
 }

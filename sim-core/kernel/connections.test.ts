@@ -1,4 +1,4 @@
-/** Connections: how they break, who is told, and when they stand again. */
+/** Tests of connection breaks, notifications and reconnects. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../base/time.ts';
 import { crash, heal, partition, restart, type Fault } from '../network/faults.ts';
@@ -21,7 +21,7 @@ describe('a connection', () => {
     expect(run.outcome.acted.size).toBe(0);
   });
 
-  it('to a dead node stands when it runs again', () => {
+  it('to a crashed node reconnects when the node restarts', () => {
     const nodes = [pal('A', ['5 B a', '30 B b']), pal('B')];
     const script = [at(ms(1), crash('B')), at(ms(20), restart('B'))];
     const { events } = watch({ nodes, network, script });
@@ -33,7 +33,7 @@ describe('a connection', () => {
     ]);
   });
 
-  it('to a dead node is reported as broken to the first sender', () => {
+  it('to a crashed node is reported as broken to the first sender', () => {
     const nodes = [pal('A', ['5 B a', '6 B b']), pal('B')];
     const { events } = watch({ nodes, network, script: [at(ms(1), crash('B'))] });
     expect(inShort(events, 'linkDown', 'lose')).toEqual([
@@ -45,7 +45,7 @@ describe('a connection', () => {
     expect(events.find(({ type }) => type === 'link.down')?.cause).toBe(down?.index);
   });
 
-  it('between two dead nodes is reported to neither, and stands when both run', () => {
+  it('between two crashed nodes notifies neither, and reconnects after restart', () => {
     const nodes = [pal('A', ['0 B a']), pal('B')];
     const script = [
       at(ms(1), crash('A')),
@@ -61,7 +61,7 @@ describe('a connection', () => {
     ]);
   });
 
-  it('says why it broke, so that the whole light cone is known', () => {
+  it('records why it broke, so that the light cone is complete', () => {
     const nodes = [pal('A', ['0 B a']), pal('B')];
     const { events } = watch({ nodes, network, script: [at(ms(1), crash('B'))] });
     const [down] = events.filter(({ kind }) => kind === 'linkDown');
@@ -70,7 +70,7 @@ describe('a connection', () => {
     expect(events[told?.cause ?? -1]).toBe(down);
   });
 
-  it('times out when it was stalled for as long as an end waits, and not sooner', () => {
+  it('breaks after stalling for the full timeout, and no sooner', () => {
     const patience: Rule = { type: 'connection', connect: { low: 0, high: 0 }, patience: ms(20) };
     const held: Network = { links: 'ordered', rules: [slow, patience] };
     const nodes = [pal('A', ['0 B a', '30 B b']), pal('B', ['9 A c'])];
@@ -91,7 +91,7 @@ describe('a connection', () => {
     ]);
   });
 
-  it('that moves again in one direction can still time out in the other', () => {
+  it('that resumes in one direction can still time out in the other', () => {
     const patience: Rule = { type: 'connection', connect: { low: 0, high: 0 }, patience: ms(20) };
     const held: Network = { links: 'ordered', rules: [slow, patience] };
     const nodes = [pal('A', ['0 B a']), pal('B', ['9 A c'])];
@@ -113,7 +113,7 @@ describe('a connection', () => {
 });
 
 describe('liveness mode', () => {
-  it('lets a broken connection of the core stand again at once', () => {
+  it('immediately reconnects a broken connection in the core', () => {
     const slowly: Rule = {
       type: 'connection',
       connect: { low: ms(500), high: ms(500) },
@@ -140,7 +140,7 @@ describe('liveness mode', () => {
     ]);
   });
 
-  it('lets no intervention act on a message', () => {
+  it('ignores interventions on messages', () => {
     const { events, outcome } = watch({
       nodes: [pal('A', ['0 B a', '20 B a']), pal('B')],
       network: { links: 'unordered', rules: [slow] },
@@ -156,7 +156,7 @@ describe('liveness mode', () => {
     expect(outcome.acted.size).toBe(1);
   });
 
-  it('delivers what is held in the core, and unblocks senders that wait for room there', () => {
+  it('delivers held messages in the core and unblocks their senders', () => {
     const full: Rule = { type: 'capacity', messages: 1, whenFull: 'block sender' };
     const { events } = watch({
       nodes: [pal('A', ['0 B a', '1 B b', '2 B c']), pal('B')],

@@ -1,12 +1,12 @@
 /**
- * Connections: what carries the two ordered links between a pair of nodes. One is made with the
- * first message. When it breaks, all that is in flight on it is lost, both ways, and both ends that
- * run are told; it stands again when both ends run, no wall is between them, and the time to
- * connect is over.
+ * Connections. A connection carries the two ordered links between a pair of nodes and is created by
+ * the first message. When it breaks, all messages in flight in both directions are lost and each
+ * running end is notified. It reconnects after the connect time, once both ends are running and no
+ * partition separates them.
  *
- *     stands --(fault, crash of an end, stall, intervention that drops)--> broken
+ *     up ------(fault, crash of an end, stall, intervention that drops)--> broken
  *        ^                                                                |
- *        +------ connect time <---- both ends run, no wall between -------+
+ *        +------ connect time <---- both ends running, no partition ------+
  */
 import { between } from '../base/integers.ts';
 import type { NodeId } from '../base/names.ts';
@@ -27,20 +27,20 @@ import { CLASS } from './order.ts';
 import { linkInput } from './inbox.ts';
 import type { NodeState, World } from './world.ts';
 
-/** A connection is to be set up again, or has been stalled for too long. */
+/** A timer for a reconnect or a stall timeout. */
 export interface ConnectionTimer {
   readonly happens: 'connect' | 'stallTimeout';
   readonly connection: ConnectionState;
   readonly name: string;
-  /** The event that made it possible. */
+  /** The event that started the timer. */
   readonly cause: number;
 }
 
 /**
- * Whether there is a connection to send on. The first message makes one, if both ends run; if not,
- * its sender is told.
+ * True if the link's connection is up. The first message creates the connection. If either end has
+ * crashed, the connection starts down and the sender is notified.
  *
- * @param cause the step that sends
+ * @param cause the sending step
  */
 export function isConnected(world: World, { from, to }: LinkState, cause: number): boolean {
   const [a, b] = inOrder(from, to);
@@ -56,7 +56,7 @@ export function isConnected(world: World, { from, to }: LinkState, cause: number
   return made.up;
 }
 
-/** A fault breaks the connection between two nodes. False if there is none. */
+/** Breaks the connection between two nodes for a fault. Returns false if none is up. */
 export function breakConnection(
   world: World,
   [a, b]: readonly [NodeId, NodeId],
@@ -69,13 +69,13 @@ export function breakConnection(
   return true;
 }
 
-/** The connection under a link breaks. */
+/** Breaks the connection that carries a link. */
 export function severLink(world: World, { from, to }: LinkState, cause: number): void {
   const connection = connectionOf(world, from, to);
   if (connection?.up) sever(world, connection, cause);
 }
 
-/** All connections of a node that died break. */
+/** Breaks all connections of a crashed node. */
 export function severAll(world: World, node: NodeState, cause: number): void {
   for (const connection of everyConnection(world)) {
     if (!connection.ends.includes(node)) continue;
@@ -84,12 +84,12 @@ export function severAll(world: World, node: NodeState, cause: number): void {
   }
 }
 
-/** Something that kept connections down is gone. */
+/** Retries all broken connections, for example after a restart or a heal. */
 export function reconnect(world: World, cause: number): void {
   for (const connection of everyConnection(world)) tryAgain(world, connection, cause);
 }
 
-/** In liveness mode the core's connections stand again at once. */
+/** Reconnects the core immediately when liveness mode starts. */
 export function reconnectCore(world: World, cause: number): void {
   for (const connection of everyConnection(world)) {
     if (!isInHealedCore(world, ...connection.ends)) continue;
@@ -99,7 +99,7 @@ export function reconnectCore(world: World, cause: number): void {
   }
 }
 
-/** The time to connect is over. */
+/** Completes a reconnect after the connect time. */
 export function connect(world: World, { connection, cause }: ConnectionTimer): void {
   connection.connecting = null;
   if (connection.up || !mayConnect(world, connection)) return;
@@ -110,14 +110,14 @@ export function connect(world: World, { connection, cause }: ConnectionTimer): v
   });
 }
 
-/** An ordered link's first message is held: from now on the connection can time out. */
+/** Starts the stall timeout when the first message of an ordered link is held. */
 export function markStalled(world: World, link: LinkState, event: number): void {
   link.stalled ??= { since: world.now, event };
   const connection = connectionOf(world, link.from, link.to);
   if (connection) armStallTimer(world, connection);
 }
 
-/** Traffic goes on. */
+/** Clears the stall when traffic on the link resumes. */
 export function clearStall(world: World, link: LinkState): void {
   link.stalled = null;
   const connection = connectionOf(world, link.from, link.to);
@@ -125,7 +125,7 @@ export function clearStall(world: World, link: LinkState): void {
   cancel(connection, 'stallTimer');
 }
 
-/** A stall was so long that an end gives the connection up. */
+/** Breaks the connection if it has been stalled for the whole timeout. */
 export function onStallTimeout(world: World, { connection }: ConnectionTimer): void {
   connection.stallTimer = null;
   const stall = longestStall(world, connection);
@@ -191,7 +191,7 @@ function planned(world: World, at: Instant, what: ConnectionTimer): AgendaEntry<
     class: CLASS.delivery,
     target: a.place,
     source: b.place,
-    // What a connection does comes before what arrives on it.
+    // Connection changes are ordered before deliveries at the same instant.
     seq: what.happens === 'connect' ? -2 : -1,
     copy: 0,
     name: '',
@@ -216,7 +216,7 @@ function mayConnect(world: World, { ends: [a, b] }: ConnectionState): boolean {
   );
 }
 
-/** The direction that has been held for longer. */
+/** Returns the stall of the direction that has been held longer. */
 function longestStall(world: World, connection: ConnectionState): LinkState['stalled'] {
   const [one = null, other = null] = linksOf(world, connection).map(({ stalled }) => stalled);
   if (one === null || other === null) return one ?? other;
@@ -234,7 +234,7 @@ function linksOf(world: World, { ends: [a, b] }: ConnectionState): LinkState[] {
   return both.filter((link) => link !== undefined);
 }
 
-/** Each end with the other; of a node's connection to itself no end is told. */
+/** Returns each end paired with its peer. A loopback connection has no ends to notify. */
 function sidesOf({ ends: [a, b] }: ConnectionState): (readonly [NodeState, NodeState])[] {
   if (a === b) return [];
   return [
@@ -243,7 +243,7 @@ function sidesOf({ ends: [a, b] }: ConnectionState): (readonly [NodeState, NodeS
   ];
 }
 
-/** Makes the connection of two nodes anew, whatever was known of it: for a world that is loaded. */
+/** Replaces the connection between two nodes with a new one. Used to restore a saved world. */
 export function putConnection(world: World, one: NodeState, other: NodeState): ConnectionState {
   const [a, b] = inOrder(one, other);
   const connection = { ...newConnection(a, b), up: true };
@@ -276,7 +276,10 @@ function newConnection(a: NodeState, b: NodeState): ConnectionState {
   };
 }
 
-/** Crashed. One that has not started yet will have when something arrives. */
+/**
+ * True if the node has crashed. A node that has not started yet does not count, because it starts
+ * before any message arrives.
+ */
 export function isDead({ running, lives }: NodeState): boolean {
   return !running && lives > 0;
 }

@@ -1,7 +1,7 @@
 /**
- * Disks. `persist` writes a part's durable fields to the disk of its node; the rest of the step
- * waits until they are on it. A crash before that keeps the old image (a lost write), or a
- * beginning of the changed fields (a torn one). Fields of one record are never torn apart:
+ * Disk simulation. `persist` writes a part's durable fields to its node's disk, and the rest of the
+ * step waits for the sync. A crash before the sync keeps the old image (a lost write) or a prefix
+ * of the changed fields (a torn write). The fields of one record are written atomically:
  *
  *     changed    term   vote   [first, log]        torn    nothing | term | term, vote | all
  */
@@ -17,24 +17,24 @@ import { recordNodeState } from './reading.ts';
 import { readState } from './stepper.ts';
 import type { Image, NodeState, PartState, StepContext, World } from './world.ts';
 
-/** A write on its way to the disk. */
+/** A write that has not been synced yet. */
 export interface PendingSync {
   readonly happens: 'synced';
   readonly part: PartState;
   readonly image: Image;
-  /** The event that asked for it. */
+  /** The `persist` event. */
   readonly asked: number;
-  /** The step that waits for it, by its event. */
+  /** Event index of the waiting step. */
   readonly step: number;
-  /** Its number among the writes of its node. */
+  /** Sequence number among the node's writes. */
   readonly n: number;
   readonly life: number;
   readonly name: string;
 }
 
 /**
- * Writes the durable fields. Says whether the step can go on at once: its disk takes no time, or
- * the step has only read, and locks no more than it has read.
+ * Writes the durable fields. Returns true if the step can continue immediately, either because the
+ * disk has no latency or because the step has locks and changed nothing.
  */
 export function persist(world: World, asking: StepContext): boolean {
   const { node, part } = asking;
@@ -74,9 +74,9 @@ export function persist(world: World, asking: StepContext): boolean {
   return false;
 }
 
-/** The disk has synced, even if the process is paused: the step goes on. */
+/** Completes a write and unblocks its step. The disk syncs even while the process is paused. */
 export function synced(world: World, { part, image, asked, step, n }: PendingSync): void {
-  // What was written before it is on the disk with it.
+  // A sync also covers all earlier writes.
   const place = part.unsynced.indexOf(image);
   if (place >= 0) {
     part.durable = image;
@@ -89,7 +89,7 @@ export function synced(world: World, { part, image, asked, step, n }: PendingSyn
   resumeSynced(world, part.thread, step);
 }
 
-/** What a crash leaves on the disk of a part whose write it had not synced. */
+/** Applies a crash to a part's unsynced write, which is either lost or torn. */
 export function leaveOnDisk(world: World, part: PartState, how: 'lost' | 'torn'): void {
   const { durable, node } = part;
   const unsynced = part.unsynced.at(-1);
@@ -104,18 +104,21 @@ export function leaveOnDisk(world: World, part: PartState, how: 'lost' | 'torn')
   part.durable = { ...before, ...Object.fromEntries(torn) };
 }
 
-/** What the disk writes one after the other: a field, or a record where its first field stands. */
+/**
+ * Returns the atomic writes in order. Each is one field, or one record at the position of its first
+ * changed field.
+ */
 function writesOf({ durable, records = [] }: Part, isChanged: (field: string) => boolean) {
   const together = (field: string) => records.find((record) => record.includes(field)) ?? [field];
   return [...new Set(durable.filter(isChanged).map(together))];
 }
 
-/** Nothing is left on the disk of a node, of instances that may be opened again neither. */
+/** Erases a node's disk, including the data of instances that may be reopened. */
 export function wipe({ parts, opened }: NodeState): void {
   for (const part of [...parts, ...opened.values()]) part.durable = null;
 }
 
-/** Whether an image has nothing that is not on the disk, or on its way there. */
+/** True if the image equals the latest synced or pending write. */
 function isWritten({ unsynced, durable, blank, spec }: PartState, image: Image): boolean {
   const last = unsynced.at(-1) ?? durable ?? blank ?? {};
   return !spec.durable.some((field) => differs(last[field], image[field]));
@@ -125,9 +128,9 @@ function differs(a: Json | undefined, b: Json | undefined): boolean {
   return a !== b && canonical(a ?? null) !== canonical(b ?? null);
 }
 
-/** The durable fields as the chart has them. */
+/** Returns the durable fields of the state machine's context. */
 export function imageOf({ chart, spec }: PartState): Image {
-  assert(chart !== null, 'a part that persists has started');
+  assert(chart !== null, 'a part must start before it persists');
   const { context } = readState(chart);
   const image: Record<string, Json> = {};
   for (const field of spec.durable) image[field] = context[field] ?? null;

@@ -1,14 +1,15 @@
 /**
- * What a part asks of the world, as data. The kernel decides whether and when it happens. A closed
- * list: a chart that names any other action is refused when its protocol is defined.
+ * Effects: the requests that a part makes of the kernel, as data. The kernel decides whether and
+ * when each one happens. The list is closed, so a state machine that names any other action is
+ * rejected when its part is defined.
  */
 import type { Json } from '../base/json.ts';
 import type { Address } from '../base/names.ts';
 import type { Fact } from './facts.ts';
 
 /**
- * A message's own fields: what the receiving chart finds on its input, beside `type`, `from`,
- * `request` and `replyTo` (of a call: `type` and `from`). None of them has one of these names.
+ * The fields of a message. They are merged into the receiver's input next to `type`, `from`,
+ * `request` and `replyTo` (for a call, `type` and `from`), and must not use those names.
  */
 export type Payload = { readonly [field: string]: Json };
 
@@ -16,69 +17,67 @@ export interface Outgoing {
   readonly to: Address;
   readonly type: string;
   readonly payload?: Payload;
-  /** Every copy and retry of one request keeps its id. */
+  /** Request id, shared by all duplicates and retries of the request. */
   readonly request?: string;
 }
 
-/** An answer: to the sender of the current input, or to a request that was parked. */
+/** A reply to the sender of the current input, or to a parked request. */
 export interface ReplyEffect {
   readonly type: string;
   readonly payload?: Payload;
   /**
-   * For a request that was parked: where it came from (`replyTo` of its input) and its id. Left
-   * out: the current input.
+   * For a parked request, the `replyTo` of its input. This field and `request` default to those of
+   * the current input.
    */
   readonly to?: Address;
   readonly request?: string;
 }
 
-/** An input for another part of the same node. It cannot be lost, delayed or overtaken. */
+/** An input for another part of the same node. It cannot be lost, delayed or reordered. */
 export interface PartCall {
   readonly part: string;
   readonly type: string;
   readonly payload?: Payload;
 }
 
-/** Opens an instance of a part, under a key; it is addressed `node/part#key`. */
+/** Opens a keyed instance of a part. Its address is `node/part#key`. */
 export interface Open {
   readonly part: string;
   readonly key: string;
-  /** What the new chart is told: its `opened`. */
+  /** Passed to the new state machine as `opened`. */
   readonly payload?: Payload;
 }
 
-/** Closes an instance: it is gone, with its timers. Without a key, the one that asks. */
+/** Closes an instance and cancels its timers. An empty key means the calling instance. */
 export interface Close {
   readonly part: string;
   readonly key: string;
 }
 
 /**
- * A timer per thing: a worker's expiry, a request in flight. Set again, it starts anew. When it
- * fires the chart gets the input `{ type: name, key }`.
+ * A timer per key, such as per worker or per request in flight. Setting it again restarts it. When
+ * it fires, the state machine gets the input `{ type: name, key }`.
  */
 export interface KeyedTimer {
   readonly name: string;
   readonly key: string;
 }
 
-/** A message whose answer goes not to the one that sends it but to this address. */
+/** A message whose reply goes to `replyTo` instead of the sender. */
 export interface Forward extends Outgoing {
   readonly replyTo: Address;
 }
 
-/** A client's operation begins: what it calls, on what, with what. Jepsen's *invoke*. */
+/** The start of a client operation, with its name, key and arguments. Jepsen's *invoke*. */
 export interface Begin {
   readonly operation: string;
   readonly key: string;
   readonly args: Payload;
-  /** The id that every copy and retry of its request will carry. */
+  /** Request id, shared by all duplicates and retries of the request. */
   readonly request?: string;
 }
 
-/**
- * The open operation is over: it took effect (`ok`), it did not (`fail`), or it may have (`info`).
- */
+/** The end of the open operation. It took effect (`ok`), did not (`fail`) or may have (`info`). */
 export interface End {
   readonly outcome: OperationOutcome;
   readonly value?: Json;
@@ -105,18 +104,15 @@ export type Effect =
   | { readonly type: 'setTimer'; readonly params: ChartTimer }
   | { readonly type: 'clearTimer'; readonly params: ChartTimer };
 
-/** One message to many, in the order of their names whatever the order given. */
+/** A message to several receivers. It is always sent in name order. */
 export interface Broadcast extends Omit<Outgoing, 'to'> {
   readonly to: readonly Address[];
 }
 
-/**
- * A timer of either kind: a delay of the chart (its key is the path of the state that waits) or one
- * that it set under a key.
- */
+/** A delayed transition (its key is the path of the waiting state) or a keyed timer. */
 export interface ChartTimer {
   readonly name: string;
   readonly key: string;
-  /** The input that ends the wait. */
+  /** The input type that the timer fires. */
   readonly fires: string;
 }

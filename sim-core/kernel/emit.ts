@@ -1,7 +1,8 @@
 /**
- * How an event enters the record of a run: drafted with every field, so that all events have one
- * shape, filled in, then numbered, timed and given to the recorder. Without a recorder, the places
- * that matter for speed only count it (`tally`); the run is the same.
+ * Event recording. An event is drafted with every field so that all events share one object shape.
+ * It is then filled in and passed to the recorder, which feeds the fingerprint, the claim monitors
+ * and, if requested, the trace. Without a recorder, hot paths count events (`countEvent`) instead
+ * of building them. The run is the same either way.
  */
 import { canonical, type Json } from '../base/json.ts';
 import type { EventKind, TraceEvent } from './event.ts';
@@ -9,7 +10,9 @@ import type { OpenOperation, PartState, StepContext, World } from './world.ts';
 
 export type Draft = { -readonly [Field in keyof TraceEvent]: TraceEvent[Field] };
 
-/** An event that happens now, with its empty fields. It counts once it is recorded. */
+/**
+ * Creates an event at the current time with empty fields. It is not counted until it is recorded.
+ */
 export function draft(world: World, kind: EventKind, type: string, cause: number): Draft {
   return {
     index: world.events,
@@ -30,7 +33,7 @@ export function draft(world: World, kind: EventKind, type: string, cause: number
   };
 }
 
-/** A draft of an event of this part. */
+/** Creates a draft event for a part. */
 export function draftForPart(part: PartState, world: World, kind: EventKind, type: string): Draft {
   const event = draft(world, kind, type, -1);
   event.node = part.node.name;
@@ -38,7 +41,7 @@ export function draftForPart(part: PartState, world: World, kind: EventKind, typ
   return event;
 }
 
-/** A draft of an event that this step causes. */
+/** Creates a draft event caused by a step. */
 export function draftForStep(
   world: World,
   asking: StepContext,
@@ -51,28 +54,28 @@ export function draftForStep(
   return event;
 }
 
-/** Gives a draft its data, with their canonical text. */
+/** Sets a draft's data and its canonical text. */
 export function setData(event: Draft, data: Json): Draft {
   event.data = data;
   event.text = canonical(data);
   return event;
 }
 
-/** Records a draft and returns its number. */
+/** Records a draft and returns its index. */
 export function record(world: World, event: Draft, entered?: readonly string[]): number {
   world.events++;
   world.recorder?.event(event, entered);
   return event.index;
 }
 
-/** Counts an event that is not recorded, and returns its number. */
+/** Counts an event without recording it, and returns its index. */
 export function tally(world: World): number {
   return world.events++;
 }
 
 /**
- * About how many bytes this has as text. Counted even if no text is written, so that a run meets
- * its bound at the same place without a recorder.
+ * Estimates the serialized size of a value. It is counted even without a recorder, so that a run
+ * reaches its byte bound at the same event.
  */
 export function estimateBytes(data: Json): number {
   if (typeof data === 'string') return data.length + 2;
@@ -90,7 +93,7 @@ function isList(data: object): data is readonly Json[] {
   return Array.isArray(data);
 }
 
-/** Which bound on what is recorded the run has met, if one. */
+/** Returns the recording bound that the run has reached, or null. */
 export function exceededBound({ spec, events, bytes, instances, repeats }: World) {
   const { bounds } = spec;
   if (events >= bounds.events) return 'events';
@@ -99,7 +102,7 @@ export function exceededBound({ spec, events, bytes, instances, repeats }: World
   return repeats.count >= bounds.repeats ? 'repeats' : null;
 }
 
-/** How the operations that are still open would end is unknown: they end as `info`. */
+/** Ends all open operations as `info`, because their outcome is unknown. */
 export function closeOperations(world: World): void {
   for (const node of world.nodes) {
     for (const part of node.parts) {
@@ -108,9 +111,7 @@ export function closeOperations(world: World): void {
   }
 }
 
-/**
- * Ends a part's operation without an outcome. As in Jepsen, its client goes on as a new process.
- */
+/** Ends a part's operation as `info`. As in Jepsen, the client continues as a new process. */
 export function closeAsUnknown(world: World, part: PartState, error: string): void {
   const operation: OpenOperation | null = part.operation;
   if (operation === null) return;

@@ -1,91 +1,97 @@
 /**
- * An event: one point on one node's line, or on the network's. A run is a list of them, numbered
- * from 0, in the one order in which they happened.
+ * Trace events. An event is a point on a node's lane or on the network's. A run is a list of
+ * events, indexed from 0 in the order in which they happened.
  */
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import type { Instant } from '../base/time.ts';
 
 export const EVENT_KINDS = [
-  'start', // a node begins
-  'crash', // a process dies with all it had in memory
-  'restart', // ... and begins again, with what its disk has, or with an empty one
-  'pause', // a process stands still
+  'start', // a node starts
+  'crash', // a process crashes and loses its memory
+  'restart', // a process restarts, with its disk or with an empty one
+  'pause', // a process is paused
   'resume',
-  'take', // a thread begins to work on an input; its step comes when the work is done
-  'step', // a part takes an input
-  'call', // a part gives an input to another part of its node
+  'take', // a thread starts serving an input; the step follows after the service time
+  'step', // a part handles an input
+  'call', // a part passes an input to another part of its node
   'send',
   'deliver',
-  'lose', // the network, a wall or a viewer took a message; `why` says which
-  'duplicate', // the network made a further copy of a message; `copy` is its number
-  'delay', // a message is kept back: by a retransmission, a wall, a viewer
+  'lose', // the network, a partition or the user dropped a message; see `why`
+  'duplicate', // the network duplicated a message; `copy` numbers the duplicate
+  'delay', // a retransmission, a partition or the user delayed a message
   'timerSet',
   'timerFired',
   'timerCancelled',
-  'persist', // the durable fields go to the disk
-  'synced', // the disk has them, where it takes time
-  'open', // an instance of a part begins, closes
+  'persist', // the durable fields are written to disk
+  'synced', // the write is synced (only if the disk has latency)
+  'open', // an instance of a part opens
   'close',
-  'begin', // a client's operation is invoked
-  'end', // ... and completed: `why` is its outcome
+  'begin', // a client operation is invoked
+  'end', // a client operation completes; `why` is its outcome
   'fact',
-  'note', // words for the reader
-  'partition', // a wall stands
-  'heal', // all walls fall
-  'clog', // messages of some links are held
+  'note', // text for the user
+  'partition', // a partition starts
+  'heal', // all partitions heal
+  'clog', // messages on some links are held
   'unclog',
-  'linkDown', // a connection breaks: what was in flight on it is lost
-  'linkUp', // it stands again
-  'weather', // the network has other rules
-  'clock', // a node's clock jumps, or drifts from now on
-  'slowSync', // a node's disk is slower, or faster
-  'liveness', // a core is healed, and all other faults are permanent
-  'blocked', // a thread takes only what its state awaits, or waits for room; data says which
+  'linkDown', // a connection breaks and its in-flight messages are lost
+  'linkUp', // a connection is re-established
+  'weather', // the network conditions change
+  'clock', // a node's clock jumps or starts to drift
+  'slowSync', // a node's disk latency changes
+  'liveness', // a core is healed and all other faults become permanent
+  'blocked', // a thread waits for a specific input or for room on a link; see `data`
   'unblocked',
-  'bound', // the run was ended by one of its bounds; `why` says which
+  'bound', // the run reached a bound; `why` names it
 ] as const;
 
 export type EventKind = (typeof EVENT_KINDS)[number];
 
-/** Why a message was lost or held back. */
+/** The reason that a message was lost or delayed. */
 export type Reason =
   | 'loss'
   | 'partition'
   | 'you'
   | 'retransmission'
   | 'clog'
-  /** The connection it was on broke, or there was none. */
+  /** The connection broke or was down. */
   | 'reset'
   /** The receiver was not running. */
   | 'down'
   /** The link was full. */
   | 'full'
-  /** The instance it was for had been closed, or never was. */
+  /** The receiving instance was closed or never existed. */
   | 'closed';
 
 export interface TraceEvent {
-  /** From 0, in order of happening. */
+  /** Index in the run, from 0. */
   readonly index: number;
   readonly at: Instant;
   readonly kind: EventKind;
-  /** The node on whose line it is. A `lose` is on the receiver's, which does not notice it. */
+  /**
+   * The node whose lane shows the event. A `lose` is on the lane of the receiver, which does not
+   * observe it.
+   */
   readonly node: NodeId;
   readonly part: string;
-  /** The other end of a message or call; '' where there is none. */
+  /** The other end of a message or call, or ''. */
   readonly peer: NodeId;
-  /** The other end's part; for a timer, its key: the path of the state that waits, or its own. */
+  /** The part at the other end. For a timer, its key or the path of the waiting state. */
   readonly peerPart: string;
-  /** What: the message's type, the input's, the timer's name, the operation's, the fact's. */
+  /** The message type, input type, or name of the timer, operation or fact. */
   readonly type: string;
-  /** The event that caused this one, or -1: a step's input, a delivery's sending. */
+  /** Index of the causing event, or -1. For example a step's input or a delivery's send. */
   readonly cause: number;
-  /** Its number: among messages of a type on a link, operations of a node, settings of a timer. */
+  /**
+   * Sequence number among a link's messages of this type, a node's operations or a timer's
+   * settings.
+   */
   readonly n: number;
-  /** 0 for the message itself, 1 and up for its duplicates. */
+  /** 0 for the original message, 1 and up for duplicates. */
   readonly copy: number;
   readonly request: string;
-  /** A `Reason`, an `Outcome`, the bound that was met; '' elsewhere. */
+  /** A `Reason`, an operation's outcome or the bound that was reached. Otherwise ''. */
   readonly why: string;
   /** The message's payload, the operation's arguments or result, or the fact. */
   readonly data: Json;
@@ -94,14 +100,14 @@ export interface TraceEvent {
 }
 
 /**
- * Kinds that only readers and checkers look at: no fingerprint takes them in. What blocks a thread
- * is told by the names of chart states, which may be renamed.
+ * True for kinds that the fingerprint excludes because only users and checkers read them. Blocking
+ * events contain state names, which may be renamed.
  */
 export function isSilent(kind: EventKind): boolean {
   return kind === 'fact' || kind === 'note' || kind === 'blocked' || kind === 'unblocked';
 }
 
-/** Kinds that happen to a message underway rather than to the node on whose line they are drawn. */
+/** True for kinds that happen to an in-flight message, not to the node whose lane shows them. */
 export function isInTransit(kind: EventKind): boolean {
   return kind === 'lose' || kind === 'duplicate' || kind === 'delay';
 }

@@ -1,12 +1,12 @@
 /**
- * What a protocol says about itself, in words that checkers know. A closed list: a checker reads
- * facts and operations, never contexts or message names. A protocol states a fact where the
- * original would log it.
+ * Facts: the closed vocabulary in which protocols report to checkers. A checker reads facts and
+ * operations, never contexts or message names. A protocol records a fact where the original system
+ * would write a log line.
  */
 import type { Json } from '../base/json.ts';
 
 export type Fact =
-  /** A store carried out a write: `key` is now at `version`, with `value` (null: removed). */
+  /** A store applied a write. `key` is now at `version` with `value` (null if removed). */
   | ({
       readonly fact: 'committed';
       readonly store: string;
@@ -14,37 +14,37 @@ export type Fact =
       readonly version: number;
       readonly value: Json;
     } & OnBehalf)
-  /** A store answered a read of `key` out of this `version`. */
+  /** A store served a read of `key` from this `version`. */
   | ({
       readonly fact: 'read';
       readonly key: string;
       readonly version: number;
-      /** Left out where there is only one, and where the client named the version itself. */
+      /** Omitted if there is only one store, or if the client chose the version. */
       readonly store?: string;
     } & OnBehalf)
-  /** A copy of a store is at this version from now on: it follows the store that commits. */
+  /** A replica of a store has advanced to this version. */
   | { readonly fact: 'adopted'; readonly store: string; readonly version: number }
-  /** A request was carried out, or answered from memory without being carried out again. */
+  /** A request was executed, or (`recalled`) got a cached reply without being executed again. */
   | { readonly fact: 'executed'; readonly request: string }
   | { readonly fact: 'recalled'; readonly request: string }
-  /** A server wants to lead, in this term (epoch, view): it asks the others for their votes. */
+  /** A server becomes a candidate in this term (epoch, view) and requests votes. */
   | { readonly fact: 'stands'; readonly term: number }
-  /** A server leads from now on, in this term (epoch, view). */
+  /** A server becomes leader in this term (epoch, view). */
   | { readonly fact: 'leads'; readonly term: number }
-  /** It leads no longer, in this term: it was deposed, or stepped down. */
+  /** The leader of this term was deposed or stepped down. */
   | { readonly fact: 'resigns'; readonly term: number }
-  /** An entry is at this place of a server's log; nothing is behind it. */
+  /** An entry was appended at this index and is now the last in the server's log. */
   | {
       readonly fact: 'appended';
       readonly index: number;
       readonly term: number;
       readonly command: Json;
-      /** Who votes from here on, where the entry changes that. */
+      /** The new voting members, if the entry changes them. */
       readonly configuration?: Json;
     }
-  /** From this place on a server's log is empty: cut back, or lost with what was not synced. */
+  /** A server's log is empty from this index on, after truncation or loss of unsynced writes. */
   | { readonly fact: 'truncated'; readonly index: number }
-  /** A server takes the entry at this place to be committed, and applied it to its state. */
+  /** A server considers the entry at this index committed and has applied it. */
   | {
       readonly fact: 'applied';
       readonly index: number;
@@ -52,40 +52,46 @@ export type Fact =
       readonly command: Json;
       readonly configuration?: Json;
     }
-  /** A snapshot stands for everything up to this entry, and nothing of its log is behind that. */
+  /** A snapshot replaces the log up to this entry, and no later entries remain. */
   | { readonly fact: 'installed'; readonly index: number; readonly term: number }
-  /** The state of a server's state machine after the entry at this place. */
+  /** The state of a server's state machine after applying the entry at this index. */
   | { readonly fact: 'became'; readonly index: number; readonly state: Json }
   /**
-   * A message that was sent reaches no queue, or is thrown out of one: it is gone, and its sender
-   * was told that all is well. `to` is what does not get it, '' where there is no receiver at all.
+   * A message was silently dropped before or from a queue, although the send succeeded. `to` is the
+   * intended receiver, or '' if there is none.
    */
   | ({
       readonly fact: 'dropped';
       readonly to: string;
       readonly why: 'full' | 'no peer' | 'no subscriber' | 'peer left' | 'no condition' | 'no call';
     } & OnBehalf)
-  /** A resource is asked for: a lock, a slot. `by` says for whom, if not for the node itself. */
+  /**
+   * A party requests a resource, such as a lock or a slot. `by` names the party if it is not the
+   * node itself.
+   */
   | ({
       readonly fact: 'wants';
-      /** It has it already, and has to wait all the same: perhaps for itself. */
+      /** The party already holds the resource but must still wait, possibly for itself. */
       readonly again?: true;
       /**
-       * Which requests go before this one: those of all that want it alone, or those that came
-       * earlier. Left out: none, it waits for those that have it.
+       * Requests that take priority: all exclusive ones, or all earlier ones. If omitted, the party
+       * waits only for the holders.
        */
       readonly behind?: 'writers' | 'earlier requests';
-      /** It is one of several alike: each of those that have one can let this party go on. */
+      /** The resource is a pool, so a release by any holder can unblock this party. */
       readonly pool?: true;
     } & Share)
-  /** It has it from now on. */
+  /** The party now holds the resource. */
   | ({ readonly fact: 'holds' } & Share)
-  /** It gives it back, or no longer asks for it: for certain so, where it asked `again`. */
+  /**
+   * The party releases the resource or withdraws its request. With `again`, it only withdraws the
+   * repeated request.
+   */
   | ({ readonly fact: 'releases'; readonly again?: true } & Share)
   /**
-   * A thread does nothing until this request is answered by that one: a blocking call. `of` names
-   * what owes the answer as it names itself in its own facts: a node, or a thread of one (`by`),
-   * since of several threads only one would answer.
+   * A thread blocks until this request gets a reply. `of` names the party that owes the reply, as
+   * that party names itself in its own facts. That is a node, or one of its threads (`by`) if only
+   * that thread would reply.
    */
   | {
       readonly fact: 'awaits';
@@ -93,57 +99,64 @@ export type Fact =
       readonly of: string;
       readonly by?: string;
     }
-  /** The call is over: the thread goes on. */
+  /** The blocking call returns and the thread resumes. */
   | { readonly fact: 'resumes'; readonly request: string; readonly by?: string }
-  /** A watch stands, or stands again: it is to see every change of these keys after `after`. */
+  /** A watch starts or resumes. It must see every change to these keys after version `after`. */
   | {
       readonly fact: 'watches';
       readonly watcher: string;
       readonly store: string;
       readonly keys: WatchedKeys;
-      /** The last version that it need not see; a later watch of the same watcher resumes it. */
+      /** The last version that the watch may skip. A later watch by the same watcher resumes it. */
       readonly after: number;
-      /** Changes it does not want. */
+      /** Changes that the watch filters out. */
       readonly without?: 'puts' | 'removals';
-      /** It is told only what was appended, piece by piece. */
+      /** The watcher receives only the appended pieces. */
       readonly pieces?: true;
     }
-  /** A watcher was told of a change. Changes of one response came together. */
+  /** A watcher was notified of a change. Changes with the same `response` arrived together. */
   | {
       readonly fact: 'observed';
       readonly watcher: string;
       readonly key: string;
       readonly version: number;
-      /** Null: removed. */
+      /** Null if the key was removed. */
       readonly value: Json;
       readonly response: number;
-      /** What the key held before, null for nothing; left out where the watch does not tell. */
+      /** The previous value, or null if there was none. Omitted if the watch does not report it. */
       readonly previous?: Json;
-      /** Whether it says that the key was not there before; left out where it does not say. */
+      /**
+       * True if the notification says that the key is new. Omitted if the watch does not report it.
+       */
       readonly creates?: boolean;
     }
-  /** A watcher was told that it has seen everything up to here: a bookmark. */
+  /** A watcher received a bookmark, which says that it has seen every change up to this version. */
   | { readonly fact: 'bookmarked'; readonly watcher: string; readonly version: number }
-  /** What a client takes to be true from now on. */
+  /** A client now believes this value. */
   | { readonly fact: 'believes'; readonly about: string; readonly value: Json }
-  /** A client saw that what it believed was wrong, or no longer true. */
+  /** A client noticed that its belief was wrong or out of date. */
   | { readonly fact: 'noticed'; readonly about: string; readonly value: Json };
 
-/** The request it is about, if not that of the current input: it was parked, or came by a call. */
+/**
+ * The request that a fact refers to, if it is not the current input's (for example a parked
+ * request, or one passed on by a call).
+ */
 export interface OnBehalf {
   readonly for?: string;
 }
 
-/** Several may share a resource; `exclusive` asks for it alone. */
+/** Access to a resource, either shared or exclusive. */
 interface Share {
   readonly resource: string;
   readonly mode: 'shared' | 'exclusive';
   readonly by?: string;
-  /** The system that keeps it, where there are several: none of them sees the others' locks. */
+  /**
+   * The system that manages the resource, if there are several. They do not see each other's locks.
+   */
   readonly in?: string;
 }
 
-/** One key, or all that begin so. */
+/** One key, or all keys with a prefix. */
 type WatchedKeys = { readonly key: string } | { readonly prefix: string };
 
 export type FactName = Fact['fact'];

@@ -1,6 +1,6 @@
 /**
- * What happens to a message underway, done and recorded: it is planned, delayed, lost. On an
- * ordered link only the first is on the agenda; the others wait behind it.
+ * In-flight messages: scheduling, delaying and dropping them, and recording those events. On an
+ * ordered link only the first message is in the event queue, and the others wait behind it.
  */
 import type { Instant } from '../base/time.ts';
 import type { AgendaEntry } from './agenda.ts';
@@ -12,7 +12,7 @@ import { takeOff, type BlockedSender, type Flight, type LinkState } from './link
 import { CLASS } from './order.ts';
 import type { NodeState, PartState, World } from './world.ts';
 
-/** Puts a message's arrival on the agenda. */
+/** Schedules a message's arrival. */
 export function planArrival(world: World, flight: Flight, at: Instant): void {
   const { link } = flight;
   const entry: AgendaEntry<PendingAction> = {
@@ -36,7 +36,7 @@ export function cancelArrival(flight: Flight): void {
   flight.entry = null;
 }
 
-/** A message leaves its link: the next one may arrive now, and a blocked sender has room. */
+/** Removes a message from its link, schedules the next one and unblocks waiting senders. */
 export function leave(world: World, flight: Flight): void {
   const { link } = flight;
   const wasFirst = link.first === flight;
@@ -48,14 +48,14 @@ export function leave(world: World, flight: Flight): void {
   if (link.waiting.length > 0) makeRoom(world, link);
 }
 
-/** The same, where the whole link is emptied. */
+/** Removes a message without scheduling the next one, for when the whole link is emptied. */
 export function remove(world: World, flight: Flight): void {
   cancelArrival(flight);
   takeOff(flight);
   if (world.transport.heldToLast.length > 0) forget(world, flight);
 }
 
-/** No message waits for this one any more; those that waited for it alone arrive now. */
+/** Stops held messages from waiting for this one. Any that waited only for it arrive now. */
 export function forget(world: World, flight: Flight): void {
   const { heldToLast } = world.transport;
   for (const last of [...heldToLast]) {
@@ -66,18 +66,18 @@ export function forget(world: World, flight: Flight): void {
   }
 }
 
-/** Records that a message is lost, and returns the event's number. It is off its link already. */
+/** Records the loss of a message that is already off its link, and returns the event index. */
 export function lose(world: World, flight: Flight, why: Reason): number {
   return world.recorder ? recordTransit(world, flight, 'lose', why) : tally(world);
 }
 
-/** Records that a message is delayed, for this long or until what stops it is gone. */
+/** Records a delay of `by` microseconds, or an indefinite one if `by` is null. */
 export function recordDelay(world: World, flight: Flight, why: Reason, by: number | null): number {
   if (!world.recorder) return tally(world);
   return record(world, setData(draftForTransit(world, flight, 'delay', why), { by }));
 }
 
-/** What happens to a message is recorded on the receiver's line, with its sending as the cause. */
+/** Records a message event on the receiver's lane, with the send as its cause. */
 export function recordTransit(world: World, flight: Flight, kind: EventKind, why: string): number {
   const event = draftForTransit(world, flight, kind, why);
   event.data = flight.payload;
@@ -85,7 +85,7 @@ export function recordTransit(world: World, flight: Flight, kind: EventKind, why
   return record(world, event);
 }
 
-/** An event of a node about its connection to another one. */
+/** Records a node's event about its connection to a peer. */
 export function recordLink(
   world: World,
   kind: 'linkDown' | 'linkUp',
@@ -98,7 +98,7 @@ export function recordLink(
   return record(world, event);
 }
 
-/** A thread stops in the middle of a step, because the link is full. */
+/** Blocks a thread mid-step because the link is full. */
 export function blockSender(world: World, link: LinkState, part: PartState, cause: number): void {
   const event = draftForPart(part, world, 'blocked', '');
   event.cause = cause;
@@ -115,7 +115,7 @@ export function makeRoom(world: World, link: LinkState): void {
     unblockSender(world, link, link.waiting.shift());
 }
 
-/** Unblocks all senders, whatever happens to their messages. */
+/** Unblocks all senders, even if the link has no room. */
 export function unblockAll(world: World, link: LinkState): void {
   for (const waiter of link.waiting.splice(0)) unblockSender(world, link, waiter);
 }

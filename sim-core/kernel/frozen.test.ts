@@ -15,7 +15,7 @@ const self = { node: 'A', part: 'book' };
 const input: PartInput = { self, peers: ['A'], restored: null, key: '', opened: {} };
 const write = (word: string) => ({ type: 'write', entry: { words: [word] } });
 
-/** A book whose rule does this when something is written. */
+/** Creates a machine that applies this rule on `write`. */
 function bookThat(rule: (context: Book, input: Write) => Partial<Book>) {
   return book.createMachine({
     context: () => ({ log: [], kept: { deep: 1 } }),
@@ -33,7 +33,7 @@ function isFrozenDeep(value: unknown): boolean {
 }
 
 describe('the frozen stepper', () => {
-  it('freezes contexts, effects and inputs, to the bottom', () => {
+  it('deep-freezes contexts, effects and inputs', () => {
     const stepper = frozen(standardStepper());
     const begun = stepper.start(appends, input);
     const written = write('word');
@@ -47,16 +47,16 @@ describe('the frozen stepper', () => {
 
   it.each<[string, (context: Book, input: Write) => Partial<Book>]>([
     ['its context', ({ log }, { entry }) => ({ log: (log.push(entry), log) })],
-    ['deep in its context', ({ kept }) => ((kept.deep = 2), {})],
+    ['a nested context field', ({ kept }) => ((kept.deep = 2), {})],
     ['its input', (_, { entry }) => (entry.words.push('more'), {})],
-  ])('throws at a rule that writes into %s', (_, rule) => {
+  ])('throws if a rule mutates %s', (_, rule) => {
     const stepper = frozen(standardStepper());
     const machine = bookThat(rule);
     const { state } = stepper.start(machine, input);
     expect(() => stepper.step(machine, state, write('word'))).toThrow(TypeError);
   });
 
-  it('does not walk again through what a step kept', () => {
+  it('does not traverse data that a step left unchanged', () => {
     const stepper = frozen(standardStepper());
     let { state } = stepper.start(appends, input);
     for (let n = 0; n < 1000; n++) state = stepper.step(appends, state, write(`${n}`)).state;
@@ -64,7 +64,7 @@ describe('the frozen stepper', () => {
     expect(reads).toBe(0);
   });
 
-  it('changes nothing else', () => {
+  it('otherwise behaves like the wrapped stepper', () => {
     const stepper: Stepper = standardStepper();
     const plain = stepper.step(appends, stepper.start(appends, input).state, write('a'));
     const cold = frozen(standardStepper());
@@ -76,7 +76,7 @@ describe('the frozen stepper', () => {
   });
 });
 
-/** How often the fields of the log's first entry are asked for. */
+/** Counts the property reads on the first log entry during `act`. */
 function readsWhile(state: ChartState, act: () => void): number {
   const { log } = state.context as Book;
   let reads = 0;
@@ -96,7 +96,7 @@ function readsWhile(state: ChartState, act: () => void): number {
   return reads;
 }
 
-it('no recorder can change an event', () => {
+it('a recorder cannot mutate an event', () => {
   const machine = book.createMachine({
     context: () => ({ log: [], kept: { deep: 1 } }),
     entry: send(() => ({ to: 'A/book', type: 'write', payload: { entry: { words: [] } } })),

@@ -1,13 +1,13 @@
 /**
- * In tests and in development, what is not to be changed cannot be: charts are pure and events are
- * the past. A rule that writes into its context or spawns an actor, or a recorder that writes into
- * an event, throws at once.
+ * Deep freezing for tests and development, which enforces that state machines are pure and events
+ * are immutable. A rule that mutates its context or spawns an actor throws immediately, as does a
+ * recorder that mutates an event.
  */
 import { assert } from '../base/assert.ts';
 import type { Recorder } from './recorder.ts';
 import type { Stepped, Stepper } from './stepper.ts';
 
-/** A stepper that freezes, to the bottom, all that charts are given and all that they give back. */
+/** Wraps a stepper to deep-freeze all inputs, states and effects. */
 export function frozen(stepper: Stepper): Stepper {
   return {
     ...stepper,
@@ -16,7 +16,7 @@ export function frozen(stepper: Stepper): Stepper {
   };
 }
 
-/** A recorder whose events cannot be changed: neither by it, nor by the kernel later. */
+/** Wraps a recorder to freeze its events, so that neither it nor the kernel can mutate them. */
 export function frozenEvents(recorder: Recorder): Recorder {
   return {
     ...recorder,
@@ -25,9 +25,12 @@ export function frozenEvents(recorder: Recorder): Recorder {
 }
 
 function freezeStepped(stepped: Stepped): Stepped {
-  // What an `assign` spawns is seen only when it runs; `refuse.ts` catches the others.
+  // Actors spawned in an `assign` appear only at run time. `validate-machine.ts` catches the rest.
   const actors = Object.keys(stepped.state.children);
-  assert(actors.length === 0, `chart "${stepped.state.machine.id}" spawned an actor: ${actors[0]}`);
+  assert(
+    actors.length === 0,
+    `state machine "${stepped.state.machine.id}" spawned an actor: ${actors[0]}`,
+  );
   deepFreeze(stepped.state.value);
   deepFreeze(stepped.state.context);
   for (const effect of stepped.effects) {
@@ -37,8 +40,8 @@ function freezeStepped(stepped: Stepped): Stepped {
 }
 
 /**
- * What is frozen is not walked again: data is frozen from its leaves up, and nowhere else. A step
- * costs what it made anew, not what it kept.
+ * Skips frozen objects, which is safe because only this function freezes data, leaves first. The
+ * cost of a step is proportional to its new data.
  */
 function deepFreeze<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;

@@ -1,7 +1,6 @@
 /**
- * What reaches a thread, and how it is woken. No input is taken here: events put inputs into
- * inboxes, and afterwards the threads that were woken take them, in the order in which they were
- * woken (`reactor.ts`).
+ * Thread inboxes and wake-ups. Events only add inputs to inboxes. Afterwards `reactor.ts` runs the
+ * woken threads in the order in which they were woken.
  */
 import type { NodeId } from '../base/names.ts';
 import { takes } from './stepper.ts';
@@ -13,21 +12,24 @@ export function receive(world: World, thread: ThreadState, mail: Mail): void {
   wake(world, thread);
 }
 
-/** A thread may have something to do. */
+/** Marks a thread as possibly having work. */
 export function wake(world: World, thread: ThreadState): void {
   if (thread.awake) return;
   thread.awake = true;
   world.awake.push(thread);
 }
 
-/** The step that its thread waits with goes on, once its node does. */
+/** Unblocks the thread's suspended step. It continues once the node is not paused. */
 export function resumeStep(world: World, thread: ThreadState): void {
   if (thread.waiting === null) return;
   thread.waiting = { ...thread.waiting, freed: true };
   wake(world, thread);
 }
 
-/** The disk has what a step wrote, by the step's event: it goes on, once its node does. */
+/**
+ * Unblocks the step with this event index after its write has synced. It continues once the node is
+ * not paused.
+ */
 export function resumeSynced(world: World, thread: ThreadState, step: number): void {
   if (thread.waiting?.asking.step === step) return resumeStep(world, thread);
   const isDue = ({ asking }: SuspendedStep) => asking.step === step;
@@ -36,7 +38,7 @@ export function resumeSynced(world: World, thread: ThreadState, step: number): v
   wake(world, thread);
 }
 
-/** Gives an input about a connection to those parts of a node that take it. */
+/** Delivers a connection input to the parts of a node that handle it. */
 export function linkInput(
   world: World,
   node: NodeState,
@@ -49,10 +51,10 @@ export function linkInput(
   }
 }
 
-/** Of an input that expects no answer. */
+/** Mail fields for an input that expects no reply. */
 const UNASKED = { replyTo: null, request: '', timer: null } as const;
 
-/** Counts things of a kind on this node, from 0. */
+/** Returns and increments a named per-node counter, starting at 0. */
 export function count(node: NodeState, what: string): number {
   const n = node.counters.get(what) ?? 0;
   node.counters.set(what, n + 1);

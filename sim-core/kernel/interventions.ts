@@ -1,4 +1,6 @@
-/** Interventions: what a viewer changes in a run, as data in its spec. Messages, timers, faults. */
+/**
+ * Interventions: the user's edits to messages, timers and faults, stored as data in the run spec.
+ */
 import type { NodeId } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
 import type { Fault } from '../network/faults.ts';
@@ -6,7 +8,7 @@ import type { NetworkIntervention } from '../network/interventions.ts';
 import type { Swarm } from '../network/swarm.ts';
 import type { CrashAfter, TriggeredFault } from './script.ts';
 
-/** The n-th setting (from 0) of a timer: of the state that waits, or under a key of its own. */
+/** Identifies the n-th setting (from 0) of a delayed transition or a keyed timer. */
 export interface TimerName {
   readonly node: NodeId;
   readonly part: string;
@@ -17,33 +19,37 @@ export interface TimerName {
 }
 
 /**
- * One thing that happens, by its name on the agenda, or a fault; with `at`, not before then. It is
- * a `ScheduledChoice`, written out: the package's types are to reach no chart.
+ * One step: an action named as in the event queue, or a fault. It happens no earlier than `at`.
+ * This repeats `ScheduledChoice` so that the package's public types do not depend on state
+ * machines.
  */
 export type Step = { readonly at?: Micros } & (
   | { readonly take: string; readonly fate?: 'deliver' | 'lose' | 'duplicate' }
   | { readonly fault: Fault }
 );
 
-/** The whole run, step by step (`by-steps.ts`). Of other interventions only `crashAfter` acts. */
+/**
+ * An explicit schedule for the whole run (`follow-steps.ts`). All other interventions except
+ * `crashAfter` are ignored.
+ */
 export interface Steps {
   readonly do: 'steps';
   readonly steps: readonly Step[];
-  /** They are steps of the variant's smallest configuration, not of the lesson's. */
+  /** The steps apply to the variant's minimal model instead of the lesson's configuration. */
   readonly smallest?: true;
-  /** After the last one the run goes on by the clock, to its end. Left out: it stops there. */
+  /** The run continues in time order after the last step. By default it stops there. */
   readonly goesOn?: true;
 }
 
 export type Intervention =
   | NetworkIntervention
-  /** The timer fires at this moment, if it is armed then. */
+  /** Fires the timer at this time, if it is armed then. */
   | ({ readonly do: 'hurry'; readonly at: Micros } & TimerName)
-  /** Once both are armed, the one that would fire later fires with the other, at one instant. */
+  /** Once both timers are armed, moves the later one so that they fire at the same instant. */
   | { readonly do: 'collide'; readonly timers: readonly [TimerName, TimerName] }
   | { readonly do: 'fault'; readonly at: Micros; readonly fault: Fault }
   | ({ readonly do: 'when' } & TriggeredFault)
   | ({ readonly do: 'crashAfter' } & CrashAfter)
-  /** Faults at random, of kinds that are drawn first and intensities second. */
+  /** Random faults. The kinds are drawn first, then their intensities. */
   | ({ readonly do: 'swarm' } & Swarm)
   | Steps;

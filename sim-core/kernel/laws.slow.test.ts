@@ -1,4 +1,6 @@
-/** Laws of runs, over random worlds in which everything happens, each of them run twice. */
+/**
+ * Property tests of the kernel over random worlds that use every feature. Each world runs twice.
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { keyedLuck } from '../base/luck.ts';
@@ -17,7 +19,7 @@ import { BOUNDS } from './world.ts';
 const options = { numRuns: 25 };
 
 describe('a run', () => {
-  it('is the same again with interventions, and by either stepper', () => {
+  it('with interventions is deterministic, and the same under both steppers', () => {
     fc.assert(
       fc.property(handled(), (tiny) => {
         const run = watchTwice(tiny);
@@ -29,7 +31,7 @@ describe('a run', () => {
     );
   });
 
-  it('is the same by either stepper, to the last state', () => {
+  it('has the same fingerprint and states under both steppers', () => {
     law((tiny, run) => {
       const reference = watch({ ...tiny, stepper: referenceStepper() });
       expect(reference.fingerprint).toBe(run.fingerprint);
@@ -37,7 +39,7 @@ describe('a run', () => {
     });
   });
 
-  it('never has two pending actions of one name', () => {
+  it('never has two pending actions with the same name', () => {
     const order: Order = {
       next(pending) {
         const names = pending.map(({ name }) => name);
@@ -54,11 +56,11 @@ describe('a run', () => {
     );
   });
 
-  it('without a recorder comes out the same', () => {
+  it('has the same outcome without a recorder', () => {
     law((tiny, { outcome: watched }) => expect(unwatched(tiny)).toEqual(watched));
   });
 
-  it('tells of node states in the order of events', () => {
+  it('reports node states in event order', () => {
     law((_, { states }) => {
       for (const node of new Set(states.map((one) => one.node))) {
         const steps = states.filter((one) => one.node === node).map(({ step }) => step);
@@ -80,7 +82,7 @@ describe('a node', () => {
     });
   });
 
-  it('does nothing while it is paused, but its timers fire and its disk works', () => {
+  it('takes no steps while paused, though timers fire and the disk syncs', () => {
     law((_, { events }) => {
       const still = new Set<string>();
       for (const { kind, node } of events) {
@@ -91,7 +93,7 @@ describe('a node', () => {
     });
   });
 
-  it('finds on its disk what it persisted, or a beginning of what had changed', () => {
+  it('finds on disk what it persisted, plus at most a prefix of the changes', () => {
     law((_, run) => {
       for (const [found, mayFind] of restartsOf(run)) expect(mayFind).toContain(found);
     });
@@ -99,7 +101,7 @@ describe('a node', () => {
 });
 
 describe('a timer', () => {
-  it('fires once for a setting, and never before its time by the node’s own clock', () => {
+  it('fires once per setting, and never early by the node’s clock', () => {
     law((_, { events }) => {
       const clocks = clocksOf(events);
       const fired = new Set<number>();
@@ -115,7 +117,7 @@ describe('a timer', () => {
     });
   });
 
-  it('that was cancelled leads to no step', () => {
+  it('that was cancelled causes no step', () => {
     law((_, { events }) => {
       const over = new Set(
         events.filter(({ kind }) => kind === 'timerCancelled').map((e) => e.cause),
@@ -130,7 +132,7 @@ describe('a timer', () => {
 });
 
 describe('a message', () => {
-  it('has one end, copy by copy: delivered, lost, or underway when the run is over', () => {
+  it('is delivered or lost at most once per copy, and only after it is sent', () => {
     law((_, { events }) => {
       const begun = new Set(events.flatMap((e) => (BEGUN.has(e.kind) ? [nameOf(e)] : [])));
       const ended = events.filter(({ kind, cause }) => isEnd(kind, events[cause]?.kind));
@@ -142,7 +144,7 @@ describe('a message', () => {
 });
 
 describe('a thread', () => {
-  it('works on one input at a time', () => {
+  it('serves one input at a time', () => {
     law((_, { events }) => {
       const busy = new Map<string, number>();
       for (const { kind, node, part, index, cause } of events) {
@@ -162,7 +164,7 @@ describe('a thread', () => {
 });
 
 describe('an intervention', () => {
-  it('that finds nothing changes nothing', () => {
+  it('that matches nothing has no effect', () => {
     law((tiny, run) => {
       const other = watch({ ...tiny, interventions: NOTHING });
       expect([...other.outcome.acted]).toEqual([]);
@@ -170,7 +172,7 @@ describe('an intervention', () => {
     });
   });
 
-  it('changes nothing that was before it', () => {
+  it('does not change earlier events', () => {
     fc.assert(
       fc.property(troubled(), nodeFault, fc.nat(60_000), (tiny, fault, at) => {
         const before = watchTwice(tiny);
@@ -181,7 +183,7 @@ describe('an intervention', () => {
     );
   });
 
-  it('that hurries a timer changes nothing before that', () => {
+  it('that fires a timer early does not change earlier events', () => {
     fc.assert(
       fc.property(troubled(), fc.nat(3), fc.nat(40_000), (tiny, n, at) => {
         const timer = { node: 'A', part: 'mouth', timer: 'tick', key: 'mouth.talking', n };
@@ -202,7 +204,7 @@ function law(holds: (tiny: Tiny, run: Watched) => void): void {
   );
 }
 
-/** What only a process that runs can do. */
+/** Events that require a running process. */
 const ITS_OWN: ReadonlySet<string> = new Set([
   'take',
   'step',
@@ -223,7 +225,7 @@ const ITS_OWN: ReadonlySet<string> = new Set([
   'blocked',
 ]);
 
-/** ... and that does not stand still. */
+/** Events that also require the process not to be paused. */
 const ACTIVE: ReadonlySet<string> = new Set([
   'take',
   'step',
@@ -239,7 +241,7 @@ const ACTIVE: ReadonlySet<string> = new Set([
 
 const BEGUN: ReadonlySet<string> = new Set(['send', 'duplicate']);
 
-/** Mail between the threads of a node is delivered too, but it is no message. */
+/** Calls between a node's threads also have a `deliver` event, but they are not messages. */
 function isEnd(kind: string, cause: string | undefined): boolean {
   return kind === 'lose' || (kind === 'deliver' && cause !== 'call');
 }
@@ -278,7 +280,7 @@ function unwatched(tiny: Tiny) {
   });
 }
 
-// Clocks, as recorded.
+// Clock drift, reconstructed from the events.
 
 interface Drift {
   readonly at: number;
@@ -309,7 +311,7 @@ function reading(clocks: Map<string, Drift[]>, node: string, at: number): number
 
 // Disks.
 
-/** Of each restart: what a part found, and what it may have found. */
+/** For each crash, returns the disk image that a part has and the images that are allowed. */
 function restartsOf({ events, states }: Watched): [string, string[]][] {
   const found: [string, string[]][] = [];
   const mayFind = new Map<string, string[]>();
@@ -320,7 +322,7 @@ function restartsOf({ events, states }: Watched): [string, string[]][] {
     const event = events[step];
     const isUp = event?.kind !== 'crash';
     const kept = durables.get(node) ?? 'null';
-    // One in the middle of a step leaves what no finished step has shown.
+    // A mid-step crash can leave an image that no completed step has shown.
     if (!isUp && !event.text.includes('"after"')) {
       found.push([durable, [kept, ...(mayFind.get(node) ?? [])]]);
     }
@@ -342,7 +344,7 @@ function contextOf(text: string): Kept | null {
   return mouth && mouth.value !== null ? mouth.context : null;
 }
 
-/** What a torn write of this context leaves: a beginning of the fields. */
+/** Returns the images that a torn write of this context can leave, one per prefix of the fields. */
 function beginnings(durable: string, { asked, heard, last }: Kept): string[] {
   const before = (JSON.parse(durable) as Kept | null) ?? { asked: 0, heard: 0, last: '' };
   const steps = [{ asked }, { asked, heard }, { asked, heard, last }];

@@ -1,4 +1,4 @@
-/** How processes and instances start and end. */
+/** Lifecycle of processes and part instances: start, crash, restart, pause, open and close. */
 import { assert } from '../base/assert.ts';
 import type { NodeId } from '../base/names.ts';
 import { later } from '../base/time.ts';
@@ -20,7 +20,7 @@ export function start(world: World, node: NodeState): void {
   queuePartStarts(world, node, record(world, event));
 }
 
-/** A process dies, with all it had in memory. False if it does not run. */
+/** Crashes a process, which loses its memory. Returns false if it is not running. */
 export function crash(world: World, node: NodeState, how: CrashDetails): boolean {
   if (!node.running) return false;
   node.running = false;
@@ -56,16 +56,16 @@ export function crash(world: World, node: NodeState, how: CrashDetails): boolean
 }
 
 export interface CrashDetails {
-  /** The event that it answers to, or -1. */
+  /** The causing event, or -1. */
   readonly cause: number;
   readonly unsynced?: 'lost' | 'torn' | undefined;
-  /** The process ended itself, with this code. */
+  /** The exit code, if the process exited by itself. */
   readonly exit?: number;
-  /** In the middle of a step: after the part's n-th effect of this kind. */
+  /** For a mid-step crash, the part's n-th effect of this kind, after which it crashed. */
   readonly after?: { readonly part: string; readonly effect: string; readonly n: number };
 }
 
-/** A process ends itself. If it has a supervisor, that starts it again some time later. */
+/** Exits a process. If it has a supervisor, schedules its respawn. */
 export function exit(world: World, { node, step }: StepContext, code: number): void {
   const died = world.events;
   crash(world, node, { cause: step, exit: code });
@@ -84,12 +84,12 @@ export function exit(world: World, { node, step }: StepContext, code: number): v
   });
 }
 
-/** The agenda's name for it: a step chooses it by that. */
+/** Returns the name of a respawn in the event queue. Steps refer to it by this name. */
 export function respawnName(node: NodeId): string {
   return `respawn ${node}`;
 }
 
-/** A crashed process starts again with what its disk has. False if it runs, or never started. */
+/** Restarts a crashed process from its disk. Returns false if it is running or never started. */
 export function restart(world: World, node: NodeState, cause: number, disk?: 'empty'): boolean {
   if (node.running || node.lives === 0) return false;
   node.running = true;
@@ -105,7 +105,7 @@ export function restart(world: World, node: NodeState, cause: number, disk?: 'em
   return true;
 }
 
-/** False if it does not run, or stands still already. */
+/** Pauses a process. Returns false if it is not running or is already paused. */
 export function pause(world: World, node: NodeState, cause: number): boolean {
   if (!node.running || node.paused) return false;
   node.paused = true;
@@ -145,11 +145,11 @@ export function openInstance(
 ): void {
   const { node } = asking;
   const spec = node.spec.parts.find(({ name, instances }) => name === of && instances);
-  assert(spec !== undefined, `a part may have instances: ${node.name}/${of}`);
-  assert(key !== '', 'an instance has a key');
+  assert(spec !== undefined, `only a part with instances can be opened: ${node.name}/${of}`);
+  assert(key !== '', 'an instance must have a key');
   const name = `${of}#${key}`;
   const open = node.parts.some((part) => part.name === name);
-  assert(!open, `an instance is opened once: ${node.name}/${name}`);
+  assert(!open, `an instance must not be opened twice: ${node.name}/${name}`);
   const part = node.opened.get(name) ?? newPart(node, spec, key);
   node.opened.set(name, part);
   node.parts = [...node.parts, part].sort((a, b) => (a.name < b.name ? -1 : 1));
@@ -182,7 +182,7 @@ export function closeInstance(world: World, asking: StepContext, { part: of, key
   world.instances--;
 }
 
-/** What is still on its way to a closed instance is lost. */
+/** Discards the pending inputs and suspended steps of a closed instance. */
 function leaveThread(part: PartState): void {
   const { thread } = part;
   for (const list of [thread.starts, thread.calls, thread.inbox] as { part: PartState }[][]) {
@@ -193,7 +193,10 @@ function leaveThread(part: PartState): void {
   thread.syncing = thread.syncing.filter(({ asking }) => asking.part !== part);
 }
 
-/** Thread by thread; a part whose thread has to wait starts when that is over. */
+/**
+ * Queues the start of every part, thread by thread. A part on a blocked thread starts when it
+ * resumes.
+ */
 function queuePartStarts(world: World, node: NodeState, cause: number): void {
   for (const thread of node.threads) {
     const parts = node.parts.filter((part) => part.thread === thread);

@@ -1,4 +1,4 @@
-/** Links that are full, and links that are slow. */
+/** Tests of link capacity and bandwidth. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ms } from '../base/time.ts';
@@ -17,10 +17,10 @@ const letter = fc
   .map(([time, type, times]): Letter => `${time} B ${type}*${times}`);
 const anyLetters = fc.array(letter, { maxLength: 6 });
 
-describe('a link that is full', () => {
+describe('a link with limited capacity', () => {
   const anyFull = fc.constantFrom<WhenFull>('drop newest', 'drop oldest', 'block sender');
 
-  it('never has more underway than it may', () => {
+  it('never has more messages in flight than its capacity', () => {
     fc.assert(
       fc.property(
         anyFull,
@@ -40,7 +40,7 @@ describe('a link that is full', () => {
           )) {
             const out = kind === 'send' ? peer === 'B' : peer === 'A';
             if (out) underway += kind === 'send' ? 1 : -1;
-            // A message that pushes another one out has been sent when that is told.
+            // The send is recorded before the loss of the message that it evicts.
             expect(underway).toBeLessThanOrEqual(full === 'block sender' ? most : most + 1);
           }
           expect(underway).toBe(0);
@@ -49,7 +49,7 @@ describe('a link that is full', () => {
     );
   });
 
-  it('that blocks its sender loses nothing, and keeps the order of what is sent', () => {
+  it('that blocks its sender loses nothing and preserves send order', () => {
     fc.assert(
       fc.property(links, fc.integer({ min: 1, max: 4 }), anyLetters, (links, messages, letters) => {
         const capacity: Rule = { type: 'capacity', messages, whenFull: 'block sender' };
@@ -63,7 +63,7 @@ describe('a link that is full', () => {
     );
   });
 
-  it('unblocks a waiting sender when its connection breaks, and forgets one that dies', () => {
+  it('unblocks a sender when the connection breaks, and forgets a crashed one', () => {
     const capacity: Rule = { type: 'capacity', messages: 1, whenFull: 'block sender' };
     const network: Network = { links: 'ordered', rules: [slow, capacity] };
     const nodes = [pal('A', ['0 B a', '1 B b', '2 B c']), pal('B')];
@@ -72,7 +72,7 @@ describe('a link that is full', () => {
     expect(inShort(broken.events, 'send', 'lose', 'deliver')).toEqual([
       '0 A/pen send a',
       '3000 B/album lose a reset',
-      // They go on before the connection stands again, although it takes no time.
+      // The sender resumes before the reconnect, even though reconnecting takes no time.
       '3000 A/pen send b',
       '3000 B/album lose b reset',
       '3000 A/pen send c',
@@ -83,8 +83,8 @@ describe('a link that is full', () => {
   });
 });
 
-describe('a link of so many bytes a second', () => {
-  it('sends one message after the other', () => {
+describe('a link with limited bandwidth', () => {
+  it('transmits messages one at a time', () => {
     fc.assert(
       fc.property(anyLetters, fc.integer({ min: 1, max: 9 }), (letters, kilobytes) => {
         const bandwidth: Rule = { type: 'bandwidth', bytesPerSecond: kilobytes * 1000 };
@@ -94,7 +94,7 @@ describe('a link of so many bytes a second', () => {
           network: { links: 'unordered', rules: [bandwidth] },
         });
         const times = events.filter(({ kind, node }) => kind === 'deliver' && node === 'B');
-        // "{}" and one letter: three bytes.
+        // "{}" plus a one-character type is three bytes.
         const each = Math.ceil(3000 / kilobytes);
         times.forEach((event, i) => {
           const before = times[i - 1];
@@ -104,7 +104,7 @@ describe('a link of so many bytes a second', () => {
     );
   });
 
-  it('unblocks a waiting sender when its rules make room', () => {
+  it('unblocks a sender when a rule change makes room', () => {
     const full: Rule = { type: 'capacity', messages: 1, whenFull: 'block sender' };
     const run = watch({
       nodes: [pal('A', ['5 B a*3']), pal('B')],
@@ -125,7 +125,7 @@ describe('a link of so many bytes a second', () => {
     ]);
   });
 
-  it('has nothing left to send when its connection breaks', () => {
+  it('discards its backlog when the connection breaks', () => {
     const rules: Rule[] = [{ type: 'bandwidth', bytesPerSecond: 1000 }];
     const nodes = [pal('A', ['0 B a*9', '8 B z']), pal('B')];
     const reset: Fault = { type: 'reset', between: ['A', 'B'] };

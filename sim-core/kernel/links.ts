@@ -1,6 +1,6 @@
 /**
- * Links as the kernel keeps them: one for each direction between two nodes, with what is underway
- * on it and what its rules, walls and clogs mean at this moment.
+ * Link state. There is one link per direction between two nodes. It holds the in-flight messages
+ * and caches the effect of the current rules, partitions and clogs.
  */
 import { assert } from '../base/assert.ts';
 import type { Instant, Micros } from '../base/time.ts';
@@ -21,14 +21,14 @@ import type { PendingAction } from './perform.ts';
 import { isInputType } from './stepper.ts';
 import type { Mailbox, NodeState, PartState, ThreadState, World } from './world.ts';
 
-/** One copy of a message on its way. */
+/** One copy of an in-flight message. */
 export interface Flight {
   readonly happens: 'deliver';
   readonly link: LinkState;
   readonly kind: TypeCounter;
   readonly fromPart: PartState;
   readonly toPart: string;
-  /** Where its answer goes. */
+  /** Destination of the reply. */
   readonly replyTo: Mailbox;
   readonly reply: boolean;
   readonly type: string;
@@ -36,36 +36,40 @@ export interface Flight {
   readonly copy: number;
   readonly request: string;
   readonly payload: Payload;
-  /** The payload's canonical text, where it is needed. */
+  /** The payload's canonical text, computed only if needed. */
   readonly text: string;
-  /** The event of its sending. */
+  /** Index of the send event. */
   sent: number;
-  /** Number among everything that was ever sent on the link. */
+  /** Sequence number among all messages sent on the link. */
   readonly seq: number;
-  /** Luck's key. */
+  /** The RNG key for this copy. */
   luck: string;
   due: Instant;
   attempts: number;
-  /** Interventions that have acted on it. */
+  /** Number of interventions applied so far. */
   applied: number;
-  /** Kept back until what stops it is gone. */
+  /** True while the message is delayed indefinitely. */
   held: boolean;
-  /** It has arrived, or was lost. */
+  /** True once the message has been delivered or lost. */
   gone: boolean;
-  /** Its arrival on the agenda; null while it is held, or behind another one. */
+  /** The scheduled arrival. Null while the message is held or queued behind another. */
   entry: AgendaEntry<PendingAction> | null;
-  /** Its neighbours on the link, in the order of sending. */
+  /** Neighbours in the link's list, in send order. */
   before: Flight | null;
   after: Flight | null;
 }
 
-/** Messages of one type on one link. */
+/**
+ * Counter for messages of one type on one link. Counting per link and type means that dropping one
+ * message changes nothing outside its future light cone, not even a timestamp
+ * (`scenarios/laws.slow.test.ts`).
+ */
 export interface TypeCounter {
-  /** Luck's key: `A>B:ping`. */
+  /** The RNG key, such as `A>B:ping`. */
   readonly key: string;
-  /** How many were sent. */
+  /** Number of messages sent. */
   count: number;
-  /** Copies made of each, by number; null: of none. */
+  /** Number of duplicates by message number, or null if there are none. */
   copies: Map<number, number> | null;
 }
 
@@ -74,58 +78,58 @@ export interface LinkState extends LinkConditions {
   readonly from: NodeState;
   readonly to: NodeState;
   readonly kinds: Map<string, TypeCounter>;
-  /** Everything that was ever sent. */
+  /** Total number of messages sent. */
   sent: number;
   first: Flight | null;
   last: Flight | null;
   underway: number;
-  /** Some intervention may concern a message of this link. */
+  /** True if an intervention may apply to a message on this link. */
   readonly mayIntervene: boolean;
   behaviour: LinkBehaviour;
   walled: boolean;
   clogged: boolean;
-  /** What its messages take longer, for good; null: not drawn yet. */
+  /** Permanent extra latency of this link, or null if not drawn yet. */
   offset: Micros | null;
-  /** When the last message has been put on the wire. */
+  /** Time at which the last message finishes transmitting. */
   free: Instant;
-  /** Ordered links: since when, and by which event, the first message is held by a wall or clog. */
+  /** On an ordered link, the time and event at which a partition or clog held the first message. */
   stalled: { readonly since: Instant; readonly event: number } | null;
-  /** Threads that wait for room, in order of arrival. */
+  /** Threads waiting for room, in arrival order. */
   readonly waiting: BlockedSender[];
-  /** What the above was worked out from. */
+  /** The inputs from which the cached fields above were computed. */
   seen: Pick<World, 'rules' | 'walls' | 'clogs' | 'core'> | null;
 }
 
-/** A thread in the middle of a step, before a full link. */
+/** A thread that is blocked mid-step on a full link. */
 export interface BlockedSender {
   readonly thread: ThreadState;
   readonly part: PartState;
-  /** The event that says so. */
+  /** The `blocked` event. */
   readonly event: number;
 }
 
-/** The connection of two nodes, on which both their ordered links run. */
+/** The connection between two nodes. It carries both of their ordered links. */
 export interface ConnectionState {
   readonly name: string;
-  /** In order of name. */
+  /** Sorted by name. */
   readonly ends: readonly [NodeState, NodeState];
   up: boolean;
-  /** How often it was set up again. */
+  /** Number of reconnect attempts. */
   tries: number;
-  /** How many stall timers were armed. */
+  /** Number of stall timers armed so far. */
   stallTimers: number;
   connecting: AgendaEntry<PendingAction> | null;
   stallTimer: AgendaEntry<PendingAction> | null;
 }
 
-/** A message that is to arrive last, and what it waits for. */
+/** A message that must arrive last, and the messages that it waits for. */
 interface HeldToLast {
   readonly flight: Flight;
   readonly awaits: Set<Flight>;
 }
 
 export interface Transport {
-  /** By the places of both ends. */
+  /** Indexed by the node indexes of both ends. */
   readonly links: (LinkState | undefined)[];
   readonly connections: (ConnectionState | undefined)[];
   readonly heldToLast: HeldToLast[];
@@ -136,7 +140,7 @@ export function newTransport(): Transport {
   return { links: [], connections: [], heldToLast: [], interventions: null };
 }
 
-/** The link from one node to another, with its rules as they are now. */
+/** Returns the link from one node to another, creating or refreshing it as needed. */
 export function linkBetween(world: World, from: NodeState, to: NodeState): LinkState {
   const place = from.place * world.nodes.length + to.place;
   const link = (world.transport.links[place] ??= newLink(world, from, to));
@@ -144,12 +148,12 @@ export function linkBetween(world: World, from: NodeState, to: NodeState): LinkS
   return link;
 }
 
-/** The same if anything was ever sent on it. */
+/** Returns the link if it has ever been used. */
 export function knownLink(world: World, from: NodeState, to: NodeState): LinkState | undefined {
   return world.transport.links[from.place * world.nodes.length + to.place];
 }
 
-/** Every link that was used, in the order of the names of its ends. */
+/** Returns all used links, sorted by the names of their ends. */
 export function everyLink({ transport }: World): LinkState[] {
   return transport.links.filter((link) => link !== undefined);
 }
@@ -157,13 +161,13 @@ export function everyLink({ transport }: World): LinkState[] {
 export function counterFor(link: LinkState, type: string): TypeCounter {
   const known = link.kinds.get(type);
   if (known !== undefined) return known;
-  assert(isInputType(type), `a message has a type that charts can take: "${type}"`);
+  assert(isInputType(type), `a message must have a valid input type: "${type}"`);
   const kind: TypeCounter = { key: `${link.name}:${type}`, count: 0, copies: null };
   link.kinds.set(type, kind);
   return kind;
 }
 
-/** Works out anew what a message meets on a link, if anything about that has changed. */
+/** Recomputes a link's cached conditions if the rules, partitions, clogs or core have changed. */
 export function refresh(world: World, link: LinkState): void {
   const { rules, walls, clogs, core } = world;
   const { seen } = link;
@@ -188,12 +192,12 @@ export function refresh(world: World, link: LinkState): void {
   link.seen = { rules, walls, clogs, core };
 }
 
-/** Whether both ends are in the core that liveness mode has healed. */
+/** True if both ends are in the core that liveness mode has healed. */
 export function isInHealedCore({ core }: World, a: NodeState, b: NodeState): boolean {
   return core !== null && core.includes(a.name) && core.includes(b.name);
 }
 
-/** The interventions on messages, indexed once. */
+/** Returns the index of message interventions, building it on first use. */
 function interventionsIn({ spec, transport }: World): InterventionIndex {
   return (transport.interventions ??= indexInterventions(
     spec.interventions.filter(
@@ -207,7 +211,7 @@ function interventionsIn({ spec, transport }: World): InterventionIndex {
   ));
 }
 
-/** The next intervention on a message that would arrive now. */
+/** Returns the next intervention for a message that would arrive now, or null. */
 export function interventionOnFlight(world: World, flight: Flight): NetworkIntervention | null {
   const { reply, applied } = flight;
   return interventionOn(
@@ -217,7 +221,7 @@ export function interventionOnFlight(world: World, flight: Flight): NetworkInter
   );
 }
 
-/** Puts a message behind all that is underway on its link. */
+/** Appends a message to its link's in-flight list. */
 export function append(flight: Flight): void {
   const { link } = flight;
   flight.before = link.last;
@@ -227,7 +231,7 @@ export function append(flight: Flight): void {
   link.underway++;
 }
 
-/** Takes a message off its link. */
+/** Removes a message from its link's in-flight list. */
 export function takeOff(flight: Flight): void {
   const { link, before, after } = flight;
   if (before === null) link.first = after;
@@ -240,7 +244,7 @@ export function takeOff(flight: Flight): void {
   link.underway--;
 }
 
-/** What is underway on a link, in the order of sending. */
+/** Returns a link's in-flight messages in send order. */
 export function underwayOn(link: LinkState): Flight[] {
   const flights: Flight[] = [];
   for (let flight = link.first; flight !== null; flight = flight.after) flights.push(flight);

@@ -1,4 +1,4 @@
-/** Names that a message, a part or a field may have, however odd, and those that it may not. */
+/** Tests of valid and invalid names for messages, nodes, parts, timers and fields. */
 import { describe, expect, it } from 'vitest';
 import { watch } from '../testing/tiny.ts';
 import { call, chartOf, send, update } from './chart.ts';
@@ -20,7 +20,7 @@ const listening = chartOf<{ readonly got: string }, Heard>()().createMachine({
   },
 });
 
-/** A writes one message to B. */
+/** Creates two nodes, where A sends one message to B. */
 function writing(type: string, payload: Payload = {}): NodeSpec[] {
   const machine = chartOf<Record<never, never>, Heard>()('soon').createMachine({
     context: {},
@@ -45,7 +45,7 @@ function part(name: string): Part {
 
 describe('a message', () => {
   it.each(['constructor', '__proto__', 'toString', 'hasOwnProperty', 'ключ 😀', '12', 'a>b:c'])(
-    'called %s is one like others',
+    'named %s works like any other',
     (type) => {
       const run = watch({ nodes: writing(type) });
       expect(run.states.at(-1)?.text).toContain(JSON.stringify(` A:${type}`));
@@ -55,18 +55,18 @@ describe('a message', () => {
   );
 
   it.each(['', '*', 'xstate.stop', 'xstate.init', 'xstate.after.soon.pen.waiting'])(
-    'cannot be called “%s”, which is XState’s',
+    'cannot be named “%s”, which XState reserves',
     (type) => {
-      expect(() => watch({ nodes: writing(type) })).toThrow('a type that charts can take');
+      expect(() => watch({ nodes: writing(type) })).toThrow('must have a valid input type');
     },
   );
 
-  it.each(['type', 'from', 'request', 'replyTo'])('has no field called %s', (field) => {
+  it.each(['type', 'from', 'request', 'replyTo'])('cannot have a field named %s', (field) => {
     const nodes = writing('hello', { [field]: 'x' });
-    expect(() => watch({ nodes })).toThrow('no payload has a field called type, from');
+    expect(() => watch({ nodes })).toThrow('a payload must not have a field called type, from');
   });
 
-  it('with fields called like those that every object has keeps them', () => {
+  it('keeps fields named after Object.prototype properties', () => {
     const payload = JSON.parse('{"__proto__": 1, "constructor": 2}') as Payload;
     const { events } = watch({ nodes: writing('hello', payload) });
     const told = events.find(({ kind }) => kind === 'deliver');
@@ -74,7 +74,7 @@ describe('a message', () => {
   });
 });
 
-it('a call has a type that charts can take, and no field of an input', () => {
+it('a call cannot use a reserved type or field name', () => {
   const calling = (type: string, payload: Payload): NodeSpec[] => {
     const machine = chartOf<Record<never, never>, Heard>()().createMachine({
       context: {},
@@ -82,25 +82,27 @@ it('a call has a type that charts can take, and no field of an input', () => {
     });
     return [defineNode('A', 'all', [definePart({ ...part('mouth'), machine }), part('ear')])];
   };
-  expect(() => watch({ nodes: calling('xstate.stop', {}) })).toThrow('charts can take');
-  expect(() => watch({ nodes: calling('hello', { from: 'C' }) })).toThrow('no payload of a call');
+  expect(() => watch({ nodes: calling('xstate.stop', {}) })).toThrow('valid input type');
+  expect(() => watch({ nodes: calling('hello', { from: 'C' }) })).toThrow(
+    'the payload of a call must not',
+  );
 });
 
-describe('no two things have one name:', () => {
-  it.each(['', 'A/B', 'A>B', '<A', 'A:b', '$node'])('a node is not called “%s”', (name) => {
-    expect(() => defineNode(name, 'all', [])).toThrow('a node has a name');
+describe('names must be unambiguous:', () => {
+  it.each(['', 'A/B', 'A>B', '<A', 'A:b', '$node'])('a node cannot be named “%s”', (name) => {
+    expect(() => defineNode(name, 'all', [])).toThrow('a node name must');
   });
 
-  it.each(['', 'a/b', 'a#1'])('a part is not called “%s”', (name) => {
-    expect(() => definePart(part(name))).toThrow('a part has a name');
+  it.each(['', 'a/b', 'a#1'])('a part cannot be named “%s”', (name) => {
+    expect(() => definePart(part(name))).toThrow('a part name must');
   });
 
-  it.each(['', '*', 'xstate.stop', 'too.soon'])('a timer is not called “%s”', (timer) => {
+  it.each(['', '*', 'xstate.stop', 'too.soon'])('a timer cannot be named “%s”', (timer) => {
     expect(() => definePart({ ...part('ear'), timers: { [timer]: SOON } })).toThrow('ear: ');
   });
 });
 
-it('a world without nodes is over at once', () => {
+it('a world without nodes ends immediately', () => {
   const { outcome, events } = watch({ nodes: [] });
   expect(outcome.ended).toBe('quiet');
   expect(events).toEqual([]);

@@ -1,4 +1,4 @@
-/** Nodes, threads and parts as they are before anything has happened. */
+/** Initial state of nodes, threads and parts. */
 import { assert } from '../base/assert.ts';
 import { newClock } from './clock.ts';
 import type { NodeSpec, Part } from './part.ts';
@@ -47,7 +47,7 @@ function newThread(node: NodeState, name: string): ThreadState {
   };
 }
 
-/** A part of a node, or an instance of one under its key. */
+/** Creates the state of a part, or of an instance if `key` is not empty. */
 export function newPart(node: NodeState, spec: Part, key: string): PartState {
   const thread = node.threads.find(({ name }) => name === (spec.thread ?? ''));
   assert(thread !== undefined, 'a part runs on a thread of its node');

@@ -1,38 +1,38 @@
 /**
- * The second source of decisions: which of the things that could happen next does. A run answers
- * with the soonest, a search with each in turn.
+ * Schedulers, the second source of nondeterminism after the RNG. A scheduler picks the next pending
+ * action. A normal run picks the earliest, and a search tries each in turn.
  */
 import type { Fault } from '../network/faults.ts';
 
 /**
- * What can happen, in the order in which it does at one instant: starts before deliveries, because
- * nothing reaches a node that has not started.
+ * Action classes, in the order in which they happen at one instant. Starts precede deliveries, so
+ * that a message with zero latency finds its receiver running.
  */
 export const CLASS = { fault: 0, start: 1, delivery: 2, timer: 3 } as const;
 
-/** A pending entry of the agenda, by a name without a time in it. */
+/** A pending entry of the event queue. Its name contains no time. */
 export interface Pending {
   readonly name: string;
   readonly at: number;
-  /** One of CLASS. */
+  /** One of `ACTION_CLASS`. */
   readonly class: number;
 }
 
-/** What happens to a message whose turn it is, where the rules do not decide. */
+/** A delivery outcome chosen by the scheduler instead of the network rules. */
 export type ChosenFate = 'deliver' | 'lose' | 'duplicate';
 
-/** An entry by its place in the list, or a fault that was not planned. */
+/** An index into the pending list, or an unplanned fault. */
 export type Chosen =
   | number
   | { readonly entry: number; readonly fate: ChosenFate }
   | { readonly fault: Fault };
 
-/** Which of the pending entries happens next, soonest first in the list. `null` ends the run. */
+/** Picks the next entry from the pending list, which is sorted by time. Null ends the run. */
 export interface Order {
   next(pending: readonly Pending[]): Chosen | null;
 }
 
-/** A choice that names its agenda entry, so that another run can repeat it. */
+/** A choice that refers to its entry by name, so that another run can replay it. */
 export type ScheduledChoice =
   | { readonly take: string; readonly fate?: ChosenFate }
   | { readonly fault: Fault };

@@ -6,21 +6,21 @@ import type { Pending } from './order.ts';
 import { everyOrder, type OrderLimits } from './orders.ts';
 import { defineNode, definePart, type NodeSpec } from './part.ts';
 
-describe('all orders of', () => {
+describe('the interleavings of', () => {
   it.each([
     { chains: [1, 1], orders: 2 },
-    { chains: [3, 2], orders: 10 }, // 5 over 2
-    { chains: [4, 4], orders: 70 }, // 8 over 4
+    { chains: [3, 2], orders: 10 }, // 5 choose 2
+    { chains: [4, 4], orders: 70 }, // 8 choose 4
     { chains: [2, 2, 1], orders: 30 }, // 5! / 2! 2! 1!
     { chains: [5], orders: 1 },
     { chains: [], orders: 1 },
-  ])('connections with $chains messages are $orders, each found once', ({ chains, orders }) => {
+  ])('connections with $chains messages number $orders, each found once', ({ chains, orders }) => {
     const found = ordersOf(connections(chains));
     expect(found).toMatchObject({ orders, complete: true });
     expect(new Set(found.seen).size).toBe(orders);
   });
 
-  it('independent chains are as many as the multinomial says', () => {
+  it('independent chains number the multinomial coefficient', () => {
     fc.assert(
       fc.property(fc.array(fc.nat(3), { maxLength: 3 }), (chains) => {
         expect(ordersOf(connections(chains)).orders).toBe(multinomial(chains));
@@ -37,7 +37,7 @@ describe('all orders of', () => {
 });
 
 describe('a search', () => {
-  it('that gives up says so, and one that was just enough does not', () => {
+  it('reports itself incomplete only if the run limit cut it short', () => {
     expect(ordersOf(connections([3, 2]), { most: 9 })).toMatchObject({
       orders: 9,
       complete: false,
@@ -49,12 +49,12 @@ describe('a search', () => {
     expect(ordersOf(connections([1]), { most: 0 })).toMatchObject({ orders: 0, complete: false });
   });
 
-  it('leaves out what is said never to happen', () => {
+  it('skips disabled entries', () => {
     const found = ordersOf(connections([2, 2]), { never: ({ name }) => name.startsWith('B>') });
     expect(found).toMatchObject({ orders: 1, complete: true, seen: ['A0 A1'] });
   });
 
-  it('lets prompt entries happen as soon as they can', () => {
+  it('performs eager entries as soon as possible', () => {
     const prompt = ({ name }: Pending) => name.startsWith('B>');
     const seen = ['A0 A1 C0', 'A0 C0 A1', 'C0 A0 A1'].map((last) => `B0 B1 ${last}`);
     const found = ordersOf(connections([2, 2, 1]), { prompt });
@@ -62,7 +62,7 @@ describe('a search', () => {
     expect(found.seen.toSorted()).toEqual(seen);
   });
 
-  it('lets patient entries happen only when nothing else can', () => {
+  it('performs idle-only entries when nothing else can happen', () => {
     const patient = ({ name }: Pending) => name.startsWith('B>');
     const seen = ['A0 A1 C0', 'A0 C0 A1', 'C0 A0 A1'].map((first) => `${first} B0 B1`);
     const found = ordersOf(connections([2, 2, 1]), { patient });
@@ -70,7 +70,7 @@ describe('a search', () => {
     expect(found.seen.toSorted()).toEqual(seen);
   });
 
-  it('makes up its times: a microsecond each', () => {
+  it('advances time by one microsecond per action', () => {
     everyOrder(
       (order) => {
         const { events, outcome } = watch({ ...connections([2]), order });
@@ -86,7 +86,7 @@ describe('a search', () => {
 interface Found {
   readonly orders: number;
   readonly complete: boolean;
-  /** Per order: the arrivals, one after the other. */
+  /** The sequence of arrivals in each interleaving. */
   readonly seen: readonly string[];
 }
 
@@ -102,7 +102,7 @@ function ordersOf(tiny: Tiny, limits: Partial<OrderLimits> = {}): Found {
   return { ...tried, seen };
 }
 
-/** One sender for each number, which sends so many messages to the one receiver. */
+/** Creates one sender per count. Each sends that many messages to a single receiver. */
 function connections(chains: readonly number[]): Tiny {
   const quiet = chart.createMachine({ context: {} });
   const senders = chains.map((count, index) =>

@@ -1,38 +1,37 @@
 /**
- * Every order in which a tiny configuration can happen, by running it once for each. Starts come
- * first, in order of name; then any message at the head of its link, any armed timer, any fault.
+ * Enumeration of all interleavings of a tiny configuration, with one run for each. Nodes start
+ * first, in name order. After that, the next action can be any message at the head of its link, any
+ * armed timer or any fault.
  */
 import { CLASS, type Order, type Pending } from './order.ts';
 
 export interface EveryOrder {
-  /** Runs made. */
+  /** Number of runs. */
   readonly orders: number;
-  /** Whether that was all of them. */
+  /** True if every interleaving was run. */
   readonly complete: boolean;
 }
 
 export interface OrderLimits {
-  /** Entries that do not happen in this search: a time-out, say. By name. */
+  /** Selects entries that never happen in this search, such as a timeout. */
   readonly never: (entry: Pending) => boolean;
   /**
-   * Entries that happen as soon as they can, before any choice: an answer that does nothing but let
-   * its receiver ask the next thing. Late or soon, to all others the next request looks the same.
+   * Selects entries that happen eagerly, before any choice. An example is a reply that only lets
+   * its receiver send the next request, because other nodes cannot observe its timing.
    */
   readonly prompt?: (entry: Pending) => boolean;
   /**
-   * Entries that happen only when nothing else can: waits that are longer than everything else. A
-   * client that polls until something has changed would otherwise never end.
+   * Selects entries that happen only when nothing else can, such as very long waits. Otherwise a
+   * client that polls for a change would never terminate.
    */
   readonly patient?: (entry: Pending) => boolean;
-  /** Runs after which the search gives up. */
+  /** Maximum number of runs. */
   readonly most: number;
 }
 
-/**
- * Runs once for every order. `runOnce` must be the same run each time, but for the order it asks.
- */
+/** Calls `runOnce` for every interleaving. It must be deterministic apart from its scheduler. */
 export function everyOrder(runOnce: (order: Order) => void, limits: OrderLimits): EveryOrder {
-  /** The choices of the current run: which was taken, of how many. */
+  /** The choices of the current run, each with the index taken and the number of options. */
   const path: { taken: number; of: number }[] = [];
   for (let orders = 0; ;) {
     if (orders === limits.most) return { orders, complete: false };
@@ -49,7 +48,7 @@ function isSpent(choice: { taken: number; of: number } | undefined): boolean {
   return choice !== undefined && choice.taken + 1 === choice.of;
 }
 
-/** Takes the path's choices, then always the first possible one, and adds it to the path. */
+/** Replays the path's choices, then takes the first option at each point and extends the path. */
 function follow(path: { taken: number; of: number }[], limits: OrderLimits): Order {
   let depth = 0;
   return choosing((of) => {
@@ -61,8 +60,8 @@ function follow(path: { taken: number; of: number }[], limits: OrderLimits): Ord
 const NONE = (): boolean => false;
 
 /**
- * An order in which `choose` decides, within these limits.
- * @param choose one of so many things that could happen next; null ends the run
+ * Creates a scheduler that delegates to `choose`, within these limits.
+ * @param choose picks an index, given the number of options; null ends the run
  */
 export function choosing(
   choose: (of: number) => number | null,
@@ -86,8 +85,9 @@ export function choosing(
 export type NameTest = (entry: Pick<Pending, 'name'>) => boolean;
 
 /**
- * @param which links, messages of a type on a link or on all, timers, or calls between the threads
- * of a node: `S>C`, `S>C:ready`, `>:ready`, `part/timer`, `call S`
+ * Returns a predicate that matches entries by name.
+ * @param which links, message types on one link or all links, timers, or calls between a node's
+ * threads: `S>C`, `S>C:ready`, `>:ready`, `part/timer`, `call S`
  */
 export function isNamedIn(which: readonly string[]): NameTest {
   const isTimer = isOneOf(which.filter((one) => !one.includes('>')));
@@ -103,7 +103,8 @@ export function isNamedIn(which: readonly string[]): NameTest {
 const INSTANCE = /#[^/]*/;
 
 /**
- * @param timers `part/timer`, of the part and of each of its instances, or of one: `part#key/timer`
+ * Returns a predicate that matches the entries of these timers.
+ * @param timers `part/timer` for a part and all its instances, or `part#key/timer` for one instance
  */
 export function isOneOf(timers: readonly string[]): NameTest {
   return ({ name }) => {

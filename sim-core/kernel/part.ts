@@ -1,6 +1,6 @@
 /**
- * What a protocol is made of: parts, each a chart, with the timers it names and the fields it
- * keeps.
+ * Parts and nodes, the building blocks of a protocol. A part is a state machine with its timers and
+ * durable fields.
  */
 import type { AnyStateMachine } from 'xstate';
 import { assert } from '../base/assert.ts';
@@ -12,14 +12,14 @@ import type { Payload } from './effects.ts';
 import { refuseImpure } from './refuse.ts';
 import { isInputType, statesOf, type Input } from './stepper.ts';
 
-/** How long a timer runs. The kernel draws; the chart never does. */
+/** The range of a timer's duration. The kernel draws from it, never the state machine. */
 export type TimerRange = Range | ((context: { readonly [field: string]: Json }) => Range);
 
-/** What a chart may read with an input, as a field of it. */
+/** Values that a state machine may read as fields of an input. */
 export type Readings = {
-  /** The node's wall clock: it can jump, back as well. */
+  /** The node's wall clock. It can jump forwards or backwards. */
   readonly clock?: Micros;
-  /** Its monotonic clock, on which timers run: it drifts and never jumps. */
+  /** The node's monotonic clock, on which timers run. It drifts but never jumps. */
   readonly steady?: Micros;
   /** A random number. */
   readonly luck?: number;
@@ -27,100 +27,108 @@ export type Readings = {
 
 export interface Part {
   readonly name: string;
-  /** The chart. Pure: guards, assigns and effect actions only. Its input is a `PartInput`. */
+  /**
+   * The state machine. It must be pure: only guards, assigns and effects. Its input is a
+   * `PartInput`.
+   */
   readonly machine: AnyStateMachine;
-  /** Every delay that the chart names, and every timer that it sets under a key. */
+  /** Durations of all the machine's delayed transitions and keyed timers. */
   readonly timers: Readonly<Record<string, TimerRange>>;
-  /** Context fields that survive a crash, as of the last finished `persist`. */
+  /** Context fields that survive a crash, as of the last completed `persist`. */
   readonly durable: readonly string[];
   /**
-   * Durable fields that are written as one record: of a torn write the disk has all of them, or
-   * none. Left out: each field is written by itself.
+   * Groups of durable fields that are written atomically, so a torn write keeps all of a group or
+   * none. By default each field is written separately.
    */
   readonly records?: readonly (readonly string[])[];
   /**
-   * Fields, at any depth of the context, that are lists whose order means nothing and is told to no
-   * other node, such as votes as they came in: a search through states does not look at it.
+   * Context fields, at any depth, that hold lists used as sets, such as received votes. Model
+   * checking ignores their order, so it must not matter and must not be sent to other nodes.
    */
   readonly sets?: readonly string[];
-  /** The thread of its node on which it runs; left out: the node's only one, without a name. */
+  /** The thread on which the part runs. Defaults to the node's single unnamed thread. */
   readonly thread?: string;
-  /** It does not start with its node: `open` makes instances of it, each under a key. */
+  /** If true, the part does not start with its node. `open` creates keyed instances of it. */
   readonly instances?: boolean;
   /**
-   * For a part that starts with its node: what its chart is given when it starts, as `opened`.
-   * Parts that differ in this alone can share one chart, which is what costs most to make.
+   * Passed as `opened` to a part that starts with its node. Parts that differ only in their options
+   * can share one state machine, which is the most expensive thing to create.
    */
   readonly options?: Payload;
-  /** Input types that come with `clock`, `steady` or `luck` among their fields, and no others. */
+  /** The clocks and random numbers that are added to each input type. Other inputs get none. */
   readonly reads?: Readonly<Record<string, readonly (keyof Readings)[]>>;
-  /** How long the thread works on an input of this type before the step; left out: no time. */
+  /** Service time before the step, by input type. Defaults to zero. */
   readonly service?: Readonly<Record<string, Range>>;
   /**
-   * For a server that has many threads in one part: what an input locks, by name. While its step
-   * waits for the disk, only inputs that lock the same wait for it. Left out: all of the thread do.
+   * Returns the names that an input locks, for a part that models a multithreaded server. While the
+   * step waits for the disk, only inputs with overlapping locks wait. By default the whole thread
+   * waits.
    */
   readonly locks?: (input: Input) => Locks;
 }
 
-/** By name; `all` is everything that any input of the part locks. */
+/** Lock names. `all` conflicts with every lock of the part. */
 export type Locks = readonly string[] | 'all';
 
-/** A process: one name, and parts that call each other. */
+/** A process, made of parts that call each other. */
 export interface NodeSpec {
   readonly name: NodeId;
-  /** For the reader: "clients", "servers". Lanes are grouped by it. */
+  /** The group under which the node's lane is shown, such as "clients" or "servers". */
   readonly group: string;
   readonly parts: readonly Part[];
-  /**
-   * How long after the process has ended itself its supervisor starts it again; left out: it has
-   * none.
-   */
+  /** Delay before a supervisor restarts the process after it exits. Omit it for no supervisor. */
   readonly respawns?: Micros;
 }
 
 /**
- * What a chart is given when it starts: XState's `input`. It reads clocks and luck where `reads`
- * names the input type `start`.
- * @public
+ * XState's `input` for a starting state machine. It includes clocks and a random number if `reads`
+ * lists them for the input type `start`. @public
  */
 export interface PartInput extends Readings {
   readonly self: { readonly node: NodeId; readonly part: string };
-  /** Every node of the run, in order of name. */
+  /** All nodes of the run, sorted by name. */
   readonly peers: readonly NodeId[];
   /**
-   * After a restart: the durable fields as the disk has them, none if nothing was ever synced. Null
-   * at the first start.
+   * After a restart, the durable fields on disk (empty if nothing was synced). Null at the first
+   * start.
    */
   readonly restored: Payload | null;
-  /** How often its node has died before; left out: never. */
+  /** Number of times the node has crashed. Omitted if zero. */
   readonly lives?: number;
-  /** For an instance: its key, and what it was opened with. Else '' and the part's `options`. */
+  /** An instance's key and `open` payload. Other parts get '' and their `options`. */
   readonly key: string;
   readonly opened: Payload;
 }
 
-/** Defines a part, and refuses by name what no pure chart may have. @public */
+/**
+ * Defines a part. Throws an error that names the problem if its state machine is impure. @public
+ */
 export function definePart(part: Part): Part {
-  assert(/^[^/#]+$/.test(part.name), `a part has a name, without a slash or hash: "${part.name}"`);
+  assert(
+    /^[^/#]+$/.test(part.name),
+    `a part name must be non-empty and contain no / or #: "${part.name}"`,
+  );
   for (const timer of Object.keys(part.timers)) {
-    // XState writes the timer of a state as `xstate.after.timer.state`.
-    assert(isInputType(timer), `${part.name}: no timer can be called "${timer}"`);
-    assert(!timer.includes('.'), `${part.name}: a timer has no dot in its name: "${timer}"`);
+    // XState names a delayed transition `xstate.after.timer.state`.
+    assert(isInputType(timer), `${part.name}: invalid timer name "${timer}"`);
+    assert(!timer.includes('.'), `${part.name}: a timer name must not contain a dot: "${timer}"`);
   }
   const recorded = (part.records ?? []).flat();
   for (const field of recorded) {
-    assert(
-      part.durable.includes(field),
-      `${part.name}: a record has durable fields, not "${field}"`,
-    );
+    assert(part.durable.includes(field), `${part.name}: record field "${field}" is not durable`);
   }
-  assert(new Set(recorded).size === recorded.length, `${part.name}: no field is in two records`);
+  assert(
+    new Set(recorded).size === recorded.length,
+    `${part.name}: a field must not be in two records`,
+  );
   refuseImpure(part.name, part.machine, Object.keys(part.timers));
   return declareDelays(part);
 }
 
-/** XState fires an undeclared delay at once. The length is a placeholder, as in `chartOf`. */
+/**
+ * Declares missing delays, because XState fires an undeclared delay immediately. The length is a
+ * placeholder, as in `defineMachine`.
+ */
 function declareDelays(part: Part): Part {
   const { machine } = part;
   const awaited = statesOf(machine.root).flatMap(({ after }) =>
@@ -132,19 +140,16 @@ function declareDelays(part: Part): Part {
   return { ...part, machine: machine.provide({ delays }) };
 }
 
-/**
- * A node of these parts. Parts are kept in order of name, so that the order given means nothing.
- * @public
- */
+/** Defines a node. Its parts are sorted by name, so their order does not matter. @public */
 export function defineNode(name: NodeId, group: string, parts: readonly Part[]): NodeSpec {
-  // Links are called `A>B`, connections `A<>B`, and `$node` is the node that triggered a fault.
+  // Links are named `A>B` and connections `A<>B`. `$node` is the node that triggered a fault.
   assert(
     /^[^$/<>:][^/<>:]*$/.test(name),
-    `a node has a name, without / < > : and $ first: "${name}"`,
+    `a node name must not be empty, start with $ or contain / < > : (got "${name}")`,
   );
   assert(
     new Set(parts.map((part) => part.name)).size === parts.length,
-    'parts have names of their own',
+    'part names must be unique',
   );
   return { name, group, parts: sortedByName(parts) };
 }

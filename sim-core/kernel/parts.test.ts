@@ -1,4 +1,4 @@
-/** What one step may ask of the world: messages, calls, answers, the disk, facts, words. */
+/** Tests of a step's effects: messages, calls, replies, persistence, facts and notes. */
 import { describe, expect, it } from 'vitest';
 import type { AnyStateMachine } from 'xstate';
 import { inShort, watch } from '../testing/tiny.ts';
@@ -11,7 +11,7 @@ const words = chartOf<Nothing, Word>()();
 const quiet = words.createMachine({ context: {} });
 
 describe('calls between parts', () => {
-  it('are taken first in, first out, before anything else happens', () => {
+  it('are handled in FIFO order before anything else happens', () => {
     const first = words.createMachine({
       context: {},
       entry: [to('b', '1'), to('b', '2'), to('c', '3')],
@@ -51,7 +51,7 @@ describe('calls between parts', () => {
     expect(taken?.cause ?? called?.index).toBe(called?.index);
   });
 
-  it('may be several at once, or none', () => {
+  it('may number zero or more per effect', () => {
     const several = ['1', '2'].map((type) => ({ part: 'b', type }));
     const caller = words.createMachine({
       context: {},
@@ -62,14 +62,14 @@ describe('calls between parts', () => {
     expect(calls.map(({ peerPart, type }) => `${peerPart} ${type}`)).toEqual(['b 1', 'b 2']);
   });
 
-  it('must find their part', () => {
+  it('throw if the part does not exist', () => {
     const caller = words.createMachine({ context: {}, entry: to('nobody', 'hello') });
     expect(() => watch({ nodes: [nodeOf('A', { a: caller })] })).toThrow('A/nobody');
   });
 });
 
 describe('a message', () => {
-  it('to many leaves in the order of their names', () => {
+  it('is broadcast in name order', () => {
     const tell = broadcast(() => ({ to: ['c/x', 'B/x', 'a/x'], type: 'hello' }));
     const herald = words.createMachine({ context: {}, entry: tell });
     const nodes = ['a', 'B', 'c'].map((name) => nodeOf(name, { x: quiet }));
@@ -78,7 +78,7 @@ describe('a message', () => {
     expect(sent).toEqual(['B', 'a', 'c']);
   });
 
-  it('is answered to the sender of the current one, with its request', () => {
+  it('gets a reply at its sender, with the same request id', () => {
     const ask = (request: string) =>
       words.createMachine({
         context: {},
@@ -97,7 +97,7 @@ describe('a message', () => {
     ]);
   });
 
-  it('alone can be answered: a call cannot', () => {
+  it('can be replied to, but a call cannot', () => {
     const back = words.createMachine({
       context: {},
       on: { hello: { actions: reply(() => ({ type: 'answer' })) } },
@@ -114,7 +114,9 @@ describe('a message', () => {
       context: {},
       entry: send(() => ({ to: address, type: 'hello' })),
     });
-    expect(() => watch({ nodes: [nodeOf('A', { lost })] })).toThrow(`a receiver: ${missing}`);
+    expect(() => watch({ nodes: [nodeOf('A', { lost })] })).toThrow(
+      `existing receiver: ${missing}`,
+    );
   });
 });
 
@@ -135,8 +137,8 @@ describe('the disk', () => {
   });
 });
 
-describe('facts and words', () => {
-  it('are told in the order in which the chart names them', () => {
+describe('facts and notes', () => {
+  it('are recorded in the order that the state machine lists them', () => {
     const speaker = words.createMachine({
       context: {},
       entry: [
@@ -160,8 +162,8 @@ describe('facts and words', () => {
   });
 });
 
-describe('answers', () => {
-  it('may be several in one step, or none', () => {
+describe('replies', () => {
+  it('may number zero or more per step', () => {
     const asking = (type: string) =>
       words.createMachine({ context: {}, entry: send(() => ({ to: 'S/desk', type })) });
     const answers = ['A/x', 'B/x'].map((to) => ({ to, type: 'told' }));
@@ -176,7 +178,7 @@ describe('answers', () => {
   });
 });
 
-describe('parts that share a chart', () => {
+describe('parts that share a state machine', () => {
   it('are each given their own options when they start', () => {
     const chart = chartOf<{ name: string }, Word>()();
     const machine = chart.createMachine({
@@ -189,8 +191,8 @@ describe('parts that share a chart', () => {
   });
 });
 
-describe('a fact about a request that was parked', () => {
-  it('is told as that one’s', () => {
+describe('a fact about a parked request', () => {
+  it('is attributed to that request', () => {
     const read = { fact: 'read', key: 'car', version: 3 } as const;
     const store = words.createMachine({
       context: {},
@@ -208,13 +210,13 @@ describe('a fact about a request that was parked', () => {
 describe('a node', () => {
   it.each([
     ['without a name', () => defineNode('', 'all', [])],
-    ['with a slash in it', () => defineNode('a/b', 'all', [])],
+    ['with a slash in its name', () => defineNode('a/b', 'all', [])],
     [
-      'of two parts of one name',
+      'with two parts of the same name',
       () => defineNode('A', 'all', [partOf('x', quiet), partOf('x', quiet)]),
     ],
-    ['of another’s name', () => watch({ nodes: [nodeOf('A', {}), nodeOf('A', {})] })],
-  ])('%s is none', (_, define) => {
+    ['with the name of another node', () => watch({ nodes: [nodeOf('A', {}), nodeOf('A', {})] })],
+  ])('%s is rejected', (_, define) => {
     expect(define).toThrow('Broken invariant');
   });
 });

@@ -17,10 +17,10 @@ const { events } = watch({
 describe('a pattern finds', () => {
   it.each<[string, Pattern]>([
     ['the first event of a kind', { kind: 'send' }],
-    ['with a node, a peer and a type', { kind: 'deliver', node: 'A', peer: 'B', type: 'echo' }],
-    ['with a reason', { kind: 'end', why: 'ok' }],
-    ['with what was said', { kind: 'end', data: { value: 'A' } }],
-    ['with what an operation was called with', { kind: 'begin', node: 'A', data: { number: 2 } }],
+    ['an event by node, peer and type', { kind: 'deliver', node: 'A', peer: 'B', type: 'echo' }],
+    ['an event by reason', { kind: 'end', why: 'ok' }],
+    ['an event by its data', { kind: 'end', data: { value: 'A' } }],
+    ['an operation by its arguments', { kind: 'begin', node: 'A', data: { number: 2 } }],
   ])('%s', (_, pattern) => {
     const { kind, node, peer, type, why, data } = pattern;
     const first = events.find(
@@ -38,13 +38,13 @@ describe('a pattern finds', () => {
     expect(find(pattern)).toBe(first?.index);
   });
 
-  it('the n-th, counted from 1', () => {
+  it('the n-th match, counted from 1', () => {
     const sent = events.filter(({ kind }) => kind === 'send').map(({ index }) => index);
     expect(find({ kind: 'send', nth: 3 })).toBe(sent[2]);
     expect(find({ kind: 'send', nth: sent.length + 1 })).toBe(-1);
   });
 
-  it('the first after what another one finds, never that event itself', () => {
+  it('the first match strictly after another pattern’s event', () => {
     const sent = events.filter(({ kind }) => kind === 'send').map(({ index }) => index);
     const second: Pattern = { kind: 'send', after: { kind: 'send' } };
     expect(find(second)).toBe(sent[1]);
@@ -52,15 +52,15 @@ describe('a pattern finds', () => {
     expect(find({ kind: 'send', after: { kind: 'heal' } })).toBe(-1);
   });
 
-  it('its event once, however long it is shown events', () => {
+  it('its event only once', () => {
     const watcher = watcherFor({ kind: 'deliver', nth: 2 });
     expect(events.filter((event) => watcher(event)).length).toBe(1);
   });
 });
 
-describe('a pattern of a state', () => {
+describe('a state pattern', () => {
   const jump = { type: 'clockStep', node: 'A', by: 1 } as const;
-  /** The steps whose part is in this state from then on, by the trace's own account. */
+  /** Returns the steps that enter this state, according to the trace. */
   function entries(state: string): number[] {
     const { trace } = watch({ nodes: gossips(['A', 'B'], 3) });
     const valueAt = (event: number) =>
@@ -74,7 +74,7 @@ describe('a pattern of a state', () => {
     );
   }
 
-  it.each(['talking', 'asking'])('is the step that enters it: %s', (state) => {
+  it.each(['talking', 'asking'])('matches the step that enters %s', (state) => {
     const moments = entries(state);
     expect(moments.length).toBeGreaterThan(1);
     moments.forEach((moment, n) => {
@@ -84,7 +84,7 @@ describe('a pattern of a state', () => {
     });
   });
 
-  it('is a path where states are in states', () => {
+  it('matches nested states by path', () => {
     const nested = chartOf<Record<never, never>, { type: 'go' }>()('nap').createMachine({
       context: {},
       initial: 'out',

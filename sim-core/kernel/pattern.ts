@@ -1,6 +1,6 @@
 /**
- * A moment, as data: the n-th event that looks like this, after another one. Stories point to
- * moments with it, faults wait for it, and searches use it.
+ * Event patterns. A pattern identifies the n-th matching event, optionally after another pattern.
+ * Stories, fault triggers and searches all use patterns.
  */
 import { fieldsOf } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
@@ -9,33 +9,34 @@ import type { EventKind, TraceEvent } from './event.ts';
 export interface Pattern {
   readonly kind: EventKind;
   readonly node?: string;
-  /** The part of the node that it happens in: of a process, one of its threads. */
+  /** The part of the node in which the event happens, such as one thread of a process. */
   readonly part?: string;
   readonly peer?: string;
-  /** Message type, operation, fact, timer. */
+  /** Message type, or name of the operation, fact or timer. */
   readonly type?: string;
   /**
-   * For a `step`: a state that its part is in from then on and was not before, by name; one within
-   * another by its path, `serving.busy`.
+   * For a `step`, a state that the part enters and was not already in. Nested states are given by
+   * path, such as `serving.busy`.
    */
   readonly enters?: string;
-  /** Outcome of an operation, reason of a loss. */
+  /** Outcome of an operation, or reason for a loss. */
   readonly why?: string;
   /** Fields that the event's data must have, with these values. */
   readonly data?: { readonly [field: string]: Json };
-  /** Which of these events, from 1. */
+  /** Selects the n-th match, from 1. */
   readonly nth?: number;
-  /** Only events after the one that this finds. */
+  /** Counts only events after the one that this pattern matches. */
   readonly after?: Pattern;
 }
 
-/** Shown an event, and the states that a step has entered. */
+/** Called with each event and, for a step, the states that it entered. */
 export type PatternWatcher = (event: TraceEvent, entered?: readonly string[]) => boolean;
 
 const NONE: readonly string[] = [];
 
 /**
- * A watcher: shown a run's events in order, it says yes once, at the event that the pattern means.
+ * Creates a matcher that is called with a run's events in order. It returns true exactly once, for
+ * the event that the pattern identifies.
  */
 export function watcherFor(pattern: Pattern): PatternWatcher {
   const length = lengthOf(pattern);
@@ -45,12 +46,12 @@ export function watcherFor(pattern: Pattern): PatternWatcher {
   };
 }
 
-/** How many events a pattern counts, with those of the patterns that it comes after. */
+/** Returns the number of matches that a pattern needs, including those of its `after` chain. */
 export function lengthOf({ nth = 1, after }: Pattern): number {
   return after ? nth + lengthOf(after) : nth;
 }
 
-/** Whether an event is the next one that a pattern counts, when it has counted so many. */
+/** True if the event is the pattern's next match, given `counted` matches so far. */
 export function isCounted(
   pattern: Pattern,
   counted: number,
@@ -62,7 +63,7 @@ export function isCounted(
   return looksLike(pattern, event, entered);
 }
 
-/** Whether an event is one of those that a pattern counts, whichever of them it means. */
+/** True if the event matches the pattern's fields, ignoring `nth` and `after`. */
 export function looksLike(
   pattern: Pattern,
   event: TraceEvent,
@@ -80,7 +81,7 @@ export function looksLike(
   );
 }
 
-/** Looks into `args` too, so that a pattern can name what an operation was called with. */
+/** Also searches `args`, so that a pattern can match an operation's arguments. */
 function hasFields(data: Json, wanted: { readonly [field: string]: Json }): boolean {
   const fields = fieldsOf(data);
   const args = fieldsOf(fields['args'] ?? null);

@@ -1,4 +1,6 @@
-/** Performs what an agenda entry stands for when its time has come: the one switch on all kinds. */
+/**
+ * Dispatch of due event queue entries. This is the only switch that performs every kind of action.
+ */
 import { unreachable } from '../base/assert.ts';
 import { messageKey } from '../network/interventions.ts';
 import type { Fault } from '../network/faults.ts';
@@ -30,18 +32,18 @@ export type PendingAction =
   | TimedIntervention
   | SwarmEnd;
 
-/** A supervisor starts a process that has ended itself. */
+/** A supervisor's restart of a process that exited. */
 interface PendingRespawn {
   readonly happens: 'respawn';
   readonly node: NodeState;
-  /** The one that it ended. If another has begun since, there is nothing to do. */
+  /** The incarnation that exited. The respawn is ignored if a later one has started. */
   readonly life: number;
-  /** The end that it answers to. */
+  /** The exit event. */
   readonly cause: number;
   readonly name: string;
 }
 
-/** A thread has worked on its input for as long as that takes. */
+/** The end of an input's service time. */
 export interface PendingService {
   readonly happens: 'served';
   readonly thread: ThreadState;
@@ -50,24 +52,24 @@ export interface PendingService {
   readonly name: string;
 }
 
-/** A fault's time has come: by the clock, or so long after the event it answers to. */
+/** A fault that is due at a fixed time or after a trigger event. */
 interface PendingFault {
   readonly happens: 'fault';
   readonly fault: Fault;
   readonly cause: number;
-  /** The viewer's, if it was not the scenario's own. */
+  /** The user's intervention, or null if the fault is from the scenario. */
   readonly by: Intervention | null;
   readonly name: string;
 }
 
-/** An intervention at a moment, on a message or a timer. */
+/** An intervention on a message or a timer at a fixed time. */
 export interface TimedIntervention {
   readonly happens: 'intervention';
   readonly intervention: Extract<Intervention, { readonly do: 'deliver' | 'hurry' }>;
   readonly name: string;
 }
 
-/** A swarm is over. */
+/** The end of a swarm. */
 interface SwarmEnd {
   readonly happens: 'swarmEnd';
   readonly rules: readonly Rule[];
@@ -117,7 +119,7 @@ export function perform(world: World, what: PendingAction): void {
   if (world.steering.due.length > 0) planTriggered(world);
 }
 
-/** The same, where the fate of a message was chosen. */
+/** Like `perform`, but with a chosen delivery outcome for a message. */
 export function performWithFate(world: World, what: PendingAction, fate: ChosenFate): void {
   if (what.happens !== 'deliver') return perform(world, what);
   arriveAs(world, what, fate);
@@ -125,7 +127,7 @@ export function performWithFate(world: World, what: PendingAction, fate: ChosenF
   if (world.steering.due.length > 0) planTriggered(world);
 }
 
-/** What an entry is called, without a time in it. No two that are pending have one name. */
+/** Returns an action's name. Names contain no time and are unique among pending actions. */
 export function nameOf(what: PendingAction): string {
   switch (what.happens) {
     case 'start':
@@ -139,7 +141,10 @@ export function nameOf(what: PendingAction): string {
   }
 }
 
-/** The work of a process: it does none while it stands still, and none after its death. */
+/**
+ * Completes a service time or a disk sync, unless the process has crashed since. A pause defers the
+ * end of a service time.
+ */
 function finish(world: World, what: PendingService | PendingSync): void {
   const { node } = what.happens === 'synced' ? what.part : what.thread;
   if (what.life !== node.lives) return;

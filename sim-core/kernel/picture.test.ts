@@ -1,11 +1,11 @@
-/** Charts as data: what a picture holds of a chart, and what it tells of a step. */
+/** Tests of state diagrams and of the microsteps reported for a step. */
 import { expect, it } from 'vitest';
 import { chartOf, fact, setTimer, update, when } from './chart.ts';
 import { definePart, type PartInput } from './part.ts';
 import { microstepsOf, pictureOf } from './picture.ts';
 import { standardStepper, type Input } from './stepper.ts';
 
-it('holds states within states, with where each begins and what is done on the way', () => {
+it('lists nested states with their initial states and actions', () => {
   const { root } = pictureOf(PART);
   expect(root).toMatchObject({ path: '', kind: 'compound', initial: 'closed' });
   const [closed, open, gone] = root.states;
@@ -19,7 +19,7 @@ it('holds states within states, with where each begins and what is done on the w
   expect(gone).toMatchObject({ path: 'gone', kind: 'final' });
 });
 
-it('names what a transition is taken on, its guard, where it leads, and each rule it uses', () => {
+it('names each transition’s trigger, guard, targets and rules', () => {
   const { turns } = pictureOf(PART);
   expect(turns.find(({ on }) => on.name === 'patience')).toMatchObject({
     from: 'open',
@@ -39,7 +39,7 @@ it('names what a transition is taken on, its guard, where it leads, and each rul
   expect(turns.find(({ on }) => on.kind === 'always')).toMatchObject({ guard: 'isOld' });
 });
 
-it('tells which transitions a step took, and whose guards said no before them', () => {
+it('reports the transitions taken and the guards that failed before them', () => {
   const { turns } = pictureOf(PART);
   const [pushed] = stepsAfter([{ type: 'push', hard: true }]);
   expect(pushed?.turns.map((number) => turns[number]?.guard)).toEqual(['mayOpen']);
@@ -57,7 +57,7 @@ it('tells which transitions a step took, and whose guards said no before them', 
   expect(softly).toMatchObject({ left: ['closed'], entered: ['closed'], value: 'closed' });
 });
 
-it('tells a transition in each region, and none for an input that no state takes', () => {
+it('reports one transition per region, and none for an unhandled input', () => {
   const { turns } = pictureOf(PART);
   const both = stepsAfter([{ type: 'push', hard: true }, { type: 'press' }]);
   expect(both[0]?.turns.map((number) => turns[number]?.from)).toEqual([
@@ -67,14 +67,14 @@ it('tells a transition in each region, and none for an input that no state takes
   expect(stepsAfter([{ type: 'press' }])).toMatchObject([{ turns: [], left: [], entered: [] }]);
 });
 
-it('tells a silent transition that follows as a small step of its own', () => {
+it('reports an eventless transition as a separate microstep', () => {
   const often = Array.from({ length: 3 }, () => ({ type: 'push', hard: false }));
   const steps = stepsAfter(often);
   expect(steps.map(({ value }) => value)).toEqual(['closed', 'gone']);
   expect(steps[1]).toMatchObject({ left: ['closed'], entered: ['gone'] });
 });
 
-it('tells of a start what is entered', () => {
+it('reports the states entered at the start', () => {
   expect(
     microstepsOf({ machine: PART.machine, partInput: BORN, before: null, input: null }),
   ).toEqual([
@@ -94,7 +94,7 @@ interface Push {
   readonly hard: boolean;
 }
 
-it('names the guards that an input of any type was refused by', () => {
+it('reports failed guards of wildcard transitions', () => {
   const post = chartOf<Record<never, never>, { readonly type: string }>()();
   const isLetter = (_post: object, { type }: { readonly type: string }): boolean =>
     type === 'letter';
@@ -184,7 +184,7 @@ const BORN: PartInput = {
   opened: {},
 };
 
-/** What the last of these inputs did. */
+/** Returns the microsteps of the last input. */
 function stepsAfter(inputs: readonly Input[]) {
   const stepper = standardStepper();
   let { state } = stepper.start(PART.machine, BORN);

@@ -1,6 +1,6 @@
 /**
- * A chart as data, to be drawn: its states within states, its transitions, and the rules by name.
- * Nothing in it can be run.
+ * State diagrams: a state machine as plain data for drawing, with its nested states, transitions
+ * and rule names. It contains nothing executable.
  */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
 import type { Json } from '../base/json.ts';
@@ -15,61 +15,61 @@ export interface ChartPicture {
 }
 
 export interface StatePicture {
-  /** Names from the outside in: `serving.busy`; '' for the chart itself. */
+  /** The state's path, such as `serving.busy`, or '' for the root. */
   readonly path: string;
   readonly name: string;
   readonly kind: AnyStateNode['type'];
-  /** The path of the state that it begins in, for one that has states one at a time. */
+  /** Path of the initial child of a compound state. */
   readonly initial: string | null;
-  /** What is done on the way into the initial state, besides what that state does itself. */
+  /** Actions of the initial transition, excluding the child's entry actions. */
   readonly begins: readonly ActionPicture[];
   readonly entry: readonly ActionPicture[];
   readonly exit: readonly ActionPicture[];
-  /** While it is in this state its thread takes only what it awaits. */
+  /** True if the thread accepts only awaited inputs while in this state. */
   readonly blocking: boolean;
   readonly states: readonly StatePicture[];
 }
 
-/** A transition. Its place in the list is its number. */
+/** A transition. Its index in the list is its number. */
 export interface TransitionPicture {
   readonly from: string;
-  /** Paths; none: it stays where it is. */
+  /** Target paths. Empty for a targetless transition. */
   readonly to: readonly string[];
-  /** Whether states that it leads to are left and entered even where it is in them. */
+  /** True if active target states are exited and re-entered. */
   readonly reenters: boolean;
   readonly on: TransitionTrigger;
-  /** The rule that must say yes; '' for one without a name, null where none is asked. */
+  /** Name of the guard: '' if it is anonymous, null if there is none. */
   readonly guard: string | null;
   readonly acts: readonly ActionPicture[];
 }
 
-/** An input, a timer's end, or nothing at all: it is taken as soon as its guard says yes. */
+/** An input, a timer, or `always` (taken as soon as the guard passes). */
 interface TransitionTrigger {
   readonly kind: 'input' | 'timer' | 'always';
   readonly name: string;
 }
 
 export interface ActionPicture {
-  /** The rule by the name of its function; '' for one that was written where it is used. */
+  /** Name of the rule function, or '' if it is inline. */
   readonly rule: string;
-  /** `update`, or the effect: `send`, `persist` … */
+  /** `update`, or an effect such as `send` or `persist`. */
   readonly does: string;
-  /** What it comes to, where that depends on nothing: the timer that is set. */
+  /** Name of the timer that the action sets, if it is constant. */
   readonly about: string;
 }
 
-/** One of the small steps of which a step is made. */
+/** One microstep of a step. */
 export interface Microstep {
-  /** What it was taken on: the step's input, or one that the chart raised itself. */
+  /** The step's input, or one that the state machine raised. */
   readonly input: string;
-  /** The numbers of the transitions that were taken. */
+  /** Indexes of the transitions that were taken. */
   readonly turns: readonly number[];
-  /** ... and of those before them, whose guards said no. */
+  /** Indexes of higher-priority transitions whose guards failed. */
   readonly refused: readonly number[];
-  /** Paths of the states that it left and entered, from the inside out and from the outside in. */
+  /** Paths of the states exited (innermost first) and entered (outermost first). */
   readonly left: readonly string[];
   readonly entered: readonly string[];
-  /** Where the chart was then. */
+  /** The state value after the microstep. */
   readonly value: Json;
 }
 
@@ -78,7 +78,7 @@ export function pictureOf({ name, machine, timers }: Part): ChartPicture {
   return { part: name, root: stateOf(machine.root), turns };
 }
 
-/** What a step did, small step by small step; of the first one also how the chart starts. */
+/** Returns the microsteps of a step, or of the state machine's start. */
 export function microstepsOf(asked: StepToExplain): readonly Microstep[] {
   const all = definitionsOf(asked.machine);
   const microsteps: Microstep[] = [];
@@ -98,7 +98,7 @@ export function microstepsOf(asked: StepToExplain): readonly Microstep[] {
 
 type Definition = NonNullable<AnyStateNode['always']>[number];
 
-/** Every transition of a chart, state by state from the outside in, in the order of the text. */
+/** Returns all transitions, outer states first, in source order. */
 function definitionsOf(machine: AnyStateMachine): readonly Definition[] {
   return statesOf(machine.root).flatMap((state) => [
     ...(state.always ?? []),
@@ -141,7 +141,7 @@ function triggerOf(type: string, timers: Part['timers']): TransitionTrigger {
   if (!type.startsWith(AFTER)) {
     return { kind: Object.hasOwn(timers, type) ? 'timer' : 'input', name: type };
   }
-  // `xstate.after.timeout.store.waiting`: a timer has no dot in its name.
+  // The type looks like `xstate.after.timeout.store.waiting`. Timer names contain no dots.
   return { kind: 'timer', name: type.slice(AFTER.length, type.indexOf('.', AFTER.length)) };
 }
 
@@ -156,7 +156,7 @@ interface Action {
   readonly id?: unknown;
 }
 
-/** Null for what XState does by itself to begin and end an `after`: the transition shows it. */
+/** Returns null for XState's internal `after` actions, which the transition already shows. */
 function actOf({ type, assignment, params, id }: Action): ActionPicture | null {
   switch (type) {
     case 'xstate.assign':
@@ -174,7 +174,7 @@ function ruleName(made: unknown): string {
   return ruleBehind(made)?.name ?? '';
 }
 
-/** A rule that takes nothing always says the same. */
+/** A rule without parameters is constant, so it is safe to call. */
 function timerNamed(params: unknown): string {
   const rule = ruleBehind(params);
   if (rule === null || rule.length > 0 || rule.name !== '') return '';
@@ -186,12 +186,12 @@ function pathOf(node: AnyStateNode): string {
   return node.path.join('.');
 }
 
-/** The paths of the states that a chart is in, the chart itself among them. */
+/** Returns the paths of the active states, including the root. */
 function activeIn(state: StepToExplain['before']): readonly string[] {
   return state === null ? [] : state._nodes.map(pathOf);
 }
 
-/** States that a transition leaves and enters although it was in them, and those in them. */
+/** Returns the active states that a transition re-enters, including their descendants. */
 function enteredAnew(turn: Definition | undefined, active: readonly string[]): readonly string[] {
   if (!turn?.reenter) return [];
   const targets = (turn.target ?? []).map(pathOf);
@@ -208,8 +208,8 @@ interface Choice {
 }
 
 /**
- * Transitions of the states it was in whose guards said no. Of those on one input in one state the
- * first that may is taken, so those after it were not asked; nor were those of the states around.
+ * Returns the transitions of active states whose guards failed. The first enabled transition of a
+ * state wins, so later ones and those of its ancestors were never evaluated.
  */
 function refusedIn({ all, active, input, turns }: Choice): readonly number[] {
   const always = turns.some((turn) => all[turn]?.eventType === '');
@@ -223,7 +223,7 @@ function refusedIn({ all, active, input, turns }: Choice): readonly number[] {
   });
 }
 
-/** Whether a transition, being taken, kept another from being asked. */
+/** True if taking one transition prevented the other from being evaluated. */
 function standsBefore(taken: Definition, other: Definition, all: readonly Definition[]): boolean {
   if (taken.source === other.source) return all.indexOf(taken) < all.indexOf(other);
   const around = other.source.path;

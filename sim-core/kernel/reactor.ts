@@ -1,13 +1,12 @@
 /**
- * A thread takes one input at a time. What arrives goes into its inbox:
+ * The thread reactor. A thread handles one input at a time, and the others wait in its inbox:
  *
- *     arrives --> inbox --> taken --> (works on it) --> steps --> carries out its effects
+ *     arrives --> inbox --> taken --> (being served) -> steps --> runs its effects
  *                  ^                  service time                 waits for disk or link
  *                  held while the node is paused, the thread is busy or waits,
  *                  or a part is in a state that awaits something else
  *
- * Inputs that its parts give each other overtake the inbox: they are dealt with before the thread
- * takes another one.
+ * Calls between the thread's own parts bypass the inbox and are handled before the next input.
  */
 import { between } from '../base/integers.ts';
 import { later } from '../base/time.ts';
@@ -31,7 +30,7 @@ import type {
   World,
 } from './world.ts';
 
-/** After an event, all threads that were woken take what they can. */
+/** Runs all woken threads after an event. */
 export function runWokenThreads(world: World): void {
   for (;;) {
     const thread = world.awake.shift();
@@ -41,10 +40,10 @@ export function runWokenThreads(world: World): void {
   }
 }
 
-/** A thread takes inputs until there are none or it has to wait. */
+/** Handles inputs until none remain or the thread blocks. */
 function takeInputs(world: World, thread: ThreadState): void {
   if (thread.waiting?.freed && !thread.node.paused) goOn(world, thread, thread.waiting);
-  // Parts that call each other in a circle never come to an end; the run's bounds do.
+  // Parts can call each other in a cycle forever, so the loop also checks the run's bounds.
   while (isFree(thread) && exceededBound(world) === null) {
     const synced = thread.syncing.length > 0 && thread.syncing.find(({ freed }) => freed);
     if (synced) {
@@ -69,8 +68,8 @@ function takeInputs(world: World, thread: ThreadState): void {
 }
 
 /**
- * The disk has synced, or a link has room: the step goes on where it stopped. What it leaves is the
- * node's state from the latest event on.
+ * Resumes a suspended step after a disk sync or when a link has room. The resulting node state is
+ * attributed to the latest event.
  */
 function goOn(world: World, thread: ThreadState, rest: RestOfStep): void {
   const { node } = thread;
@@ -81,7 +80,7 @@ function goOn(world: World, thread: ThreadState, rest: RestOfStep): void {
   if (node.lives === lives) recordNodeState(world, last, node);
 }
 
-/** The time that an input takes is over: now the thread steps. */
+/** Takes the step after an input's service time has elapsed. */
 export function serviceDone(world: World, thread: ThreadState, taken: number): void {
   const mail = thread.busy;
   if (!mail) return;
@@ -90,7 +89,7 @@ export function serviceDone(world: World, thread: ThreadState, taken: number): v
   wake(world, thread);
 }
 
-/** What a chart reads of clocks and luck with this input, if its part declares it. */
+/** Returns the clock readings and random number that the part declares for this input type. */
 function readings(world: World, { spec, node, address }: PartState, type: string): Readings | null {
   const reads = ofType(spec.reads, type);
   if (!reads) return null;
@@ -103,7 +102,7 @@ function readings(world: World, { spec, node, address }: PartState, type: string
   };
 }
 
-/** What a part says of inputs of a type. A message may well be called `constructor`. */
+/** Looks up an own property, because a message type may be `constructor`. */
 function ofType<T>(byType: Readonly<Record<string, T>> | undefined, type: string): T | undefined {
   return byType && Object.hasOwn(byType, type) ? byType[type] : undefined;
 }
@@ -112,14 +111,14 @@ function isFree({ node, busy, waiting }: ThreadState): boolean {
   return node.running && !node.paused && busy === null && waiting === null;
 }
 
-/** The first input that the thread may take now. */
+/** Removes and returns the first input that the thread can handle now. */
 function nextIn({ inbox, blocking, syncing }: ThreadState): Mail | undefined {
   if (blocking.length + syncing.length === 0) return inbox.shift();
   const place = inbox.findIndex((mail) => isLetIn(blocking, mail) && !isLocked(syncing, mail));
   return place < 0 ? undefined : inbox.splice(place, 1)[0];
 }
 
-/** Where parts block their thread, it takes only what they await. */
+/** True if the thread is not blocked, or if a blocking part awaits this input. */
 function isLetIn(blocking: ThreadState['blocking'], mail: Mail): boolean {
   if (blocking.length === 0) return true;
   const { part } = mail;
@@ -127,7 +126,7 @@ function isLetIn(blocking: ThreadState['blocking'], mail: Mail): boolean {
   return isAsked && part.chart !== null && awaits(part.chart, inputOf(mail));
 }
 
-/** Whether a step that waits for the disk has locked what this input needs. */
+/** True if a step that waits for the disk holds a lock that this input needs. */
 function isLocked(syncing: ThreadState['syncing'], { part, input }: Mail): boolean {
   const { locks } = part.spec;
   if (!locks || syncing.length === 0) return false;
@@ -141,12 +140,12 @@ function overlap(held: Locks, asked: Locks): boolean {
   return asked === 'all' ? held.length > 0 : asked.some((name) => held.includes(name));
 }
 
-/** As the rule of a state sees it: a timer by its name. */
+/** Returns the input as an `awaits` rule sees it, where a timer appears under its own name. */
 function inputOf({ input, type, timer }: Mail): Input {
   return timer ? { type, key: timer.key } : input;
 }
 
-/** Takes an input at once, or begins to work on it. */
+/** Handles an input immediately, or starts its service time. */
 function begin(world: World, thread: ThreadState, mail: Mail): void {
   const range = ofType(mail.part.spec.service, mail.type);
   if (!range) return take(world, mail, mail.cause);
@@ -175,11 +174,11 @@ function begin(world: World, thread: ThreadState, mail: Mail): void {
   });
 }
 
-/** The part's chart takes an input: the local transition. */
+/** Steps the part's state machine with an input. */
 function take(world: World, mail: Mail, cause: number): void {
   const { part, replyTo, request, timer } = mail;
   if (timer) timer.fired = null;
-  if (part.chart === null) return; // An instance that has been closed meanwhile.
+  if (part.chart === null) return; // The instance has been closed.
   const told = part.spec.reads ? readings(world, part, mail.type) : null;
   const input = told ? { ...mail.input, ...told } : mail.input;
   const { state, effects } = world.spec.stepper.step(part.spec.machine, part.chart, input);
@@ -189,7 +188,7 @@ function take(world: World, mail: Mail, cause: number): void {
   afterStep(world, { node: part.node, part, step, replyTo, request, locks }, effects);
 }
 
-/** A chart begins. */
+/** Starts a part's state machine. */
 function startPart(world: World, { part, cause, key, opened }: PendingStart): void {
   const { node, spec } = part;
   const told = spec.reads ? readings(world, part, 'start') : null;
@@ -208,17 +207,17 @@ function startPart(world: World, { part, cause, key, opened }: PendingStart): vo
   afterStep(world, { node, part, step, replyTo: null, request: '', locks: null }, effects);
 }
 
-/** After a crash what the disk has, if only nothing; for one that never ran before, null. */
+/** Returns the disk image after a crash, which may be empty, or null at the first start. */
 function restoredTo({ node, durable }: PartState, key: string): Payload | null {
   return durable ?? (node.lives > 0 && key === '' ? {} : null);
 }
 
-/** What follows every step of a chart. */
+/** Runs a step's effects and records the resulting state. */
 function afterStep(world: World, asking: StepContext, effects: readonly Effect[]): void {
   const { node, part, step } = asking;
   const { lives } = node;
   if (effects.length > 0) carryOut(world, asking, effects);
-  if (node.lives !== lives) return; // What a crash leaves behind is settled at the crash.
+  if (node.lives !== lives) return; // The crash has already recorded the node's state.
   if (part.mayBlock) recordBlocking(world, part, step);
   if (world.recorder?.settled) recordNodeState(world, step, node);
 }
@@ -227,7 +226,7 @@ interface Step {
   readonly type: string;
   readonly cause: number;
   readonly told: Readings | null;
-  /** The chart's next state. */
+  /** The state machine's next state. */
   readonly state: ChartState;
 }
 

@@ -1,4 +1,4 @@
-/** What recorders are told of node states, and of parts that block their threads. */
+/** Recording of node states, and of parts that block their threads. */
 import { draftForPart, record, setData } from './emit.ts';
 import type { NodeReading, PartReading } from './recorder.ts';
 import { isBlocking, readState } from './stepper.ts';
@@ -10,7 +10,7 @@ export function recordNodeState(world: World, event: number, node: NodeState): v
   world.recorder?.settled?.(event, readNode(node));
 }
 
-/** Records that this part's state blocks its thread from now on, or no longer. */
+/** Records a `blocked` or `unblocked` event if the part entered or left a blocking state. */
 export function recordBlocking(world: World, part: PartState, step: number): void {
   const { chart } = part;
   const { blocking } = part.thread;
@@ -30,7 +30,7 @@ function readNode({ name, parts }: NodeState): NodeReading {
   return { name, parts: parts.flatMap(readPart), timers };
 }
 
-/** Of a part that does not run, what the disk has. */
+/** For a part that is not running, returns only its disk image. */
 function readPart({ name, chart, durable }: PartState): PartReading[] {
   if (!chart) return durable === null ? [] : [{ name, value: null, context: {}, durable }];
   const { value, context } = readState(chart);

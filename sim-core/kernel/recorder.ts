@@ -1,38 +1,38 @@
 /**
- * Recorders watch a run. The kernel tells each the same, in the same order: a trace keeps it, a
- * fingerprint hashes it, a monitor judges it.
+ * Recorders observe a run. Each receives the same events in the same order: the trace stores them,
+ * the fingerprint hashes them and a monitor checks them.
  */
 import type { NodeId } from '../base/names.ts';
 import type { Json } from '../base/json.ts';
 import type { TraceEvent } from './event.ts';
 
 export interface Recorder {
-  /** @param entered for a step: the states that its part is in from then on, and was not before */
+  /** @param entered for a step, the states that its part newly entered */
   event(event: TraceEvent, entered?: readonly string[]): void;
-  /** A number was drawn. It belongs to the next event, or to the end of the run. */
+  /** Called for each random draw. The draw belongs to the next event, or to the end of the run. */
   draw?(domain: string, key: string, counter: number, value: number): void;
-  /** A step is over. What it left behind is the node's state from that step's event on. */
+  /** Called after a step with the node's state, which holds from that step's event on. */
   settled?(step: number, node: NodeReading): void;
 }
 
-/** A node state, to be read at once: the kernel goes on to change it. */
+/** A view of a node's state. Read it immediately, because the kernel mutates the node later. */
 export interface NodeReading {
   readonly name: NodeId;
   readonly parts: readonly PartReading[];
-  /** Armed timers by name, `part/timer`, in order. */
+  /** Names of the armed timers (`part/timer`), sorted. */
   timers(): readonly string[];
 }
 
 export interface PartReading {
   readonly name: string;
-  /** The chart's state value: a name, or an object of names. */
+  /** The state value: a name, or an object of names. */
   readonly value: Json;
   readonly context: { readonly [field: string]: Json };
-  /** The durable fields as last persisted; null if there are none or nothing was yet. */
+  /** The durable fields as last persisted, or null if nothing was persisted. */
   readonly durable: Json;
 }
 
-/** Several recorders as one. */
+/** Combines several recorders into one. */
 export function combined(recorders: readonly Recorder[]): Recorder {
   const draws = recorders.filter((recorder) => recorder.draw);
   const settles = recorders.filter((recorder) => recorder.settled);

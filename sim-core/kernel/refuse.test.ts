@@ -25,22 +25,34 @@ const plain = setup({
 const WORKER = { id: 'worker' };
 const inline = () => {};
 
-describe('a chart is refused by name that', () => {
+describe('validation rejects and names a machine that', () => {
   it.each<[string, AnyStateMachine, string]>([
-    ['does something of its own', plain.createMachine({ entry: 'shout' }), '"shout"'],
-    ['does it inline', plain.createMachine({ entry: inline }), '"function inline"'],
-    ['does it anonymously', plain.createMachine({ entry: [(() => () => {})()] }), '(anonymous)'],
+    ['has a custom action', plain.createMachine({ entry: 'shout' }), '"shout"'],
+    ['has an inline action', plain.createMachine({ entry: inline }), '"function inline"'],
     [
-      'calls it by an effect’s name',
+      'has an anonymous action',
+      plain.createMachine({ entry: [(() => () => {})()] }),
+      '(anonymous)',
+    ],
+    [
+      'has a function named like an effect',
       plain.createMachine({ entry: function send() {} }),
       'function send',
     ],
-    ['sends by XState', plain.createMachine({ entry: sendTo('a', { type: 'b' }) }), 'sendTo'],
-    ['queues actions', plain.createMachine({ entry: enqueueActions(() => {}) }), 'enqueueActions'],
+    ['uses XState’s sendTo', plain.createMachine({ entry: sendTo('a', { type: 'b' }) }), 'sendTo'],
+    [
+      'enqueues actions',
+      plain.createMachine({ entry: enqueueActions(() => {}) }),
+      'enqueueActions',
+    ],
     ['logs', plain.createMachine({ entry: log('here') }), 'xstate.log'],
     ['emits', plain.createMachine({ entry: emit({ type: 'here' }) }), 'xstate.emit'],
     ['spawns', plain.createMachine({ entry: spawnChild('asking') }), 'xstate.spawnChild'],
-    ['delays by hand', plain.createMachine({ entry: raise({ type: 'a' }, { delay: 9 }) }), 'delay'],
+    [
+      'raises with a delay',
+      plain.createMachine({ entry: raise({ type: 'a' }, { delay: 9 }) }),
+      'delay',
+    ],
     ['invokes', plain.createMachine({ invoke: { src: 'asking' } }), 'invokes an actor'],
   ])('%s', (_, machine, named) => {
     expect(() => refuseImpure('store', machine, [])).toThrow(named);
@@ -52,23 +64,26 @@ describe('a chart is refused by name that', () => {
     ['on an input', { on: { a: { actions: 'shout' } } }],
     ['on any input', { on: { '*': { actions: ['shout'] } } }],
     [
-      'at once',
+      'on an eventless transition',
       { initial: 'x', states: { x: { always: { target: 'y', actions: 'shout' } }, y: {} } },
     ],
-    ['at first', { initial: { target: 'x', actions: 'shout' }, states: { x: {} } }],
-    ['after a time', { initial: 'x', states: { x: { after: { 9: { actions: 'shout' } } } } }],
+    [
+      'on the initial transition',
+      { initial: { target: 'x', actions: 'shout' }, states: { x: {} } },
+    ],
+    ['after a delay', { initial: 'x', states: { x: { after: { 9: { actions: 'shout' } } } } }],
     ['when done', { initial: 'x', states: { x: { type: 'final' } }, onDone: { actions: 'shout' } }],
     [
-      'deep inside',
+      'in a nested state',
       { initial: 'x', states: { x: { initial: 'y', states: { y: { exit: 'shout' } } } } },
     ],
-  ])('does something of its own %s', (_, config) => {
+  ])('has a custom action %s', (_, config) => {
     expect(() => refuseImpure('store', plain.createMachine(config), [])).toThrow('"shout"');
   });
 
   it.each<[string, { after: Record<string, string> }, string]>([
     ['without a range', { after: { soon: 'x' } }, '"soon", which has no range'],
-    ['in numbers', { after: { 100: 'x' } }, '"100", which has no range'],
+    ['for a numeric delay', { after: { 100: 'x' } }, '"100", which has no range'],
   ])('waits %s', (_, state, named) => {
     const machine = setup({ delays: { soon: 1 } }).createMachine({
       initial: 'x',
@@ -78,10 +93,10 @@ describe('a chart is refused by name that', () => {
   });
 });
 
-describe('a chart that spawns where it cannot be seen beforehand', () => {
+describe('a machine that spawns inside an assign', () => {
   it.each<[string, AnyStateMachine]>([
     [
-      'on its way in',
+      'on entry',
       plain.createMachine({
         id: 'factory',
         entry: assign({ a: ({ spawn }) => spawn('asking', WORKER) }),
@@ -94,7 +109,7 @@ describe('a chart that spawns where it cannot be seen beforehand', () => {
         on: { go: { actions: assign({ a: ({ spawn }) => spawn('asking', WORKER) }) } },
       }),
     ],
-  ])('is caught where it does: %s', (_, machine) => {
+  ])('is caught at run time: %s', (_, machine) => {
     const part = definePart({ name: 'a', machine, timers: {}, durable: [] });
     const waker = setup({ actions: { send: (_, _outbox: readonly Outgoing[]) => {} } });
     const b = waker.createMachine({
@@ -104,11 +119,11 @@ describe('a chart that spawns where it cannot be seen beforehand', () => {
       defineNode('A', 'all', [part]),
       defineNode('B', 'all', [definePart({ name: 'b', machine: b, timers: {}, durable: [] })]),
     ];
-    expect(() => watch({ nodes })).toThrow('chart "factory" spawned an actor: worker');
+    expect(() => watch({ nodes })).toThrow('state machine "factory" spawned an actor: worker');
   });
 });
 
-describe('a part is refused by name', () => {
+describe('a part is rejected by name', () => {
   it.each<[string, AnyStateMachine]>([
     ['invokes an actor', plain.createMachine({ invoke: { src: 'asking' } })],
     ['xstate.spawnChild', plain.createMachine({ entry: spawnChild('asking') })],
@@ -121,7 +136,7 @@ describe('a part is refused by name', () => {
     expect(() => definePart(part)).toThrow('clerk: ');
   });
 
-  it('that waits for a delay it gives no range, and not one that gives it', () => {
+  it('if it waits for a delay without a range, and accepted with one', () => {
     const machine = setup({ delays: { soon: 1 } }).createMachine({
       initial: 'x',
       states: { x: { after: { soon: 'y' } }, y: {} },
@@ -132,8 +147,8 @@ describe('a part is refused by name', () => {
   });
 });
 
-describe('a chart is let through', () => {
-  it('that assigns, raises at once and names effects', () => {
+describe('validation accepts a machine', () => {
+  it('that assigns, raises without a delay and uses effects', () => {
     const machine = setup({ actions: { persist: () => {} } }).createMachine({
       entry: [assign({}), raise({ type: 'a' }), 'persist'],
     });
@@ -142,17 +157,17 @@ describe('a chart is let through', () => {
 });
 
 describe('a run', () => {
-  it('asks no clock and no luck of the platform', () => {
+  it('does not use the platform’s clocks or Math.random', () => {
     const [tiny] = fc.sample(anyGossip(), 1);
     const poisoned = withPoison(() => watch(tiny!));
     expect(poisoned.fingerprint).toBe(watch(tiny!).fingerprint);
   });
 });
 
-/** While it works, the platform's clocks and luck throw. */
+/** Runs `work` while the platform's clocks and `Math.random` throw. */
 function withPoison<T>(work: () => T): T {
   const poison = () => {
-    throw new Error('a run asked the platform');
+    throw new Error('a run used a platform clock or Math.random');
   };
   const poisoned = { get: poison, construct: poison, apply: poison };
   vi.stubGlobal('Date', new Proxy(Date, poisoned));

@@ -1,4 +1,4 @@
-/** What no chart may have. Asked when a part is defined, so that a wrong chart never runs. */
+/** State machine validation. It runs when a part is defined, so an invalid machine never runs. */
 import type { AnyStateMachine, AnyStateNode, UnknownAction } from 'xstate';
 import { assert } from '../base/assert.ts';
 import { EFFECT_ACTIONS } from './chart.ts';
@@ -7,8 +7,8 @@ import { statesOf } from './stepper.ts';
 const PURE = ['xstate.assign', 'xstate.raise', 'xstate.cancel', ...EFFECT_ACTIONS];
 
 /**
- * Throws, naming the part and what is wrong: an action that is no effect, an invoked or spawned
- * actor, a delay without a range.
+ * Throws if the machine has an action that is not an effect, an invoked or spawned actor, or a
+ * delay without a range. The error names the part and the problem.
  */
 export function refuseImpure(
   part: string,
@@ -19,7 +19,10 @@ export function refuseImpure(
     assert(state.invoke.length === 0, `${part}: state "${state.key}" invokes an actor`);
     for (const action of actionsOf(state)) {
       const name = nameOf(action);
-      assert(PURE.includes(name), `${part}: action "${name}" in state "${state.key}" is no effect`);
+      assert(
+        PURE.includes(name),
+        `${part}: action "${name}" in state "${state.key}" is not an effect`,
+      );
     }
     for (const { delay } of state.after) {
       const known = typeof delay === 'string' && timers.includes(delay);
@@ -31,14 +34,14 @@ export function refuseImpure(
   }
 }
 
-/** Wherever a chart can name one: on the way in and out, on any transition, the silent ones too. */
+/** Returns a state's entry, exit and transition actions, including eventless transitions. */
 function actionsOf(state: AnyStateNode): UnknownAction[] {
   const taken = [...state.transitions.values()].flat();
   const transitions = [...taken, ...(state.always ?? []), state.initial];
   return [...state.entry, ...state.exit, ...transitions.flatMap(({ actions }) => actions)];
 }
 
-/** A function of the chart's own is never taken for an effect, whatever its name. */
+/** Names an action. A plain function never counts as an effect, whatever its name. */
 function nameOf(action: UnknownAction): string {
   if (typeof action === 'string') return action;
   if (isDelayedByHand(action)) return 'raise with a delay';
@@ -46,7 +49,9 @@ function nameOf(action: UnknownAction): string {
   return typeof action === 'function' ? `function ${action.name || '(anonymous)'}` : '(unknown)';
 }
 
-/** Only XState may raise an input later: it does for every `after`, under a name of its own. */
+/**
+ * True for an explicit delayed `raise`. Only those that XState generates for `after` are allowed.
+ */
 function isDelayedByHand(action: object): boolean {
   const { delay, id } = action as { readonly delay?: unknown; readonly id?: unknown };
   return delay !== undefined && !String(id).startsWith('xstate.after.');

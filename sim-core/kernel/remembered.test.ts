@@ -19,7 +19,7 @@ const partInput = {
   opened: {},
 };
 
-it('takes each step once, and gives what it gave before', () => {
+it('computes each step once and returns the cached result', () => {
   let taken = 0;
   const standard = standardStepper();
   const counted = {

@@ -1,6 +1,6 @@
 /**
- * A stepper that takes no step twice. Charts are pure: the same state and the same input give the
- * same, so a search that runs one tiny configuration thousands of times has most steps at hand.
+ * Memoizes steps by (state, input). This is safe because state machines are pure. A search that
+ * runs a tiny configuration thousands of times finds most steps in the cache.
  */
 import type { AnyStateMachine } from 'xstate';
 import type { ChartState, Stepped, Stepper } from './stepper.ts';
@@ -10,7 +10,7 @@ export function remembered(stepper: Stepper): Stepper {
   const once = (of: AnyStateMachine | ChartState, input: object, step: () => Stepped): Stepped => {
     let steps = known.get(of);
     if (!steps) known.set(of, (steps = new Map()));
-    // Equal inputs are made by the same code, and so have their fields in the same order.
+    // The same code builds equal inputs, so their fields are in the same order.
     const key = JSON.stringify(input);
     let stepped = steps.get(key);
     if (!stepped) steps.set(key, (stepped = step()));

@@ -1,4 +1,4 @@
-/** Runs that would go on for ever, and runs that only take long. */
+/** Tests that tell runs that would repeat forever from runs that are merely long. */
 import { describe, expect, it } from 'vitest';
 import type { Micros } from '../base/time.ts';
 import { restart } from '../network/faults.ts';
@@ -13,7 +13,7 @@ const dies = at(5, { type: 'crash', node: 'server' });
 
 type Asking = Partial<Tiny> & { readonly more?: readonly NodeSpec[] };
 
-/** A writes to a server that is dead, gives each call a millisecond, and asks again. */
+/** Client A writes to a crashed server with a 1 ms timeout and keeps retrying. */
 function asking(script: readonly ScriptedFault[], { more = [], ...rest }: Asking = {}) {
   const insistence = { alias: 'car', content: 'roadster', write: 'update' } as const;
   const program = insist({ ...insistence, onSilence: 'write again', think: 0 });
@@ -28,20 +28,20 @@ function asking(script: readonly ScriptedFault[], { more = [], ...rest }: Asking
   return watch({ nodes, network, script, ...rest }).outcome;
 }
 
-describe('a run whose answers say nothing new', () => {
-  it('is cut off after a few hundred of them', () => {
+describe('a run whose results keep repeating', () => {
+  it('is cut off after a few hundred repeats', () => {
     const { ended, bound, events } = asking([dies]);
     expect(ended).toBe('repeats');
     expect(bound).toBeGreaterThan(0);
     expect(events).toBeLessThan(9000);
   });
 
-  it('goes on while something else is still to come, and may then come to its end', () => {
+  it('continues while something else is scheduled, and may then finish', () => {
     const returns = at(30_000_000, restart('server'));
     expect(asking([dies, returns])).toMatchObject({ ended: 'quiet' });
   });
 
-  it('goes on while another node is at work, however many steps that takes', () => {
+  it('continues while another node is active, however many steps it takes', () => {
     const steps = Array.from({ length: 40 }, (_, step) => [
       `${step}`,
       waits('work', `${step + 1}`),
@@ -58,7 +58,7 @@ describe('a run whose answers say nothing new', () => {
     expect(end).toBeGreaterThan(40 * 2_000_000);
   });
 
-  it('goes on while a client that has asked in vain may yet do something else', () => {
+  it('continues while a polling client may still do something else', () => {
     const call = { request: { type: 'get', alias: 'car' } } as const;
     const get = () => ({ part: 'store', type: 'invoke', payload: call });
     const program = programPart<Record<never, never>, never>({
@@ -77,7 +77,7 @@ describe('a run whose answers say nothing new', () => {
     expect(asking([dies], { more: [writer] }).at).toBeGreaterThan(60_000_000);
   });
 
-  it('goes on to its planned end', () => {
+  it('continues to its planned end', () => {
     expect(asking([dies], { ends: 2_000_000 })).toMatchObject({ ended: 'planned', at: 2_000_000 });
   });
 });

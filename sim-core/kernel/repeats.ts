@@ -1,11 +1,13 @@
 /**
- * Whether a run only repeats itself. A client that asks until it gets another answer asks for ever
- * where the node that would change the answer is dead. Such a run is known by its answers: for a
- * long time none says anything new, all that was to come when that began has happened, and no other
- * node is at work, as its timers would show.
+ * Detection of runs that only repeat themselves. A client that polls for a different result polls
+ * forever if the node that would change the result has crashed. Such a run is cut off when three
+ * conditions hold:
+ * - no operation has returned a new result for a long time;
+ * - everything that was scheduled when the repetition began has happened;
+ * - no other node is active, judging by its timers.
  *
  *     get 10   get 10   get 10 ... the last timer and fault of that moment ... get 10   cut off
- *              ^ nothing new                         from here on answers count: 300
+ *              ^ first repeat                        repeats count from here: 300
  */
 import { START, type Instant } from '../base/time.ts';
 import type { Json } from '../base/json.ts';
@@ -14,28 +16,33 @@ import type { TraceEvent } from './event.ts';
 import type { World } from './world.ts';
 
 export interface Repeats {
-  /** What operations have ended with, each with its node. */
+  /** All operation results so far, each with its node. */
   readonly known: Set<string>;
-  /** Whether the last answer said nothing new. */
+  /** True if the last result was a repeat. */
   isOld: boolean;
-  /** Such answers in a row, after the last of what was to come when the first one was given. */
+  /**
+   * Consecutive repeats, counted once everything that was scheduled at the first repeat has
+   * happened.
+   */
   count: number;
   from: Instant;
-  /** Nodes whose last answer said nothing new. */
+  /** Nodes whose last result was a repeat. */
   readonly asking: Map<NodeId, Asker>;
 }
 
 interface Asker {
-  /** Answers in a row that said nothing new. */
+  /** Number of consecutive repeated results. */
   readonly old: number;
-  /** Timers that have fired since the last of them. */
+  /** Number of timers fired since the last result. */
   readonly fired: number;
 }
 
-/** Timers between two answers: one to ask again, one for the answer, and some to find a server. */
+/**
+ * Timers allowed between two results: one to retry, one for the reply, and some to find a server.
+ */
 const TO_ASK = 5;
 
-/** Old answers after which a node's next timer is taken for one that only asks again. */
+/** Number of repeats after which a node's next timer is assumed to be just another poll. */
 const MANY = 20;
 
 export function newRepeats(): Repeats {
@@ -43,12 +50,12 @@ export function newRepeats(): Repeats {
 }
 
 /**
- * An operation has ended. What was done, and returned nothing, is always new.
- * @param key of the object that it was about
+ * Notes the result of an operation. A success without a return value always counts as new.
+ * @param key the key that the operation accessed
  */
 export function noteAnswer(world: World, event: TraceEvent, key: string, value?: Json): void {
   const { spec, repeats, now } = world;
-  // Such a run has an end of its own.
+  // These runs end by other means.
   if (spec.ends !== undefined || spec.order) return;
   const { node, type, why, text } = event;
   const said = `${node} ${type} ${key} ${why} ${text}`;
@@ -68,7 +75,7 @@ export function noteAnswer(world: World, event: TraceEvent, key: string, value?:
   }
 }
 
-/** Whether all timers that are set belong to nodes that have asked in vain for long. */
+/** True if all armed timers belong to nodes that have long been polling without a new result. */
 function onlyAsks({ agenda, repeats }: World): boolean {
   return agenda.pending().every(({ what }) => {
     if (what.happens !== 'timer') return true;
@@ -76,7 +83,9 @@ function onlyAsks({ agenda, repeats }: World): boolean {
   });
 }
 
-/** A timer has fired. A node that does more than ask may yet change what others are told. */
+/**
+ * Notes that a timer fired. A node that does more than poll may still change other nodes' results.
+ */
 export function noteTimer({ repeats }: World, node: NodeId): void {
   if (!repeats.isOld) return;
   const { old, fired } = repeats.asking.get(node) ?? { old: 0, fired: TO_ASK };

@@ -1,6 +1,6 @@
 /**
- * The one loop of the simulator: take the soonest entry of the agenda, or the one that an order
- * chooses, and let it happen.
+ * The simulator's main loop. It performs the earliest entry of the event queue, or the one that a
+ * scheduler chooses.
  */
 import { assert } from '../base/assert.ts';
 import type { Choices } from '../base/choices.ts';
@@ -35,13 +35,15 @@ function runBySteps(world: World, steps: Steps): RunOutcome {
   return { ...finish(world, met ?? (steps.goesOn ? catchUp(world) : stopped)), followed };
 }
 
-/** What the steps have passed over is due at once, in its order; then the clock decides again. */
+/**
+ * Performs the overdue entries that the steps skipped, in order, then continues the normal loop.
+ */
 function catchUp(world: World): EndReason {
   for (;;) {
     const soonest = world.agenda.soonest();
     if (soonest === null || soonest >= world.now || exceededBound(world)) return loop(world);
     const next = world.agenda.take();
-    assert(next !== null, 'there is something to happen');
+    assert(next !== null, 'the event queue is not empty');
     world.happened++;
     perform(world, next.what);
   }
@@ -57,7 +59,7 @@ function finish(world: World, ended: EndReason): RunOutcome {
   return { ended, bound, at: now, events, happened, acted: steering.acted };
 }
 
-/** Whether it was one of its bounds that ended a run. */
+/** True if a bound ended the run. */
 export function isBound(ended: EndReason): ended is keyof Bounds {
   return ended !== 'quiet' && ended !== 'planned' && ended !== 'order' && ended !== 'steps';
 }
@@ -76,7 +78,7 @@ function loop(world: World): EndReason {
     if (soonest === null && !order) return met !== null && hasMail(world) ? met : 'quiet';
     if (met !== null) return met;
     if (order) {
-      // Where nothing is pending, an order may still name a fault.
+      // A scheduler may inject a fault even when nothing is pending.
       if (!stepInOrder(world, order)) return soonest === null ? 'quiet' : 'order';
     } else if (soonest !== null) {
       if (ends !== undefined && soonest > ends) return 'planned';
@@ -87,26 +89,27 @@ function loop(world: World): EndReason {
   }
 }
 
-/** A bound may cut a node off between two of its inputs: that is not quiet. */
+/**
+ * True if a thread has unhandled inputs. A bound can stop a node between inputs, and such a run is
+ * not quiet.
+ */
 function hasMail({ nodes }: World): boolean {
   return nodes.some(({ threads }) =>
     threads.some(({ starts, calls, inbox }) => starts.length + calls.length + inbox.length > 0),
   );
 }
 
-/** The one loop body of the simulator: take the soonest entry of the agenda and let it happen. */
+/** Performs the earliest entry of the event queue. */
 function step(world: World): void {
   const next = world.agenda.take();
-  assert(next !== null, 'there is something to happen');
+  assert(next !== null, 'the event queue is not empty');
   assert(world.now <= next.at, 'time never runs backwards');
   world.now = next.at;
   world.happened++;
   perform(world, next.what);
 }
 
-/**
- * An order-driven step: what happens next is chosen, and its time is made up, a microsecond each.
- */
+/** Performs the scheduler's choice. Time advances by a nominal microsecond per step. */
 function stepInOrder(world: World, order: Order): boolean {
   const pending = world.agenda.pending();
   const chosen = order.next(
@@ -123,14 +126,14 @@ function stepInOrder(world: World, order: Order): boolean {
     return true;
   }
   const next = pending[typeof chosen === 'number' ? chosen : chosen.entry];
-  assert(next !== undefined, 'an order chooses among what is pending');
+  assert(next !== undefined, 'a scheduler must choose a pending entry');
   world.agenda.remove(next);
   if (typeof chosen === 'number') perform(world, next.what);
   else performWithFate(world, next.what, chosen.fate);
   return true;
 }
 
-/** A world before anything has happened: the starts of its nodes are on the agenda. */
+/** Creates the initial world, with the node starts in the event queue. */
 export function newWorld(spec: WorldSpec): World {
   const choices = recorded(spec);
   const names = spec.nodes.map(({ name }) => name);
@@ -167,7 +170,7 @@ export function newWorld(spec: WorldSpec): World {
     recorder: steering.watchedBy(spec.recorder),
     choices,
   };
-  assert(world.byName.size === nodes.length, 'nodes have names of their own');
+  assert(world.byName.size === nodes.length, 'node names must be unique');
   changeRules(world);
   planStarts(world);
   planScript(world);
@@ -192,8 +195,8 @@ function planStarts(world: World): void {
 }
 
 /**
- * By name and instant, so that a tie depends on nothing else. Faults keep the order of their script
- * and draw nothing: one that finds nothing to do leaves no trace.
+ * Draws tie-breaks keyed only by node names and the instant. Faults keep their script order and
+ * draw nothing, so a fault that does not apply leaves no trace.
  */
 function drawnTies(choices: Choices, nodes: readonly NodeState[]) {
   return ({ at, target, source, class: kind }: AgendaEntry<PendingAction>): number => {
@@ -203,7 +206,7 @@ function drawnTies(choices: Choices, nodes: readonly NodeState[]) {
   };
 }
 
-/** The same luck, with every draw told to the recorder. */
+/** Wraps the RNG to report every draw to the recorder. */
 function recorded({ choices, recorder }: WorldSpec): Choices {
   if (!recorder?.draw) return choices;
   return {

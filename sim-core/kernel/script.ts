@@ -1,5 +1,5 @@
 /**
- * Fault scripts: what happens to a run, and when. By the clock, or in answer to what the run does.
+ * Fault scripts. A fault is injected at a fixed time or when an event triggers it.
  *
  *     at(ms(400), partition(['S1', 'S2'], ['S3', 'S4', 'S5']))
  *     when({ kind: 'fact', type: 'leads', nth: 2 }, crash(THAT_NODE), { after: ms(1) })
@@ -11,21 +11,21 @@ import type { Fault } from '../network/faults.ts';
 import type { Effect } from './effects.ts';
 import type { Pattern } from './pattern.ts';
 
-/** A fault by the clock. */
+/** A fault at a fixed time. */
 export interface TimedFault {
   readonly at: Micros;
   readonly fault: Fault;
 }
 
-/** A fault that answers to an event. Its nodes may be `THAT_NODE` and `THAT_PEER`. */
+/** A fault triggered by an event. It may refer to `THAT_NODE` and `THAT_PEER`. */
 export interface TriggeredFault {
   readonly when: Pattern;
   readonly fault: Fault;
-  /** So long after the event; left out: at once, when the step in which it happened is over. */
+  /** Delay after the event. By default the fault follows as soon as the event's step ends. */
   readonly after?: Micros;
-  /** Each time it might strike, it does with this chance; left out: it does. */
+  /** Probability that a match injects the fault. Defaults to 1. */
   readonly chance?: Ratio;
-  /** How often the pattern is waited for, each time anew; left out: once. */
+  /** Number of times that the pattern is matched, starting over each time. Defaults to 1. */
   readonly times?: number;
 }
 
@@ -33,9 +33,8 @@ export interface TriggeredFault {
 export type EffectBoundary = Effect['type'] | 'message';
 
 /**
- * A crash at an effect boundary: just after the part's n-th effect of a kind (from 0), in the
- * middle of its step. What the step would have done after it is never done. What was persisted is
- * on its way to the disk.
+ * A mid-step crash just after the part's n-th effect of a kind (from 0). The step's remaining
+ * effects never run. Writes that it already persisted may not have synced yet.
  */
 export interface CrashAfter {
   readonly crashAfter: {

@@ -1,4 +1,6 @@
-/** Flat machines that use XState's own features step as they do under XState's `transition`. */
+/**
+ * Tests that flat machines using XState's own features step exactly as under XState's `transition`.
+ */
 import { expect, test } from 'vitest';
 import { and, assign, cancel, enqueueActions, not, or, raise, setup, stateIn } from 'xstate';
 import { walk } from '../testing/walk.ts';
@@ -99,7 +101,7 @@ test('maxIterations ends a loop of eventless transitions', () => {
   expectSameSteps(machineWith(loop, { options: { maxIterations: 2 } }));
 });
 
-test('a partial wildcard takes the inputs about connections', () => {
+test('a partial wildcard handles connection inputs', () => {
   expect(takes(machineWith({ on: { 'link.*': 'there' } }), 'link.down')).toBe(true);
   expect(takes(machineWith({ on: { '*': 'there' } }), 'link.down')).toBe(false);
 });

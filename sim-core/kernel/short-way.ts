@@ -1,26 +1,25 @@
 /**
- * A fast path for charts that are one level deep, as most are, or have no states at all. XState is
- * general, and spends most of its time on sets of states that are left and entered. Here one state
- * is left and one entered, or none, and what is done on the way comes down to guards, assignments
- * and parameters, in order:
+ * A fast path for flat state machines, which most are. XState is general and spends most of its
+ * time computing exit and entry sets. A flat transition exits and enters at most one state, so it
+ * reduces to running guards, assignments and effect parameters in order:
  *
  *     exit of the old state, actions of the transition, entry of the new one; then `always`,
  *     until none is taken
  *
- * Everything else is left to XState: nested, parallel and final states, raised inputs, named
- * guards, `and`, `or`, `not` and `stateIn`, re-entering the whole chart, and any rule that throws.
- * The fast path then gives up without effect, since rules are pure. The reference stepper is its
- * test.
+ * Everything else falls back to XState: nested, parallel and final states, raised inputs, named
+ * guards, `and`, `or`, `not` and `stateIn`, re-entering the root, and any rule that throws. Falling
+ * back mid-step is safe because rules are pure. Tests compare the fast path with the reference
+ * stepper.
  */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
 import { EFFECT_ACTIONS } from './chart.ts';
 import type { Effect } from './effects.ts';
 import type { ChartState, Input, Stepped } from './stepper.ts';
 
-/** The step, or null if this path cannot take it; then nothing was done. */
+/** Returns the step's result, or null (with no side effects) if XState must take the step. */
 export type FastPath = (state: ChartState, input: Input) => Stepped | null;
 
-/** An action that is an effect, as data. */
+/** Converts an XState action to an effect. */
 type Translate = (action: { readonly type: string; readonly params: unknown }) => Effect | null;
 
 interface Args {
@@ -31,15 +30,15 @@ interface Args {
 type Rule<Out> = (args: Args) => Out;
 
 interface Turn {
-  /** Null: it is always taken, or it is left to XState together with `acts`. */
+  /** Null if there is no guard, or if the transition falls back to XState (see `actions`). */
   readonly guard: Rule<boolean> | null;
-  /** Null: left to XState. */
+  /** Null means fall back to XState. */
   readonly acts: readonly Act[] | null;
-  /** The state that it enters; null: it stays. */
+  /** The target state, or null if the state does not change. */
   readonly enters: string | null;
 }
 
-/** An assignment, an effect whose parameters are worked out, or one that is the same each time. */
+/** An assignment, an effect with computed parameters, or a constant effect. */
 type Act =
   | { readonly assign: Rule<object> }
   | { readonly type: string; readonly params: Rule<unknown> | null }
@@ -47,22 +46,22 @@ type Act =
 
 interface Leaf {
   readonly turns: ReadonlyMap<string, readonly Turn[]>;
-  /** For inputs of a type that has no turns of its own. */
+  /** Wildcard transitions, for input types that have none of their own. */
   readonly others: readonly Turn[];
   readonly always: readonly Turn[];
-  /** Null: left to XState. */
+  /** Null means fall back to XState. */
   readonly entry: readonly Act[] | null;
   readonly exit: readonly Act[] | null;
-  /** What a snapshot says of it. */
+  /** The snapshot fields for this state. */
   readonly place: Pick<ChartState, 'value' | '_nodes' | 'tags'>;
 }
 
-/** XState's name for an input of any type. */
+/** XState's wildcard input type. */
 const ANY = '*';
 
 const NO_EFFECTS: readonly Effect[] = [];
 
-/** The fast path for a chart without states within states, or null. */
+/** Compiles the fast path for a flat machine. Returns null for any other machine. */
 export function fastPathOf(machine: AnyStateMachine, translate: Translate): FastPath | null {
   const { root } = machine;
   const states = Object.values<AnyStateNode>(root.states as Record<string, AnyStateNode>);
@@ -80,7 +79,7 @@ export function fastPathOf(machine: AnyStateMachine, translate: Translate): Fast
     try {
       return new Walk(chart, leaf, state, input).step();
     } catch {
-      // The rule may need `self` or `spawn`, which only XState passes. If not, it throws there too.
+      // The rule may need `self` or `spawn`, which only XState passes. A real error recurs there.
       return null;
     }
   };
@@ -92,8 +91,8 @@ interface Chart {
 }
 
 /**
- * A snapshot of the same chart elsewhere. Field by field: to copy an object of so many fields takes
- * ten times as long.
+ * Builds the next snapshot. The fields are listed explicitly because spreading an object this large
+ * takes ten times as long.
  */
 function moved(state: ChartState, { value, _nodes, tags }: Leaf['place'], context: unknown) {
   const { status, output, error, machine, children, historyValue } = state;
@@ -117,7 +116,7 @@ function moved(state: ChartState, { value, _nodes, tags }: Leaf['place'], contex
   } as ChartState;
 }
 
-/** One step, while it is taken. */
+/** A step in progress. */
 class Walk {
   private readonly effects: Effect[] = [];
   private args: Args;
@@ -140,7 +139,7 @@ class Walk {
       if (next === null) break;
       const { leaf, args } = this;
       if (!this.take(next)) return null;
-      // One that changes nothing would be taken for ever: XState takes it once.
+      // An eventless transition that changes nothing would loop forever. XState takes it once.
       if (this.leaf === leaf && this.args === args) break;
     }
     const { leaf, args } = this;
@@ -150,7 +149,7 @@ class Walk {
     return { state: moved(state, leaf === before ? state : leaf.place, args.context), effects };
   }
 
-  /** False if it is not for this path. */
+  /** Returns false if the transition must fall back to XState. */
   private take({ acts, enters }: Turn): boolean {
     if (enters === null) return this.act(acts);
     const target = this.chart.leaves.get(enters);
@@ -177,7 +176,7 @@ class Walk {
   }
 }
 
-/** The first that is taken. */
+/** Returns the first enabled transition. */
 function chosen(turns: readonly Turn[], args: Args): Turn | null {
   for (const turn of turns) if (turn.guard === null || turn.guard(args)) return turn;
   return null;
@@ -186,8 +185,8 @@ function chosen(turns: readonly Turn[], args: Args): Turn | null {
 type ActsOf = (actions: readonly unknown[]) => readonly Act[] | null;
 
 /**
- * The state's own transitions come before those of the whole chart, and in either those that name
- * an input before those for any.
+ * A state's own transitions take priority over the root's. Within each, named inputs take priority
+ * over the wildcard.
  */
 function leafOf(state: AnyStateNode, root: AnyStateNode, actsOf: ActsOf): Leaf {
   const nodes = state === root ? [root] : [state, root];
@@ -215,11 +214,11 @@ type Definition = NonNullable<AnyStateNode['always']>[number];
 
 function turnOf(definition: Definition, root: AnyStateNode, actsOf: ActsOf): Turn {
   const { guard, target, source, reenter, actions } = definition;
-  // XState's own guards are functions that must not be called: it evaluates their `check`.
+  // XState's built-in guards must not be called directly. XState evaluates their `check`.
   const isRule = typeof guard === 'function' && !('check' in guard);
   const isPlain = guard === undefined || isRule;
   const [goal, another] = target ?? [];
-  // A way to the state itself stays there, unless it says that it comes in anew.
+  // A self-transition does not exit the state unless it has `reenter`.
   const enters = goal === undefined || (goal === source && !reenter) ? null : goal.key;
   const isOne = another === undefined && !(source === root && reenter) && goal !== root;
   return {
@@ -243,7 +242,7 @@ function actOf(action: unknown, machine: AnyStateMachine, translate: Translate):
   if (type === 'xstate.assign') {
     return typeof assignment === 'function' ? { assign: assignment as Rule<object> } : null;
   }
-  // What a state with an `after` does on its way in and out.
+  // The entry and exit actions that XState generates for `after`.
   if (type === 'xstate.raise' && isOfAfter(id) && typeof event === 'object') {
     const isFixed = typeof (typeof delay === 'string' ? delays[delay] : delay) === 'number';
     return isFixed ? same(translate({ type, params: { event, id, delay } })) : null;

@@ -74,7 +74,7 @@ export interface WorldSpec {
 
 export interface World {
   readonly spec: WorldSpec;
-  /** In order of name. */
+  /** Sorted by name. */
   readonly nodes: readonly NodeState[];
   readonly byName: ReadonlyMap<NodeId, NodeState>;
   /** Every node's name, in that order: what charts are given when they start. */

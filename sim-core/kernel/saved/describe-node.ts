@@ -1,10 +1,10 @@
 /**
- * A node as plain data: all that decides what it does next, and nothing of how it came there. No
- * time, no event number, no count of messages or of timers set. Two nodes with one description
- * answer every input alike.
+ * Node state as plain data, for model checking. A description holds everything that determines the
+ * node's future behaviour, but no times, event indexes, or message and timer counts. Two nodes with
+ * the same description react identically to every input.
  *
- * Each table here has every field of its type, so that a new field does not compile until it is
- * said whether it matters.
+ * Each table lists every field of its type, so a new field does not compile until it is included or
+ * explicitly omitted.
  */
 import { bag, type Loose } from '../../base/json.ts';
 import type { PendingAction } from '../perform.ts';
@@ -15,10 +15,10 @@ import { connectedBy, partsOf, type Entry } from './node.ts';
 
 type Described<Thing> = { readonly [Field in keyof Thing]: Loose };
 
-/** It never changes, follows from the rest, or makes no difference. */
+/** Marks a field that is constant, derived or irrelevant. */
 const LEFT_OUT = undefined;
 
-/** @param entries those of the agenda that are its own */
+/** @param entries the node's entries in the event queue */
 export function describeNode(world: World, node: NodeState, entries: readonly Entry[]): Loose {
   const fields: Described<NodeState> = {
     name: node.name,
@@ -42,13 +42,13 @@ export function describeNode(world: World, node: NodeState, entries: readonly En
   return { ...fields, connected, planned, calls: callsIn(entries).map(describeEntry) };
 }
 
-/** The calls between a node's threads that are underway, in the order that they keep. */
+/** Returns the in-flight calls between a node's threads, in FIFO order. */
 export function callsIn(entries: readonly Entry[]): ThreadCall[] {
   const calls = entries.map(({ what }) => what).filter((what) => what.happens === 'threadCall');
   return calls.sort((a, b) => a.n - b.n);
 }
 
-/** Likewise something that is to happen to a node. Of a node's earlier life nothing comes. */
+/** Describes a pending action of a node. Actions from before a crash have no effect. */
 export function describeEntry(what: PendingAction): Loose {
   switch (what.happens) {
     case 'timer':
@@ -70,7 +70,7 @@ export function describeEntry(what: PendingAction): Loose {
   }
 }
 
-/** Nothing of an instance that is closed, but for what it has left on the disk. */
+/** For a closed instance, describes only what it left on disk. */
 function describePart(part: PartState): Described<PartState> | undefined {
   const { chart, durable, operation } = part;
   const isOpen = part.node.parts.includes(part);
@@ -118,14 +118,14 @@ function describeThread(thread: ThreadState): Described<ThreadState> {
   };
 }
 
-/** Its input has its type, its sender, its request and where its answer goes. */
+/** The input already contains the type, sender, request id and reply address. */
 function describeMail({ part, input, timer }: Mail): Loose {
   return [part.address, input, timer?.label];
 }
 
 function describeRest({ asking, effects, next, within, freed, for: what }: SuspendedStep): Loose {
   const { part, replyTo, request, locks } = asking;
-  // Effects are data; their interfaces only lack an index signature.
+  // Effects are plain data. Their interfaces just lack an index signature.
   const rest = effects
     .slice(next)
     .map((effect) => [effect.type, 'params' in effect && effect.params]);
@@ -133,7 +133,9 @@ function describeRest({ asking, effects, next, within, freed, for: what }: Suspe
   return [part.name, asker, request, locks, rest as Loose, within, freed, what];
 }
 
-/** Counters of draws that a chart, or a disk, gets to see. The others only decide times. */
+/**
+ * True for counters of draws that affect a state machine or a disk. The others affect only timing.
+ */
 function isLuck(node: NodeState, counter: string): boolean {
   if (counter.startsWith('torn ')) return true;
   return partsOf(node).some(({ address, spec }) => {

@@ -1,9 +1,12 @@
-/** Messages underway, without their numbers and times: as plain data, and put back on links. */
+/**
+ * Saving, restoring and describing in-flight messages. Descriptions omit sequence numbers and
+ * times.
+ */
 import type { Loose } from '../../base/json.ts';
 import { append, everyLink, type Flight } from '../links.ts';
 import type { World } from '../world.ts';
 
-/** Two messages with one description do the same wherever they arrive. */
+/** Two messages with the same description have the same effect on arrival. */
 export function describeMessage(flight: Flight): Loose {
   const { link, fromPart, toPart, replyTo, type, request, payload, held } = flight;
   const to = `${link.to.name}/${toPart}`;
@@ -15,7 +18,7 @@ export function saveMessage(flight: Flight): Flight {
   return { ...flight, entry: null, before: null, after: null };
 }
 
-/** Nothing is underway, nothing was ever sent, and there is no connection. */
+/** Resets all links and connections to their unused state. */
 export function emptyLinks(world: World): void {
   world.transport.connections.length = 0;
   for (const link of everyLink(world)) {
@@ -25,7 +28,7 @@ export function emptyLinks(world: World): void {
   }
 }
 
-/** Puts a saved message behind those on its link. Its arrival is not put on the agenda. */
+/** Appends a saved message to its link without scheduling its arrival. */
 export function loadMessage(world: World, saved: Flight): Flight {
   const flight = { ...saved };
   const { link } = flight;

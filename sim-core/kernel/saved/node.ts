@@ -1,7 +1,6 @@
 /**
- * A node as it is at one moment, kept so that the same world can be put back to it. Whatever the
- * kernel changes in place is copied, field by field and whatever its fields are; charts, images and
- * mail never change, and are shared.
+ * Node snapshots that can be restored into the same world. All mutable kernel objects are copied
+ * generically, field by field. Machine states, disk images and mail are immutable and are shared.
  */
 import type { AgendaEntry } from '../agenda.ts';
 import { putConnection } from '../connections.ts';
@@ -15,21 +14,21 @@ export type Entry = AgendaEntry<PendingAction>;
 export interface SavedNode {
   readonly node: Copy<NodeState>;
   readonly threads: readonly Copy<ThreadState>[];
-  /** With the instances that are closed. */
+  /** Includes closed instances. */
   readonly parts: readonly Copy<PartState>[];
   readonly timers: readonly Copy<TimerSlot>[];
-  /** What is to happen to it by itself. */
+  /** The node's own pending actions. */
   readonly entries: readonly Entry[];
   readonly connected: readonly NodeState[];
 }
 
-/** An object of the world, and what its fields held. */
+/** A mutable object and a snapshot of its fields. */
 interface Copy<Thing> {
   readonly of: Thing;
   readonly fields: Thing;
 }
 
-/** @param entries those of the agenda that are its own (`ownerOf`) */
+/** @param entries the node's entries in the event queue (see `getOwner`) */
 export function saveNode(world: World, node: NodeState, entries: readonly Entry[]): SavedNode {
   const parts = partsOf(node);
   return {
@@ -42,7 +41,7 @@ export function saveNode(world: World, node: NodeState, entries: readonly Entry[
   };
 }
 
-/** Puts a node back. Gives its entries, in their order; they are not put on the agenda. */
+/** Restores a node. Returns its entries in order without adding them to the event queue. */
 export function loadNode({ node, threads, parts, timers, entries }: SavedNode): Entry[] {
   for (const copy of [node, ...threads, ...parts, ...timers]) restore<object>(copy);
   for (const { of: part } of parts) part.timers.clear();
@@ -57,7 +56,7 @@ export function loadNode({ node, threads, parts, timers, entries }: SavedNode): 
   });
 }
 
-/** The connections that it has made stand. Those that are broken are not the node's to know. */
+/** Restores the node's connections as up. Broken connections are saved with the environment. */
 export function loadConnections(world: World, { node, connected }: SavedNode): void {
   for (const peer of connected) {
     linkBetween(world, node.of, peer).sent = 1;
@@ -65,7 +64,7 @@ export function loadConnections(world: World, { node, connected }: SavedNode): v
   }
 }
 
-/** The node that an entry belongs to; null for a message, and for what is of no one node. */
+/** Returns the node that an action belongs to, or null for messages and global actions. */
 export function ownerOf(what: PendingAction): NodeState | null {
   switch (what.happens) {
     case 'start':
@@ -83,7 +82,10 @@ export function ownerOf(what: PendingAction): NodeState | null {
   }
 }
 
-/** Those to which it has sent over an ordered link: they are told if it dies, and it of them. */
+/**
+ * Returns the nodes that this one has sent to over an ordered link. Each end is notified if the
+ * other crashes.
+ */
 export function connectedBy(world: World, node: NodeState): NodeState[] {
   if (world.spec.network.links !== 'ordered') return [];
   return everyLink(world)
@@ -103,7 +105,7 @@ function restore<Thing extends object>({ of, fields }: Copy<Thing>): void {
   Object.assign(of, withOwnLists(fields));
 }
 
-/** The same fields, where no list or map is shared with the original. */
+/** Returns a shallow copy whose arrays and maps are also copied. */
 function withOwnLists<Thing extends object>(thing: Thing): Thing {
   const copy = { ...thing } as Record<string, unknown>;
   for (const field in copy) {
@@ -111,6 +113,6 @@ function withOwnLists<Thing extends object>(thing: Thing): Thing {
     if (Array.isArray(value)) copy[field] = value.slice();
     else if (value instanceof Map) copy[field] = new Map(value);
   }
-  // It has every field of the thing, each of the type that it had.
+  // The copy has the same fields and field types as the original.
   return copy as Thing;
 }

@@ -1,6 +1,7 @@
 /**
- * What belongs to no node and no message: walls, connections that are broken, how far the script
- * has come. Saved, put back, and as plain data, like a node.
+ * Environment snapshots: state that belongs to no node or message, such as partitions, broken
+ * connections and the progress of the fault script. Like a node, it can be saved, restored and
+ * described as plain data.
  */
 import { bag, type Loose } from '../../base/json.ts';
 import { everyConnection, isDead, putConnection } from '../connections.ts';
@@ -17,11 +18,14 @@ export interface SavedSurroundings {
   readonly triggers: Steering['triggers'];
   readonly boundaries: Steering['boundaries'];
   readonly drawn: ReadonlyMap<string, number>;
-  /** Faults that are to strike, and connections that are to stand again. */
+  /** Pending faults and reconnects. */
   readonly entries: readonly Entry[];
 }
 
-/** Whether an entry is one of theirs. A stall's time-out is not: it is nothing but time. */
+/**
+ * True if the action belongs to the environment. A stall timeout does not, because it depends only
+ * on time.
+ */
 export function isOfSurroundings({ happens }: PendingAction): boolean {
   return happens === 'fault' || happens === 'connect';
 }
@@ -39,7 +43,7 @@ export function saveSurroundings(world: World, entries: readonly Entry[]): Saved
   };
 }
 
-/** Puts them back, after the nodes' connections. Gives their entries, in their order. */
+/** Restores the environment and returns its entries in order. Call it after `loadConnections`. */
 export function loadSurroundings(world: World, saved: SavedSurroundings): Entry[] {
   const { triggers, boundaries, drawn } = world.steering;
   Object.assign(world, saved.fields);
@@ -62,9 +66,9 @@ const DOWN = { up: false };
 
 export function describeSurroundings(world: World, entries: readonly Entry[]): Loose {
   const { walls, clogs, weather, core, steering, spec, nodes } = world;
-  // The first message of an ordered link finds out whether its receiver is dead.
+  // Crashed nodes matter because the first message on an ordered link detects them.
   const dead = spec.network.links === 'ordered' ? nodes.filter(isDead) : [];
-  // Walls, clogs and rules are data; their interfaces only lack an index signature.
+  // Partitions, clogs and rules are plain data. Their interfaces just lack an index signature.
   const faults = [walls, clogs, weather, core] as unknown as Loose;
   return {
     faults,
@@ -82,10 +86,10 @@ export function describeSurroundings(world: World, entries: readonly Entry[]): L
   };
 }
 
-/** A fault that is to strike, or a connection that is to stand again. */
+/** Describes a pending fault or reconnect. */
 export function describePlanned(what: PendingAction): Loose {
   if (what.happens === 'connect') return describeConnection(what.connection);
-  // A fault is data, too.
+  // Faults are plain data too.
   return what.happens === 'fault' ? (what.fault as unknown as Loose) : what.happens;
 }
 
