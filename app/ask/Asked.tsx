@@ -1,6 +1,6 @@
 /**
- * A lesson that asks first: the question stands above the picture, and the run has stopped before
- * the event that decides. After the answer the same place tells what came.
+ * Prediction view of a lesson. The question is above the diagram, and the run is stopped before the
+ * deciding event. After the user answers, the outcome replaces the question.
  */
 import { useEffect, useState, type ReactNode } from 'react';
 import { AfterPicture } from '../controls/AfterPicture.tsx';
@@ -17,20 +17,20 @@ import { AskedHead } from './AskedHead.tsx';
 import { startAskingKeys } from './keys.ts';
 import { Question } from './Question.tsx';
 
-/** There is time to fetch them while the visitor thinks. */
+/** These components load while the user thinks. */
 const Told = fetched(async () => (await import('./Told.tsx')).Told, null);
 const Onwards = fetched(async () => (await import('./Onwards.tsx')).Onwards, null);
 const Often = fetched(async () => (await import('./Often.tsx')).Often);
 
-/** As a page, in another page's frame, or projected. */
+/** Display mode: full page, embedded in a frame, or projected. */
 export type AskedWay = 'whole' | 'framed' | 'large';
 
 export interface AskedProps {
-  /** As far as it has come. */
+  /** The run up to the current point. */
   readonly run: OpenRun;
   readonly asking: Asking;
   readonly way: AskedWay;
-  /** What plays it. */
+  /** Playback controls. */
   readonly transport: ReactNode;
 }
 
@@ -51,7 +51,7 @@ export function Asked({ run, asking, way, transport }: AskedProps) {
             <Picture run={run} />
           </Section>
         ) : (
-          <Section name="The hundred runs" about={whole}>
+          <Section name="The outcome rate" about={whole}>
             <Often asking={asking} guess={often.guess} onClose={() => setOften(null)} />
           </Section>
         )}
@@ -76,13 +76,13 @@ export function Asked({ run, asking, way, transport }: AskedProps) {
   );
 }
 
-/** That a hundred runs are to be seen. */
+/** State of the open outcome-rate view. */
 interface OftenAsked {
-  /** How many of them were guessed to end so; null: by word of mouth. */
+  /** The user's guess out of 100 runs, or null if there is none. */
   readonly guess: number | null;
 }
 
-/** The question, and what happened once it is told. While it is played there is no news. */
+/** Returns the screen-reader text: the question, then nothing during playback, then the outcome. */
 function newsOf({ question, given, told }: Asking): string {
   const { happened, because } = question.answer;
   if (told) return `${happened} ${because}`;

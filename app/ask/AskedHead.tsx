@@ -1,4 +1,4 @@
-/** The head of a lesson that asks: where one is, and nothing of how it ends. */
+/** Header of the prediction view. It does not reveal the outcome. */
 import type { Lesson } from '../../sim-core/run/lesson.ts';
 import { Breadcrumb } from '../controls/Breadcrumb.tsx';
 import { ScreenIcon } from '../controls/icons.tsx';
@@ -23,7 +23,7 @@ export function AskedHead({ lesson }: { readonly lesson: Lesson }) {
         type="button"
         className={controls['icon']}
         aria-label="Present"
-        title="Present: large, for a projector"
+        title="Present on a projector"
         onClick={() => present(true)}
       >
         <ScreenIcon />

@@ -1,4 +1,4 @@
-/** Every dot is a run that opens. Arrow keys go from dot to dot. */
+/** Dot plot of runs. Each dot links to its run, and the arrow keys move between dots. */
 import { useRef, useState, type KeyboardEvent } from 'react';
 import type { HowOften } from '../../sim-core/run/question.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
@@ -11,7 +11,7 @@ export interface DotsProps extends DotPicture {
   readonly width: number;
   readonly height: number;
   readonly often: HowOften;
-  /** Of the run that the visitor has seen. */
+  /** Spec of the run that the user has seen. */
   readonly spec: RunSpec;
   readonly own: boolean;
 }
@@ -47,7 +47,7 @@ export function Dots(props: DotsProps) {
         <a
           key={dot.seed}
           href={linkTo(spec, dot.seed)}
-          // The hundred runs stay where they are.
+          // Open a new tab to keep the results on screen.
           target="_blank"
           rel="noopener"
           tabIndex={place === Math.min(here, dots.length - 1) ? 0 : -1}

@@ -1,4 +1,4 @@
-/** Back from the projector's size to the page. */
+/** Button that leaves presentation mode. */
 import { present } from '../session/presenting.ts';
 import controls from '../style/controls.module.css';
 

@@ -1,4 +1,4 @@
-/** How often does it end so? A hundred runs, made while one watches, beside what was guessed. */
+/** Outcome rate. Executes 100 runs live and compares the result with the user's guess. */
 import { useMemo, useRef, useState } from 'react';
 import type { SeedOutcome } from '../../sim-core/explore/often.ts';
 import type { NumberParameter } from '../../sim-core/run/lesson.ts';
@@ -19,7 +19,7 @@ import { useOutcomes } from './use-outcomes.ts';
 
 export interface OftenProps {
   readonly asking: Asking;
-  /** Of a hundred; null: it was not typed in. */
+  /** The user's guess out of 100 runs, or null if there is none. */
   readonly guess: number | null;
   readonly onClose: () => void;
 }
@@ -84,12 +84,12 @@ interface HundredProps {
   readonly often: HowOften;
   readonly guess: number | null;
   readonly wanted: Parameters<typeof useOutcomes>[0];
-  /** With the parameters of the visitor's own run, which is then among them. */
+  /** True if the parameters match the user's own run, which is then one of the dots. */
   readonly isUsual: boolean;
 }
 
 function Hundred({ asking, often, guess: made, wanted, isUsual }: HundredProps) {
-  // It was about the run that the visitor has seen.
+  // The guess applies only to the parameters of the user's own run.
   const guess = isUsual ? made : null;
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
@@ -109,7 +109,7 @@ function Hundred({ asking, often, guess: made, wanted, isUsual }: HundredProps) 
       </p>
       {isRunning ? (
         <p className={styles['running']}>
-          <progress value={done} max={of} aria-label="Runs made" />
+          <progress value={done} max={of} aria-label="Runs completed" />
           <button type="button" className={controls['button']} onClick={stop}>
             Stop
           </button>
@@ -128,7 +128,7 @@ function Hundred({ asking, often, guess: made, wanted, isUsual }: HundredProps) 
         <span>
           <Prose text={`${no} ${often.no}`} />
         </span>
-        <small>Every dot is a run. Open one.</small>
+        <small>Each dot is a run. Click to open it.</small>
       </p>
       <div className={styles['picture']} ref={box}>
         {picture && size && (
@@ -150,12 +150,12 @@ function Hundred({ asking, often, guess: made, wanted, isUsual }: HundredProps) 
   );
 }
 
-/** None of many runs is not never. */
+/** Reminds the user that sampling cannot prove absence. */
 function NotInSeeds({ seeds }: { readonly seeds: number }) {
   return (
     <p className={styles['notInSeeds']}>
       <FootingIcon on="seeds" />
-      {`Not in ${seeds} seeds. Runs alone cannot show that it never happens.`}
+      {`Never happened (sampled, ${seeds} seeds). Sampling cannot prove that it is impossible.`}
     </p>
   );
 }
@@ -170,11 +170,11 @@ function isSame(a: Settings, b: Settings): boolean {
 function resultWords(yes: number, of: number, guess: number | null): string {
   if (guess === null) return `${yes} of ${of}.`;
   const share = of > 0 ? Math.round((100 * yes) / of) : 0;
-  const near = Math.abs(share - guess) <= 5 ? 'Well guessed:' : 'You guessed';
+  const near = Math.abs(share - guess) <= 5 ? 'Good guess:' : 'You guessed';
   return `${yes} of ${of}. ${near} ${guess}${of === 100 ? '' : ' of 100'}.`;
 }
 
-/** The guess and the truth, on one line. */
+/** Shows the guess and the measured rate on one scale. */
 function Compared({ guess, share }: { readonly guess: number; readonly share: number }) {
   const [from, until] = [Math.min(guess, share), Math.max(guess, share)];
   return (
@@ -182,7 +182,7 @@ function Compared({ guess, share }: { readonly guess: number; readonly share: nu
       <i style={{ left: `${from}%`, width: `${until - from}%` }} />
       <span data-end={guess > 50 || undefined} style={{ left: `${guess}%` }}>{`you ${guess}`}</span>
       <b data-end={share > 50 || undefined} style={{ left: `${share}%` }}>
-        {`it was ${Math.round(share)}`}
+        {`actual ${Math.round(share)}`}
       </b>
     </p>
   );

@@ -1,4 +1,4 @@
-/** Where to go after the answer: how often it ends so, a change of one's own, the next lesson. */
+/** Next steps after an answer: the outcome rate, the challenge and the next lesson. */
 import { useId, useState } from 'react';
 import { Prose } from '../panels/story/Prose.tsx';
 import { sparedVariant } from '../run/struck.ts';
@@ -11,9 +11,9 @@ import type { AskedProps } from './Asked.tsx';
 import { stepOf } from '../session/next-lesson.ts';
 
 export interface OnwardsProps extends Pick<AskedProps, 'asking' | 'way'> {
-  /** The hundred runs are on the screen. */
+  /** True while the outcome rate is on screen. */
   readonly isOften: boolean;
-  /** @param guess of a hundred; null: by word of mouth */
+  /** @param guess out of 100 runs, or null if the audience guesses aloud */
   readonly onOften: (guess: number | null) => void;
 }
 
@@ -32,7 +32,7 @@ export function Onwards({ asking, way, isOften, onOften }: OnwardsProps) {
   );
 }
 
-/** For a speaker: two ways on, and the rest by word of mouth. */
+/** Controls for a presenter, who takes guesses aloud. */
 function Spoken({ asking, asks, onOften }: Omit<OnwardsProps, 'way' | 'isOften'> & Asks) {
   const { next } = stepOf(asking.whole.lesson.id);
   return (
@@ -56,7 +56,7 @@ function Spoken({ asking, asks, onOften }: Omit<OnwardsProps, 'way' | 'isOften'>
 }
 
 interface Asks {
-  /** A hundred runs are still to be made. */
+  /** True if the outcome rate has not been shown yet. */
   readonly asks: boolean;
 }
 
@@ -112,7 +112,7 @@ function YourTurn({ asking: { whole } }: Pick<OnwardsProps, 'asking'>) {
   const cure = sparedVariant(whole);
   return (
     <div className={styles['turns']}>
-      {/* A course may leave it out. */}
+      {/* A course may omit the challenge. */}
       {lesson.challenge !== '' && (
         <p>
           <strong>Your turn</strong> <Prose text={lesson.challenge} />
@@ -126,7 +126,7 @@ function YourTurn({ asking: { whole } }: Pick<OnwardsProps, 'asking'>) {
           className={controls['button']}
           href={`#/${lesson.id}?variant=${cure.id}&seed=${whole.spec.seed}&ask`}
         >
-          {`And with “${cure.title}”?`}
+          {`Try “${cure.title}”`}
         </a>
       )}
       {next && (

@@ -1,4 +1,4 @@
-/** How often, as one thing grows: a share of a hundred runs for each of some values of it. */
+/** Parameter sweep. Plots the outcome rate of 100 runs for several values of one parameter. */
 import { useMemo } from 'react';
 import type { HowOften } from '../../sim-core/run/question.ts';
 import { settingWords, type NumberParameter } from '../../sim-core/run/lesson.ts';
@@ -12,7 +12,7 @@ import { useOutcomes } from './use-outcomes.ts';
 export interface OverProps {
   readonly spec: RunSpec;
   readonly often: HowOften;
-  /** What grows. */
+  /** The parameter to sweep. */
   readonly parameter: NumberParameter;
   readonly onChoose: (value: number) => void;
 }
@@ -36,14 +36,14 @@ export function Over({ spec, often, parameter, onChoose }: OverProps) {
       </h2>
       {isRunning && (
         <p className={styles['running']}>
-          <progress value={done} max={of} aria-label="Runs made" />
+          <progress value={done} max={of} aria-label="Runs completed" />
           <button type="button" className={controls['button']} onClick={stop}>
             Stop
           </button>
         </p>
       )}
       {trouble !== null && <p role="alert">{trouble}</p>}
-      <ol className={styles['over']} aria-label={`Runs of a hundred, by ${parameter.title}`}>
+      <ol className={styles['over']} aria-label={`Runs out of 100, by ${parameter.title}`}>
         {values.map((value, place) => {
           const { yes, no } = countOf(found[place] ?? [], often);
           const share = yes + no === 0 ? 0 : Math.round((100 * yes) / (yes + no));
@@ -51,7 +51,7 @@ export function Over({ spec, often, parameter, onChoose }: OverProps) {
             <li key={value}>
               <button
                 type="button"
-                title={`See the runs with: ${settingWords(parameter, value)}`}
+                title={`Show the runs with ${settingWords(parameter, value)}`}
                 onClick={() => onChoose(value)}
               >
                 <span className={styles['bar']} style={{ height: `${share}%` }} />
@@ -71,7 +71,7 @@ function axisWords({ title, unit, choices }: NumberParameter): string {
   return choices ? title : `${title}, in ${unit}`;
 }
 
-/** Evenly from the least to the most, and the usual one among them. */
+/** Returns evenly spaced values from the minimum to the maximum, plus the default. */
 function valuesOf({ least, most, usual }: NumberParameter): readonly number[] {
   const steps = Math.min(VALUES - 1, most - least);
   const even = Array.from({ length: steps + 1 }, (_, place) => {

@@ -1,4 +1,4 @@
-/** What will happen? Two to five choices, and how sure one is: that plays the run on. */
+/** Prediction question with two to five choices. Picking a confidence level resumes the run. */
 import { useId } from 'react';
 import { useStore } from 'zustand';
 import { SURENESS } from '../../sim-core/teaching/answer.ts';
@@ -23,7 +23,9 @@ export function Question({ asking, way }: Pick<AskedProps, 'asking' | 'way'>) {
   return (
     <section className={styles['question']} aria-labelledby={id}>
       {text !== '' && <p className={styles['words']}>{text}</p>}
-      {!isFirst && <p className={styles['again']}>{`And now, with “${whole.variant.title}”?`}</p>}
+      {!isFirst && (
+        <p className={styles['again']}>{`What happens with “${whole.variant.title}”?`}</p>
+      )}
       <h2 id={id}>
         <Prose text={question.text} />
       </h2>
@@ -65,7 +67,7 @@ interface SureProps {
   readonly isRepeat: boolean;
 }
 
-/** Choosing how sure one is answers: two taps, and no third button. */
+/** Confidence buttons. Picking one submits the answer, so there is no submit button. */
 function Sure({ canPlay, isRepeat }: SureProps) {
   return (
     <div className={styles['sure']}>
@@ -73,8 +75,8 @@ function Sure({ canPlay, isRepeat }: SureProps) {
         <strong>How sure are you?</strong>{' '}
         <span>
           {isRepeat
-            ? 'You have answered before, and your first answer counts.'
-            : 'Your answer plays the run on.'}
+            ? 'You have already answered. Your first answer counts.'
+            : 'Pick one to see what happens.'}
         </span>
       </p>
       <div role="group" aria-labelledby="how-sure" className={styles['levels']}>
@@ -91,15 +93,15 @@ function Sure({ canPlay, isRepeat }: SureProps) {
   );
 }
 
-/** In front of a room, which votes by hand. */
+/** Presenter controls for an audience that votes by a show of hands. */
 function PlayOn() {
   return (
     <div className={styles['sure']}>
       <p>
-        <strong>Vote by hand.</strong>
+        <strong>Show of hands.</strong>
       </p>
       <button type="button" className={controls['primary']} onClick={() => playOn('think so')}>
-        Play on
+        Continue
       </button>
       <EndPresenting />
     </div>
@@ -110,7 +112,7 @@ function Waiting() {
   return (
     <div className={styles['sure']}>
       <p>
-        <strong>Watch:</strong> <span>the run goes on.</span>
+        <strong>Watch:</strong> <span>the run continues.</span>
       </p>
     </div>
   );

@@ -1,4 +1,4 @@
-/** What the visitor said, what happened, and the event that made the difference. */
+/** Answer reveal: the user's choice, the actual outcome and its cause. */
 import { useState } from 'react';
 import { HoldsIcon } from '../controls/icons.tsx';
 import { AnswersNotice } from '../panels/notices/AnswersNotice.tsx';
@@ -34,7 +34,7 @@ export function Told({ asking }: { readonly asking: Asking }) {
           <strong data-number={answer.right + 1}>
             <Prose text={choices[answer.right]?.text ?? ''} />
           </strong>
-          <small>{isRight ? `You said this${sureWords(given?.sure)}.` : 'This happened.'}</small>
+          <small>{isRight ? `You chose this${sureWords(given?.sure)}.` : 'This happened.'}</small>
         </p>
         <p className={styles['because']}>
           <Prose text={answer.because} />
@@ -52,26 +52,26 @@ export function Told({ asking }: { readonly asking: Asking }) {
   );
 }
 
-/** What had it is gone with the question. */
+/** Takes the focus, which was lost when the question was unmounted. */
 function takeFocus(title: HTMLElement | null): void {
   if (document.activeElement === document.body) title?.focus({ preventScroll: true });
 }
 
 function saidWords(sure: string | undefined): string {
-  return sure === 'guess' ? 'Your guess.' : `You said this${sureWords(sure)}.`;
+  return sure === 'guess' ? 'Your guess.' : `You chose this${sureWords(sure)}.`;
 }
 
 function sureWords(sure: string | undefined): string {
-  return sure === 'sure' ? ', and were sure' : '';
+  return sure === 'sure' ? ', and you were sure' : '';
 }
 
-/** The second question is true of the lesson's own first run alone. */
+/** The follow-up question applies only to the lesson's default run. */
 function isFirstRun({ spec, lesson }: OpenRun): boolean {
   const isUsual = spec.variant === lesson.variants[0]?.id && spec.seed === lesson.seed;
   return isUsual && spec.interventions.length === 0;
 }
 
-/** Thought about first: the answer is not on the page until it is asked for. */
+/** Follow-up question. The answer is rendered only on request. */
 function Second({ next }: { readonly next: NextQuestion }) {
   const [shown, setShown] = useState(false);
   const { ask, answer, change } = next;

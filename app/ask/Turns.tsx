@@ -1,4 +1,4 @@
-/** What of a lesson can be turned while a hundred runs are made, and drawn over. */
+/** Parameter controls of the outcome-rate view, and the choice of a parameter to sweep. */
 import { useState } from 'react';
 import { settingWords, type Lesson, type NumberParameter } from '../../sim-core/run/lesson.ts';
 import type { Settings } from '../../sim-core/run/spec.ts';
@@ -8,7 +8,7 @@ export interface TurnsProps {
   readonly lesson: Lesson;
   readonly parameters: Settings;
   readonly onTurn: (parameters: Settings) => void;
-  /** The parameter over which the share is drawn; null: none. */
+  /** The parameter that the rate is plotted against, or null. */
   readonly over: NumberParameter | null;
   readonly onOver: (parameter: NumberParameter | null) => void;
 }
@@ -34,14 +34,14 @@ export function Turns({ lesson, parameters, onTurn, over, onOver }: TurnsProps) 
         );
       })}
       <label>
-        <span>Draw it over</span>
+        <span>Plot against</span>
         <select
           value={over?.name ?? ''}
           onChange={({ target }) => {
             onOver(numbers.find(({ name }) => name === target.value) ?? null);
           }}
         >
-          <option value="">nothing</option>
+          <option value="">none</option>
           {numbers.map(({ name, title }) => (
             <option key={name} value={name}>
               {title}
@@ -78,11 +78,11 @@ function Choice({ parameter: { title, least, choices = [] }, value, onTurn }: Tu
   );
 }
 
-/** The runs are made anew when it is let go, not at every step of the way. */
+/** Slider that reruns the seeds on release, not while it is dragged. */
 function Turn({ parameter, value, onTurn }: TurnProps) {
   const { title, least, most } = parameter;
   const [turned, setTurned] = useState({ from: value, to: value });
-  // It was turned elsewhere.
+  // The value was changed from outside.
   if (turned.from !== value) setTurned({ from: value, to: value });
   const letGo = (): void => {
     if (turned.to !== value) onTurn(turned.to);

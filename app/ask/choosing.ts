@@ -1,4 +1,4 @@
-/** Which choice is marked, before it is given as the answer. */
+/** Selected choice, before it is submitted as the answer. */
 import { createStore } from 'zustand/vanilla';
 import { beginStory } from '../session/story-steps.ts';
 import type { Sureness } from '../../sim-core/teaching/answer.ts';
@@ -17,18 +17,18 @@ export function choose(choice: number): void {
   if (asking && !asking.given && asking.question.choices[choice]) chosen.setState({ choice });
 }
 
-/** Without a choice a whole room has voted. */
+/** Submits the answer and resumes the run. The choice is null after a show of hands. */
 export function playOn(sure: Sureness): void {
   predict({ choice: chosen.getState().choice, sure }, wantsNoMotion());
 }
 
-/** Into the lesson's story, from its first step on. */
+/** Opens the lesson's story at its first step. */
 export function tellStepByStep(): void {
   lookInside();
   beginStory();
 }
 
-// Another question begins without one.
+// Clear the selection when the question changes.
 current.subscribe((now, before) => {
   if (now.asking?.question !== before.asking?.question) chosen.setState({ choice: null });
 });

@@ -1,4 +1,4 @@
-/** How many runs ended as was asked, of those that had the moment. */
+/** Outcome counts, over the runs to which the question applies. */
 import type { SeedOutcome } from '../../sim-core/explore/often.ts';
 import type { HowOften } from '../../sim-core/run/question.ts';
 

@@ -10,11 +10,11 @@ function runsWith(measures) {
   });
 }
 
-describe('a hundred runs', () => {
+describe('the layout of 100 runs', () => {
   const measures = Array.from({ length: 100 }, (_, place) => (place - 30) * 700 + 1);
   const { dots, zero, radius, ground } = layOutDots(runsWith(measures), often, room);
 
-  it('are a dot each, within the picture, and none on another', () => {
+  it('gives each run a dot inside the plot, without overlap', () => {
     expect(dots).toHaveLength(100);
     for (const { x, y } of dots) {
       expect(x).toBeGreaterThanOrEqual(0);
@@ -28,30 +28,30 @@ describe('a hundred runs', () => {
     }
   });
 
-  it('stand on either side of 0 as their numbers do', () => {
+  it('puts each dot on the correct side of 0', () => {
     expect(zero).not.toBeNull();
     for (const { x, measure } of dots) expect(x > zero!).toBe(measure! > 0);
   });
 });
 
-it('stand in rows where no number parts them, those that count first', () => {
+it('fills rows, matching runs first, if there is no measure', () => {
   const outcomes = runsWith([1, -1, 1, -1]).map((run) => ({ ...run, measure: null }));
   const { dots, zero } = layOutDots(outcomes, often, room);
   expect(dots.map(({ counts }) => counts)).toEqual([true, true, false, false]);
   expect(zero).toBeNull();
 });
 
-it('leaves out runs that have no moment to ask about', () => {
+it('omits runs to which the question does not apply', () => {
   expect(layOutDots([{ seed: 1, right: null, measure: null }], often, room).dots).toEqual([]);
 });
 
-it('fits a thousand into the same picture', () => {
+it('fits 1,000 runs into the same plot', () => {
   const measures = Array.from({ length: 1000 }, (_, place) => ((place * 7919) % 1000) - 300);
   const { dots } = layOutDots(runsWith(measures), often, room);
   expect(Math.min(...dots.map(({ y }) => y))).toBeGreaterThanOrEqual(0);
 });
 
-it('gives each count a cell of its own, wide enough for many dots', () => {
+it('gives each count a cell that is wide enough for many dots', () => {
   const counted = { counts: [1], by: { title: 'How many', unit: 'times' } } as const;
   const outcomes = runsWith(Array.from({ length: 100 }, (_, place) => place % 3));
   const { dots, ticks, radius } = layOutDots(outcomes, counted, room);

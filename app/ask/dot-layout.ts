@@ -1,6 +1,6 @@
 /**
- * Where a hundred runs stand: each is a dot, over the number that decided it; without such a number
- * they stand in rows, those that count first.
+ * Dot plot layout. Each run is a dot above its deciding measure. Without a measure the dots fill
+ * rows, matching runs first.
  *
  *        ○            ●  ●
  *     ○  ○  ○  │  ●   ●  ●  ●
@@ -15,7 +15,7 @@ export interface RunDot {
   readonly seed: number;
   readonly x: number;
   readonly y: number;
-  /** It ended as was asked. */
+  /** True if the run had the outcome in question. */
   readonly counts: boolean;
   readonly measure: number | null;
 }
@@ -24,9 +24,9 @@ export interface DotPicture {
   readonly dots: readonly RunDot[];
   readonly radius: number;
   readonly ticks: readonly { readonly x: number; readonly text: string }[];
-  /** Where 0 is, if it parts the runs. */
+  /** Position of 0, or null unless there are runs on both sides of it. */
   readonly zero: number | null;
-  /** The line on which the dots stand. */
+  /** Position of the baseline. */
   readonly ground: number;
 }
 
@@ -37,7 +37,7 @@ export interface Room {
 
 const LARGEST = 13;
 const SMALLEST = 1.6;
-/** Under the ground: the figures of the axis. */
+/** Height of the tick labels below the baseline. */
 const FIGURES = 24;
 const AIR = 1.12;
 
@@ -73,7 +73,7 @@ function inRows(runs: readonly Run[], { width, height }: Room): DotPicture {
   return { dots, radius, ticks: [], zero: null, ground: height };
 }
 
-/** Of counts each has a cell of its own, with as many dots side by side as it has room for. */
+/** Gives each count its own cell, with as many dots per row as fit. */
 function inCells(runs: readonly Run[], { width, height }: Room): DotPicture {
   const values = [...new Set(runs.map(({ measure }) => measure ?? 0))].sort((a, b) => a - b);
   const cells = values.map((value) => runs.filter(({ measure }) => measure === value));
@@ -97,7 +97,7 @@ function inCells(runs: readonly Run[], { width, height }: Room): DotPicture {
   return { dots, radius, ticks: figures, zero: null, ground };
 }
 
-/** Runs without a number stand at the left, apart from the others. */
+/** Stacks dots along an axis. Runs without a measure get a separate column on the left. */
 function alongAxis(runs: readonly Run[], unit: string, { width, height }: Room): DotPicture {
   const values = runs.flatMap(({ measure }) => measure ?? []);
   const [low, high] = [Math.min(...values), Math.max(...values)];
@@ -109,7 +109,7 @@ function alongAxis(runs: readonly Run[], unit: string, { width, height }: Room):
     const scale = scaleLinear([low, Math.max(high, low + 1)], [0, columns - 1]);
     const columnOf = (value: number) => {
       const column = Math.round(scale(value));
-      // The dots on either side of 0 are on either side of its line.
+      // Keep negative and positive values on opposite sides of the zero line.
       const zero = scale(0);
       if (low >= 0 || high <= 0) return column;
       return value < 0 ? Math.min(column, Math.ceil(zero) - 1) : Math.max(column, Math.ceil(zero));
@@ -145,7 +145,7 @@ function alongAxis(runs: readonly Run[], unit: string, { width, height }: Room):
   return { dots, radius, ticks: figures, zero, ground };
 }
 
-/** The largest radius with which they fit. */
+/** Returns the largest radius at which the dots fit. */
 function largest(fits: (size: number) => boolean): number {
   for (let radius = LARGEST; radius > SMALLEST; radius *= 0.94) {
     if (fits(2 * radius * AIR)) return radius;

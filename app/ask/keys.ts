@@ -1,4 +1,6 @@
-/** Keys while a lesson asks: numbers choose, and what a clicker sends plays on. */
+/**
+ * Keyboard shortcuts of the prediction view. Digits select a choice, and a clicker's keys continue.
+ */
 import { keyName } from '../page/key-name.ts';
 import { current } from '../session/current.ts';
 import { present, presenting } from '../session/presenting.ts';
@@ -28,7 +30,7 @@ function hear(event: KeyboardEvent): void {
 function actOf(name: string, target: EventTarget | null): (() => void) | undefined {
   const number = Number(name);
   if (number >= 1 && number <= 5) return () => choose(number - 1);
-  // Elsewhere it scrolls, and must not give the answer away.
+  // Outside presentation mode Page Down scrolls, and must not reveal the answer.
   if (presenting.getState().on && (name === 'n' || name === 'pagedown')) return goOn;
   if (name === 'escape') return () => present(false);
   const isControl = target instanceof Element && target.closest('button, a, input') !== null;
@@ -39,7 +41,7 @@ function actOf(name: string, target: EventTarget | null): (() => void) | undefin
   return undefined;
 }
 
-/** From the question to what happens, and from there into the lesson's story. */
+/** Advances from the question to the outcome, and then to the lesson's story. */
 function goOn(): void {
   const { asking } = current.getState();
   if (!asking?.given) playOn('think so');

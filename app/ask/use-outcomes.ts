@@ -1,12 +1,12 @@
-/** How many runs end, as they come in. */
+/** Hook that collects the outcomes of many runs as they arrive. */
 import { useEffect, useRef, useState } from 'react';
 import type { SeedOutcome } from '../../sim-core/explore/often.ts';
 import { runSeeds, type Crew, type SeedsWanted } from '../session/crew.ts';
 
 export interface Outcomes {
-  /** By what was wanted: those that have come, in the order of their seeds. */
+  /** Outcomes received so far for each request, sorted by seed. */
   readonly found: readonly (readonly SeedOutcome[])[];
-  /** Runs that have come, and those that were asked for. */
+  /** Number of completed runs. `of` is the number requested. */
   readonly done: number;
   readonly of: number;
   readonly isRunning: boolean;
@@ -17,11 +17,11 @@ export interface Outcomes {
 const NOTHING = { found: [], isRunning: true, trouble: null } as const;
 
 interface State extends Omit<Outcomes, 'done' | 'of' | 'stop'> {
-  /** What it is the answer to. */
+  /** The request that this state belongs to. */
   readonly wanted: readonly SeedsWanted[];
 }
 
-/** @param wanted another list asks anew, and gives up what is still on its way */
+/** @param wanted a new list cancels the pending runs and starts again */
 export function useOutcomes(wanted: readonly SeedsWanted[]): Outcomes {
   const [state, setState] = useState<State>({ wanted, ...NOTHING });
   if (state.wanted !== wanted) setState({ wanted, ...NOTHING });

@@ -1,4 +1,4 @@
-/** Claim by claim, what either run showed. */
+/** Verdicts of both compared runs, claim by claim. */
 import { Popover } from 'radix-ui';
 import type { OpenRun } from '../run/open-run.ts';
 import { outcomeWords, type ToldVerdict } from '../words/tone.ts';
@@ -51,20 +51,20 @@ export function BothVerdicts({ pair }: { readonly pair: RunPair }) {
   );
 }
 
-/** What tells the two apart, and where each is. */
+/** Returns a column title: the run's position and how it differs from the other run. */
 function titleOf({ variant, spec }: OpenRun, other: OpenRun, where: string): string {
   if (variant.id !== other.variant.id) return `${where}: ${variant.title}`;
   return spec.seed === other.spec.seed ? where : `${where}: seed ${spec.seed}`;
 }
 
-const NOT_ASKED = <small>not asked of this variant</small>;
+const NOT_ASKED = <small>not checked in this variant</small>;
 
 interface ToldProps {
   readonly verdict: ToldVerdict;
   readonly onShow: () => void;
 }
 
-/** In a word, which leads to the evidence; and the sentence. */
+/** Shows the outcome as a button that leads to the witness, and the verdict's sentence. */
 function Told({ verdict, onShow }: ToldProps) {
   const { tone, sentence } = verdict;
   return (

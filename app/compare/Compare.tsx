@@ -1,6 +1,6 @@
 /**
- * Two runs, one above the other on one axis of time. One of them is active: the panels around it,
- * the keys and the tools are about that one. A click on the other makes the other active.
+ * Comparison view: two runs stacked on one time axis. The panels, keys and tools apply to the
+ * active run. Clicking the other run activates it.
  */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';

@@ -1,4 +1,4 @@
-/** What the comparison found: how many events differ, where the runs part, and the ways there. */
+/** Comparison toolbar: the number of differing events, the first divergence and navigation. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { player, scrollApart } from '../session/player.ts';
@@ -46,14 +46,16 @@ export function CompareBar({ pair }: { readonly pair: RunPair }) {
   );
 }
 
-/** What a node keeps to itself is in no event, and a claim may be about it. */
+/**
+ * Describes runs with equal events. Verdicts can still differ, because claims can read node state.
+ */
 function sameWords(pair: RunPair): string {
   const isJudgedOtherwise = verdictRows(pair).some(({ above, below }) => {
     return above && below && above.outcome !== below.outcome;
   });
   return isJudgedOtherwise
-    ? 'The same messages and timers, but nodes make something else of them: see the verdicts.'
-    : 'The two runs are the same, event by event.';
+    ? 'Same messages and timers, but the nodes’ states differ. See the verdicts.'
+    : 'The two runs have identical events.';
 }
 
 interface StepsProps {
@@ -61,7 +63,7 @@ interface StepsProps {
   readonly differences: readonly Differing[];
 }
 
-/** Where the viewer is among the differences, and from one to the next. */
+/** Shows the index of the selected difference, with buttons to step between differences. */
 function Steps({ pair, differences }: StepsProps) {
   const first = differences[0];
   const { looked } = pair;
@@ -90,14 +92,14 @@ function Steps({ pair, differences }: StepsProps) {
       </button>
       {step('Previous difference', 'Shift N', -1)}
       <span className={styles['here']}>
-        {here < 0 ? `${differences.length} in all` : `${here + 1} of ${differences.length}`}
+        {here < 0 ? `${differences.length} in total` : `${here + 1} of ${differences.length}`}
       </span>
       {step('Next difference', 'N', 1)}
     </div>
   );
 }
 
-/** One view of both, or one of each. */
+/** Switch between a shared time window and one per run. */
 function Apart() {
   const apart = useStore(player, (state) => state.apart);
   return (
@@ -108,7 +110,7 @@ function Apart() {
         checked={apart}
         onChange={({ target }) => player.setState(scrollApart(target.checked))}
       />
-      Scroll apart
+      Unlink scrolling
     </label>
   );
 }

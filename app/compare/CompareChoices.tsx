@@ -1,4 +1,4 @@
-/** Chooses the run that this one is compared with. */
+/** Menu content for choosing the run to compare with. */
 import { useEffect, useRef, useState } from 'react';
 import type { ComponentProps, FormEvent, ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -21,7 +21,7 @@ export interface CompareChoicesProps {
 export function CompareChoices({ run, onChosen }: CompareChoicesProps) {
   const compares = useStore(current, ({ beside }) => beside !== null);
   const all = useRef<HTMLDivElement>(null);
-  // The menu was open before they came, and had nothing to give the focus to.
+  // The menu opens before this component loads, so it had nothing to focus.
   useEffect(() => all.current?.querySelector<HTMLElement>('button, input')?.focus(), []);
   const choose = (beside: Beside): void => {
     onChosen();
@@ -56,7 +56,7 @@ function Variants({ run: { lesson, variant }, onChoose }: ChoiceProps) {
   const others = lesson.variants.filter(({ id }) => id !== variant.id);
   if (others.length === 0) return null;
   return (
-    <Group title="Another variant, the same luck">
+    <Group title="Another variant, same seed">
       {others.map(({ id, title }) => (
         <button
           key={id}
@@ -71,7 +71,7 @@ function Variants({ run: { lesson, variant }, onChoose }: ChoiceProps) {
   );
 }
 
-/** The same run without what was done to it: all of it, or one thing. */
+/** Offers the same run without all of its edits, or without one of them. */
 function Hands({ run: { spec, links }, onChoose }: ChoiceProps) {
   const { interventions, variant } = spec;
   if (interventions.length === 0) return null;
@@ -111,7 +111,7 @@ function Pasted({ run: { spec }, onChoose }: ChoiceProps) {
   const field = { placeholder: 'paste its link', spellCheck: false };
   return (
     <Typed
-      title="Any run of this scenario"
+      title="Any run of this lesson"
       what="link"
       field={field}
       read={read}
@@ -127,7 +127,7 @@ interface TypedProps extends Pick<ChoiceProps, 'onChoose'> {
   readonly read: (typed: string) => Result<Beside>;
 }
 
-/** The other run is typed; what cannot be one is refused in a sentence. */
+/** Text field that names the other run. Invalid input shows an error message. */
 function Typed({ title, what, field, read, onChoose }: TypedProps) {
   const [problem, setProblem] = useState('');
   const submit = (event: FormEvent<HTMLFormElement>): void => {

@@ -1,4 +1,4 @@
-/** The button that opens what this run can be compared with. */
+/** Button that opens the Compare menu. */
 import { Popover } from 'radix-ui';
 import { useState } from 'react';
 import { useStore } from 'zustand';

@@ -1,4 +1,4 @@
-/** One of two runs: what it is, how it ended, and its picture. */
+/** Half of the comparison view: one run's title, verdict and diagram. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { count as counted } from '../../sim-core/base/numbers-in-words.ts';
@@ -30,7 +30,7 @@ export function Half({ pair, place }: HalfProps) {
       data-looked={looked || undefined}
       style={{ gridTemplateRows: `auto minmax(${heightOf(run)}px, 1fr)` }}
     >
-      {/* Whatever is touched in the head of a run is about that run. */}
+      {/* Any click in a run's header activates that run. */}
       <header onClickCapture={() => half.turn()}>
         <Title run={run} other={pair[place === 'upper' ? 'lower' : 'upper']} />
         <VerdictChip run={run} />
@@ -44,15 +44,15 @@ export function Half({ pair, place }: HalfProps) {
   );
 }
 
-/** Every lane is to be seen: two pictures scroll together, and neither in itself. */
+/** Returns the height that shows every lane. The diagrams scroll together, not individually. */
 function heightOf({ trace, spans }: OpenRun): number {
   return leastHeight(surveyOf(trace, spans)) + CAPTION;
 }
 
-/** In CSS pixels: what a picture says of what it left out. */
+/** Height of the caption that lists what a diagram omits, in CSS pixels. */
 const CAPTION = 32;
 
-/** While the other run is on its way: where it will be, and that it will. */
+/** Placeholder layout while the other run is computed. */
 export function HalfEmpty({ run }: { readonly run: OpenRun }) {
   return (
     <div className={styles['halves']}>
@@ -63,7 +63,7 @@ export function HalfEmpty({ run }: { readonly run: OpenRun }) {
         <Picture run={run} />
       </section>
       <p className={styles['coming']} role="status">
-        The other run is being made.
+        Computing the other run …
       </p>
     </div>
   );
@@ -74,7 +74,7 @@ interface TitleProps {
   readonly other: OpenRun | null;
 }
 
-/** Its variant, and what else tells it from the other. */
+/** Shows the variant and anything else that distinguishes this run from the other. */
 function Title({ run, other }: TitleProps) {
   const { variant, spec } = run;
   const { length } = spec.interventions;
@@ -95,7 +95,7 @@ function Title({ run, other }: TitleProps) {
 function useHalf(pair: RunPair, place: HalfName): PictureHalf {
   const looked = pair.looked === place;
   const { first, differsA, differsB } = pair.comparison;
-  // Where nothing differs nothing is beside the point, and nothing fades.
+  // If the runs are identical, no event is faded.
   const differs = first && (place === 'upper' ? differsA : differsB);
   const other = !looked;
   const selected = useStore(player, ({ selected: event }) => {

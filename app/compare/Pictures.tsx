@@ -1,4 +1,4 @@
-/** The picture of a run; or two, where it is compared with another. */
+/** Diagram of a run, or of two runs when comparing. */
 import { lazy, Suspense } from 'react';
 import { useStore } from 'zustand';
 import { load } from '../page/loads.ts';

@@ -1,4 +1,4 @@
-/** Two runs in words: what each is, how many events differ. */
+/** Text of the comparison view. */
 import { interventionWords } from '../editing/offers/interventions.ts';
 import { differenceSentence } from '../../sim-core/trace/difference.ts';
 import { timedSentence } from '../words/sentences.ts';
@@ -13,14 +13,14 @@ export function runWords({ variant, spec }: OpenRun): string {
   return [variant.title, `seed ${spec.seed}`, ...changes].join(', ');
 }
 
-/** What was done to a run by hand, one after the other. */
+/** Lists the edits of a run. */
 export function editsOf({ spec, links }: OpenRun): string {
   return spec.interventions.map((one) => interventionWords(one, links)).join('; ');
 }
 
 /**
- * Where the two part: what happens above and what below, of what is shown. In full where that is
- * the same in words.
+ * Describes the first visible divergence in each run. Falls back to the full difference if both
+ * events have the same sentence.
  */
 export function partingWords(
   { upper, lower, comparison: { difference } }: RunPair,
@@ -30,10 +30,10 @@ export function partingWords(
   const above = differences.find((one) => one.upper >= 0);
   const below = differences.find((one) => one.lower >= 0);
   const [one, other] = [
-    above ? timedSentence(upper.trace.event(above.upper)) : 'nothing more',
-    below ? timedSentence(lower.trace.event(below.lower)) : 'nothing more',
+    above ? timedSentence(upper.trace.event(above.upper)) : 'no further events',
+    below ? timedSentence(lower.trace.event(below.lower)) : 'no further events',
   ];
-  if (one === other) return differenceSentence(difference, ['the run above', 'the one below']);
+  if (one === other) return differenceSentence(difference, ['the run above', 'the run below']);
   return `Above: ${one}. Below: ${other}.`;
 }
 

@@ -1,14 +1,14 @@
-/** What a section of Explore is made of: a heading that says what was found, and its progress. */
+/** Building blocks of an Explore section: a heading with the result, and a progress bar. */
 import { useId, type ReactNode } from 'react';
 import controls from '../style/controls.module.css';
 import styles from './explore.module.css';
 
 export interface FindingProps {
-  /** What the section is, whatever it finds: "Other orders". Its accessible name. */
+  /** Fixed accessible name of the section, such as "Other orders". */
   readonly name: string;
-  /** What it found, as a sentence; until then, what it looks for. */
+  /** The result as a sentence, or the question while there is no result. */
   readonly title: string;
-  /** How to read it. */
+  /** Explanation of the result. */
   readonly note?: ReactNode;
   readonly children?: ReactNode;
 }
@@ -24,11 +24,11 @@ export function Finding({ name, title, note, children }: FindingProps) {
 }
 
 export interface ProgressProps {
-  /** How far the work is, in words: "3 200 of 10 000 runs". */
+  /** Progress as text: "3,200 of 10,000 runs". */
   readonly words: string;
-  /** From 0 to 1; null where the end is not known. */
+  /** Fraction from 0 to 1, or null if the total is unknown. */
   readonly share: number | null;
-  /** Left out: it is too short to be stopped. */
+  /** Omitted if the work is too short to stop. */
   readonly onStop?: () => void;
 }
 

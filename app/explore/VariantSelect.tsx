@@ -1,4 +1,4 @@
-/** A choice among the variants of a lesson. */
+/** Drop-down list of a lesson's variants. */
 import controls from '../style/controls.module.css';
 
 export interface VariantSelectProps {

@@ -1,4 +1,4 @@
-/** What is explored: a run, and one of its claims. Every section of the page is about both. */
+/** Subject of the Explore page: a run and one of its claims. */
 import { assert } from '../../sim-core/base/assert.ts';
 import { writeLink, type LinkView } from '../../sim-core/run/link.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
@@ -9,18 +9,18 @@ import type { ToldVerdict } from '../words/tone.ts';
 
 export interface Explored {
   readonly run: OpenRun;
-  /** The claim that is looked at (`verdict.claim`), and what this run shows of it. */
+  /** This run's verdict on the selected claim. */
   readonly verdict: ToldVerdict;
 }
 
-/** The verdicts of the lesson's own claims, in its order: not that the run was cut off. */
+/** Returns the verdicts of the lesson's claims in the lesson's order, without `run-is-bounded`. */
 export function verdictsOf({ lesson, verdicts }: OpenRun): readonly ToldVerdict[] {
   return lesson.claims.flatMap(({ name }) => verdicts.filter(({ claim }) => claim === name));
 }
 
 /**
- * @param asked the claim that the viewer chose. Without one: what the run violates, else what is at
- *   stake in its variant, else in another one.
+ * @param asked the claim that the user chose. Defaults to a claim that the run violates, then to
+ *   the claim at stake in its variant, then to one at stake in another variant.
  */
 export function verdictLookedAt(run: OpenRun, asked: string | null): ToldVerdict {
   const { lesson, variant } = run;
@@ -29,11 +29,11 @@ export function verdictLookedAt(run: OpenRun, asked: string | null): ToldVerdict
   const [verdict = verdicts[0]] = [asked, failedClaim(run), ...stakes].flatMap((name) =>
     verdicts.filter(({ claim }) => claim === name),
   );
-  assert(verdict !== undefined, 'a variant claims something');
+  assert(verdict !== undefined, 'a variant must have at least one claim');
   return verdict;
 }
 
-/** Where a run is opened in the lab: for an `href`. */
+/** Returns an `href` that opens a run in the lab. */
 export function labLink(spec: RunSpec, view: LinkView = {}): string {
   return writeLink({ spec, view });
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { pendingLoads } from '../page/loads.ts';
 import { inTurn } from './in-turn.ts';
 
-it('does one piece of work at a time, and never begins one that was given up', async () => {
+it('runs one task at a time and never starts a cancelled task', async () => {
   const said: string[] = [];
   const ends = new Map<string, () => void>();
   const before = pendingLoads();

@@ -1,20 +1,19 @@
 /**
- * Long work is done one piece after the other, in the order in which it was asked for: the top of
- * the page is there first, and a phone has one thing to do. Until all of it is over the page is not
- * at rest.
+ * Task queue. Long tasks run one at a time in FIFO order, so the top of the page fills first and a
+ * phone is not overloaded. The page is not idle until the queue is empty.
  */
 import { wait } from '../page/loads.ts';
 
-/** Begins the work, and calls `over` when it ends by itself. Returns how to stop it before that. */
+/** Starts a task, which calls `over` when it finishes. Returns a function that stops it early. */
 export type Work = (over: () => void) => () => void;
 
-/** Returns how to give the work up, begun or not: what an effect returns. */
+/** Queues a task. Returns an effect cleanup that cancels it, whether or not it has started. */
 export function inTurn(work: Work): () => void {
   const turn: Turn = { work, stop: null };
   const isOver = wait();
   const leave = (): void => {
     if (!line.delete(turn)) return;
-    // A page that is left gives up all of its work: none of it should begin meanwhile.
+    // Deferred: leaving the page cancels all of its tasks, and none should start in between.
     queueMicrotask(beginNext);
     isOver();
   };
@@ -28,11 +27,11 @@ export function inTurn(work: Work): () => void {
 
 interface Turn {
   readonly work: Work;
-  /** Null: it has not begun. */
+  /** Null until the task starts. */
   stop: (() => void) | null;
 }
 
-/** Each with how it leaves the line. */
+/** Queued tasks, each with the function that dequeues it. */
 const line = new Map<Turn, () => void>();
 
 function beginNext(): void {

@@ -1,8 +1,8 @@
-/** Shares as people read them. */
+/** Percentage formatting. */
 
-/** "46 %". Neither 0 nor 100 unless it is so. */
+/** Formats a fraction as "46%". Never rounds to 0 or 100. */
 export function percent(share: number): string {
   const whole = Math.round(100 * share);
-  if (whole === 0 && share > 0) return `${Number((100 * share).toPrecision(1))}\u00a0%`;
-  return whole === 100 && share < 1 ? 'over 99\u00a0%' : `${whole}\u00a0%`;
+  if (whole === 0 && share > 0) return `${Number((100 * share).toPrecision(1))}%`;
+  return whole === 100 && share < 1 ? 'over 99%' : `${whole}%`;
 }

@@ -1,4 +1,4 @@
-/** Claims and verdicts in words. */
+/** Tests of the text for claims and verdicts. */
 import { expect, it } from 'vitest';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import { innocentWords, markWords, toldWith, verdictWords, wholeVerdict } from './claim-words.ts';
@@ -19,12 +19,12 @@ const told = (change: Partial<ToldVerdict>): ToldVerdict => {
 const [held, unmet] = [{ outcome: 'holds' }, { outcome: 'holds', premises: 0 }] as const;
 
 it.each<[string, Partial<ToldVerdict>]>([
-  ['It happened: some claim', {}],
-  ['It happened: a deadlock', { happened: 'a deadlock' }],
+  ['Observed: some claim', {}],
+  ['Observed: a deadlock', { happened: 'a deadlock' }],
   ['The seat was booked twice', { happened: 'The seat was booked twice' }],
-  ['did not happen: some claim', held],
-  ['did not happen: a seat was taken', { ...held, happened: 'A seat was taken' }],
-  ['did not happen: WATCH was deaf', { ...held, happened: 'WATCH was deaf' }],
+  ['Not observed: some claim', held],
+  ['Not observed: a seat was taken', { ...held, happened: 'A seat was taken' }],
+  ['Not observed: WATCH was deaf', { ...held, happened: 'WATCH was deaf' }],
   ['not exercised in this run: some claim', unmet],
   ['some claim', { ...held, kind: 'always' }],
   ['not exercised in this run: some claim', { ...unmet, kind: 'always' }],
@@ -39,11 +39,11 @@ it.each<[string, Partial<ToldVerdict>]>([
   expect(verdictWords(told(change))).toBe(words);
 });
 
-it('leaves out beside a mark that it happened: the mark is where it did', () => {
+it('omits “Observed:” from the label of a mark', () => {
   expect(markWords(told({ happened: 'a deadlock' }))).toBe('a deadlock');
 });
 
-it('goes on with the verdict’s sentence, and says nothing twice', () => {
+it('appends the verdict’s sentence without repeating the headline', () => {
   const seat = { happened: 'The seat was booked twice', sentence: 'A and B have it.' };
   expect(wholeVerdict(told(seat))).toBe('The seat was booked twice. A and B have it.');
   expect(wholeVerdict(told({ kind: 'always' }))).toBe(told({}).sentence);
@@ -53,7 +53,7 @@ it('goes on with the verdict’s sentence, and says nothing twice', () => {
 
 const right = told({ claim: 'store-is-linearizable', kind: 'always', ...held, tone: 'holds' });
 
-it('says that the store did nothing wrong where only its clients came to harm', () => {
+it('clears the store if it is linearizable and only never claims fail', () => {
   const twice = told({ claim: 'booked-twice' });
   expect(innocentWords([twice, right])).toBe('The store did nothing wrong');
   expect(innocentWords([right])).toBe(null);

@@ -1,28 +1,29 @@
 /**
- * Claims and verdicts in words. What went wrong is told as what happened, and never as a claim that
- * is denied: its author's words for that (`guide.happened`), else the verdict's own sentence.
- * What a claim says is its name, or its author's words for it (`guide.claims`).
+ * Text for claims and verdicts. A violation is described as an event (`guide.happened`, or else the
+ * verdict's sentence), never as a negated claim. A `never` claim that holds uses
+ * `guide.didNotHappen`. Other claims use `guide.claims` or their id.
  *
  *     never     booked-twice             The seat was booked twice
- *               silent-conflict          It happened: a silent conflict
+ *               silent-conflict          Observed: a silent conflict
  *     always    reads-the-newest         B read roadster, though a newer car had been acknowledged
  *     holds     store-is-linearizable    store is linearizable
- *               silent-conflict          did not happen: a silent conflict
+ *               booked-twice             No seat was booked twice
+ *               split-decision           Not observed: split decision
  */
 import type { ToldVerdict } from './tone.ts';
 
 type Named = Pick<ToldVerdict, 'claim' | 'kind' | 'happened' | 'words'>;
 type Told = Named & Pick<ToldVerdict, 'outcome' | 'premises' | 'sentence'>;
 
-/** What the run showed of a claim. */
+/** Returns the verdict as a headline. */
 export function verdictWords(verdict: Told): string {
   const words = markWords(verdict);
   const isNamed = verdict.happened !== undefined || verdict.kind === 'never';
   const isThing = verdict.outcome === 'violated' && isNamed && /^[a-z]/.test(words);
-  return isThing ? `It happened: ${words}` : words;
+  return isThing ? `Observed: ${words}` : words;
 }
 
-/** The same beside its mark in a picture, which says by itself that it happened. */
+/** Returns the verdict as a label for its mark in the diagram, without the "Observed:" prefix. */
 export function markWords(verdict: Told): string {
   const { claim, kind, outcome, premises, sentence, happened } = verdict;
   const name = nameWords(verdict);
@@ -31,12 +32,12 @@ export function markWords(verdict: Told): string {
     if (premises === 0) return `not exercised in this run: ${name}`;
     return kind === 'never' ? `did not happen: ${name}` : name;
   }
-  // The engine's own claim: no lesson lists it, and its name means nothing to a visitor.
+  // This claim is built into the engine, and its id means nothing to the user.
   if (claim === 'run-is-bounded') return 'The run was cut off';
   return happened ?? (kind === 'never' ? name : sentence.split(/[;:] |\.(?= |$)/)[0] || name);
 }
 
-/** These words, then what is left to say: the verdict's own sentence. */
+/** Splits a verdict into the headline and the rest of its sentence, without repetition. */
 export function toldWith(words: string, { sentence }: Told): readonly [string, string] {
   if (sentence.startsWith(words)) return [words, sentence.slice(words.length)];
   return [`${words}${/^[a-z]/.test(words) ? ':' : '.'}`, ` ${sentence}`];
@@ -48,8 +49,8 @@ export function wholeVerdict(verdict: Told): string {
 }
 
 /**
- * "The store did nothing wrong": some order of its calls explains every answer, and yet its clients
- * came to harm. Null where that is not so, or where a promise was broken too.
+ * Returns "The store did nothing wrong" if the history is linearizable and only `never` claims are
+ * violated. Otherwise returns null.
  */
 export function innocentWords(verdicts: readonly ToldVerdict[]): string | null {
   const right = verdicts.find(({ claim, tone }) => tone === 'holds' && LINEARIZABLE.test(claim));
@@ -60,22 +61,22 @@ export function innocentWords(verdicts: readonly ToldVerdict[]): string | null {
 
 export const LINEARIZABLE = /-is-linearizable$/;
 
-/** As it goes on after a colon: "the seat was booked twice"; and `WATCH` stays as it is. */
+/** Lowercases the first letter for use mid-sentence. Leaves names such as `WATCH` unchanged. */
 function within(words: string): string {
   return words.replace(/^[A-Z](?![A-Z])/, (letter) => letter.toLowerCase());
 }
 
-/** "Solved. The vote is split." Where a run solves its lesson's challenge, as plain text. */
+/** Returns plain text such as "Solved. The vote is split." if the run solves its challenge. */
 export function solvedWords({ solved }: { readonly solved: string | null }): string | null {
   return solved && `Solved. ${solved.replaceAll('`', '')}`;
 }
 
-/** What a claim says: "every call is answered"; or what never happens: "a seat is sold twice". */
+/** Returns a claim's display name. A `never` claim is named after the event that it forbids. */
 export function nameWords({ claim, kind, happened, words }: Named): string {
   return words ?? (happened && kind === 'never' ? within(happened) : spaced(claim));
 }
 
-/** "silent conflict": a claim by its name alone. */
+/** Replaces the hyphens in a claim's id: "silent conflict". */
 export function spaced(claim: string): string {
   return claim.replaceAll('-', ' ');
 }

@@ -1,10 +1,10 @@
-/** That a claim is never violated, with what this stands on. */
+/** Text for a claim that was not violated, with its coverage. */
 import type { ClaimKind } from '../../sim-core/checkers/claim.ts';
 import { footingWords, type Footing } from '../../sim-core/run/footing.ts';
 
 /**
- * After the name of a claim: "never, in all 212 states", "holds in 10 000 seeds". Only all
- * states give the right to the word *never*.
+ * Returns the text that follows a claim's name, such as "never happens (model-checked, 212
+ * states)". Only an exhaustive search justifies the present tense.
  */
 export function neverWords(footing: Footing, kind: ClaimKind): string {
   if (kind !== 'never') return `holds ${footingWords(footing)}`;

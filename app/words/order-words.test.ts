@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { firstListed, orderHeading } from './order-words.ts';
 
-it('says what the order is to the verdict', () => {
-  expect(orderHeading('holds', 'car')).toBe('An order that explains every answer');
-  expect(orderHeading('violated', 'car')).toBe('How far an order gets: car');
-  expect(orderHeading('violated', '')).toBe('How far an order gets');
-  expect(orderHeading('unknown', 'car')).toBe('How far the search got: car');
+it('gives the order a heading that matches the verdict', () => {
+  expect(orderHeading('holds', 'car')).toBe('An order that explains every response');
+  expect(orderHeading('violated', 'car')).toBe('Longest valid order: car');
+  expect(orderHeading('violated', '')).toBe('Longest valid order');
+  expect(orderHeading('unknown', 'car')).toBe('Longest order found so far: car');
 });
 
-it('lists the last dozen steps of a long order, and a hundred more each time', () => {
+it('lists the last 12 steps of a long order, then 100 more each time', () => {
   expect(firstListed(1000, 0)).toBe(988);
   expect(firstListed(1000, 1)).toBe(888);
   expect(firstListed(1000, 10)).toBe(0);

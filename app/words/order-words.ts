@@ -1,27 +1,27 @@
-/** What is said over an order of operations, and how much of a long one is listed. */
+/** Heading and pagination for a linearization order. */
 import type { Judgement } from '../../sim-core/checkers/claim.ts';
 
-/** "How far an order gets: car". */
+/** "Longest valid order: car". */
 export function orderHeading(outcome: Judgement['outcome'], key: string): string {
   const about = key === '' ? '' : `: ${key}`;
   switch (outcome) {
     case 'holds':
-      return 'An order that explains every answer';
+      return 'An order that explains every response';
     case 'violated':
-      return `How far an order gets${about}`;
+      return `Longest valid order${about}`;
     default:
-      return `How far the search got${about}`;
+      return `Longest order found so far${about}`;
   }
 }
 
-/** So many steps are listed at first. */
+/** Number of steps listed initially. */
 const AT_FIRST = 12;
-/** So many come each time that more are asked for. */
+/** Number of steps that each request for more adds. */
 const MORE = 100;
 
-/** The place of the first step that is listed, when more were asked for so many times. */
+/** Returns the index of the first listed step after `asked` requests for more. */
 export function firstListed(steps: number, asked: number): number {
   const least = steps - AT_FIRST - asked * MORE;
-  // A single one is not worth a button.
+  // Never hide a single step behind a button.
   return least <= 1 ? 0 : least;
 }

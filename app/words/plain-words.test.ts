@@ -1,4 +1,4 @@
-/** Payloads as they stand in traces of Flux, and what is said of them. */
+/** Tests of message labels, with payloads from real traces. */
 import { expect, it } from 'vitest';
 import type { Json } from '../../sim-core/base/json.ts';
 import { FAMILY } from '../../scenarios/kvs/family.ts';
@@ -40,7 +40,7 @@ it.each([
   ['update 2', { payload: 2 }],
   ['update', { payload: {} }],
   ['update', { payload: null }],
-])('says “%s” of a message of MARO', (words, { payload }) => {
+])('labels a MARO message “%s”', (words, { payload }) => {
   const body = { payload, session_id: 'worker_1#1.master', source: 'worker_1', tag: 'update' };
   for (const data of [{ body }, { body, connection: 1, envelope: [] }] as Json[]) {
     const said = saidOf({ type: 'update', data }, PROXY.guide.words!);
@@ -54,25 +54,25 @@ it.each<[string, string, Json]>([
   ['write x', 'ClientRequest', { clientId: 'C1', command: { op: 'write', value: 'x' } }],
   ['OK x', 'ClientReply', { status: 'OK', response: 'x', leaderHint: null }],
   ['NOT_LEADER', 'ClientReply', { status: 'NOT_LEADER', response: null, leaderHint: null }],
-])('says what matters of a message of Raft: “%s”', (words, type, data) => {
+])('summarises a Raft message as “%s”', (words, type, data) => {
   const { short } = saidOf({ type, data }, RAFT.guide.words!);
   expect(messageWords(type, data, short)).toEqual([words]);
 });
 
-it('keeps beside what matters what else a message bears, and its own name', () => {
+it('keeps a message’s type and other fields next to its summary', () => {
   const data = { term: 3, voteGranted: false };
   const said = saidOf({ type: 'RequestVoteReply', data }, RAFT.guide.words!);
   expect(said).toEqual({ type: 'RequestVoteReply', short: 'vote: no', data: { term: 3 } });
 });
 
-it('reads what matters out of records and lists', () => {
+it('fills a summary from records and lists', () => {
   const words = { says: { move: 'to {range.upto}: {keys} {entries} {none.at.all}' } };
   const data = { range: { upto: 7 }, keys: ['a', 'b'], entries: { car: {}, bus: {} } };
   expect(saidOf({ type: 'move', data }, words).short).toBe('to 7: a b car, bus');
   expect(saidOf({ type: 'move', data: null }, words).short).toBeUndefined();
 });
 
-it('leaves alone what is no message of Flux', () => {
+it('leaves messages of other protocols unchanged', () => {
   const other = { alias: 'car', flags: ['a'] };
   expect(saidOf({ type: 'a', data: other }, WORDS).data).toBe(other);
   expect(saidOf({ type: 'a', data: null }, WORDS).data).toBe(null);
@@ -83,7 +83,7 @@ const refuses = (data: Json) => {
   return isRefusal(said.type, said.data);
 };
 
-it('knows a refusal from a stream that is over', () => {
+it('distinguishes a rejection from the end of a stream', () => {
   expect(refuses({ msg: { ...msg, errnum: 2 } })).toBe(true);
   expect(refuses({ msg: { ...msg, errnum: 61 } })).toBe(false);
   expect(refuses({ msg })).toBe(false);

@@ -1,4 +1,4 @@
-/** Every kind of event has a sentence, and each is read here as a visitor would. */
+/** Tests of the sentence for every kind of event. */
 import { expect, it } from 'vitest';
 import { at } from '../../sim-core/base/time.ts';
 import { EVENT_KINDS, type TraceEvent } from '../../sim-core/trace/event.ts';
@@ -7,7 +7,7 @@ import { fullSentence, sentenceOf, timedSentence } from './sentences.ts';
 
 const put = { node: 'server', peer: 'A', type: 'put', data: { alias: 'car', content: 'roadster' } };
 
-/** Handed on within a node. */
+/** A message between parts of one node. */
 const OWN = {
   kind: 'deliver',
   node: 'JSC',
@@ -21,18 +21,21 @@ it.each<[string, Partial<ToldEvent>]>([
   ['server received put (alias car, content roadster) from A', { kind: 'deliver', ...put }],
   ['JSC’s program received start', { ...put, ...OWN }],
   ['server sent reply to A', { kind: 'send', ...put, type: 'reply', data: { content: null } }],
-  ['server lost put from A: partition', { kind: 'lose', ...put, why: 'partition' }],
-  ['server lost a copy of put from A: by your hand', { kind: 'lose', ...put, copy: 1, why: 'you' }],
-  ['put from A to server was doubled by your hand', { kind: 'duplicate', ...put, why: 'you' }],
+  ['put from A to server was lost: partition', { kind: 'lose', ...put, why: 'partition' }],
   [
-    'put from A to server is kept back: it has to be sent again',
+    'a copy of put from A to server was lost: your edit',
+    { kind: 'lose', ...put, copy: 1, why: 'you' },
+  ],
+  ['put from A to server was duplicated by you', { kind: 'duplicate', ...put, why: 'you' }],
+  [
+    'put from A to server is delayed: it must be retransmitted',
     { kind: 'delay', ...put, why: 'retransmission' },
   ],
   [
     'A calls put (alias car, content roadster)',
     { kind: 'begin', type: 'put', data: { key: 'car', args: put.data } },
   ],
-  ['A’s put is done: ok', { kind: 'end', type: 'put', why: 'ok', data: {} }],
+  ['A’s put succeeded', { kind: 'end', type: 'put', why: 'ok', data: {} }],
   ['A’s get returned sedan', { kind: 'end', type: 'get', why: 'ok', data: { value: 'sedan' } }],
   [
     'A’s acquire returned granted false, owner B',
@@ -68,7 +71,7 @@ it.each<[string, Partial<ToldEvent>]>([
     { kind: 'timerSet', type: 'timeout', data: { length: 60_000_000 } },
   ],
   [
-    'A now holds car = sedan (version 2)',
+    'A stores car = sedan (version 2)',
     { kind: 'fact', type: 'committed', data: { key: 'car', value: 'sedan', version: 2 } },
   ],
   [
@@ -76,7 +79,7 @@ it.each<[string, Partial<ToldEvent>]>([
     { kind: 'fact', type: 'committed', data: { key: 'car', value: null, version: 3 } },
   ],
   [
-    'A believes: car is roadster',
+    'A believes that car is roadster',
     { kind: 'fact', type: 'believes', data: { about: 'car', value: 'roadster' } },
   ],
   [
@@ -84,7 +87,7 @@ it.each<[string, Partial<ToldEvent>]>([
     { kind: 'fact', type: 'noticed', data: { about: 'car', value: null } },
   ],
   [
-    'JSC.1 is told that next-id is 7 (version 2)',
+    'JSC.1 is notified that next-id is 7 (version 2)',
     {
       kind: 'fact',
       type: 'observed',
@@ -92,7 +95,7 @@ it.each<[string, Partial<ToldEvent>]>([
     },
   ],
   [
-    'rank1/jobs does nothing until rank2/nodes answers',
+    'rank1/jobs is blocked until rank2/nodes replies',
     { kind: 'fact', type: 'awaits', data: { by: 'rank1/jobs', of: 'rank2/nodes', request: 'a' } },
   ],
   [
@@ -100,7 +103,7 @@ it.each<[string, Partial<ToldEvent>]>([
     { kind: 'fact', type: 'dropped', data: { to: 'B/news', why: 'full' } },
   ],
   [
-    'A drops a message: nothing subscribes to it',
+    'A drops a message: it has no subscriber',
     { kind: 'fact', type: 'dropped', data: { to: '', why: 'no subscriber' } },
   ],
   [
@@ -117,26 +120,29 @@ it.each<[string, Partial<ToldEvent>]>([
       said: { type: 'kvs.commit', data: { key: 'car', value: 'sedan' } },
     },
   ],
-  ['server lost put from A: it was not running', { kind: 'lose', ...put, why: 'down' }],
-  ['server lost put from A: the connection broke', { kind: 'lose', ...put, why: 'reset' }],
+  ['put from A to server was lost: the recipient was down', { kind: 'lose', ...put, why: 'down' }],
+  [
+    'put from A to server was lost: the connection was reset',
+    { kind: 'lose', ...put, why: 'reset' },
+  ],
   ['A crashes', { kind: 'crash', data: { unsynced: 'lost' } }],
   [
     'A crashes just after the persist of its raft, in the middle of a write',
     { kind: 'crash', data: { unsynced: 'torn', after: { part: 'raft', effect: 'persist', n: 2 } } },
   ],
-  ['A restarts with what its disk has', { kind: 'restart' }],
+  ['A restarts with its disk intact', { kind: 'restart' }],
   ['A restarts with an empty disk', { kind: 'restart', data: { disk: 'empty' } }],
   ['A is paused', { kind: 'pause' }],
-  ['A goes on', { kind: 'resume' }],
-  ['A’s store begins to work on put', { kind: 'take', type: 'put', data: { micros: 5 } }],
-  ['A’s store writes to its disk', { kind: 'persist' }],
-  ['A’s store is safe on its disk', { kind: 'synced' }],
+  ['A resumes', { kind: 'resume' }],
+  ['A’s store starts processing put', { kind: 'take', type: 'put', data: { micros: 5 } }],
+  ['A’s store writes to disk', { kind: 'persist' }],
+  ['A’s store is synced to disk', { kind: 'synced' }],
   ['A opens its watcher#7', { kind: 'open', peer: 'A', peerPart: 'watcher#7', data: {} }],
   ['A closes its watcher#7', { kind: 'close', peer: 'A', peerPart: 'watcher#7' }],
   ['messages from A to B are held', { kind: 'clog', data: { from: 'A', to: 'B' } }],
   ['all messages are let through again', { kind: 'unclog', data: {} }],
   ['A loses its connection to B', { kind: 'linkDown', peer: 'B' }],
-  ['A has a connection to B again', { kind: 'linkUp', peer: 'B' }],
+  ['A reconnects to B', { kind: 'linkUp', peer: 'B' }],
   [
     'the network changes: loss 1 in 2',
     { kind: 'weather', data: { rules: [{ type: 'loss', chance: { num: 1, of: 2 } }] } },
@@ -149,18 +155,18 @@ it.each<[string, Partial<ToldEvent>]>([
     { kind: 'liveness', data: { core: ['A', 'B'] } },
   ],
   [
-    'A’s store blocks: its thread takes only what it awaits',
+    'A’s store blocks: its thread handles only the input that it awaits',
     { kind: 'blocked', data: { state: 'asking' } },
   ],
-  ['A’s store blocks no longer', { kind: 'unblocked' }],
-  ['A stands for election in term 3', { kind: 'fact', type: 'stands', data: { term: 3 } }],
-  ['A leads from now on, in term 3', { kind: 'fact', type: 'leads', data: { term: 3 } }],
+  ['A’s store is unblocked', { kind: 'unblocked' }],
+  ['A becomes a candidate in term 3', { kind: 'fact', type: 'stands', data: { term: 3 } }],
+  ['A becomes leader in term 3', { kind: 'fact', type: 'leads', data: { term: 3 } }],
   [
-    'A’s log has (set x) at 4, of term 3',
+    'A appends (set x) at index 4, term 3',
     { kind: 'fact', type: 'appended', data: { index: 4, term: 3, command: { set: 'x' } } },
   ],
   [
-    'A’s log has write 3 (B#2) at 4, of term 3',
+    'A appends write 3 (B#2) at index 4, term 3',
     {
       kind: 'fact',
       type: 'appended',
@@ -171,9 +177,9 @@ it.each<[string, Partial<ToldEvent>]>([
       },
     },
   ],
-  ['A’s log is empty from 4 on', { kind: 'fact', type: 'truncated', data: { index: 4 } }],
+  ['A truncates its log from index 4', { kind: 'fact', type: 'truncated', data: { index: 4 } }],
   [
-    'A applied a no-op at 1, of term 3',
+    'A applied a no-op at index 1, term 3',
     { kind: 'fact', type: 'applied', data: { index: 1, term: 3, command: null } },
   ],
   [
@@ -185,25 +191,25 @@ it.each<[string, Partial<ToldEvent>]>([
     'walls rise that leave each of A, B, C its own majority',
     { kind: 'partition', data: { type: 'majorityRing', ring: ['A', 'B', 'C'] } },
   ],
-  ['the walls fall', { kind: 'heal' }],
+  ['all partitions heal', { kind: 'heal' }],
   ['a wall falls around A', { kind: 'heal', data: { type: 'isolate', node: 'A' } }],
   [
     'a wall rises on the way from A to B, C',
     { kind: 'partition', data: { type: 'oneWay', from: ['A'], to: ['B', 'C'] } },
   ],
-  ['the run is cut off: it reached its bound of events', { kind: 'bound', why: 'events' }],
+  ['the run is cut off: it reached its limit on events', { kind: 'bound', why: 'events' }],
 ])('says “%s”', (sentence, said) => {
   expect(sentenceOf(eventOf(said))).toBe(sentence);
 });
 
-it('has a sentence for every kind of event, whatever is left out of it', () => {
+it('has a sentence for every kind of event, even with missing fields', () => {
   for (const kind of EVENT_KINDS) expect(sentenceOf(eventOf({ kind }))).toMatch(/\S+ \S+/);
 });
 
-it('tells the time first, where the sentence is read in a row or aloud', () => {
+it('puts the time first in timed sentences', () => {
   const lost = eventOf({ kind: 'lose', ...put, why: 'partition', at: at(12_400) });
-  expect(timedSentence(lost)).toBe('12.4 ms, server lost put from A: partition');
-  expect(fullSentence(lost)).toBe('12.4 ms: server lost put from A: partition.');
+  expect(timedSentence(lost)).toBe('12.4 ms, put from A to server was lost: partition');
+  expect(fullSentence(lost)).toBe('12.4 ms: put from A to server was lost: partition.');
 });
 
 function eventOf(said: Partial<ToldEvent>): TraceEvent {

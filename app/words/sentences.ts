@@ -1,4 +1,6 @@
-/** Every event as a sentence. What the canvas shows, these say: rows, titles, announcements. */
+/**
+ * Event sentences: the text equivalent of the diagram, for table rows, titles and announcements.
+ */
 import type { Json } from '../../sim-core/base/json.ts';
 import { timeWords } from '../../sim-core/base/time.ts';
 import type { Fault } from '../../sim-core/run/spec.ts';
@@ -8,52 +10,52 @@ import { factSentence } from './fact-sentences.ts';
 import { answerInWords, fieldsOf, fieldWords, valueWords } from './words.ts';
 import type { ToldEvent } from '../../sim-core/trace/trace.ts';
 
-/** "server lost put from A: partition". No full stop: it stands in rows. */
+/** Returns a sentence without a full stop: "put from A to server was lost: partition". */
 export function sentenceOf(event: ToldEvent): string {
   return SENTENCES[event.kind](byThread(event));
 }
 
-/** Where a node's threads are told apart, they are who does something, and not the node. */
+/** Makes the thread the subject if the node's threads have separate lanes. */
 function byThread(event: ToldEvent): ToldEvent {
   const { threads } = event;
   if (!threads) return event;
   return { ...event, node: threads.own, part: '', peer: threads.other || event.peer };
 }
 
-/** Who an event is about: a node, or one of its threads. */
+/** Returns the event's subject: a node or one of its threads. */
 export function whoIn({ node, threads }: ToldEvent): string {
   return threads?.own ?? node;
 }
 
-/** "12.4 ms, server lost put from A: partition": a row read aloud. */
+/** Returns the time and the sentence, for screen readers: "12.4 ms, A crashes". */
 export function timedSentence(event: ToldEvent): string {
   return `${timeWords(event.at)}, ${sentenceOf(event)}`;
 }
 
-/** With a capital and a full stop, where it stands alone. */
+/** Returns the time and the sentence with a full stop, for use on its own. */
 export function fullSentence(event: ToldEvent): string {
   return `${timeWords(event.at)}: ${sentenceOf(event)}.`;
 }
 
-/** The message of a sending or a delivery, with what matters of it and no more. */
+/** Returns the name and summary of a sent or delivered message. */
 export function shortMessageWords(event: ToldEvent): string {
   return twin(event);
 }
 
-/** Why a message did not arrive, or came late. */
+/** Describes why a message was lost or delayed. */
 export function reasonWords(why: string): string {
-  return REASONS.get(why) ?? (why === '' ? 'nobody knows why' : why);
+  return REASONS.get(why) ?? (why === '' ? 'reason unknown' : why);
 }
 
 const REASONS: ReadonlyMap<string, string> = new Map([
   ['loss', 'the link dropped it'],
-  ['you', 'by your hand'],
-  ['retransmission', 'it has to be sent again'],
+  ['you', 'your edit'],
+  ['retransmission', 'it must be retransmitted'],
   ['clog', 'the link is clogged'],
-  ['reset', 'the connection broke'],
-  ['down', 'it was not running'],
+  ['reset', 'the connection was reset'],
+  ['down', 'the recipient was down'],
   ['full', 'the link was full'],
-  ['closed', 'whom it was for is closed'],
+  ['closed', 'the recipient was closed'],
 ]);
 
 const SENTENCES: Readonly<Record<EventKind, (event: ToldEvent) => string>> = {
@@ -61,28 +63,27 @@ const SENTENCES: Readonly<Record<EventKind, (event: ToldEvent) => string>> = {
   crash: ({ node, data }) => `${node} ${crashWords(data)}`,
   restart: ({ node, data }) => {
     const isEmpty = fieldsOf(data)['disk'] === 'empty';
-    return `${node} restarts with ${isEmpty ? 'an empty disk' : 'what its disk has'}`;
+    return `${node} restarts with ${isEmpty ? 'an empty disk' : 'its disk intact'}`;
   },
   pause: ({ node }) => `${node} is paused`,
-  resume: ({ node }) => `${node} goes on`,
-  take: (event) => `${place(event)} begins to work on ${event.type}`,
-  step: (event) => `${place(event)} takes ${event.type}`,
-  call: (event) => `${place(event)} hands ${event.type} to its ${event.peerPart}`,
+  resume: ({ node }) => `${node} resumes`,
+  take: (event) => `${place(event)} starts processing ${event.type}`,
+  step: (event) => `${place(event)} handles ${event.type}`,
+  call: (event) => `${place(event)} passes ${event.type} to its ${event.peerPart}`,
   send: (event) => `${event.node} sent ${messageWords(event)} to ${event.peer}`,
-  // What a part is handed by another one of its node comes from nowhere else.
+  // A message between parts of one node has no remote sender to name.
   deliver: (event) =>
     event.peer === event.node
       ? `${place(event)} received ${messageWords(event)}`
       : `${event.node} received ${messageWords(event)} from ${event.peer}`,
-  lose: (event) =>
-    `${event.node} lost ${twin(event)} from ${event.peer}: ${reasonWords(event.why)}`,
-  duplicate: (event) => `${way(event)} was doubled${byYou(event.why)}`,
-  delay: (event) => `${way(event)} is kept back: ${reasonWords(event.why)}`,
+  lose: (event) => `${way(event)} was lost: ${reasonWords(event.why)}`,
+  duplicate: (event) => `${way(event)} was duplicated${byYou(event.why)}`,
+  delay: (event) => `${way(event)} is delayed: ${reasonWords(event.why)}`,
   timerSet: ({ node, type, data }) => `${node} set its timer ${type}${lengthWords(data)}`,
   timerFired: ({ node, type }) => `${node}’s timer ${type} fired`,
   timerCancelled: ({ node, type }) => `${node} cancelled its timer ${type}`,
-  persist: (event) => `${place(event)} writes to its disk`,
-  synced: (event) => `${place(event)} is safe on its disk`,
+  persist: (event) => `${place(event)} writes to disk`,
+  synced: (event) => `${place(event)} is synced to disk`,
   open: ({ node, peerPart }) => `${node} opens its ${peerPart}`,
   close: ({ node, peerPart }) => `${node} closes its ${peerPart}`,
   begin: ({ node, type, data }) => `${node} calls ${type}${argumentWords(data)}`,
@@ -90,21 +91,21 @@ const SENTENCES: Readonly<Record<EventKind, (event: ToldEvent) => string>> = {
   fact: ({ node, type, data }) => factSentence(node, type, data),
   note: ({ node, data }) => `${node}: ${valueWords(data)}`,
   partition: ({ data }) => wallWords(data, 'rise'),
-  heal: ({ data }) => (data === null ? 'the walls fall' : wallWords(data, 'fall')),
+  heal: ({ data }) => (data === null ? 'all partitions heal' : wallWords(data, 'fall')),
   clog: ({ data }) => faultWords('clog', data),
   unclog: ({ data }) => faultWords('unclog', data),
   linkDown: ({ node, peer }) => `${node} loses its connection to ${peer}`,
-  linkUp: ({ node, peer }) => `${node} has a connection to ${peer} again`,
+  linkUp: ({ node, peer }) => `${node} reconnects to ${peer}`,
   weather: ({ data }) => faultWords('weather', { rules: [], ...fieldsOf(data) }),
   clock: ({ node, data }) => clockWords(node, data),
   slowSync: ({ node, data }) => syncWords(node, data),
   liveness: ({ data }) => faultWords('liveness', { core: [], ...fieldsOf(data) }),
-  blocked: (event) => `${place(event)} blocks: its thread takes only what it awaits`,
-  unblocked: (event) => `${place(event)} blocks no longer`,
-  bound: ({ why }) => `the run is cut off: it reached its bound of ${why}`,
+  blocked: (event) => `${place(event)} blocks: its thread handles only the input that it awaits`,
+  unblocked: (event) => `${place(event)} is unblocked`,
+  bound: ({ why }) => `the run is cut off: it reached its limit on ${why}`,
 };
 
-/** "server’s store", or the node alone where it has no parts to tell apart. */
+/** Returns "server’s store", or only the node if the event names no part. */
 function place({ node, part }: TraceEvent): string {
   return part === '' ? node : `${node}’s ${part}`;
 }
@@ -115,17 +116,17 @@ function way(event: ToldEvent): string {
   return `${what} from ${event.peer} to ${event.node}`;
 }
 
-/** How a process died, where in a step, and what became of a write that was not on its disk. */
+/** Describes a crash: its cause, its position in the step, and any torn write. */
 function crashWords(data: Json): string {
   const { after, exit, unsynced } = fieldsOf(data);
-  if (exit !== undefined) return `ends itself, with exit code ${String(exit)}`;
+  if (exit !== undefined) return `exits with code ${String(exit)}`;
   const { part, effect } = fieldsOf(after ?? null);
   const where =
     after === undefined ? '' : ` just after the ${String(effect)} of its ${String(part)}`;
   return `crashes${where}${unsynced === 'torn' ? ', in the middle of a write' : ''}`;
 }
 
-/** What the kernel tells of a fault is the fault as it was written, field by field. */
+/** The data of a fault event has the same fields as the fault. */
 function faultWords(type: Fault['type'], data: Json): string {
   return describeFault({ type, ...fieldsOf(data) } as unknown as Fault);
 }
@@ -157,7 +158,7 @@ function messageWords(event: ToldEvent): string {
   return words.endsWith(')') ? `${words.slice(0, -1)}, ${fields})` : `${words} (${fields})`;
 }
 
-/** With what matters of it: `RequestVoteReply (vote: no)`. */
+/** Returns the message's name and summary: `RequestVoteReply (vote: no)`. */
 function twin(event: ToldEvent): string {
   const { type, short = type } = event.said ?? { type: event.type };
   const words = short.startsWith(type) ? short : `${type} (${short})`;
@@ -165,7 +166,7 @@ function twin(event: ToldEvent): string {
 }
 
 function byYou(why: string): string {
-  return why === 'you' ? ' by your hand' : '';
+  return why === 'you' ? ' by you' : '';
 }
 
 function lengthWords(data: Json): string {
@@ -183,10 +184,10 @@ function outcomeWords({ why, data }: TraceEvent): string {
   const returned = value === undefined || value === null ? '' : answerInWords(value);
   switch (why) {
     case 'ok':
-      return returned === '' ? 'is done: ok' : `returned ${returned}`;
+      return returned === '' ? 'succeeded' : `returned ${returned}`;
     case 'fail':
       return `failed: ${valueWords(error ?? 'no reason given')}`;
     default:
-      return `ended with an unknown outcome: ${valueWords(error ?? 'no answer')}`;
+      return `ended with an unknown outcome: ${valueWords(error ?? 'no reply')}`;
   }
 }

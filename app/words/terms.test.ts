@@ -5,22 +5,22 @@ import { cutAt, newTerms, termsIn } from './terms.ts';
 const TERMS = { rank: 'A number.', lwj: 'A directory.', WATCH: 'A flag.' };
 const names = (text: string) => termsIn(text, TERMS).map(([name]) => name);
 
-it('finds a name alone, numbered, and at the head of a key, and not in another name', () => {
+it('matches a term alone, numbered or as a key prefix, not inside a name', () => {
   expect(names('rank0 reads `lwj.7.state`')).toEqual(['rank', 'lwj']);
   expect(names('WATCH_FULL and kvs-rank are others')).toEqual([]);
   expect(names('WATCH’s')).toEqual(['WATCH']);
 });
 
-it('explains a name once, where a reader meets it first', () => {
+it('explains a term only at its first occurrence', () => {
   const [first, second] = newTerms(['A rank.', 'rank1 has a WATCH.'], TERMS);
   expect([first, second]).toEqual([{ rank: TERMS.rank }, { WATCH: TERMS.WATCH }]);
 });
 
-it('cuts a text at a name', () => {
+it('splits a text at a term', () => {
   expect(cutAt('Ask rank1 again', 'rank')).toEqual(['Ask ', 'rank1', ' again']);
   expect(cutAt('Ask again', 'rank')).toBe(null);
 });
 
-it.each(FAMILIES)('explains the names of $id in whole sentences', ({ guide: { terms = {} } }) => {
+it.each(FAMILIES)('defines the terms of $id in whole sentences', ({ guide: { terms = {} } }) => {
   expect(Object.values(terms).filter((about) => !/^[A-Z“].*\.$/.test(about))).toEqual([]);
 });

@@ -1,15 +1,15 @@
-/** Names that a newcomer does not know, found where they stand in a text. */
+/** Glossary terms and their occurrences in a text. */
 import type { Names } from '../../sim-core/trace/guide.ts';
 
-/** A name with the sentence that explains it. */
+/** A term and its definition. */
 export type Term = readonly [name: string, about: string];
 
-/** In the order of the guide; `rank` is in "rank0" too, and `lwj` in "lwj.7.state". */
+/** Returns the terms in a text, in guide order. `rank` matches "rank0", and `lwj` "lwj.7.state". */
 export function termsIn(text: string, terms: Names = {}): readonly Term[] {
   return Object.entries(terms).filter(([name]) => patternOf(name).test(text));
 }
 
-/** For each text the terms that no text before it has. */
+/** Returns, for each text, the terms that no earlier text contains. */
 export function newTerms(texts: readonly string[], terms: Names = {}): readonly Names[] {
   return texts.map((text, place) => {
     const before = texts.slice(0, place).join('\n');
@@ -18,7 +18,7 @@ export function newTerms(texts: readonly string[], terms: Names = {}): readonly 
   });
 }
 
-/** The text before a term, the term itself, and the rest; null where it is not in it. */
+/** Splits a text into the part before a term, the term and the rest. Null if the term is absent. */
 export function cutAt(text: string, name: string): readonly [string, string, string] | null {
   const { index, 0: found = '' } = patternOf(name).exec(text) ?? {};
   if (index === undefined) return null;

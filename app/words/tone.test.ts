@@ -1,4 +1,4 @@
-/** How verdicts are told. */
+/** Tests of verdict tones. */
 import { expect, it } from 'vitest';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import { isMarked, tellVerdicts } from './tone.ts';
@@ -29,12 +29,12 @@ const variant = {
   },
 } as const;
 
-it('tells a refused conflict from a claim that merely holds', () => {
+it('distinguishes a rejected conflict from a claim that holds', () => {
   expect(toneOf(verdict)).toBe('refused');
   expect(toneOf({ ...verdict, claim: 'everybody-counts' })).toBe('holds');
 });
 
-it('raises no alarm when what was only hoped for stays away', () => {
+it('raises no alarm if an optional event does not occur', () => {
   expect(toneOf({ ...verdict, outcome: 'violated' })).toBe('absent');
   const promised = { ...verdict, claim: 'everybody-counts', outcome: 'violated' } as const;
   expect(toneOf(promised)).toBe('violated');
@@ -45,13 +45,13 @@ it('calls a loss noticed only if there was one', () => {
   expect(toneOf({ ...verdict, claim: 'loss-noticed', premises: 0 })).toBe('untested');
 });
 
-it('puts the gravest first, and keeps the order of equals', () => {
+it('sorts by severity and keeps the order of ties', () => {
   const broken = { ...verdict, claim: 'x', kind: 'never', outcome: 'violated' } as const;
   const told = tellVerdicts([verdict, broken, { ...broken, claim: 'y' }], lesson, variant);
   expect(told.map(({ claim }) => claim)).toEqual(['x', 'y', 'conflict-refused']);
 });
 
-it('marks alarms, outcomes of conflicts, and what always holds where it can be seen', () => {
+it('marks alarms, conflict outcomes and always claims with a witness', () => {
   const told = tellVerdicts([verdict], lesson, variant)[0]!;
   expect(isMarked(told)).toBe(true);
   expect(isMarked({ ...told, tone: 'holds' })).toBe(false);

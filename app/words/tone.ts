@@ -1,7 +1,7 @@
 /**
- * How a verdict is told: not only whether the claim holds, but what that means to the lesson. A
- * conflict that was refused or noticed says so, and what was only hoped for is no alarm when it
- * stays away. What a run gave no occasion for is not exercised, and never counts as kept.
+ * Verdict tones. A tone says what an outcome means in the lesson. Rejected and noticed conflicts
+ * have their own tones. An optional event that does not occur is not an alarm. An unexercised claim
+ * never counts as holding.
  */
 import { isExercised, type Verdict } from '../../sim-core/checkers/claim.ts';
 import type { Lesson, Variant } from '../../sim-core/run/lesson.ts';
@@ -22,13 +22,13 @@ export interface ToldVerdict extends Verdict {
   readonly tone: Tone;
   /** The claim is not a safety property of this variant. */
   readonly isObservation?: boolean;
-  /** What happened where it is violated, in its family's words. */
+  /** The family's description of a violation. */
   readonly happened?: string | undefined;
-  /** What the claim says, in its family's words. */
+  /** The family's display name for the claim. */
   readonly words?: string | undefined;
 }
 
-/** From what must be seen to what may be overlooked. */
+/** Tones from most to least severe. */
 const ORDER: readonly Tone[] = [
   'violated',
   'unknown',
@@ -41,8 +41,8 @@ const ORDER: readonly Tone[] = [
 ];
 
 /**
- * The verdicts of a run with their tones, the gravest first; among equals in the lesson's order.
- * @param guide the trace's, for its words
+ * Adds tones and display text to verdicts. Sorts by severity, then in the lesson's order.
+ * @param guide the trace's guide, for the display text
  */
 export function tellVerdicts(
   verdicts: readonly Verdict[],
@@ -65,26 +65,28 @@ export function gravestFirst(told: readonly ToldVerdict[]): readonly ToldVerdict
   return told.toSorted((a, b) => ORDER.indexOf(a.tone) - ORDER.indexOf(b.tone));
 }
 
-/** Whether a mark on the axis is due: alarms, what became of a conflict, and what always holds. */
+/**
+ * True if the verdict gets a mark on the axis: alarms, conflict outcomes and `always` witnesses.
+ */
 export function isMarked({ tone, kind, witness }: ToldVerdict): boolean {
   if (tone === 'violated' || tone === 'unknown' || tone === 'observed') return true;
   return witness.length > 0 && (tone === 'noticed' || tone === 'refused' || kind === 'always');
 }
 
-/** Beside the claim's name: "happened", of what never should; "kept", of what always holds. */
+/** Returns the outcome as a short label: "happened" for `never`, "holds" for `always`. */
 export function outcomeWords({ tone, kind }: Pick<ToldVerdict, 'tone' | 'kind'>): string {
   const words = OUTCOMES[tone];
   return typeof words === 'string' ? words : words[kind];
 }
 
 const OUTCOMES = {
-  violated: { never: 'happened', always: 'broken', eventually: 'did not happen' },
-  holds: { never: 'did not happen', always: 'kept', eventually: 'happened' },
+  violated: { never: 'happened', always: 'violated', eventually: 'did not happen' },
+  holds: { never: 'did not happen', always: 'holds', eventually: 'happened' },
   noticed: 'noticed',
-  refused: 'refused',
-  unknown: 'undecided',
+  refused: 'rejected',
+  unknown: 'unknown',
   observed: 'observed',
-  absent: 'not this time',
+  absent: 'did not occur',
   untested: 'not exercised',
 } as const;
 
@@ -100,7 +102,7 @@ function toneOf(
   if (outcome === 'violated' && isObservationIn(lesson, variant, claim)) {
     return kind === 'eventually' ? 'absent' : 'observed';
   }
-  // Where it never happens, that is what the variant shows.
+  // If the event is never expected in this variant, its absence is the violation to show.
   const hoped = kind === 'eventually' && variant.expect[claim]?.is === 'sometimes';
   return outcome === 'violated' && hoped ? 'absent' : outcome;
 }

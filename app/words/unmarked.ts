@@ -1,4 +1,4 @@
-/** A text without the signs that set words apart in it: for names, and for what is read aloud. */
+/** Removes inline markup from a text, for accessible names and screen readers. */
 export function unmarked(text: string): string {
   return text.replace(/[`*]/g, '');
 }

@@ -17,7 +17,7 @@ const put: Operation = {
   error: '',
 };
 
-it('says a call and its outcome, from the longest to the shortest', () => {
+it('labels a call and its outcome, from longest to shortest', () => {
   expect(operationWords(put)).toEqual([
     'put car=roadster  ok',
     'put roadster  ok',
@@ -26,7 +26,7 @@ it('says a call and its outcome, from the longest to the shortest', () => {
   ]);
 });
 
-it('says what was read, what was refused and what is unknown', () => {
+it('labels reads, rejections and unknown outcomes', () => {
   const get = { ...put, name: 'get', args: { alias: 'car' } };
   expect(operationWords({ ...get, value: 'sedan' })[0]).toBe('get car → sedan');
   const write = { ...put, name: 'write', key: 'state machine', args: { value: 3 }, value: 3 };
@@ -42,15 +42,15 @@ it('says what was read, what was refused and what is unknown', () => {
   expect(operationWords(unknown)[0]).toBe('put car=roadster  unknown: timeout');
 });
 
-it('counts what has no room: records in a list', () => {
+it('counts the records in a list', () => {
   const messages = [{ source: 'A' }, { source: 'B' }];
   const called = { ...put, name: 'on_update', args: { messages }, value: messages };
-  expect(operationWords(called)[0]).toBe('on_update 2 messages → 2 answers');
+  expect(operationWords(called)[0]).toBe('on_update 2 messages → 2 results');
   const one = { ...called, args: { messages: messages.slice(1) }, value: null };
   expect(operationWords(one)[0]).toBe('on_update 1 message  ok');
 });
 
-it('says what a swap put in place of what, whether it was let or not', () => {
+it('shows a swap’s old and new values, whether or not it succeeded', () => {
   const args = { alias: 'car', comparand: 'free', content: 'sedan' };
   const swap = { ...put, name: 'compare_and_swap', args, value: 'free' };
   expect(operationWords(swap)).toEqual([
@@ -63,7 +63,7 @@ it('says what a swap put in place of what, whether it was let or not', () => {
   expect(operationWords(refused)[1]).toBe('compare_and_swap free→sedan  unmatched_content');
 });
 
-it('says what a write replaced, where the answer tells', () => {
+it('shows the value that a write replaced, if the reply has it', () => {
   const write = { ...put, name: 'get_update', key: 'n', value: '10' };
   const words = operationWords({ ...write, args: { alias: 'n', content: '11' } });
   expect(words.slice(0, 2)).toEqual(['get_update n=11  was 10', 'get_update 11  was 10']);
@@ -74,7 +74,7 @@ it('names further arguments', () => {
   expect(operationWords({ ...put, args })[0]).toBe('put car=sedan expiry 7  ok');
 });
 
-it('says of a message what it asks, and of a reply what it answers', () => {
+it('labels a request with its arguments and a reply with its value', () => {
   expect(messageWords('put', { alias: 'car', content: 'sedan' })).toEqual([
     'put car=sedan',
     'put sedan',
@@ -88,14 +88,14 @@ it('says of a message what it asks, and of a reply what it answers', () => {
   ]);
 });
 
-it('says of a numbered request to which one the answer is, and of others what it is', () => {
+it('shows the request number of a numbered reply, otherwise its value', () => {
   const value = { number: 2, result: 7 };
   const asked = { ...put, name: 'call', args: { number: 3 }, value };
-  expect(operationWords(asked)[0]).toBe('call 3 → answer 2');
+  expect(operationWords(asked)[0]).toBe('call 3 → reply 2');
   expect(operationWords({ ...asked, args: {} })[0]).toBe('call → number 2, result 7');
 });
 
-it('says of a consensus message what it asks or answers, and leaves out its numbers', () => {
+it('labels a consensus message without its index fields', () => {
   const append = { leaderId: 'S1', prevLogIndex: 4, prevLogTerm: 2, leaderCommit: 3 };
   expect(messageWords('AppendEntries', { term: 3, entries: [], ...append })).toEqual([
     'AppendEntries term 3',
@@ -132,35 +132,35 @@ it('says of a consensus message what it asks or answers, and leaves out its numb
   expect(messageWords('ClientReply', reply)[0]).toBe('ClientReply OK, x');
 });
 
-it('knows a refusal', () => {
+it('recognises an error reply', () => {
   expect(isRefusal('reply', { error: 'alias_not_found', content: null })).toBe(true);
   expect(isRefusal('reply', { error: null, content: 'sedan' })).toBe(false);
   expect(isRefusal('put', { alias: 'car', content: 'sedan' })).toBe(false);
 });
 
-it('cuts what is long', () => {
+it('truncates long values', () => {
   const [long = ''] = messageWords('put', { alias: 'x'.repeat(400) });
   expect(long).toHaveLength('put '.length + 22);
 });
 
-it('says why a message did not come, or came late', () => {
+it('gives the reason for a loss or a delay', () => {
   const losses = ['loss', 'partition', 'you', 'reset', 'down', 'full', 'closed'].map(lossWords);
   expect(losses).toEqual([
     'lost',
     'lost: partition',
     'dropped by you',
-    'lost: connection broke',
-    'lost: not running',
+    'lost: connection reset',
+    'lost: node down',
     'lost: link full',
     'lost: closed',
   ]);
   expect(lossWords('receiver unknown')).toBe('lost: receiver unknown');
   const delays = ['retransmission', 'partition', 'clog', 'you', ''].map(delayWords);
   expect(delays).toEqual([
-    'sent again',
-    'held by the wall',
+    'retransmitted',
+    'held: partition',
     'held: clogged',
     'delayed by you',
-    'kept back',
+    'delayed',
   ]);
 });

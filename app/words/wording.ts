@@ -1,6 +1,6 @@
 /**
- * Words on the diagram. Each function gives its text from the longest to the shortest, so that a
- * mark can take the first that has room.
+ * Diagram labels. Functions return alternatives from longest to shortest, so that a mark can use
+ * the first that fits.
  */
 import { isObject, type Fields } from '../../sim-core/base/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
@@ -8,28 +8,28 @@ import { count } from '../../sim-core/base/numbers-in-words.ts';
 import type { Operation } from '../../sim-core/trace/spans.ts';
 import { changeName, entryName } from './words.ts';
 
-/** Longer values are cut: the table and the inspector have them whole. */
+/** Longer values are truncated. The table and the inspector show them in full. */
 const LONGEST_VALUE = 22;
 const LONGEST_SHORT = 30;
 
 /**
- * `put car=roadster  ok`, then `put roadster  ok`, then `put  ok`, then `ok`: what it was called on
- * goes first, what it was goes last. Always four, so that the second is without that, and no more.
+ * Returns `put car=roadster  ok`, `put roadster  ok`, `put  ok` and `ok`. There are always four, so
+ * the second omits exactly the key.
  */
 export function operationWords(operation: Operation): string[] {
   const { name, args } = operation;
   const outcome = outcomeWords(operation);
-  // An arrow is gap enough.
+  // An arrow needs only one space.
   const gap = outcome.startsWith('→') ? ' ' : '  ';
   const calls = callWords(name, args).map((call) => `${call}${gap}${outcome}`);
   return [...calls, outcome];
 }
 
 /**
- * What a message says, in plain words: `put car=roadster`, then `put roadster`, then `put`; of a
- * reply, what it answers.
+ * Returns a message's labels: `put car=roadster`, `put roadster` and `put`. A reply is labelled
+ * with its value.
  *
- * @param short what matters of it, where its protocol says that
+ * @param short the message's summary, if the guide defines one
  */
 export function messageWords(type: string, data: Json, short?: string): string[] {
   if (short !== undefined) return [cut(short, LONGEST_SHORT)];
@@ -39,21 +39,20 @@ export function messageWords(type: string, data: Json, short?: string): string[]
   return consensusWords(type, fields) ?? [...new Set(callWords(type, fields))];
 }
 
-/** Flux calls the answer to a request `kvs.lookup response`; other systems may. */
+/** True for reply types named as in Flux: `kvs.lookup response`. */
 function isResponse(type: string): boolean {
   return type.endsWith(' response');
 }
 
-/** The answer alone is enough where the request's arrow is near. */
+/** The value alone is enough if the request's arrow is nearby. */
 function responseWords(type: string, said: Json): string[] {
   const answer = isObject(said) ? (given(said['error']) ?? valuesOf(said)) : '';
   return answer === '' ? [type, 'ok'] : [`${type} ${answer}`, answer];
 }
 
 /**
- * Messages of consensus protocols carry a dozen numbers: `AppendEntries term 3, 2 entries`, then
- * `a b`, as the entries are called in logs. What they ask or answer is said, the rest is in the
- * inspector. Null for other messages.
+ * Labels a consensus message with its request or result: `AppendEntries term 3, 2 entries`, then
+ * the entry names `a b`. The inspector shows the other fields. Returns null for other messages.
  */
 function consensusWords(type: string, fields: Fields): string[] | null {
   const { term, entries, clientId, command, status, response } = fields;
@@ -71,7 +70,7 @@ function consensusWords(type: string, fields: Fields): string[] | null {
   return [...new Set([`${type} ${said.join(', ')}`.trim(), short])];
 }
 
-/** `write x`: what is to be done, then with what. */
+/** Formats the operation and then its arguments: `write x`. */
 function commandWords({ op, ...args }: Fields): string {
   return [op, ...Object.values(args)].flatMap((held) => given(held) ?? []).join(' ');
 }
@@ -80,10 +79,10 @@ function entriesWords(count: number): string {
   return count === 1 ? '1 entry' : `${count} entries`;
 }
 
-/** So many are named, and the others are counted. */
+/** Number of entries that are named. The rest are counted. */
 const NAMED = 3;
 
-/** Null where there are none, or they are no commands. */
+/** Returns null if there are no entries or they are not commands. */
 function namesOf(entries: readonly Json[]): string | null {
   const names = entries.slice(0, NAMED).flatMap((entry) => {
     const fields = isObject(entry) ? entry : {};
@@ -99,15 +98,15 @@ function consentWords(yes: Json | undefined): string {
   return yes === undefined ? '' : yes === true ? 'yes' : 'no';
 }
 
-/** Whether a message brings bad news. */
+/** True if the message is an error reply. */
 export function isRefusal(type: string, data: Json): boolean {
   const said = isResponse(type) || type === 'reply' ? data : null;
   const error = isObject(said) ? (said['error'] ?? null) : null;
-  // A stream that is over ends with one, and all is well.
+  // ENODATA marks the normal end of a stream.
   return error !== null && error !== 'ENODATA';
 }
 
-/** Why a message did not arrive, as said beside its ✕. */
+/** Returns the label next to a lost message's ✕. */
 export function lossWords(why: string): string {
   switch (why) {
     case 'loss':
@@ -117,9 +116,9 @@ export function lossWords(why: string): string {
     case 'you':
       return 'dropped by you';
     case 'reset':
-      return 'lost: connection broke';
+      return 'lost: connection reset';
     case 'down':
-      return 'lost: not running';
+      return 'lost: node down';
     case 'full':
       return 'lost: link full';
     case 'closed':
@@ -129,23 +128,23 @@ export function lossWords(why: string): string {
   }
 }
 
-/** Why a message came late. */
+/** Returns the label of a delayed message. */
 export function delayWords(why: string): string {
   switch (why) {
     case 'retransmission':
-      return 'sent again';
+      return 'retransmitted';
     case 'partition':
-      return 'held by the wall';
+      return 'held: partition';
     case 'clog':
       return 'held: clogged';
     case 'you':
       return 'delayed by you';
     default:
-      return 'kept back';
+      return 'delayed';
   }
 }
 
-/** A call with all it bears, without its key, and by its name alone. */
+/** Returns a call in full, without its key, and as its name only. */
 function callWords(name: string, fields: Fields): string[] {
   const { alias, key, number, ...args } = fields;
   const which = given(number) ?? '';
@@ -156,16 +155,16 @@ function callWords(name: string, fields: Fields): string[] {
   return said.map((words) => `${name} ${words}`.trim());
 }
 
-/** What is to be written, as `free→roadster` if only in place of something; then what else. */
+/** Formats the written value (`free→roadster` for a swap), then the other arguments. */
 function valuesOf({ content, value, comparand, ...others }: Fields): string {
   const written = given(content) ?? given(value);
   const before = given(comparand);
   const swap = before === null ? written : `${before}→${written ?? ''}`;
   const rest = Object.entries(others).map(([field, held]) => {
     const words = given(held);
-    // A switch that is on: `NX`.
+    // A flag that is set: `NX`.
     if (held === true) return field;
-    // `RemoveServer S2` says it.
+    // The field name is redundant in `RemoveServer S2`.
     if (field.endsWith('Server')) return words;
     if (isOfRecords(held)) return count(held.length, field.replace(/ies$/, 'y').replace(/s$/, ''));
     return words === null ? null : `${field} ${words}`;
@@ -186,24 +185,24 @@ function given(value: Json | undefined): string | null {
 }
 
 /**
- * A swap names the old value itself, so only its success is said. A write is told what was there,
- * a read what is there.
+ * Formats an outcome. A swap's label already has the old value, so it shows only success. A write
+ * shows the previous value, and a read shows the current one.
  */
 function outcomeWords({ outcome, error, value, args, ended }: Operation): string {
-  // In a run that has stopped before its end.
+  // The run was stopped before the operation ended.
   if (ended < 0) return '';
   if (outcome === 'info') return error === '' ? 'unknown' : `unknown: ${error}`;
   if (outcome === 'fail') return error === '' ? 'failed' : error;
   if (value === null || isSwap(args)) return 'ok';
-  // Where requests are numbered, what matters of an answer is which of them it is for.
+  // For numbered requests, show which request the reply belongs to.
   const answers = isObject(value) && 'number' in args ? given(value['number']) : null;
-  if (answers !== null) return `→ answer ${answers}`;
-  if (isOfRecords(value)) return `→ ${count(value.length, 'answer')}`;
+  if (answers !== null) return `→ reply ${answers}`;
+  if (isOfRecords(value)) return `→ ${count(value.length, 'result')}`;
   const writes = given(args['content']) !== null;
   return writes ? `was ${valueWords(value)}` : `→ ${valueWords(value)}`;
 }
 
-/** What it answers; where requests are numbered, which of them. */
+/** Formats a reply's value, or its request number if requests are numbered. */
 function replyWords(data: Json): string {
   const number = isObject(data) ? given(data['number']) : null;
   return number === null ? answerWords(data) : `reply ${number}`;
@@ -232,12 +231,12 @@ function cut(text: string, most: number): string {
   return text.length <= most ? text : `${text.slice(0, most - 1)}…`;
 }
 
-/** A short list of plain words is read as it stands: `queued accepted`. */
+/** True for a list of strings, which is shown without quotes: `queued accepted`. */
 function isWords(value: Json): value is readonly string[] {
   return Array.isArray(value) && value.length > 0 && typeof value[0] === 'string';
 }
 
-/** Its fields: `granted true, owner A`. What is too long for that, as hashes are, is left out. */
+/** Formats the fields that fit: `granted true, owner A`. Long ones, such as hashes, are omitted. */
 function recordWords(record: Fields): string {
   const all = Object.entries(record).flatMap(([field, held]) => fieldIn(field, held));
   let room = LONGEST_VALUE;
@@ -255,12 +254,12 @@ function fieldIn(field: string, held: Json): string[] {
   return words === null ? [] : [`${field} ${words}`];
 }
 
-/** What is in them has no room on the diagram: they are counted. */
+/** True for a list of records. They do not fit on the diagram, so they are only counted. */
 function isOfRecords(value: Json): value is readonly Json[] {
   return Array.isArray(value) && isObject((value as readonly Json[])[0] ?? null);
 }
 
-/** To three figures: how long, and not when exactly. */
+/** Formats a duration to three significant digits. */
 export function lengthWords(micros: number): string {
   if (micros >= 1_000_000) return `${Number((micros / 1_000_000).toPrecision(3))} s`;
   return `${Number((micros / 1000).toPrecision(3))} ms`;

@@ -1,31 +1,33 @@
-/** Data in words, for sentences and lists: short, without quotes, whole where there is room. */
+/** Compact formatting of data for sentences and lists, without quotes. */
 import type { Json } from '../../sim-core/base/json.ts';
 import { ms, seconds, timeWords, type Micros } from '../../sim-core/base/time.ts';
 
 export type DataFields = { readonly [field: string]: Json };
 
-/** The fields of a record; of anything else, none. */
+/** Returns the fields of a record, or no fields for any other value. */
 export function fieldsOf(data: Json): DataFields {
   return data !== null && typeof data === 'object' && !Array.isArray(data)
     ? (data as DataFields)
     : {};
 }
 
-/** A value as it is shown: texts bare, everything else as JSON. */
+/** Returns a string unchanged and anything else as JSON. */
 export function valueWords(value: Json): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }
 
-/** `alias car, content roadster`: the fields that hold something. */
+/** Formats the non-null fields: `alias car, content roadster`. */
 export function fieldWords(data: Json): string {
   const held = Object.entries(fieldsOf(data)).filter(([, value]) => value !== null);
   return held.map(([field, value]) => fieldInWords(field, value)).join(', ');
 }
 
-/** A list that takes more room in a sentence is only counted; the inspector has it whole. */
+/** Longer lists are only counted. The inspector shows them in full. */
 const LONGEST_LIST = 80;
 
-/** `term 3`; of an empty list `no entries`, of a long one `4 entries`, or `log of 4`. */
+/**
+ * Returns `term 3`, `no entries` for an empty list, and `4 entries` or `log of 4` for a long one.
+ */
 function fieldInWords(field: string, value: Json): string {
   if (!Array.isArray(value)) return `${field} ${dataWords(value)}`;
   if (value.length === 0) return `no ${field}`;
@@ -35,12 +37,12 @@ function fieldInWords(field: string, value: Json): string {
   return field.endsWith('s') ? `${value.length} ${field}` : `${field} of ${value.length}`;
 }
 
-/** What an operation returned: a text bare, a record by its fields. */
+/** Formats an operation's result. A record is shown as its fields. */
 export function answerInWords(value: Json): string {
   return fieldWords(value) || valueWords(value);
 }
 
-/** Any data in words: a record by its fields in brackets where it stands inside another. */
+/** Formats any data. A nested record is shown as its fields in parentheses. */
 export function dataWords(data: Json): string {
   if (Array.isArray(data)) return `[${data.map((each) => dataWords(each as Json)).join(', ')}]`;
   if (data === null || typeof data !== 'object') return data === null ? 'none' : valueWords(data);
@@ -54,7 +56,7 @@ export function dataWords(data: Json): string {
   return words === '' ? 'nothing' : `(${words})`;
 }
 
-/** What a log's entry asks for: `write 3`. One that asks for nothing is a leader's own. */
+/** Formats a log entry's command: `write 3`. An entry without a command is a leader's no-op. */
 export function askedWords(command: Json | undefined): string {
   if (command === undefined || command === null) return 'no-op';
   const asked = fieldsOf(command)['command'] ?? command;
@@ -64,10 +66,10 @@ export function askedWords(command: Json | undefined): string {
     : [op, ...Object.values(others)].map(dataWords).join(' ');
 }
 
-/** Of `write` and `add` the value says enough. */
+/** Fields whose value alone identifies a `write` or an `add`. */
 const VALUES = ['value', 'by'];
 
-/** An entry by what it brings, where that says it all: `3`. Else `claim W1`. */
+/** Names an entry by its value if that is enough (`3`), otherwise by its command (`claim W1`). */
 export function entryName(command: Json | undefined): string {
   const { op, ...others } = fieldsOf(fieldsOf(command ?? null)['command'] ?? command ?? null);
   const brought = Object.entries(others);
@@ -78,8 +80,8 @@ export function entryName(command: Json | undefined): string {
 }
 
 /**
- * An entry that changes who is a member, by what it does: `+S4`, `−S2`; or by who is one from then
- * on. Null: it changes nothing of that.
+ * Names a membership change by its effect (`+S4`, `−S2`) or by the new voters. Returns null for
+ * other entries.
  */
 export function changeName({ command, configuration }: DataFields): string | null {
   const { voters, outgoing, learners } = fieldsOf(configuration ?? null);
@@ -89,27 +91,27 @@ export function changeName({ command, configuration }: DataFields): string | nul
   const isJoint = Array.isArray(outgoing) && outgoing.length > 0;
   if (server === '' || isJoint) return voters.join(' ');
   if (oldServer) return `−${server}`;
-  return Array.isArray(learners) && learners.includes(server) ? `${server} learns` : `+${server}`;
+  return Array.isArray(learners) && learners.includes(server) ? `learner ${server}` : `+${server}`;
 }
 
-/** ... and whose it is: `write 3 (A#2)`. */
+/** Formats a command with its client and sequence number: `write 3 (A#2)`. */
 export function commandWords(command: Json | undefined): string {
   const { clientId, sequenceNum } = fieldsOf(command ?? null);
   if (clientId === undefined || sequenceNum === undefined) return askedWords(command);
   return `${askedWords(command)} (${valueWords(clientId)}#${valueWords(sequenceNum)})`;
 }
 
-/** A timer without its part: `raft/heartbeat` is the heartbeat. */
+/** Returns a timer's display name, without its part: `raft/heartbeat` is `heartbeat`. */
 export function timerName(name: string): string {
   return name.slice(name.lastIndexOf('/') + 1);
 }
 
-/** A number stays on one line with its unit. */
+/** Joins each number to its unit with a non-breaking space. */
 export function unbroken(words: string): string {
   return words.replace(/(?<=\d) (?=(?:µs|ms|s)\b)/g, '\u00a0');
 }
 
-/** "12.345 ms", "60.062 s": from ten seconds on to the millisecond. */
+/** Formats a time as "12.345 ms" or "60.062 s". From ten seconds on, rounds to milliseconds. */
 export function shortTime(micros: Micros): string {
   return timeWords(micros < seconds(10) ? micros : ms(Math.round(micros / 1000)));
 }

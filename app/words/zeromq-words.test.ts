@@ -1,4 +1,4 @@
-/** What is said of the messages of ZeroMQ's sockets, in runs that have them all. */
+/** Tests of the labels of ZeroMQ messages, in runs that cover all of them. */
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../scenarios/pubsub/scenarios.ts';
 import { ZEROMQ_WORDS } from '../../scenarios/zeromq-words.ts';
@@ -6,7 +6,7 @@ import { run } from '../../sim-core/run/run.ts';
 import { saidOf } from '../../sim-core/trace/plain-words.ts';
 import { messageWords } from './wording.ts';
 
-/** The words of all that is sent in the first run of each variant. */
+/** Labels of all messages sent in the first run of each variant. */
 const said = new Set(
   SCENARIOS.flatMap((scenario) =>
     scenario.lesson.variants.flatMap(({ id: variant }) => {
@@ -24,7 +24,7 @@ const said = new Set(
   ),
 );
 
-it('is short, and has no name of a protocol in it', () => {
+it('labels ZeroMQ messages briefly and without protocol names', () => {
   const once = [...said].filter((words) => !/ (?:[4-9]|\d\d)$/.test(words)).toSorted();
   expect(once).toEqual([
     'close',

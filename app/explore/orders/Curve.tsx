@@ -1,4 +1,4 @@
-/** The chance from here on, above the diagram and along its axis. The jumps are listed, too. */
+/** Probability curve above the diagram, on the same axis. `Jumps` lists its jumps as text. */
 import type { Chances } from '../../../sim-core/explore/chance.ts';
 import type { Polyline } from '../../canvas/geometry.ts';
 import { widthOf } from '../../canvas/room.ts';
@@ -11,7 +11,7 @@ import { chanceTitle, jumpLabel } from './jump-words.ts';
 import styles from './orders.module.css';
 
 export interface CurveProps extends Explored {
-  /** Null: nothing has come yet. */
+  /** Null until the first result arrives. */
   readonly chances: Chances | null;
   readonly sheet: Sheet;
 }
@@ -38,7 +38,7 @@ export function Curve({ run, verdict, chances, sheet }: CurveProps) {
       {[0, 0.5, 1].map((chance) => (
         <g key={chance} className={styles['rule']} transform={`translate(0 ${yOf(chance)})`}>
           <line x1={left} x2={right} />
-          <text x={left - 8}>{chance === 1 ? '100 %' : 100 * chance}</text>
+          <text x={left - 8}>{chance === 1 ? '100%' : 100 * chance}</text>
         </g>
       ))}
       {chances?.jumps.map(({ event, from, to }) => {
@@ -55,7 +55,7 @@ export function Curve({ run, verdict, chances, sheet }: CurveProps) {
   );
 }
 
-/** Under the line where there is room for two lines of words, else above it. */
+/** Label of a level. It goes below the curve if two lines of text fit there, otherwise above. */
 function LevelWords({ run, level }: { readonly run: OpenRun; readonly level: Level }) {
   const { x, y, chance, jump, width } = level;
   const label = jump ? jumpLabel(run, jump) : '';

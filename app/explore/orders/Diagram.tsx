@@ -1,4 +1,4 @@
-/** The run's own diagram with the pairs that decide, under the curve of its chance. */
+/** Diagram of the run with its decisive pairs, below the probability curve. */
 import { useMemo, useState } from 'react';
 import type { Chances } from '../../../sim-core/explore/chance.ts';
 import type { TimeView } from '../../axis/view.ts';
@@ -16,7 +16,7 @@ import styles from './orders.module.css';
 
 export interface DiagramProps extends Explored {
   readonly deciding: readonly Deciding[];
-  /** Null: none has come yet. Left out: this run has no curve. */
+  /** Null until the first result arrives. Undefined if this run has no curve. */
   readonly chances: Chances | null | undefined;
   readonly view: TimeView | null;
   readonly selected: number | null;
@@ -24,7 +24,7 @@ export interface DiagramProps extends Explored {
   readonly onSelect: (event: number | null) => void;
 }
 
-/** In CSS pixels: what a lane gets beyond the least, all lanes at most, and the legend. */
+/** Extra height per lane, its limit over all lanes, and the legend's height, in CSS pixels. */
 const ROOM = { lane: 62, lanes: 330, legend: 84 } as const;
 const NO_EVENTS: readonly number[] = [];
 

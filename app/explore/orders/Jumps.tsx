@@ -1,4 +1,4 @@
-/** Where the chance jumps, in words, and what the curve means. */
+/** List of the jumps in the probability curve, with an explanation of the curve. */
 import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
 import type { Chances } from '../../../sim-core/explore/chance.ts';
 import controls from '../../style/controls.module.css';
@@ -12,7 +12,7 @@ import styles from './orders.module.css';
 import { FIRST_EVENTS, type Reported } from './use-report.ts';
 
 export interface JumpsProps extends Explored {
-  /** Null: the run goes by steps. */
+  /** Null if the run follows a list of steps. */
   readonly chances: Reported<Chances> | null;
   readonly onShow: (events: readonly number[]) => void;
 }
@@ -21,8 +21,8 @@ export function Jumps({ run, verdict, chances, onShow }: JumpsProps) {
   const report = chances?.report?.runs ? chances.report : null;
   return (
     <div className={styles['told']}>
-      <h3 className={controls['heading']}>The luck that mattered</h3>
-      {!chances && <p>This run goes by steps: they decide what happens, and luck does not.</p>}
+      <h3 className={controls['heading']}>Random choices that mattered</h3>
+      {!chances && <p>This run follows a fixed list of steps, so it makes no random choices.</p>}
       {chances?.trouble && <p role="alert">{chances.trouble}</p>}
       {report && <p>{courseWords(report, verdict)}</p>}
       {report && report.jumps.length > 0 && (
@@ -36,7 +36,7 @@ export function Jumps({ run, verdict, chances, onShow }: JumpsProps) {
                 <button
                   type="button"
                   className={styles['when']}
-                  title="Show it in the diagram"
+                  title="Show in the diagram"
                   onClick={() => onShow([jump.event])}
                 >
                   {`At ${lengthWords(run.trace.at(jump.event))}`}
@@ -48,7 +48,7 @@ export function Jumps({ run, verdict, chances, onShow }: JumpsProps) {
         </ul>
       )}
       {report?.isExercised && <p className={page['note']}>{meaningWords(report)}</p>}
-      {/* It takes the focus from a button that is gone. */}
+      {/* Receives the focus when the focused button is removed. */}
       <div
         className={styles['going']}
         tabIndex={-1}
@@ -66,28 +66,29 @@ function courseWords(chances: Chances, { isObservation }: Explored['verdict']): 
     return 'The claim was not exercised: its premise occurred in none of these runs.';
   const [start = 0, end = 0] = [points[0]?.chance, points.at(-1)?.chance];
   if (points.every(({ chance }) => chance === end)) {
-    if (isObservation) return 'Every run ended the same way, from whichever moment on.';
-    return `${end === 1 ? 'Every' : 'No'} run violated the claim, from whichever moment on.`;
+    if (isObservation) return 'Every run ended the same way, from every starting point.';
+    return `${end === 1 ? 'Every' : 'No'} run violated the claim, from any starting point.`;
   }
-  const course = `The chance is ${percent(start)} at the start, and ${percent(end)} at the end.`;
+  const course = `The probability is ${percent(start)} at the start and ${percent(end)} at the end.`;
   if (jumps.length > 0 || !isOver) return course;
-  return `${course} No single event moves it by more than sampling explains.`;
+  return `${course} No single event changes it by more than the sampling error.`;
 }
 
 function meaningWords({ runs }: Chances): string {
-  // Two standard errors, where they are greatest.
+  // Two standard errors in the worst case.
   const error = Math.ceil(100 / Math.sqrt(runs));
   return (
-    `Each point keeps all luck drawn so far, and draws the rest anew ${grouped(runs)} times: ` +
-    `±\u00a0${error} points at most, with 95\u00a0% confidence. How long a message or a timer ` +
-    'takes is drawn when it begins, so the chance can jump before anything is seen to happen.'
+    `Each point keeps the random choices made so far and resamples the rest ${grouped(runs)} ` +
+    `times (at most ±\u00a0${error} percentage points, with 95% confidence). A message’s delay ` +
+    'or a timer’s length is chosen when it starts, so the probability can jump before anything ' +
+    'visible happens.'
   );
 }
 
 function Going({ chances }: { readonly chances: Reported<Chances> }) {
   const { report, isRunning, trouble } = chances;
   if (isRunning) {
-    const words = report?.runs ? `${grouped(report.runs)} runs from each moment` : 'Other luck';
+    const words = report?.runs ? `${grouped(report.runs)} runs from each point` : 'Sampling';
     return <Progress words={words} share={null} onStop={chances.stop} />;
   }
   if (trouble || report?.isFinest) return null;
@@ -95,7 +96,7 @@ function Going({ chances }: { readonly chances: Reported<Chances> }) {
   return (
     <p>
       <button type="button" className={controls['button']} onClick={more}>
-        {report?.runs ? 'Sharpen the curve' : 'Draw the curve'}
+        {report?.runs ? 'Refine the curve' : 'Draw the curve'}
       </button>
     </p>
   );

@@ -1,4 +1,7 @@
-/** What one message changes, and the chance from here on: one diagram, one axis, two lists. */
+/**
+ * Race analysis: the effect of swapping two deliveries, and the probability of a violation over
+ * time. Both share one diagram.
+ */
 import { useMemo, useRef, useState } from 'react';
 import type { Chances, Jump } from '../../../sim-core/explore/chance.ts';
 import type { Races } from '../../../sim-core/explore/races.ts';
@@ -18,8 +21,9 @@ import { Pairs } from './Pairs.tsx';
 import { FIRST_EVENTS, useReport, type Kept } from './use-report.ts';
 
 const NOTE =
-  'Each pair is tried in a run of its own, with the first message held back until just after the ' +
-  'second. Diamonds are the deliveries whose order decides; a letter opens both runs side by side.';
+  'Each pair is tested in a separate run that delays the first message until just after the ' +
+  'second. Diamonds mark deliveries whose order changes the verdict. Click a letter to ' +
+  'compare both runs.';
 
 export function Orders({ run, verdict }: Explored) {
   const { races, chances } = useReports({ run, verdict });
@@ -30,7 +34,7 @@ export function Orders({ run, verdict }: Explored) {
   const most = useMedia(PHONE) ? EVENTS.phone : EVENTS.wide;
   const jumps = chances?.report?.jumps;
   const { from, until } = firstView({ run, verdict }, deciding, jumps ?? [], most) ?? {};
-  // The same object while it is the same stretch: the diagram is laid out anew for another.
+  // Keep the object stable while the interval is the same. A new object triggers a new layout.
   const first = useMemo(
     () => (from === undefined || until === undefined ? null : { from, until }),
     [from, until],
@@ -72,17 +76,17 @@ export function Orders({ run, verdict }: Explored) {
   );
 }
 
-/** So many can be read at once. */
+/** Maximum number of events that are readable at once. */
 const EVENTS = { phone: 70, wide: 130 } as const;
 
-/** A curve of so many runs in all is sharp enough at first: other sections wait for it. */
+/** Total runs for the first curve. Kept low because other sections wait for it. */
 const FIRST_RUNS = 5000;
 
 const keptRaces: Kept<Races> = {};
 const keptChances: Kept<Chances> = {};
 
 function useReports({ run: { spec, fingerprint, trace }, verdict: { claim } }: Explored) {
-  // Two specs may make the same run, and others under other luck.
+  // Two specs can produce the same run with this seed and different runs with another.
   const name = `${fingerprint} ${JSON.stringify(spec)}`;
   const hasLuck = stepsOf(spec) === null;
   const enough = Math.min(FIRST_EVENTS, FIRST_RUNS * trace.length);
@@ -101,7 +105,7 @@ function useReports({ run: { spec, fingerprint, trace }, verdict: { claim } }: E
   return { races, chances: hasLuck ? chances : null };
 }
 
-/** The closest pairs, then the violation, then the greatest jumps. */
+/** Returns the initial view. Priority: the closest pairs, the violation, the largest jumps. */
 function firstView(
   { run, verdict }: Explored,
   deciding: readonly Deciding[],

@@ -1,4 +1,4 @@
-/** The pairs that decide, in words: each leads to both runs side by side. */
+/** List of the decisive pairs. Each links to a comparison of both runs. */
 import { count, grouped } from '../../../sim-core/base/numbers-in-words.ts';
 import type { Races } from '../../../sim-core/explore/races.ts';
 import { player } from '../../session/player.ts';
@@ -15,11 +15,11 @@ import type { Reported } from './use-report.ts';
 export interface PairsProps extends Explored {
   readonly races: Reported<Races>;
   readonly deciding: readonly Deciding[];
-  /** These events are to be seen in the diagram. */
+  /** Scrolls the diagram to these events. */
   readonly onShow: (events: readonly number[]) => void;
 }
 
-/** No more are listed: a run of their own says more than another hundred lines. */
+/** Limit on the list. Opening one run explains more than another hundred lines. */
 const MOST_LISTED = 100;
 
 export function Pairs(props: PairsProps) {
@@ -30,14 +30,14 @@ export function Pairs(props: PairsProps) {
   const unturned = report && unturnedWords(report);
   return (
     <div className={styles['told']}>
-      <h3 className={controls['heading']}>The other way round</h3>
+      <h3 className={controls['heading']}>Swapped deliveries</h3>
       {trouble && <p role="alert">{trouble}</p>}
       {lettered.length > 0 && <List {...props} deciding={lettered} />}
       {others.length > 0 && (
         <details>
-          <summary>{`${grouped(others.length)} more, with diamonds and no letter`}</summary>
+          <summary>{`${grouped(others.length)} more (diamonds without a letter)`}</summary>
           <List {...props} deciding={others.slice(0, MOST_LISTED)} />
-          {others.length > MOST_LISTED && <p>{`These are the first ${MOST_LISTED}.`}</p>}
+          {others.length > MOST_LISTED && <p>{`Showing the first ${MOST_LISTED}.`}</p>}
         </details>
       )}
       {report?.isOver && deciding.length === 0 && <p>{noneWords(report)}</p>}
@@ -49,9 +49,9 @@ export function Pairs(props: PairsProps) {
 }
 
 function noneWords({ races, tried }: Races): string {
-  if (races === 0) return 'At no node could a message have overtaken another.';
-  const which = tried < races ? 'pair that was tried' : 'single pair';
-  return `No ${which} decides it. Two at once, a timer or a fault still may.`;
+  if (races === 0) return 'No message could have overtaken another at any node.';
+  const which = tried < races ? 'tested pair' : 'single pair';
+  return `No ${which} changes the verdict. Two swaps at once, a timer or a fault still might.`;
 }
 
 function List({ run: { trace }, deciding, onShow }: PairsProps) {
@@ -64,7 +64,7 @@ function List({ run: { trace }, deciding, onShow }: PairsProps) {
           </span>
           <div>
             <p>
-              <a href={link} title="Both runs, side by side">
+              <a href={link} title="Compare both runs">
                 {turned}
               </a>
               {', '}
@@ -75,7 +75,7 @@ function List({ run: { trace }, deciding, onShow }: PairsProps) {
               <button
                 type="button"
                 className={styles['when']}
-                title="Show it in the diagram"
+                title="Show in the diagram"
                 onClick={() => onShow([first, second])}
               >
                 {`At ${lengthWords(trace.at(first))}`}
@@ -100,7 +100,7 @@ function Going({ races }: Pick<PairsProps, 'races'>) {
   return (
     <p>
       <button type="button" className={controls['button']} onClick={() => races.begin(Infinity)}>
-        {report ? `Try all ${grouped(report.races)} pairs` : 'Try the pairs'}
+        {report ? `Test all ${grouped(report.races)} pairs` : 'Test the pairs'}
       </button>
     </p>
   );
@@ -115,7 +115,8 @@ function OtherClaims({ run, verdict, report }: Explored & { readonly report: Rac
   });
   return others.map(({ one, length }) => (
     <p key={one.claim} className={page['note']}>
-      {`${count(length, 'pair')} ${length === 1 ? 'decides' : 'decide'} another claim: `}
+      {`${count(length, 'pair')} ${length === 1 ? 'changes' : 'change'} the verdict of another ` +
+        'claim: '}
       <button
         type="button"
         className={controls['link']}

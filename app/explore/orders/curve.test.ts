@@ -23,7 +23,7 @@ const CHANCES: Chances = {
 
 const plot = { left: 0, right: 400, top: 0, bottom: 100 };
 
-it('steps at the event of a jump, and names only the last of two that are too close', () => {
+it('steps at each jump and labels only the later of two close jumps', () => {
   const { line, levels } = layOutCurve(CHANCES, { plot, xOf: (event) => 60 + 10 * event });
   expect(line.filter(({ x }) => x === 260).map(({ y }) => y)).toEqual([yOf(0.5), yOf(1)]);
   expect(levels.map(({ x, jump }) => [x, jump?.event])).toEqual([
@@ -33,7 +33,7 @@ it('steps at the event of a jump, and names only the last of two that are too cl
   ]);
 });
 
-it('begins with the chance that there is where the sheet begins', () => {
+it('starts with the probability at the left edge of the plot', () => {
   const { levels } = layOutCurve(CHANCES, { plot, xOf: (event) => 10 * event - 100 });
   expect(levels.map(({ chance }) => chance)).toEqual([0.5, 1]);
 });

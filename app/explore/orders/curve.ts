@@ -1,9 +1,9 @@
-/** The chance along a run, laid out over the diagram's own axis. Pure; all in CSS pixels. */
+/** Layout of the probability curve on the diagram's axis. Pure. All values are CSS pixels. */
 import type { Chances, Jump } from '../../../sim-core/explore/chance.ts';
 import { clipX, pointAtX, type Point, type Polyline } from '../../canvas/geometry.ts';
 import type { Sheet } from '../../timeline/sheet/sheet.ts';
 
-/** Where 100 % and 0 are, and the height of all of it. */
+/** Positions of 100% and 0%, and the total height. */
 export const CURVE = { top: 30, bottom: 130, height: 138 } as const;
 
 export interface CurveLaidOut {
@@ -11,16 +11,18 @@ export interface CurveLaidOut {
   readonly levels: readonly Level[];
 }
 
-/** The chance where the sheet begins, or after a jump; jumps that are too close to part are one. */
+/**
+ * The probability at the left edge or after a jump. Jumps that are too close together are merged.
+ */
 export interface Level extends Point {
   readonly chance: number;
-  /** Null where the sheet begins. */
+  /** Null at the left edge. */
   readonly jump: Jump | null;
-  /** The room up to the next one. */
+  /** Distance to the next level. */
   readonly width: number;
 }
 
-/** What "100 %" takes. */
+/** Width of the label "100%". */
 const LEAST_WIDTH = 50;
 
 export function layOutCurve(chances: Chances, sheet: Pick<Sheet, 'plot' | 'xOf'>): CurveLaidOut {

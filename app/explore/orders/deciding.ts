@@ -1,4 +1,4 @@
-/** The pairs that decide one claim, as they are shown: lettered, and each with its sentences. */
+/** Decisive pairs of one claim, with their letters and sentences. */
 import { count, grouped } from '../../../sim-core/base/numbers-in-words.ts';
 import { isExercised, type Verdict } from '../../../sim-core/checkers/claim.ts';
 import type { DecisiveRace, Races } from '../../../sim-core/explore/races.ts';
@@ -9,21 +9,21 @@ import { labLink, type Explored } from '../explored.ts';
 import { viewOfEvents } from './focus.ts';
 
 export interface Deciding extends ShownRace {
-  /** What is otherwise: "If S1 receives put from A before get from B". */
+  /** The swap: "If S1 receives put from A before get from B". */
   readonly turned: string;
-  /** What becomes of the claim then: "it does not happen". */
+  /** The claim's outcome after the swap: "it does not happen". */
   readonly outcome: string;
-  /** The sentence of that verdict. */
+  /** The verdict's sentence after the swap. */
   readonly shown: string;
-  /** Where it is not a pure swap, what else the first falls behind; else ''. */
+  /** Note on other events that overtake the delayed message. Empty for a pure swap. */
   readonly besides: string;
-  /** Both runs, side by side. */
+  /** Link to a comparison of both runs. */
   readonly link: string;
 }
 
 const LETTERS = 'abcdef';
 
-/** In the order of the run. The closest have letters, but no message waits in two of them. */
+/** Returns the pairs in run order. The closest get letters, at most one per delayed message. */
 export function decidingOf({ run, verdict }: Explored, races: Races | null): readonly Deciding[] {
   const { trace, spec } = run;
   const { claim } = verdict;
@@ -56,25 +56,25 @@ export function decidingOf({ run, verdict }: Explored, races: Races | null): rea
   });
 }
 
-/** "108 pairs of messages could have come the other way round. 4 change the verdict." */
+/** "108 pairs of messages could have been reordered. 4 change the verdict." */
 export function racesTitle(races: Races | null, deciding: number): string {
-  if (!races) return 'Which messages could have come the other way round?';
-  if (races.races === 0) return 'No two messages could have come the other way round.';
+  if (!races) return 'Which messages could have been reordered?';
+  if (races.races === 0) return 'No two messages could have been reordered.';
   const pairs = races.races === 1 ? '1 pair' : `${grouped(races.races)} pairs`;
-  const could = `${pairs} of messages could have come the other way round.`;
+  const could = `${pairs} of messages could have been reordered.`;
   const change = `${deciding === 1 ? 'changes' : 'change'} the verdict`;
   const found = deciding === 0 ? 'none changes the verdict' : `${grouped(deciding)} ${change}`;
-  if (races.tried < races.races) return `${could} Of ${grouped(races.tried)} tried, ${found}.`;
+  if (races.tried < races.races) return `${could} Of ${grouped(races.tried)} tested, ${found}.`;
   return `${could} ${found.charAt(0).toUpperCase()}${found.slice(1)}.`;
 }
 
-/** What could not be turned round, and why; '' where all could. */
+/** Explains which pairs could not be swapped. Returns '' if all could. */
 export function unturnedWords({ races, unturned, inLine }: Races): string {
-  const why = 'while the first message waited, it was lost, or the second no longer came before it';
+  const why = 'while the first message was delayed, it was lost or the second did not arrive first';
   const more = `${grouped(inLine)} ${races > 0 ? 'more ' : ''}${inLine === 1 ? 'pair' : 'pairs'}`;
   return [
-    ...(unturned > 0 ? [`${count(unturned, 'pair')} did not turn round: ${why}.`] : []),
-    ...(inLine > 0 ? [`${more} came over one connection, which keeps messages in order.`] : []),
+    ...(unturned > 0 ? [`${count(unturned, 'pair')} could not be reordered: ${why}.`] : []),
+    ...(inLine > 0 ? [`${more} used a single connection, which keeps messages in order.`] : []),
   ].join(' ');
 }
 
@@ -85,19 +85,19 @@ function byTime(a: DecisiveRace, b: DecisiveRace): number {
 function turnedWords(trace: Trace, { first, second }: DecisiveRace): string {
   const [early, late] = [trace.event(first), trace.event(second)];
   const [one, other] = [late, early].map((it) => `${shortMessageWords(it)} from ${it.peer}`);
-  const before = one === other ? 'the one before it' : other;
+  const before = one === other ? 'the previous one' : other;
   return `If ${late.node} receives ${one} before ${before}`;
 }
 
 function outcomeThen({ kind, outcome, premises }: Verdict): string {
-  if (outcome === 'unknown') return 'it is undecided';
-  if (!isExercised({ outcome, premises })) return 'it is not exercised';
-  if (kind === 'always') return outcome === 'holds' ? 'the claim is kept' : 'the claim is broken';
+  if (outcome === 'unknown') return 'the verdict is unknown';
+  if (!isExercised({ outcome, premises })) return 'the claim is not exercised';
+  if (kind === 'always') return outcome === 'holds' ? 'the claim holds' : 'the claim is violated';
   return (kind === 'never') === (outcome === 'violated') ? 'it happens' : 'it does not happen';
 }
 
 function besidesWords({ between }: DecisiveRace): string {
   if (between === 0) return '';
   const others = between === 1 ? 'message or timer' : 'messages or timers';
-  return `Not a pure swap: the one that waits also falls behind ${between} more ${others}.`;
+  return `Not a pure swap: the delayed message is also overtaken by ${between} more ${others}.`;
 }

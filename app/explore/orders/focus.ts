@@ -1,19 +1,19 @@
-/** Which stretch of a run is shown at first: as much of what matters as can be read at once. */
+/** Initial time window: as many of the important events as are readable at once. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { paceOf } from '../../axis/pace.ts';
 import { clamp, type TimeView } from '../../axis/view.ts';
 
-/** A stretch of fewer events grows to any length. */
+/** A window with fewer events than this may grow to any length. */
 const FEWEST = 24;
-/** What would make the stretch so many times as long stays outside: all else would shrink. */
+/** Events that would lengthen the window by more than this factor are excluded. */
 const MOST_GROWTH = 4;
-/** So much longer it may get, however many events that brings. */
+/** Growth up to this factor is always allowed, however many events it adds. */
 const LITTLE_GROWTH = 1.35;
 
 /**
- * @param wanted events that are to be seen together, the most wanted first
- * @param most events that there is room for
- * @returns null where nothing is wanted
+ * @param wanted groups of events to show together, most important first
+ * @param most the maximum number of events that fit
+ * @returns null if `wanted` has no events
  */
 export function focusOn(
   trace: Trace,
@@ -39,7 +39,7 @@ export function focusOn(
   return viewOfEvents(trace, [first, last], 0.1);
 }
 
-/** @param air on either side, as a share of the stretch */
+/** @param air padding on each side, as a fraction of the window */
 export function viewOfEvents(trace: Trace, events: readonly number[], air: number): TimeView {
   const pace = paceOf(trace);
   const places = events.map((event) => pace.place(event));

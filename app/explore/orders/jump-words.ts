@@ -1,4 +1,4 @@
-/** The luck at which a chance jumps, in words. */
+/** Descriptions of the random choices at which the probability jumps. */
 import type { Chances, Jump } from '../../../sim-core/explore/chance.ts';
 import type { ToldEvent } from '../../../sim-core/trace/trace.ts';
 import type { OpenRun } from '../../run/open-run.ts';
@@ -10,11 +10,14 @@ type Run = Pick<OpenRun, 'trace' | 'spans'>;
 
 export function chanceTitle(verdict: ToldVerdict, chances: Chances | null): string {
   if (chances?.isExercised === false) return 'Not exercised in these runs';
-  if (!verdict.isObservation) return 'Chance of a violation, from here on';
-  return `Chance that it ${verdict.kind === 'never' ? 'happens' : 'does not happen'}, from here on`;
+  if (!verdict.isObservation) return 'Probability of a violation from this point';
+  return (
+    `Probability that it ${verdict.kind === 'never' ? 'happens' : 'does not happen'}, from this ` +
+    'point'
+  );
 }
 
-/** "S1 sent vote to S2, and it took 7.3 ms." */
+/** "S1 sent vote to S2, and it was in flight for 7.3 ms." */
 export function jumpSentence(run: Run, { event, drawn }: Jump): string {
   const told = run.trace.event(event);
   const what = told.kind === 'send' ? sentWords(run, told) : sentenceOf(told);
@@ -22,9 +25,9 @@ export function jumpSentence(run: Run, { event, drawn }: Jump): string {
   return [`${what}.`, ...unseen].join(' ');
 }
 
-/** "S1 sends vote": beside the curve. */
+/** Returns a short label for the curve: "S1 sends vote". */
 export function jumpLabel({ trace }: Run, { event, drawn }: Jump): string {
-  if (drawn.includes('when')) return 'a fault, or none';
+  if (drawn.includes('when')) return 'a possible fault';
   const told = trace.event(event);
   if (told.kind === 'send') return `${told.node} sends ${told.type}`;
   if (told.kind === 'lose') return `${told.type} is lost`;
@@ -36,24 +39,24 @@ function sentWords({ trace, spans }: Run, event: ToldEvent): string {
   const sent = `${event.node} sent ${shortMessageWords(event)} to ${event.peer}`;
   const journey = spans.journeys.find(({ from }) => from === event.index);
   if (!journey || journey.until < 0) return sent;
-  return `${sent}, and it travelled for ${lengthWords(trace.at(journey.until) - event.at)}`;
+  return `${sent}, and it was in flight for ${lengthWords(trace.at(journey.until) - event.at)}`;
 }
 
-/** Luck that the event's own sentence does not show. */
+/** Describes a random choice that the event's sentence does not mention. */
 function unseenIn({ kind }: ToldEvent, domain: string): string | undefined {
   if (domain === 'loss') return kind === 'deliver' ? 'It could have been lost.' : undefined;
   return UNSEEN.get(domain);
 }
 
 const UNSEEN: ReadonlyMap<string, string> = new Map([
-  ['duplication', 'Whether it is doubled was drawn here.'],
-  ['luck', 'It drew a number.'],
-  ['tie', 'Luck put in order what is due at one instant.'],
-  ['when', 'Whether a fault strikes was drawn here.'],
-  ['swarm', 'The faults to come were drawn here.'],
-  ['wall', 'Where the wall stands was drawn here.'],
-  ['torn', 'What the disk keeps was drawn here.'],
-  ['sync', 'How long that takes was drawn here.'],
-  ['service', 'How long that takes was drawn here.'],
-  ['connect', 'When it connects again was drawn here.'],
+  ['duplication', 'A random choice here decided whether it is duplicated.'],
+  ['luck', 'The node drew a random number.'],
+  ['tie', 'Simultaneous events were ordered at random.'],
+  ['when', 'A random choice here decided whether a fault is injected.'],
+  ['swarm', 'The upcoming faults were chosen at random here.'],
+  ['wall', 'The partition was chosen at random here.'],
+  ['torn', 'A random choice here decided which writes survive on disk.'],
+  ['sync', 'The duration was chosen at random here.'],
+  ['service', 'The duration was chosen at random here.'],
+  ['connect', 'The time to reconnect was chosen at random here.'],
 ]);

@@ -1,30 +1,32 @@
-/** Work of the worker's that tells what it knows as it goes, and can be stopped or given more. */
+/**
+ * Hook for a worker task that reports partial results and can be stopped or given a larger budget.
+ */
 import { useEffect, useEffectEvent, useState } from 'react';
 import type { Spent } from '../../../sim-core/explore/stepwise.ts';
 import { useFailing } from '../../failures/Section.tsx';
 import type { PendingAnswer } from '../../session/client.ts';
 import { inTurn } from '../in-turn.ts';
 
-/** What is done unasked takes about so many events: a few seconds. */
+/** Event budget of a task that starts automatically. It takes a few seconds. */
 export const FIRST_EVENTS = 1_500_000;
 
 export interface Reported<Report> {
-  /** Null: nothing has come yet. */
+  /** Null until the first result arrives. */
   readonly report: Report | null;
-  /** Also while it waits for its turn. */
+  /** Also true while the task is queued. */
   readonly isRunning: boolean;
-  /** A sentence: why there is nothing to tell. */
+  /** Error message, or null. */
   readonly trouble: string | null;
   stop(): void;
-  /** Anew, with this many events; what is known stays until more is. */
+  /** Restarts with this event budget. The current report stays until a better one arrives. */
   begin(most: number): void;
 }
 
 export interface Asking<Report> {
-  /** Two reports with one name are of the same: the last one is kept, for the way back. */
+  /** Cache key. The last report is cached for when the user navigates back. */
   readonly name: string;
   readonly kept: Kept<Report>;
-  /** The events that it may take at first; null: it is not asked. */
+  /** Initial event budget, or null to not start. */
   readonly most: number | null;
   ask(most: number, onSoFar: (report: Report) => void): PendingAnswer<Report>;
 }

@@ -1,4 +1,6 @@
-/** What else could have become of a run: a shorter one, other orders, other luck, all states. */
+/**
+ * Explore page: minimal counterexample, race analysis, other seeds, coverage and model checking.
+ */
 import { useEffect, useRef, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
 import { stepsOf } from '../../../sim-core/run/steps.ts';
@@ -37,8 +39,8 @@ export function Explore({ run }: { readonly run: OpenRun }) {
 }
 
 /**
- * Each in a `Section`, and made anew for another run or claim. They take their turns at long work
- * (`in-turn.ts`) in this order: the shortest run first, all states last.
+ * The page's sections, remounted when the run or claim changes. Their long tasks are queued
+ * (`task-queue.ts`) in this order, from the minimal counterexample to model checking.
  */
 function Findings(explored: Explored) {
   return (
@@ -57,7 +59,7 @@ function Findings(explored: Explored) {
       <Section name="Coverage">
         <Coverage {...explored} />
       </Section>
-      <Section name="All states">
+      <Section name="Model checking">
         <AllStates {...explored} />
       </Section>
     </div>
@@ -72,7 +74,7 @@ function Top({ run, verdict }: Explored) {
   };
   return (
     <header className={styles['top']}>
-      <a href="#/" className={controls['brand']} aria-label="Lightcone: all scenarios">
+      <a href="#/" className={controls['brand']} aria-label="Lightcone: all lessons">
         <Logo /> <span>Lightcone</span>
       </a>
       <a href={labLink(run.spec, { claim: verdict.claim })} onClick={back}>
@@ -86,10 +88,10 @@ function Top({ run, verdict }: Explored) {
 function Head({ run, verdict }: Explored) {
   const { lesson, spec } = run;
   const title = useRef<HTMLHeadingElement>(null);
-  // The button that led here is gone, and the focus with it.
+  // The button that opened this page is gone, so move the focus to the heading.
   useEffect(() => title.current?.focus(), []);
   const [words, rest] = toldWith(verdictWords(verdict), verdict);
-  const how = stepsOf(spec) ? 'by steps' : 'changed by hand';
+  const how = stepsOf(spec) ? 'fixed steps' : 'edited';
   const changes = spec.interventions.length > 0 ? ` · ${how}` : '';
   return (
     <div className={styles['head']}>
@@ -110,7 +112,7 @@ function Head({ run, verdict }: Explored) {
 function Choices({ run, verdict }: Explored) {
   const lookAt = (claim: string): void => player.setState({ claim, order: 0 });
   const seeVariant = (variant: string): void => {
-    // The same claim there, though another would be at stake.
+    // Keep the same claim, even if the other variant would default to a different one.
     lookAt(verdict.claim);
     void vary(() => ({ variant }));
   };

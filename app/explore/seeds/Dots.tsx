@@ -1,4 +1,6 @@
-/** Every run a dot on a canvas. One link lies on the dot that pointer or keys have come to. */
+/**
+ * Canvas with one dot per run. A single link follows the dot under the pointer or keyboard focus.
+ */
 import { useCallback, useId, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import type { KeyboardEvent, MouseEvent } from 'react';
 import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
@@ -16,7 +18,7 @@ import styles from './seeds.module.css';
 
 export interface DotsProps {
   readonly groups: readonly Group[];
-  /** How many runs there will be. */
+  /** Total number of runs expected. */
   readonly of: number;
   /** An observation's dots do not get the colour of a failure. */
   readonly isObservation: boolean;
@@ -72,7 +74,7 @@ export function Dots({ groups, of, isObservation, linkOf, describe }: DotsProps)
       </div>
       <p id={how} className={page['note']}>
         <span aria-live="polite">{run && describe(run)}</span>
-        {run && ' A click or Enter opens it; the arrow keys lead to the others.'}
+        {run && ' Click or press Enter to open it. Use the arrow keys to move to other runs.'}
       </p>
     </div>
   );

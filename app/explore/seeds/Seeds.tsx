@@ -1,4 +1,4 @@
-/** The picture of outcomes over ten thousand seeds: every dot is a run to open. */
+/** Outcomes over 10,000 seeds. Each dot opens its run. */
 import { useMemo } from 'react';
 import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
 import type { Endings } from '../../../sim-core/explore/seeds.ts';
@@ -17,7 +17,7 @@ import { confidenceWords, countsOf, endingWords, seedsTitle } from './seed-words
 import styles from './seeds.module.css';
 import { ALL_SEEDS, useEndings, type Seeded } from './use-endings.ts';
 
-/** A run by steps says little of how long those by the clock are: about so many events. */
+/** Assumed number of events in a timed run, if the current run follows a list of steps. */
 const BY_THE_CLOCK = 1000;
 
 export function Seeds({ run, verdict }: Explored) {
@@ -61,10 +61,10 @@ export function Seeds({ run, verdict }: Explored) {
 }
 
 function noteOf(spec: RunSpec, { by }: Endings): string {
-  const changed = spec.interventions.length > 0 ? ', and with your changes' : '';
-  const how = stepsOf(spec) ? ', by the clock and not by these steps' : changed;
+  const changed = spec.interventions.length > 0 ? ', including your edits' : '';
+  const how = stepsOf(spec) ? ', with normal timing instead of these steps' : changed;
   const each = `Each dot is a run of this variant with another seed${how}.`;
-  return by ? `${each} The groups: ${unmarked(by.title).replace(/^[A-Z](?=[a-z])/, lower)}.` : each;
+  return by ? `${each} Grouped by: ${unmarked(by.title).replace(/^[A-Z](?=[a-z])/, lower)}.` : each;
 }
 
 function lower(letter: string): string {

@@ -1,12 +1,12 @@
 /**
- * Where the dot of each run is. Every dot has the same room, so areas are proportions: groups stand
- * side by side, or on a phone one under the other, and fill column by column. In CSS pixels.
+ * Layout of the seed dots, in CSS pixels. Every dot has the same area, so areas show proportions.
+ * Groups are side by side, or stacked on a phone, and fill column by column.
  */
 import type { Point } from '../../canvas/geometry.ts';
 import type { Group } from './groups.ts';
 
 export interface Field {
-  /** From one dot to the next. */
+  /** Distance between neighbouring dots. */
   readonly pitch: number;
   readonly height: number;
   readonly blocks: readonly Block[];
@@ -15,23 +15,23 @@ export interface Field {
 interface Block {
   readonly group: Group;
   readonly left: number;
-  /** Of its dots; its title stands above. */
+  /** Top of the dots. The title is above it. */
   readonly top: number;
   readonly rows: number;
 }
 
-/** One run: the place of its block, and its own in that. */
+/** Address of a run: the index of its block and its index in that block. */
 export interface Dot {
   readonly block: number;
   readonly place: number;
 }
 
-/** The height of a title, the width that it needs, and the room between two blocks. */
+/** Height and minimum width of a title, and the gap between blocks. */
 export const TITLE = { height: 42, width: 118, gap: 20 } as const;
-/** The height of all dots together, their fewest rows, and the least and most room of one. */
+/** Total height of the dots, the minimum number of rows, and the minimum and maximum pitch. */
 const DOTS = { height: 190, rows: 5, least: 3, most: 11 } as const;
 
-/** @param runs how many there will be: dots keep their size while they come in */
+/** @param runs the expected total, so that dots keep their size while results arrive */
 export function fieldOf(groups: readonly Group[], width: number, runs: number): Field {
   const fair = Math.floor(Math.sqrt((width * DOTS.height) / Math.max(runs, 1)));
   const pitch = Math.max(DOTS.least, Math.min(DOTS.most, fair));
@@ -48,7 +48,7 @@ export function centreOf({ blocks, pitch }: Field, { block, place }: Dot): Point
   return { x: left + (column + 0.5) * pitch, y: top + (row + 0.5) * pitch };
 }
 
-/** Null where there is none. */
+/** Returns the dot at a point, or null. */
 export function dotAt({ blocks, pitch }: Field, { x, y }: Point): Dot | null {
   for (const [block, { group, left, top, rows }] of blocks.entries()) {
     const [column, row] = [Math.floor((x - left) / pitch), Math.floor((y - top) / pitch)];
@@ -58,7 +58,7 @@ export function dotAt({ blocks, pitch }: Field, { x, y }: Point): Dot | null {
   return null;
 }
 
-/** Where a key leads from a dot: at the end of its block into the next. Null: no such key. */
+/** Returns the dot that a key moves to, crossing into the next block. Null for other keys. */
 export function dotAfter({ blocks }: Field, { block, place }: Dot, key: string): Dot | null {
   const lastOf = (one: number): Dot => {
     return { block: one, place: (blocks[one]?.group.runs.length ?? 1) - 1 };
@@ -80,7 +80,7 @@ interface Room {
   readonly runs: number;
 }
 
-/** With as few rows as let all of them fit. */
+/** Lays out blocks side by side, with the fewest rows that fit. */
 function inARow(groups: readonly Group[], { width, pitch, top, runs }: Room): Block[] {
   const widthOf = (group: Group, rows: number): number =>
     Math.max(top > 0 ? TITLE.width : 0, Math.ceil(group.runs.length / rows) * pitch) + TITLE.gap;

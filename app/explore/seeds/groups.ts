@@ -1,20 +1,20 @@
-/** Runs in groups, by the number that the lesson's question takes for the deciding one. */
+/** Grouping of runs by the deciding measure of the lesson's question. */
 import type { Endings, SeedEnding } from '../../../sim-core/explore/seeds.ts';
 import { lengthWords } from '../../words/wording.ts';
 
 export interface Group {
-  /** '' where all runs are one group. */
+  /** Empty if there is only one group. */
   readonly title: string;
-  /** Violated ones first; among equals by seed. */
+  /** Violating runs first, then by seed. */
   readonly runs: readonly SeedEnding[];
   readonly violated: number;
 }
 
 export const ENDINGS = ['violated', 'unknown', 'holds', 'untested'] as const;
 
-/** Where to cut, if there are many values: at these shares of the runs, and at 0. */
+/** Quantiles at which to split when there are many values. Groups are also split at 0. */
 const CUTS = [0.25, 0.5, 0.75];
-/** Up to so many values each has a group of its own. */
+/** Up to this many distinct values, each gets its own group. */
 const FEW = 5;
 
 export function groupsOf({ by, runs }: Endings): readonly Group[] {
@@ -42,7 +42,7 @@ function groupOf(title: string, runs: readonly SeedEnding[]): Group {
   return { title, runs: parts.flat(), violated: parts[0]?.length ?? 0 };
 }
 
-/** Round numbers, so that they stay while more runs come in. */
+/** Returns rounded split points, which stay stable as more runs arrive. */
 function cutsIn(sorted: readonly number[]): readonly number[] {
   const at = (share: number): number => sorted[Math.floor(share * (sorted.length - 1))] ?? 0;
   const step = Math.max(1, 10 ** Math.floor(Math.log10(at(0.95) - at(0.05) || 1) - 0.5));

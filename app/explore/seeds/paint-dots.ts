@@ -1,4 +1,4 @@
-/** Each ending has a shape and a size of its own, beside its colour. */
+/** Painter of the seed dots. Each outcome has its own shape and size as well as a colour. */
 import type { Ending } from '../../../sim-core/explore/judging.ts';
 import type { Brush } from '../../canvas/brush.ts';
 import type { Palette } from '../../canvas/palette.ts';
@@ -7,7 +7,7 @@ import { ENDINGS } from './groups.ts';
 
 interface Look {
   readonly color: keyof Palette;
-  /** Half its width and height, as shares of the pitch. */
+  /** Half the width and half the height, as fractions of the pitch. */
   readonly across: number;
   readonly down: number;
   readonly isRound: boolean;

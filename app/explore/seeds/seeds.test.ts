@@ -10,32 +10,32 @@ const NONE = { violated: 0, unknown: 0, holds: 0, untested: 0 };
 
 describe('runs without a violation', () => {
   it.each([
-    [10_000, '3\u202f300'],
+    [10_000, '3,300'],
     [1000, '330'],
     [100, '33'],
-  ])('%i of them say: less than 1 in %s', (holds, words) => {
+  ])('%i runs bound the rate at 1 in %s', (holds, words) => {
     expect(confidenceWords({ ...NONE, holds })).toContain(`less than 1 run in ${words}, with 95`);
   });
 
-  it('promise nothing where one was not judged, or none was tested', () => {
+  it('give no bound if a run is unknown or none exercised the claim', () => {
     expect(confidenceWords({ ...NONE, holds: 9999, unknown: 1 })).not.toContain('confidence');
     expect(confidenceWords({ ...NONE, untested: 10_000 })).not.toContain('confidence');
     expect(confidenceWords({ ...NONE, holds: 9999, violated: 1 })).toBeNull();
   });
 });
 
-it('says neither 0 nor 100 per cent unless it is so', () => {
-  const said = [0, 0.0003, 0.456, 0.9997, 1].map((share) => percent(share).slice(0, -2));
+it('never rounds a percentage to 0 or 100', () => {
+  const said = [0, 0.0003, 0.456, 0.9997, 1].map((share) => percent(share).slice(0, -1));
   expect(said).toEqual(['0', '0.03', '46', 'over 99', '100']);
 });
 
-it('cuts groups of times at 0, and puts violated runs first', () => {
+it('splits groups of times at 0 and puts violating runs first', () => {
   const groups = groupsOf(measured(Array.from({ length: 100 }, (_, n) => (n - 10) * 1000)));
   expect(groups[0]).toMatchObject({ title: 'below 0', violated: 5 });
   expect(groups[0]?.runs.map(({ seed }) => seed)).toEqual([2, 4, 6, 8, 10, 1, 3, 5, 7, 9]);
 });
 
-it('gives every run one dot on the field, which pointer and keys find', () => {
+it('gives every run one dot that the pointer and the keys can reach', () => {
   const measures = fc.array(fc.option(fc.integer({ min: -9000, max: 50_000 })), {
     minLength: 1,
     maxLength: 300,
@@ -58,7 +58,7 @@ it('gives every run one dot on the field, which pointer and keys find', () => {
   );
 });
 
-/** Every second one is violated. */
+/** Every second run is a violation. */
 function measured(measures: readonly (number | null)[]): Endings {
   const runs = measures.map((measure, place): SeedEnding => {
     return { seed: place + 1, ending: place % 2 === 1 ? 'violated' : 'holds', measure };

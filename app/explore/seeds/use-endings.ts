@@ -1,4 +1,4 @@
-/** How one claim ends under seed after seed, as the crew's answers come in. */
+/** Hook that collects one claim's outcome for each seed from the worker pool. */
 import { useEffect, useEffectEvent, useState } from 'react';
 import type { Endings, SeedEnding } from '../../../sim-core/explore/seeds.ts';
 import type { RunSpec } from '../../../sim-core/run/spec.ts';
@@ -8,28 +8,28 @@ import { inTurn } from '../in-turn.ts';
 export const ALL_SEEDS = 10_000;
 
 export interface Seeded {
-  /** Of the seeds from 1 on, without a gap. */
+  /** Outcomes for consecutive seeds, starting at 1. */
   readonly endings: Endings;
-  /** How many are wanted. */
+  /** Number of seeds requested. */
   readonly of: number;
-  /** Also while it waits for its turn. */
+  /** Also true while the task is queued. */
   readonly isRunning: boolean;
   readonly trouble: string | null;
   stop(): void;
-  /** On to all seeds. */
+  /** Continues up to `ALL_SEEDS`. */
   goOn(): void;
 }
 
-/** What is done unasked takes at most about so many events, and a worker gets so many at a time. */
+/** Approximate event budgets for automatic sampling and for one worker batch. */
 const EVENTS = { unasked: 1_500_000, hand: 40_000 } as const;
-/** Ten thousand dots are sorted and painted no more often, in milliseconds. */
+/** Minimum interval between repaints of up to 10,000 dots, in milliseconds. */
 const SHOWN_EVERY = 300;
 const NONE: Endings = { by: null, runs: [] };
 
-/** The last that were found, for the way back from a run. */
+/** The last results, cached for when the user navigates back from a run. */
 let kept = { name: '', endings: NONE };
 
-/** @param events of one run, about */
+/** @param the approximate number of events in one run */
 export function useEndings(spec: RunSpec, claim: string, events: number): Seeded {
   const name = JSON.stringify([{ ...spec, seed: 0 }, claim]);
   const [endings, setEndings] = useState(kept.name === name ? kept.endings : NONE);
@@ -75,7 +75,10 @@ function keep(name: string, endings: Endings): void {
   kept = { name, endings };
 }
 
-/** Hands come in any order, and short runs first would bend the count: none is shown early. */
+/**
+ * Releases batches in seed order. Short runs finish first, so showing them early would bias the
+ * counts.
+ */
 function gather(known: Endings, onShow: (endings: Endings) => void) {
   const runs = [...known.runs];
   const early = new Map<number, readonly SeedEnding[]>();

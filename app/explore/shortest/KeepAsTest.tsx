@@ -1,4 +1,4 @@
-/** A short run as the few lines of a test file: to read, to copy and to save. */
+/** Dialog that exports a counterexample as a test file. */
 import { Dialog } from 'radix-ui';
 import { Window } from '../../controls/Window.tsx';
 import { fileName, save } from '../../page/save.ts';
@@ -12,12 +12,12 @@ export function KeepAsTest({ run, text }: { readonly run: OpenRun; readonly text
   const rows = Math.min(text.split('\n').length, 22);
   return (
     <Dialog.Root>
-      <Dialog.Trigger className={controls['button']}>Keep as a test</Dialog.Trigger>
-      <Window title="Keep as a test">
+      <Dialog.Trigger className={controls['button']}>Save as a test</Dialog.Trigger>
+      <Window title="Save as a test">
         <div className={styles['test']} data-wide>
           <Copied
             name="Test"
-            hint="It passes as long as these steps violate the claim."
+            hint="The test passes as long as these steps violate the claim."
             text={text}
             rows={rows}
           />

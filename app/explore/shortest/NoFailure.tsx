@@ -1,4 +1,4 @@
-/** From a run that does not violate a claim, the way to one that does. */
+/** Search for a violating seed, shown when the current run does not violate the claim. */
 import { useMemo } from 'react';
 import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
 import type { OpenRun } from '../../run/open-run.ts';
@@ -9,7 +9,7 @@ import { useSearch } from './use-search.ts';
 
 const SEEDS = 2000;
 
-/** Where its own variant is not expected to fail, one that is. */
+/** Searches another variant if the run's own variant is not expected to fail. */
 export function NoFailure({ run, claim }: { readonly run: OpenRun; readonly claim: string }) {
   const failing = [run.variant, ...run.lesson.variants].find(({ expect }) => {
     return (expect[claim]?.is ?? 'holds') !== 'holds';
@@ -22,21 +22,26 @@ export function NoFailure({ run, claim }: { readonly run: OpenRun; readonly clai
   const { found, is, trouble, stop } = useSearch<'failure'>(search);
   const { tried = 0, seed } = found;
   if (!failing || !search) {
-    return <p>No variant of this lesson is expected to. Whether one can is asked further down.</p>;
+    return (
+      <p>
+        No variant of this lesson is expected to violate it. Use model checking, below, to find out
+        whether one can.
+      </p>
+    );
   }
   if (is === 'running') {
-    const words = `Looking for a run that does: ${grouped(tried)} seeds.`;
+    const words = `Searching for a violating run: ${grouped(tried)} seeds tried.`;
     return <Progress words={words} share={tried / SEEDS} onStop={stop} />;
   }
   const of = failing === run.variant ? '' : ` of “${failing.title}”`;
   if (seed === undefined) {
-    return <p>{trouble ?? `None of the first ${grouped(tried)} seeds${of} does.`}</p>;
+    return <p>{trouble ?? `None of the first ${grouped(tried)} seeds${of} violates it.`}</p>;
   }
   const link = exploringHash(labLink({ ...search.spec, seed }, { claim }));
   return (
     <p>
-      {`Seed ${seed}${of} does. `}
-      <a href={link}>Show me the shortest of that run</a>
+      {`Seed ${seed}${of} violates it. `}
+      <a href={link}>Minimal counterexample for that run</a>
     </p>
   );
 }

@@ -1,4 +1,4 @@
-/** A run of few steps: its picture, its sentences, its verdict, and what can be done with it. */
+/** Counterexample view: its diagram, steps, verdict and actions. */
 import { useMemo, type ReactNode } from 'react';
 import { assert } from '../../../sim-core/base/assert.ts';
 import { count } from '../../../sim-core/base/numbers-in-words.ts';
@@ -17,26 +17,26 @@ import { StepPicture } from './StepPicture.tsx';
 
 export interface ShortRunViewProps {
   readonly short: ShortRun;
-  /** What is known of its length. */
+  /** States whether the run is known to be minimal. */
   readonly caption: ReactNode;
-  /** A figure that stands before it. */
+  /** An optional figure shown first. */
   readonly children?: ReactNode;
 }
 
-/** More do not fit beside their sentences. */
+/** More steps than this do not fit beside their sentences. */
 const FEW_STEPS = 14;
 
 export function ShortRunView({ short, caption, children }: ShortRunViewProps) {
   const { claim, steps, until, test } = short;
   const run = useMemo(() => openRun(short.run), [short]);
   const verdict = run.verdicts.find((one) => one.claim === claim);
-  assert(verdict !== undefined, 'a short run is judged by the claim that it is about');
+  assert(verdict !== undefined, 'a short run must have a verdict for its claim');
   const drawn = useMemo(
     () => ({ events: steps.map(({ event }) => event), until, witness: verdict.witness }),
     [steps, until, verdict],
   );
   const shown = witnessSteps(drawn);
-  const label = `The run of ${count(steps.length, 'step')}, numbered like the sentences after it.`;
+  const label = `Diagram of ${count(steps.length, 'step')}, numbered as in the list that follows.`;
   return (
     <div className={styles['run']} data-long={steps.length > FEW_STEPS || undefined}>
       {children}
@@ -58,7 +58,7 @@ export function ShortRunView({ short, caption, children }: ShortRunViewProps) {
   );
 }
 
-/** More would push all else on the page out of sight. */
+/** Longer lists are collapsed, so that they do not push the rest of the page out of view. */
 const MOST_UNFOLDED = 60;
 
 interface SentencesProps extends Pick<ShortRun, 'steps'> {
@@ -78,7 +78,7 @@ function Sentences({ steps, witness }: SentencesProps) {
   if (steps.length <= MOST_UNFOLDED) return list;
   return (
     <details>
-      <summary>{`The ${steps.length} steps, in words`}</summary>
+      <summary>{`List of all ${steps.length} steps`}</summary>
       {list}
     </details>
   );
@@ -89,25 +89,29 @@ interface VerdictProps {
   readonly hasWitness: boolean;
 }
 
-/** A search has no time, and the run that is made of its steps has. */
+/** Model checking ignores time and the replay does not, so the replay may not violate the claim. */
 function Verdict({ verdict, hasWitness }: VerdictProps) {
   const [words, rest] =
     verdict.outcome === 'violated'
       ? toldWith(verdictWords(verdict), verdict)
-      : ['These steps violate it only while the clocks that charts read stand still.', ''];
+      : [
+          'These steps violate the claim only if the clocks that the state machines read are ' +
+            'frozen.',
+          '',
+        ];
   return (
     <p className={styles['verdict']}>
       <ViolatedIcon />
       <span>
         <strong>{words}</strong>
         {rest}
-        {hasWitness && <small> Square steps show it.</small>}
+        {hasWitness && <small> Square steps are the witness.</small>}
       </span>
     </p>
   );
 }
 
-/** Its times say nothing, so the lab shows its events in their order. */
+/** Links to the run in logical time, because its physical times are meaningless. */
 function linkTo({ spec, fingerprint, trace }: OpenRun, claim: string): string {
   const view = { claim, axis: 'logical', at: trace.length - 1 } as const;
   return writeLink({ spec, fingerprint, format: ENGINE_FORMAT, view });

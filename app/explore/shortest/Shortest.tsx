@@ -1,4 +1,6 @@
-/** Of a run that fails, the few steps that are enough; and what is known of still fewer. */
+/**
+ * Minimal counterexample section. Shrinks a failing run and reports whether the result is minimal.
+ */
 import { useEffect, useRef, useState } from 'react';
 import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
 import { timeWords } from '../../../sim-core/base/time.ts';
@@ -20,7 +22,7 @@ const NAME = 'The shortest run';
 export function Shortest({ run, verdict }: Explored) {
   if (verdict.isObservation && verdict.kind === 'eventually') {
     return (
-      <Finding name={NAME} title="This claim is an observation, so there is nothing to shorten">
+      <Finding name={NAME} title="This claim is an observation, so it has no counterexample">
         <p>A run is correct whether or not it happens.</p>
       </Finding>
     );
@@ -29,7 +31,7 @@ export function Shortest({ run, verdict }: Explored) {
   return (
     <Finding
       name={NAME}
-      title="This run does not violate the claim, so there is nothing to shorten"
+      title="This run does not violate the claim, so there is no counterexample to shrink"
     >
       <NoFailure run={run} claim={verdict.claim} />
     </Finding>
@@ -44,7 +46,7 @@ function OfFailure({ run, verdict }: Explored) {
   const { found, is, trouble, stop } = useSearch<'shortest'>(search);
   const { report, short } = found;
   const isRunning = is === 'running';
-  // The other sections begin their work when this one has a run to show.
+  // Block the task queue until this section has a run to show.
   const isFirst = isRunning && short === undefined;
   useEffect(() => (isFirst ? inTurn(() => () => undefined) : undefined), [isFirst]);
   const said = useRef<HTMLDivElement>(null);
@@ -63,7 +65,10 @@ function OfFailure({ run, verdict }: Explored) {
     <Finding name={NAME} title={title}>
       {trouble !== null && <p>{trouble}</p>}
       {report && short && (
-        <ShortRunView short={short} caption={<Known report={report} isRunning={isRunning} />}>
+        <ShortRunView
+          short={short}
+          caption={<Known verdict={verdict} report={report} isRunning={isRunning} />}
+        >
           <Whole run={run} verdict={verdict} report={report} />
         </ShortRunView>
       )}
@@ -75,7 +80,7 @@ function OfFailure({ run, verdict }: Explored) {
             className={controls['button']}
             onClick={andStay(() => setSearch({ ...search, isThorough: is !== 'stopped' }))}
           >
-            {is === 'stopped' ? 'Begin again' : 'Search further for a shorter run'}
+            {is === 'stopped' ? 'Start over' : 'Search further for a shorter run'}
           </button>
         )}
       </div>
@@ -88,13 +93,19 @@ function OfFailure({ run, verdict }: Explored) {
 
 /** A run that shows an observation has not failed. */
 function nameRun({ isObservation }: Explored['verdict']): string {
-  return isObservation ? 'This run' : 'The run that failed';
+  return isObservation ? 'This run' : 'The failing run';
 }
 
-function Known({ report, isRunning }: { readonly report: Report; readonly isRunning: boolean }) {
+interface MinimalityProps extends Pick<Explored, 'verdict'> {
+  readonly report: Report;
+  readonly isRunning: boolean;
+}
+
+function Known({ verdict, report, isRunning }: MinimalityProps) {
+  const noun = verdict.isObservation ? 'example' : 'counterexample';
   return (
     <>
-      <strong>{report.isProven ? 'The shortest.' : 'The shortest that was found.'}</strong>{' '}
+      <strong>{report.isProven ? `Minimal ${noun}.` : `Shortest ${noun} found.`}</strong>{' '}
       {shorterWords(report, isRunning)}
     </>
   );
@@ -103,7 +114,7 @@ function Known({ report, isRunning }: { readonly report: Report; readonly isRunn
 function Whole({ run, verdict, report }: Explored & { readonly report: Report }) {
   const marked = report.keptEvents.length > 0 ? report.keptEvents : verdict.witness;
   const { trace, spec } = run;
-  const label = `${nameRun(verdict)}: ${grouped(trace.length)} events, as strokes on its lanes.`;
+  const label = `${nameRun(verdict)}: ${grouped(trace.length)} events, drawn as ticks on their lanes.`;
   return (
     <figure className={styles['whole']}>
       <Strips trace={trace} marked={marked} label={label} />

@@ -1,4 +1,4 @@
-/** The steps of a short run on their lanes, numbered like the sentences that tell them. */
+/** Step diagram of a counterexample, numbered like its list of steps. */
 import { useId, useMemo, useRef } from 'react';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
 import { useSize } from '../../page/use-size.ts';
@@ -13,7 +13,7 @@ export interface StepPictureProps {
   readonly label: string;
 }
 
-/** Where the steps need more room than there is, they scroll, and the names stay. */
+/** The steps scroll horizontally if they do not fit. The node names stay in place. */
 export function StepPicture({ run, steps, label }: StepPictureProps) {
   const sheet = useRef<HTMLDivElement>(null);
   const room = useSize(sheet)?.width ?? 0;
@@ -36,7 +36,7 @@ export function StepPicture({ run, steps, label }: StepPictureProps) {
       >
         <Drawing scene={scene} />
       </div>
-      {scene.width > room && <small>The picture goes on to the right.</small>}
+      {scene.width > room && <small>Scroll right for more steps.</small>}
     </div>
   );
 }
@@ -105,7 +105,7 @@ function Step({ step, height }: { readonly step: StepMark; readonly height: numb
 
 const CROSS = 'M-4-25l8 8m0-8l-8 8';
 
-/** Above a step that is no arrival: a cross, an arrow that comes round, an hourglass. */
+/** Icons above steps that are not deliveries: a cross, a circular arrow, an hourglass. */
 const SIGNS: Partial<Record<EventKind, string>> = {
   crash: CROSS,
   lose: CROSS,

@@ -1,4 +1,4 @@
-/** A whole run at a glance: a strip for each node, a stroke for each event, some of them marked. */
+/** Overview of a whole run: one strip per node and one tick per event, some of them highlighted. */
 import { useMemo, useRef } from 'react';
 import { timeWords } from '../../../sim-core/base/time.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -11,7 +11,7 @@ export interface StripsProps {
   readonly label: string;
 }
 
-/** From strip to strip, in CSS pixels. */
+/** Distance between strips, in CSS pixels. */
 const PITCH = 26;
 const AIR = 4;
 
@@ -53,7 +53,7 @@ export function Strips({ trace, marked, label }: StripsProps) {
 
 const STRIP = { width: '100%', height: 16, rx: 3 };
 
-/** As a path, with one stroke in a pixel however many events are there. */
+/** Returns an SVG path with at most one tick per pixel and lane. */
 function strokesOf(trace: Trace, events: Iterable<number>, width: number, reach: number): string {
   const last = new Map<number, number>();
   let path = '';

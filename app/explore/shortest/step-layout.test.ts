@@ -6,8 +6,8 @@ import { layOutSteps, RADIUS, witnessSteps, type Point } from './step-layout.ts'
 
 const run = sampleRun({ scenario: 'kvs/global-notification', variant: 'watches', seed: 1 });
 
-describe('a picture of steps', () => {
-  it('has them evenly spaced, on the lanes of the nodes that take part', () => {
+describe('a step diagram', () => {
+  it('spaces steps evenly on the lanes of participating nodes', () => {
     const steps = first(run, 8);
     const scene = layOutSteps(run, steps, 342);
     const gaps = scene.steps.slice(1).map(({ x }, before) => x - (scene.steps[before]?.x ?? 0));
@@ -18,7 +18,7 @@ describe('a picture of steps', () => {
     expect(layOutSteps(run, first(run, 1), 342).lanes.length).toBeLessThan(3);
   });
 
-  it('leads an arrow to each step that is an arrival, and none beyond the last', () => {
+  it('draws an arrow to each delivery and none past the last step', () => {
     const steps = first(run, 12);
     const scene = layOutSteps(run, steps, 600);
     const arrivals = scene.steps.filter(({ kind }) => kind === 'deliver');
@@ -28,14 +28,14 @@ describe('a picture of steps', () => {
     for (const { from, until } of scene.arrows) expect(from.x).toBeLessThan(until.x);
   });
 
-  it('grows wider than a phone before many steps on eight lanes touch', () => {
+  it('grows wider than a phone so that steps on eight lanes do not touch', () => {
     const { steps, lanes, width } = layOutSteps(run, first(run, 24), 280);
     expect([steps.length, lanes.length]).toEqual([24, 8]);
     expect((steps[1]?.x ?? 0) - (steps[0]?.x ?? 0)).toBeGreaterThan(2 * RADIUS);
     expect(width).toBeGreaterThanOrEqual((steps.at(-1)?.x ?? 0) + RADIUS);
   });
 
-  it('marks the steps in which the witness happened, not the starts and not what follows', () => {
+  it('marks witness steps, but not node starts or later events', () => {
     const steps = { events: [5, 9, 14], until: 20, witness: [2, 9, 13, 25] };
     expect([...witnessSteps(steps)]).toEqual([1]);
   });

@@ -1,6 +1,6 @@
 /**
- * A run of a few steps as a picture of its own: each step has a column, and time plays no part.
- * Only the nodes that take part have a lane. `x` and `y` are CSS pixels.
+ * Layout of a step diagram. Each step has a column, and time is ignored. Only participating nodes
+ * get a lane. `x` and `y` are CSS pixels.
  *
  *     S1                 (5)          (8)
  *     S2      (2)(3)(4)      (6)
@@ -24,12 +24,12 @@ export interface Point {
 }
 
 export interface StepMark extends Point {
-  /** From 1. */
+  /** Starts at 1. */
   readonly number: number;
   readonly kind: EventKind;
-  /** It befalls the network: it stands above the lanes, and crosses them all. */
+  /** True for a network event, which is drawn above the lanes and crosses all of them. */
   readonly isOfAll: boolean;
-  /** The verdict's witness has an event of it. */
+  /** True if the step contains an event of the witness. */
   readonly isWitness: boolean;
 }
 
@@ -40,24 +40,24 @@ export interface StepArrow {
 }
 
 export const RADIUS = 10;
-/** Between steps: two digits have room, and so has an arrow between neighbours. */
+/** Minimum column width. It fits two digits and an arrow between neighbouring steps. */
 const NARROWEST = 26;
 const WIDEST = 64;
 const TOP = 34;
 
 type Run = Pick<OpenRecording, 'trace' | 'spans'>;
 
-/** Where the steps are among a run's events. */
+/** Positions of the steps among a run's events. */
 export interface Steps {
-  /** Of each step the first, in their order. */
+  /** The first event of each step, in order. */
   readonly events: readonly number[];
-  /** The event before which the last one ends. */
+  /** The first event after the last step. */
   readonly until: number;
-  /** Of the verdict. */
+  /** The verdict's witness. */
   readonly witness: readonly number[];
 }
 
-/** @param room the width that there is; a run that needs more is wider */
+/** @param room the available width, which a long run may exceed */
 export function layOutSteps(run: Run, steps: Steps, room: number): StepScene {
   const { trace } = run;
   const { events } = steps;
@@ -94,18 +94,20 @@ export function layOutSteps(run: Run, steps: Steps, room: number): StepScene {
   };
 }
 
-/** The steps, from 0, in which an event of the witness happened. */
+/** Returns the zero-based indices of the steps that contain a witness event. */
 export function witnessSteps({ events, until, witness }: Steps): ReadonlySet<number> {
   const steps = witness.filter((event) => event < until).map((event) => stepOf(events, event));
   return new Set(steps.filter((step) => step >= 0));
 }
 
-/** -1 before the first: the nodes start. */
+/** Returns the index of an event's step, or -1 for node starts before the first step. */
 function stepOf(events: readonly number[], event: number): number {
   return events.findLastIndex((first) => first <= event);
 }
 
-/** What is still underway at the end decided nothing, and neither did what a crash took along. */
+/**
+ * Returns the messages to draw. Those still in flight at the end or lost in a crash had no effect.
+ */
 function arrivalsOf({ trace, spans }: Run, { events, until: end }: Steps) {
   const { replies } = surveyOf(trace, spans);
   return spans.journeys
@@ -114,8 +116,8 @@ function arrivalsOf({ trace, spans }: Run, { events, until: end }: Steps) {
 }
 
 /**
- * As a path: from the rim of one step to the rim of the other. Along one lane it goes in a bow,
- * over the steps between.
+ * Returns an SVG path from the edge of one step to the edge of another. Within one lane, the path
+ * arcs over the steps in between.
  */
 export function arrowPath({ from, until }: StepArrow): string {
   const isAlong = from.y === until.y;

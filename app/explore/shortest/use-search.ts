@@ -1,6 +1,6 @@
 /**
- * A search in a worker of its own, and what it has found so far. The worker is ended, never asked
- * to stop: that takes no time whatever it is doing, and gives its memory back.
+ * Hook that runs a search in a dedicated worker and returns its partial results. Stopping
+ * terminates the worker, which is immediate and frees its memory.
  */
 import { useEffect, useState } from 'react';
 import { failureOf, NotFetched, wait } from '../../page/loads.ts';
@@ -11,20 +11,20 @@ import type { Found, SearchAsk, Searches } from '../../worker/search-messages.ts
 export interface Searching<Kind extends keyof Searches> {
   readonly found: Found<Kind>;
   readonly is: 'unasked' | 'running' | 'over' | 'stopped';
-  /** A sentence for the visitor: why it cannot be done. */
+  /** Error message for the user, or null. */
   readonly trouble: string | null;
   readonly stop: () => void;
 }
 
 interface State<Kind extends keyof Searches> extends Omit<Searching<Kind>, 'stop'> {
-  /** What it is the answer to. */
+  /** The request that this state belongs to. */
   readonly search: SearchAsk<Kind> | null;
   readonly failure: Error | null;
 }
 
 /**
- * Throws where the worker did not arrive or broke: the section around it says so.
- * @param search another object begins anew
+ * Throws if the worker fails to load or crashes. The enclosing section shows the error.
+ * @param search a new object restarts the search
  */
 export function useSearch<Kind extends keyof Searches>(
   search: (SearchAsk<Kind> & { readonly for: Kind }) | null,
@@ -45,7 +45,7 @@ export function useSearch<Kind extends keyof Searches>(
     worker.addEventListener('error', ({ message }) => {
       change(() => ({ failure: message ? new Error(message) : new NotFetched() }));
     });
-    // Of one kind it is one of all kinds.
+    // The cast widens one kind of search to the union of all kinds.
     worker.postMessage({ ask: 'search', id: 0, search: search as SearchAsk } satisfies Ask);
     return () => {
       worker.terminate();

@@ -1,4 +1,4 @@
-/** Can it happen at all? All states of a variant, or all up to a depth, or seeds. */
+/** Model checking section: exhaustive search, depth-bounded search or sampling of a variant. */
 import { useMemo, useRef, useState } from 'react';
 import type { SearchOptions } from '../../../sim-core/explore/states/report.ts';
 import type { RunSpec } from '../../../sim-core/run/spec.ts';
@@ -21,14 +21,15 @@ export function AllStates({ run, verdict }: Explored) {
   return (
     <Finding
       name="All states"
-      title="Can it happen at all?"
+      title="Model checking: can it happen at all?"
       note={
-        'That it did not happen in many runs does not say that it cannot. A search tries every ' +
-        'order of messages, time-outs and faults, with the same code, until no state is new.'
+        'Many clean runs do not prove that it cannot happen. The model checker runs the same ' +
+        'code through every order of messages, timeouts and faults until it finds no new ' +
+        'state.'
       }
     >
       <label className={styles['variant']}>
-        <span>Search in</span>
+        <span>Variant to check</span>
         <VariantSelect variants={run.lesson.variants} chosen={variant} onChoose={setVariant} />
       </label>
       {trouble !== null && <p role="alert">{trouble}</p>}
@@ -51,9 +52,9 @@ interface AskingProps extends Explored {
 }
 
 interface Asked {
-  /** Each question begins anew, though it be the same. */
+  /** Request counter, so that an identical request still restarts the search. */
   readonly number: number;
-  /** Null: seeds. */
+  /** Null for sampling. */
   readonly search: SearchAsk<'states'> | null;
 }
 
@@ -64,7 +65,7 @@ function Asking({ run, verdict, spec, configuration }: AskingProps) {
     setAsked({ number: (asked?.number ?? 0) + 1, search });
   };
   const onStates = (options: SearchOptions): void => ask({ for: 'states', spec, options });
-  // A button that is gone when it has been pressed would take the focus along.
+  // Move the focus, because the pressed button is about to be removed.
   const onStop = (): void => begins.current?.focus({ preventScroll: true });
   const onSeeds = (): void => {
     ask(null);
@@ -88,7 +89,7 @@ function Asking({ run, verdict, spec, configuration }: AskingProps) {
         onStates={onStates}
         claim={verdict.claim}
         onSeeds={() => ask(null)}
-        // An answer is of the budgets that stand above it.
+        // Clear the result when the budgets change, because it no longer applies.
         onChange={() => setAsked((now) => (now?.search ? null : now))}
       />
       {asked?.search && (

@@ -1,4 +1,4 @@
-/** What has been shown: of one claim as a heading over its shape, and of every claim in a list. */
+/** Check results: a heading and a figure for the selected claim, and a list of all claims. */
 import type { ReactNode } from 'react';
 import type { Guide } from '../../../sim-core/trace/guide.ts';
 import { NoticedIcon, UntestedIcon, ViolatedIcon } from '../../controls/icons.tsx';
@@ -8,10 +8,10 @@ import type { Configuration } from '../../worker/search-messages.ts';
 import { answerWords, headingOf, type Answer } from './answers.ts';
 import styles from './states.module.css';
 
-/** What the answers are about. */
+/** The claims that the results refer to. */
 export interface Subject {
   readonly claims: Configuration['claims'];
-  /** The one that is looked at. */
+  /** The selected claim. */
   readonly claim: string;
   readonly observations: Configuration['observations'];
   readonly doubts: Configuration['doubts'];
@@ -24,9 +24,9 @@ export interface AnswerViewProps {
   readonly answers: readonly Answer[];
   readonly isRunning: boolean;
   readonly shape: ReactNode;
-  /** What the shape is to be taken with. */
+  /** Caveats shown below the figure. */
   readonly caption: string;
-  /** The way to a run that violates a claim. */
+  /** Renders a link to a run that violates a claim. */
   readonly wayTo: (answer: Extract<Answer, { is: 'violated' }>) => ReactNode;
 }
 
@@ -71,7 +71,9 @@ export function AnswerView({
   );
 }
 
-/** Never another claim's in its place. Undefined while there is no answer at all. */
+/**
+ * Returns the selected claim's result, never another claim's. Undefined until there are results.
+ */
 export function answerLookedAt(subject: Subject, answers: readonly Answer[]): Answer | undefined {
   if (answers.length === 0) return undefined;
   const { claim, leftOut } = subject;
@@ -79,14 +81,14 @@ export function answerLookedAt(subject: Subject, answers: readonly Answer[]): An
   return answers.find((one) => one.claim === claim) ?? { claim, is: 'not judged', why };
 }
 
-/** Why a claim is not judged, or why its states say less than they seem to. */
+/** Returns why a claim was not checked, or why its result is weaker than it looks. */
 function reservationOf({ doubts }: Subject, answer: Answer): string {
   if ('why' in answer) return answer.why ?? '';
   const isOnStates = answer.is === 'never' && answer.footing.on !== 'seeds';
   return (isOnStates && doubts[answer.claim]) || '';
 }
 
-/** A claim's name, and what is known of it. */
+/** Returns a claim's display name and its result as text. */
 function toldOf({ claims, guide }: Subject, answer: Answer): readonly [string, string] {
   const { claim } = answer;
   const kind = claims.find(({ name }) => name === claim)?.kind ?? 'always';
@@ -94,7 +96,7 @@ function toldOf({ claims, guide }: Subject, answer: Answer): readonly [string, s
   return [nameWords({ claim, kind, happened, words }), answerWords(answer, kind)];
 }
 
-/** What is said aloud when the work is over. */
+/** Returns the screen-reader announcement for a finished check. */
 export function statusOf(subject: Subject, answers: readonly Answer[]): string {
   const first = answerLookedAt(subject, answers);
   return first ? `${toldOf(subject, first).join(': ')}.` : '';

@@ -1,4 +1,4 @@
-/** Many runs in the place of a search: they go as far as the lesson does, and prove nothing. */
+/** Sampling as an alternative to model checking. It covers the full lesson but proves nothing. */
 import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
 import { footingLimits } from '../../../sim-core/run/footing.ts';
 import type { RunSpec } from '../../../sim-core/run/spec.ts';
@@ -42,7 +42,7 @@ export function BySeeds({ spec, subject, onStop }: BySeedsProps) {
         answers={answers}
         isRunning={isRunning}
         shape={<Threads />}
-        caption={`${limits}These are runs of the lesson itself, with its own faults.`}
+        caption={`${limits}These runs use the full lesson and its own faults.`}
         wayTo={({ claim, seed }) =>
           seed !== null && <a href={labLink({ ...spec, seed }, { claim })}>{`Open seed ${seed}`}</a>
         }

@@ -1,4 +1,4 @@
-/** A search through states, while it goes on and when it is over. */
+/** Progress and results of a state-space search. */
 import { useState } from 'react';
 import { count } from '../../../sim-core/base/numbers-in-words.ts';
 import { MISSED_BY_SEARCH, type SearchReport } from '../../../sim-core/explore/states/report.ts';
@@ -36,7 +36,7 @@ export function ByStates({ search, configuration, subject, onStop, onSeeds }: By
     <>
       {isRunning && (
         <Progress
-          words={report ? progressWords(report, milliseconds) : 'The search begins.'}
+          words={report ? progressWords(report, milliseconds) : 'Starting the search.'}
           share={report?.expected ? Math.min(1, report.states / report.expected) : null}
           onStop={() => {
             stop();
@@ -62,7 +62,7 @@ export function ByStates({ search, configuration, subject, onStop, onSeeds }: By
               aria-pressed={answer.claim === claim}
               onClick={() => choose(answer.claim)}
             >
-              Its shortest run
+              Minimal counterexample
             </button>
           )}
         />
@@ -73,9 +73,9 @@ export function ByStates({ search, configuration, subject, onStop, onSeeds }: By
   );
 }
 
-const BESIDES = '; besides the faults of its script';
+const BESIDES = ', plus the scripted faults';
 
-/** Seeds go where a search did not: further, and through time. */
+/** Explains why the search ended, and offers sampling, which goes deeper and includes time. */
 function End({ report, onSeeds }: { readonly report: SearchReport; readonly onSeeds: () => void }) {
   const { reach, findings } = report;
   const isCut = reach !== 'all' && reach !== 'violation';
@@ -85,9 +85,9 @@ function End({ report, onSeeds }: { readonly report: SearchReport; readonly onSe
   }
   return (
     <p className={styles['end']}>
-      {`${words} Seeds ${isCut ? 'reach further' : 'judge every claim'}, and prove less. `}
+      {`${words} Sampling ${isCut ? 'goes deeper' : 'checks every claim'} but proves less. `}
       <button type="button" className={controls['link']} onClick={onSeeds}>
-        Try seeds
+        Sample seeds
       </button>
     </p>
   );
@@ -103,18 +103,21 @@ interface ViolationProps extends Pick<ByStatesProps, 'configuration'> {
   readonly report: SearchReport;
 }
 
-/** Another run of the lesson may be shorter: it has other nodes, and need not come to its end. */
+/**
+ * The full lesson may have a shorter counterexample: it has other nodes, and its runs need not
+ * terminate.
+ */
 function Violation({ short, report, configuration }: ViolationProps) {
   const finding = report.findings.find(({ claim }) => claim === short.claim);
   if (finding?.outcome === 'violated' && finding.missedBySearch) {
     return <ShortRunView short={short} caption={MISSED_BY_SEARCH} />;
   }
-  const of = configuration.isSmallest ? ' of the smallest configuration' : '';
-  const ends = finding?.outcome === 'violated' && finding.atRest ? ' that comes to its end' : '';
+  const of = configuration.isSmallest ? ' in the minimal model' : '';
+  const ends = finding?.outcome === 'violated' && finding.atRest ? ' among terminating runs' : '';
   const budgets = `${budgetWords(report.budgets)}${configuration.hasScript ? BESIDES : ''}`;
   const caption = (
     <>
-      <strong>{`The shortest run${of}${ends}, ${count(short.steps.length, 'step')}.`}</strong>
+      <strong>{`Minimal counterexample${of}${ends}: ${count(short.steps.length, 'step')}.`}</strong>
       {` No shorter run exists within these budgets: ${budgets}.`}
     </>
   );

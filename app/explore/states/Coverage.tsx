@@ -1,4 +1,4 @@
-/** How much have quiet seeds seen? The states that each further thousand runs add. */
+/** State coverage of sampling: the new states that each further 1,000 runs find. */
 import { useRef, useState } from 'react';
 import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
 import type { CoverageReport } from '../../../sim-core/explore/states/report.ts';
@@ -23,11 +23,10 @@ export function Coverage({ run }: Explored) {
   return (
     <Finding
       name="Coverage"
-      title={report && seeds > 0 ? seenWords(report) : 'How much do seeds see?'}
+      title={report && seeds > 0 ? seenWords(report) : 'How many states does sampling cover?'}
       note={
-        `Runs of “${run.variant.title}”, and the states that no run before them went through. ` +
-        'Where the curve has come down, more seeds bring little; that does not say that there is ' +
-        'no more to see.'
+        `New states found by runs of “${run.variant.title}”. Once the curve flattens, more ` +
+        'seeds add little, but unvisited states may remain.'
       }
     >
       <p className={styles['ways']}>
@@ -56,12 +55,12 @@ export function Coverage({ run }: Explored) {
       {trouble !== null && <p role="alert">{trouble}</p>}
       {report?.known && (
         <p className={styles['small']}>
-          These runs are of the smallest configuration, without crashes and losses, and each counts
-          only as long as it stays within its budgets. What claims remember is not counted: a search
-          may find other numbers.
+          These runs use the minimal model, without crashes or message loss. Each counts only while
+          it stays within the budgets. The state of the claims’ checkers is not counted, so model
+          checking may report different numbers.
         </p>
       )}
-      {report?.isFull && <p>It went no further: there was no memory for more states.</p>}
+      {report?.isFull && <p>Counting stopped because there was no memory for more states.</p>}
       {report && seeds > 0 && <Seen report={report} />}
     </Finding>
   );
@@ -73,12 +72,12 @@ function Seen({ report }: { readonly report: CoverageReport }) {
   return (
     <div className={styles['coverage']}>
       <Curve thousands={thousands} runs={SEEDS} />
-      <table aria-label="New states in each thousand runs">
+      <table aria-label="New states per 1,000 runs">
         <thead>
           <tr>
             <th scope="col">Up to run</th>
             <th scope="col">New states</th>
-            {known && <th scope="col">{`Seen of all ${grouped(known.states)}`}</th>}
+            {known && <th scope="col">{`Covered, of ${grouped(known.states)}`}</th>}
           </tr>
         </thead>
         <tbody>
@@ -86,7 +85,7 @@ function Seen({ report }: { readonly report: CoverageReport }) {
             <tr key={until}>
               <th scope="row">{grouped(until)}</th>
               <td>{grouped(fresh)}</td>
-              {known && <td>{`${grouped(seen)}, or ${percent(seen / known.states)}`}</td>}
+              {known && <td>{`${grouped(seen)} (${percent(seen / known.states)})`}</td>}
             </tr>
           ))}
         </tbody>

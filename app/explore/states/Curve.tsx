@@ -1,4 +1,6 @@
-/** New states over runs. The first thousand have most of them, so the scale is logarithmic. */
+/**
+ * Plot of new states against runs. The scale is logarithmic, since the first runs find the most.
+ */
 import { scaleLinear, scaleSymlog } from 'd3-scale';
 import { useRef } from 'react';
 import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
@@ -8,7 +10,7 @@ import styles from './states.module.css';
 
 export interface CurveProps {
   readonly thousands: readonly Thousand[];
-  /** That were asked for. */
+  /** Number of runs requested. */
   readonly runs: number;
 }
 
@@ -23,12 +25,12 @@ export function Curve({ thousands, runs }: CurveProps) {
   const x = scaleLinear([0, runs], [AIR.left, width - AIR.right]);
   const y = scaleSymlog([0, 10 ** powers], [HEIGHT - AIR.bottom, AIR.top]);
   const points = thousands.map(({ until, fresh }) => ({ x: x(until), y: y(fresh) }));
-  const label = 'A curve of the new states in each thousand runs. The table has its numbers.';
+  const label = 'Plot of new states per 1,000 runs. The table has the same data.';
   return (
     <div ref={box} className={styles['curve']} role="img" aria-label={label}>
       <svg width="100%" height={HEIGHT} aria-hidden="true">
         <text y={14} data-title>
-          New states in each thousand runs
+          New states per 1,000 runs
         </text>
         {ticks.map((tick) => (
           <g key={tick} transform={`translate(0 ${y(tick)})`}>

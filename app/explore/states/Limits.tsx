@@ -1,4 +1,4 @@
-/** What is to be searched, within which budgets; or by seeds instead. */
+/** Form with the budgets and limits of a search, and a button to sample instead. */
 import type { FormEvent, Ref } from 'react';
 import { allOf, grouped } from '../../../sim-core/base/numbers-in-words.ts';
 import type { SearchOptions } from '../../../sim-core/explore/states/report.ts';
@@ -14,9 +14,9 @@ export interface LimitsProps {
   readonly onStates: (options: SearchOptions) => void;
   readonly onSeeds: () => void;
   readonly onChange: () => void;
-  /** The one that is looked at. */
+  /** The selected claim. */
   readonly claim: string;
-  /** Of the button that begins a search. */
+  /** Ref of the button that starts a search. */
   readonly ref: Ref<HTMLButtonElement>;
 }
 
@@ -50,7 +50,7 @@ export function Limits({ configuration, claim, onStates, onSeeds, onChange, ref 
       </fieldset>
       <p className={styles['ways']}>
         <button ref={ref} type="submit" className={controls['primary']}>
-          {configuration.isSmallest ? 'Try all states' : 'Search to this depth'}
+          {configuration.isSmallest ? 'Run the model checker' : 'Search to this depth'}
         </button>
         <button type="button" className={controls['button']} onClick={onSeeds}>
           {`Run ${grouped(SEEDS)} seeds instead`}
@@ -65,12 +65,12 @@ function configurationWords(configuration: Configuration, claim: string): string
   const why = leftOut[claim];
   return [
     isSmallest
-      ? `Its smallest configuration has ${allOf(nodes)}.`
-      : 'This variant has no smallest configuration. It can be searched to a depth as the lesson ' +
-        `builds it, with ${allOf(nodes)}.`,
-    ...(why === undefined ? [] : [`No search of all states judges the claim. ${why}`]),
+      ? `The minimal model has ${allOf(nodes)}.`
+      : `This variant has no minimal model. The full lesson, with ${allOf(nodes)}, can be ` +
+        'searched to a fixed depth.',
+    ...(why === undefined ? [] : [`This claim is not model-checked. ${why}`]),
     ...grantedWords(configuration),
     ...(budgets.mortal ? [`Only ${allOf(budgets.mortal)} can crash.`] : []),
-    'Time-outs are counted for each timer of each node, the other budgets for a whole run.',
+    'Timeout budgets apply to each timer of each node. The other budgets apply to a whole run.',
   ].join(' ');
 }

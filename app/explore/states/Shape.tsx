@@ -1,7 +1,7 @@
 /**
- * What a search has seen, as a shape: from left to right the steps, and as high as there are states
- * at that depth. It is closed if it came to its end, and cut off if it did not. Seeds are threads
- * through a shape that is not known.
+ * Figure of the explored state space. Depth increases to the right, and the height is the number of
+ * states at that depth. The shape is closed if the search was exhaustive and cut off otherwise.
+ * Sampled runs are drawn as threads through an unknown shape.
  */
 import type { SearchReport } from '../../../sim-core/explore/states/report.ts';
 import { footingOf, type Answer } from './answers.ts';
@@ -10,12 +10,12 @@ import styles from './states.module.css';
 const WIDTH = 342;
 const HEIGHT = 132;
 const AIR = 4;
-/** Where one is cut off; what is beyond was not looked at. */
+/** Position of the cut in an incomplete search. */
 const CUT = 232;
 
 export interface ShapeProps {
   readonly report: SearchReport;
-  /** The one that is looked at: only its *never* has the colour of what holds. */
+  /** Result of the selected claim, which determines the colour. */
   readonly answer: Answer | undefined;
   readonly isGrowing: boolean;
 }
@@ -36,8 +36,8 @@ export function Shape({ report, answer, isGrowing }: ShapeProps) {
       role="img"
       aria-label={
         isClosed
-          ? 'A closed shape: the search came to its end.'
-          : 'A shape that is cut off: the search has not come to an end.'
+          ? 'A closed shape: the search was exhaustive.'
+          : 'A cut-off shape: the search is incomplete.'
       }
     >
       <path className={styles['seen']} d={isClosed ? `${outline}Z` : outline} />
@@ -45,7 +45,7 @@ export function Shape({ report, answer, isGrowing }: ShapeProps) {
         <>
           <path className={styles['cut']} d={`M${CUT} 0V${HEIGHT}`} />
           <text x={CUT + 12} y={HEIGHT / 2 + 4}>
-            {isGrowing ? 'still to come' : 'not looked at'}
+            {isGrowing ? 'still searching' : 'not explored'}
           </text>
         </>
       )}
@@ -54,7 +54,7 @@ export function Shape({ report, answer, isGrowing }: ShapeProps) {
   );
 }
 
-/** From the top of its right end round the first state to the bottom of that end. */
+/** Returns the outline from the top right, around the initial state, to the bottom right. */
 function outlineOf(widths: readonly number[], right: number): string {
   const drawn = widths.length > 1 ? widths : [1, 1];
   const most = Math.max(...drawn);
@@ -67,7 +67,7 @@ function outlineOf(widths: readonly number[], right: number): string {
   return `M${[...above, ...below].join('L')}`;
 }
 
-/** From the first state to a diamond at the depth of a violation. */
+/** Returns a path from the initial state to a diamond at the depth of a violation. */
 function wayTo(depth: number, widths: readonly number[], right: number): string {
   const x = Math.min(right, xOf(depth, widths, right));
   return `M${AIR} ${HEIGHT / 2}H${x - 8}l5-5 5 5-5 5-5-5`;
@@ -77,14 +77,14 @@ function xOf(depth: number, widths: readonly number[], right: number): number {
   return AIR + (depth / Math.max(1, widths.length - 1)) * (right - AIR);
 }
 
-/** A sign, and no measurement: runs do not tell how large the shape is. */
+/** A fixed illustration, because sampling does not measure the size of the state space. */
 export function Threads() {
   return (
     <svg
       className={styles['shape']}
       viewBox={`0 0 ${WIDTH} ${HEIGHT}`}
       role="img"
-      aria-label="Threads through a shape whose size is not known."
+      aria-label="Threads through a state space of unknown size."
     >
       <path className={styles['unseen']} d={[-1.15, 1.15].map(threadOf).join('')} />
       <path className={styles['threads']} d={THREADS.map(threadOf).join('')} />
@@ -92,7 +92,7 @@ export function Threads() {
   );
 }
 
-/** How far each strays from the middle. Luck keeps most runs near it. */
+/** Offset of each thread from the centre. Most random runs stay near it. */
 const THREADS = [-0.9, -0.55, -0.3, -0.17, -0.07, 0.03, 0.12, 0.26, 0.42, 0.78];
 
 function threadOf(strays: number): string {

@@ -8,57 +8,64 @@ import { answersOfSeeds, answersOfStates, endWords, headingOf, progressWords } f
 const [sound, mistaken] = twoPhase.variants.map(({ id }) => id);
 const search = (options: SearchOptions = {}) => searchAll(twoPhase.build(sound ?? ''), options);
 const headings = (report: ReturnType<typeof search>) => [
-  ...new Set(answersOfStates(report).map(headingOf)),
+  ...new Set(answersOfStates(report).map((one) => headingOf(one, 'never'))),
 ];
 
 describe('a search', () => {
-  it('says never only when it has come to its end', () => {
-    expect(headings(search())).toEqual(['Never, in all 288 states']);
-    expect(headings(search({ depth: 4 }))).toEqual(['Not within 4 steps']);
+  it('reports “never happens” only if it was exhaustive', () => {
+    expect(headings(search())).toEqual(['Never happens (model-checked, 288 states)']);
+    expect(headings(search({ depth: 4 }))).toEqual(['Not found up to depth 4']);
   });
 
-  it('that is stopped speaks of the depths that it has finished, and says how far it came', () => {
+  it('reports the completed depth and the state count when it is stopped', () => {
     const begun = searchStates(twoPhase.build(sound ?? ''));
     begun.advance(20);
     const report = begun.report();
-    expect(headings(report)).toEqual(['Not within 2 steps']);
-    expect(endWords(report)).toContain(`It was stopped after ${report.states} states`);
+    expect(headings(report)).toEqual(['Not found up to depth 2']);
+    expect(endWords(report)).toContain(`The search was stopped after ${report.states} states`);
   });
 
-  it('says what its memory was, and what varies', () => {
+  it('reports its memory limit and the field with the most values', () => {
     const report = searchAll(twoPhase.build(sound ?? '', 7), { mostBytes: 1 << 20 });
-    expect(headings(report)).toEqual([`Not within ${report.depth} steps`]);
-    expect(endWords(report)).toMatch(/^Its 1 MB of memory were full after .* What varies most is/);
+    expect(headings(report)).toEqual([`Not found up to depth ${report.depth}`]);
+    expect(endWords(report)).toMatch(
+      /^The search used up its 1 MB of memory after .* most distinct values is/,
+    );
   });
 
-  it('tells a violation by its length', () => {
+  it('reports the length of a counterexample', () => {
     const told = headings(searchAll(twoPhase.build(mistaken ?? '')));
-    expect(told).toContainEqual(expect.stringMatching(/^It happens in \d+ steps$/));
+    expect(told).toContainEqual(expect.stringMatching(/^Happens in \d+ steps$/));
   });
 
-  it('promises an end only where it has an estimate', () => {
+  it('gives the remaining time only if it has an estimate', () => {
     const report = { ...search(), states: 1000, depth: 5 };
-    expect(progressWords({ ...report, expected: null }, 2000)).toMatch(/500 a second\. No end/);
-    expect(progressWords({ ...report, expected: 6012 }, 2000)).toMatch(/6\s000 in all: some 10 s/);
+    expect(progressWords({ ...report, expected: null }, 2000)).toMatch(
+      /500 states per second\. No estimate/,
+    );
+    expect(progressWords({ ...report, expected: 6012 }, 2000)).toMatch(/6,000 in total, 10 s left/);
   });
 });
 
-describe('seeds', () => {
-  const told = (...tallies: Tally[]) => answersOfSeeds(tallies).map(headingOf);
+describe('sampled seeds', () => {
+  const told = (...tallies: Tally[]) =>
+    answersOfSeeds(tallies).map((one) => headingOf(one, 'never'));
   const run = (outcomes: Partial<Outcomes>): Tally => {
     return { runs: 1, claims: { claim: { ...NEVER, tested: 1, ...outcomes } }, measured: {} };
   };
   const once = (first: number) => ({ times: 1, first });
 
-  it('count only runs that have put the claim to the test, and decided it', () => {
+  it('count only if the run exercised and decided the claim', () => {
     const [held, untested] = [run({ holds: once(1) }), run({ holds: once(2), tested: 0 })];
     const undecided = run({ unknown: once(3) });
-    expect(told(addTallies(held, held), untested, undecided)).toEqual(['Not in 2 seeds']);
-    expect(told(untested, undecided)).toEqual(['Not judged']);
+    expect(told(addTallies(held, held), untested, undecided)).toEqual([
+      'Never happened (sampled, 2 seeds)',
+    ]);
+    expect(told(untested, undecided)).toEqual(['Not checked']);
     expect(told(untested)).toEqual(['Not exercised']);
   });
 
-  it('lead to the first that violates it, in whichever order they came', () => {
+  it('link to the first violating seed, in any order of arrival', () => {
     const tallies = [run({ violated: once(7) }), run({}), run({ violated: once(4) })];
     expect(answersOfSeeds(tallies)).toMatchObject([{ how: 'in 2 of 3 seeds', seed: 4 }]);
   });

@@ -1,6 +1,6 @@
 /**
- * What a search or many runs have shown of each claim, in words. Here it is decided which of the
- * three *nevers* is said: all states only of a search that came to its end by itself.
+ * Results of model checking or sampling for each claim, and their text. A result counts as
+ * exhaustive only if the search finished by itself.
  */
 import { min, sum } from 'd3-array';
 import { allOf, count, grouped } from '../../../sim-core/base/numbers-in-words.ts';
@@ -15,17 +15,19 @@ import type { Configuration } from '../../worker/search-messages.ts';
 import { confidenceWords } from '../seeds/seed-words.ts';
 
 export type Answer = { readonly claim: string } &
-  /** `atRest`: nothing is said of runs that do not come to an end. */
+  /** If `atRest` is true, the result covers only runs that terminate. */
   (
     | { readonly is: 'never'; readonly footing: Footing; readonly atRest: boolean }
-    /** `how`: "in 8 steps". `seed`: the first that shows it; null if it was found among states. */
+    /**
+     * `how` is text such as "in 8 steps". `seed` is the first violating seed, or null for a search.
+     */
     | {
         readonly is: 'violated';
         readonly how: string;
         readonly seed: number | null;
         readonly why?: string;
       }
-    /** It would be violated, if it were a safety property of this variant. */
+    /** The claim would be violated if it were a safety property of this variant. */
     | { readonly is: 'observation' }
     | { readonly is: 'not judged' | 'not exercised'; readonly why: string }
   );
@@ -57,7 +59,7 @@ export function answersOfStates(report: SearchReport): readonly Answer[] {
   });
 }
 
-/** A run that left a claim undecided, or gave no occasion for it, is no seed for its *never*. */
+/** Runs that left a claim unknown or did not exercise it do not count towards its coverage. */
 export function answersOfSeeds(tallies: readonly Tally[]): readonly Answer[] {
   const claims = new Set(tallies.flatMap((tally) => Object.keys(tally.claims)));
   return [...claims].map((claim): Answer => {
@@ -72,7 +74,7 @@ export function answersOfSeeds(tallies: readonly Tally[]): readonly Answer[] {
       return { claim, is: 'not exercised', why: 'Its premise occurred in no run.' };
     }
     if (seeds === 0)
-      return { claim, is: 'not judged', why: 'Its checker could not decide any run.' };
+      return { claim, is: 'not judged', why: 'Its checker returned unknown for every run.' };
     const why = confidenceWords({ holds: seeds, violated: 0, unknown: 0, untested: 0 }) ?? '';
     const footing = { on: 'seeds', seeds, why } as const;
     return { claim, is: 'never', footing, atRest: false };
@@ -96,7 +98,9 @@ export function runsOf(tallies: readonly Tally[]): number {
   return sum(tallies, ({ runs }) => runs);
 }
 
-/** Of its violation: "Never, in all 212 states", "Not within 15 steps", "It happens in 8 steps". */
+/**
+ * "Never happens (model-checked, 212 states)", "Not found up to depth 15", "Happens in 8 steps".
+ */
 export function headingOf(answer: Answer): string {
   if (answer.is === 'observation') return 'An observation, not a safety property';
   if (answer.is === 'violated') return `It happens ${answer.how}`;
@@ -105,60 +109,63 @@ export function headingOf(answer: Answer): string {
   return `${footing.on === 'all states' ? 'Never,' : 'Not'} ${footingWords(footing)}`;
 }
 
-/** After the name of a claim. That of a *never* is what is not to happen. */
+/** Returns the text that follows a claim's name. A `never` claim is named after the bad event. */
 export function answerWords(answer: Answer, kind: ClaimKind): string {
   if (answer.is === 'observation') return describeObservation(kind);
   if (answer.is === 'violated') return `${kind === 'never' ? 'happens' : 'violated'} ${answer.how}`;
   if (answer.is !== 'never') return answer.is;
-  return `${neverWords(answer.footing, kind)}${answer.atRest ? ', wherever a run is over' : ''}`;
+  return `${neverWords(answer.footing, kind)}${answer.atRest ? 'at the end of a run' : ''}`;
 }
 
-/** How far a search is, and what is left: nothing is promised while there is no estimate. */
+/** Describes the progress of a search. Gives the remaining time only if there is an estimate. */
 export function progressWords({ states, depth, expected }: SearchReport, milliseconds: number) {
   const rate = (1000 * states) / Math.max(1, milliseconds);
-  const done = `${grouped(states)} states, ${count(depth, 'step')} deep, ${about(rate)} a second.`;
-  if (expected === null) return `${done} No end in sight yet.`;
+  const done = `${grouped(states)} states, depth ${depth}, ${about(rate)} states per second.`;
+  if (expected === null) return `${done} No estimate of the total yet.`;
   const seconds = Math.max(1, Math.round((expected - states) / rate));
   const left = seconds < 120 ? `${seconds} s` : `${about(seconds / 60)} min`;
-  return `${done} About ${about(Math.max(expected, states))} in all: some ${left} to go.`;
+  return `${done} About ${about(Math.max(expected, states))} in total, ${left} left.`;
 }
 
-/** Why a search that no longer runs has ended before the last state, and what would help. */
+/** Explains why a search ended early, and what would help. */
 export function endWords(report: SearchReport): string {
   const { reach, states, expected, varying, mostBytes } = report;
   if (reach === 'all') return '';
-  if (reach === 'violation') return 'It went no further: every claim that it judges is violated.';
-  if (reach === 'depth') return 'It went as deep as it was asked to.';
+  if (reach === 'violation') return 'The search stopped because every checked claim is violated.';
+  if (reach === 'depth') return 'The search reached its depth limit.';
   const why =
-    reach === 'memory' ? `Its ${megabytes(mostBytes)} MB of memory were full` : 'It was stopped';
+    reach === 'memory'
+      ? `The search used up its ${megabytes(mostBytes)} MB of memory`
+      : 'The search was stopped';
   const of = expected === null || expected <= states ? '' : ` of about ${about(expected)}`;
   const varies = varying
-    ? ` What varies most is ${varying.field}, with ${grouped(varying.values)} values.`
+    ? ` The field with the most distinct values is ${varying.field} (${grouped(varying.values)}).`
     : '';
   return `${why} after ${grouped(states)} states${of}.${varies} Smaller budgets would help.`;
 }
 
-/** What a configuration has, or lacks, whatever the budgets. */
+/** Lists the assumptions of a model that do not depend on the budgets. */
 export function grantedWords({ hasScript, endless, patient }: Configuration): readonly string[] {
-  const script =
-    'Besides, the faults of its script strike, at any moment after what they wait for.';
+  const script = 'The scripted faults are also injected, at any time after their triggers.';
   return [
     ...(hasScript ? [script] : []),
-    ...(endless.length > 0 ? [`Left out: ${allOf(endless)}.`] : []),
-    ...(patient.length > 0 ? [`Only when nothing else can happen: ${allOf(patient)}.`] : []),
+    ...(endless.length > 0 ? [`Disabled: ${allOf(endless)}.`] : []),
+    ...(patient.length > 0 ? [`Only when the system is otherwise idle: ${allOf(patient)}.`] : []),
   ];
 }
 
-/** What else "all" is to be taken with. */
+/** Lists further caveats of an exhaustive result. */
 export function provisoWords(report: SearchReport): readonly string[] {
   const { isSymmetric, asymmetry, hasReadings, hasPrompt } = report;
   return [
     ...(asymmetry === undefined ? [] : [asymmetry]),
     ...(isSymmetric
-      ? ['States that differ only in the names of nodes that are alike count as one.']
+      ? ['States that differ only in the names of symmetric nodes count as one.']
       : []),
-    ...(hasReadings ? ['Of clocks and luck that charts read, one value was tried.'] : []),
-    ...(hasPrompt ? ['What its configuration calls prompt happened at once.'] : []),
+    ...(hasReadings
+      ? ['Only one value was tried for each clock or random number that a state machine reads.']
+      : []),
+    ...(hasPrompt ? ['Steps that the model marks as eager were taken immediately.'] : []),
   ];
 }
 
@@ -166,7 +173,7 @@ export function megabytes(bytes: number): number {
   return Math.round(bytes / MEGABYTE);
 }
 
-/** An estimate has two digits that say something. */
+/** Rounds an estimate to two significant digits. */
 function about(number: number): string {
   return grouped(Math.round(Number(number.toPrecision(2))));
 }

@@ -1,14 +1,14 @@
-/** What runs have seen, in words and as rows. */
+/** State coverage as text and as table rows. */
 import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
 import { RUNS_A_POINT, type CoverageReport } from '../../../sim-core/explore/states/report.ts';
 import { percent } from '../percent.ts';
 
-/** A thousand runs; the last may have fewer. */
+/** A batch of 1,000 runs. The last batch may be smaller. */
 export interface Thousand {
-  /** Its last run. */
+  /** Number of the batch's last run. */
   readonly until: number;
   readonly fresh: number;
-  /** Of the states that are known, by then. */
+  /** Number of the model's states covered so far. */
   readonly seen: number;
 }
 
@@ -21,8 +21,8 @@ export function thousandsOf({ seeds, fresh, known }: CoverageReport): readonly T
 }
 
 export function seenWords({ seeds, states, known }: CoverageReport): string {
-  const runs = `${grouped(seeds)} runs have seen`;
-  if (!known) return `${runs} ${grouped(states)} states. How many there are is not known.`;
+  const runs = `${grouped(seeds)} runs covered`;
+  if (!known) return `${runs} ${grouped(states)} states. The total is unknown.`;
   const share = percent((known.seen.at(-1) ?? 0) / known.states);
-  return `${runs} ${share} of the ${grouped(known.states)} states of the smallest configuration`;
+  return `${runs} ${share} of the minimal model’s ${grouped(known.states)} states`;
 }

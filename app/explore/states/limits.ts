@@ -1,4 +1,4 @@
-/** The limits of a search as the fields of a form, and what was typed into these as its options. */
+/** Search limits as form fields, and the conversion of the entered values to search options. */
 import { MEGABYTE, type SearchOptions } from '../../../sim-core/explore/states/report.ts';
 import { BYTES_IN_A_TAB, type Configuration } from '../../worker/search-messages.ts';
 import { megabytes } from './answers.ts';
@@ -6,15 +6,15 @@ import { megabytes } from './answers.ts';
 export interface Limit {
   readonly name: string;
   readonly title: string;
-  /** Null: none. */
+  /** Default value, or null if there is none. */
   readonly usual: number | null;
   readonly least: number;
   readonly most: number;
-  /** What it means where it is left empty; null: it may not be. */
+  /** Meaning of an empty field, or null if a value is required. */
   readonly empty: string | null;
 }
 
-/** Where there is no smallest configuration, a search is not expected to end by itself. */
+/** Without a minimal model, a search is not expected to finish, so it needs a depth limit. */
 const USUAL_DEPTH = 8;
 const TIMER = 'timer ';
 
@@ -28,7 +28,7 @@ export function limitsOf({ budgets, isSmallest }: Configuration): readonly Limit
   const memory = megabytes(BYTES_IN_A_TAB);
   return [
     ...timers.map(([timer, most]) => budget(TIMER + timer, `Time-outs of ${timer}`, most)),
-    budget(`${TIMER}*`, timers.length > 0 ? 'Other time-outs' : 'Time-outs', others),
+    budget(`${TIMER}*`, timers.length > 0 ? 'Other timeouts' : 'Timeouts', others),
     budget('crashes', 'Crashes', budgets.crashes),
     budget('losses', 'Losses', budgets.losses),
     budget('duplicates', 'Duplicates', budgets.duplicates),
@@ -37,7 +37,7 @@ export function limitsOf({ budgets, isSmallest }: Configuration): readonly Limit
   ];
 }
 
-/** @param typed by the name of a limit: a whole number within its bounds, or '' */
+/** @param typed each limit's value by name: an integer within its bounds, or '' */
 export function optionsOf(typed: ReadonlyMap<string, string>): SearchOptions {
   const given = new Map(
     [...typed].filter(([, text]) => text !== '').map(([name, text]) => [name, Number(text)]),
@@ -54,7 +54,7 @@ export function optionsOf(typed: ReadonlyMap<string, string>): SearchOptions {
       duplicates: given.get('duplicates') ?? 0,
     },
     mostBytes: (given.get('memory') ?? 0) * MEGABYTE || BYTES_IN_A_TAB,
-    // As in the terminal, so that both count the same states.
+    // Match the CLI, so that both count the same states.
     ...(depth === undefined ? { symmetry: true, endsAtViolation: true } : { depth }),
   };
 }

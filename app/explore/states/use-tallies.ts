@@ -1,4 +1,4 @@
-/** How the claims fare over many seeds, as the runs come in. */
+/** Hook that tallies the outcomes of all claims over many seeds as the runs finish. */
 import { useEffect, useState } from 'react';
 import type { Tally } from '../../../sim-core/explore/tally.ts';
 import type { RunSpec } from '../../../sim-core/run/spec.ts';
@@ -7,14 +7,14 @@ import { runSeeds } from '../../session/crew.ts';
 export const SEEDS = 10_000;
 
 export interface Tallies {
-  /** Each of a few runs. */
+  /** One tally per batch of runs. */
   readonly tallies: readonly Tally[];
   readonly isRunning: boolean;
   readonly trouble: string | null;
   readonly stop: () => void;
 }
 
-/** @param spec the same as long as the component is there */
+/** @param spec must not change while the component is mounted */
 export function useTallies(spec: RunSpec): Tallies {
   const [tallies, setTallies] = useState<readonly Tally[]>([]);
   const [end, setEnd] = useState<Pick<Tallies, 'trouble'> | null>(null);

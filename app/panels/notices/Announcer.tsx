@@ -1,6 +1,6 @@
 /**
- * Says aloud what others see change. Its place is there from the beginning, or a screen reader
- * would not hear of the first news; the words come after the picture.
+ * Live region for screen readers. It is rendered from the start, or the first announcement would be
+ * missed. Its text loads after the diagram.
  */
 import { fetched } from '../../controls/fetched.tsx';
 import type { OpenRecording } from '../../run/open-run.ts';

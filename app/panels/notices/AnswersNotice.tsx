@@ -1,4 +1,4 @@
-/** The storage warning for answers, shown wherever the user gives one. */
+/** Storage warning for answers, shown wherever the user gives one. */
 import { useStore } from 'zustand';
 import { notebook, studentName } from '../../session/notebook.ts';
 import { saveAnswers, toHandIn } from './save-answers.ts';

@@ -1,4 +1,4 @@
-/** Sentences above what is on the screen: what failed, a wrong link, what it asked for in vain. */
+/** Banners for failures, invalid links and edits that had no effect. */
 import { useStore } from 'zustand';
 import type { CorrectionReport } from '../../../sim-core/run/explain-correction.ts';
 import { NotFetched, WHY_LOST } from '../../page/loads.ts';
@@ -28,7 +28,7 @@ export function Banners() {
       {problem && (
         <div role="alert" className={styles['problem']}>
           <p>
-            <Said text={problem.sentence} /> {kept && 'What you had stays on the screen.'}
+            <Said text={problem.sentence} /> {kept && 'The previous run is still shown.'}
           </p>
           <WaysOn problem={problem} framed={embed} />
           <Dismiss onClick={() => current.setState(dismissProblem)} />
@@ -46,11 +46,13 @@ export function Banners() {
   );
 }
 
-/** The link's run is not the one that its maker saw: the reason, and a run that shows the bug. */
+/**
+ * Warns that a link now produces a different run, gives the reason and offers a run with the bug.
+ */
 function ChangedRun() {
   const replay = useStore(current, (state) => state.replay);
   const isOfRun = useStore(current, ({ place }) => place === 'lab' || place === 'explore');
-  // The causes, the advice and the offer all reveal how the run ends.
+  // The causes, the advice and the offer all reveal the outcome.
   const isSecret = useStore(current, ({ asking, run }) => {
     return asking?.told === false || (run !== null && hasRecipe(run) && hidesVerdicts(run.spec));
   });
@@ -75,7 +77,7 @@ function ChangedRun() {
   );
 }
 
-/** Warns before a prediction that is about another run than the open course's step. */
+/** Warns if the user is about to predict a different run from the one in the course's step. */
 function MissedStep() {
   const spec = useStore(current, ({ asking, embed }) => (embed ? null : asking?.whole.spec));
   const { open } = useStore(course);
@@ -97,7 +99,7 @@ interface CorrectedProps {
   readonly differs: boolean;
 }
 
-/** Many causes are folded, so that they do not push the diagram off a small screen. */
+/** Collapses a long list of causes, so that it does not push the diagram off a small screen. */
 function Corrected({ correction: { sentence, causes, advice }, differs }: CorrectedProps) {
   const lead = differs ? ['The run differs from the one in the link.'] : [];
   const bold = <strong>{said([advice])}</strong>;
@@ -121,7 +123,7 @@ function Corrected({ correction: { sentence, causes, advice }, differs }: Correc
   );
 }
 
-/** What no section of the page could show for itself. */
+/** Shows failures that no section of the page could show. */
 function Failure() {
   const { error } = useStore(broken);
   if (!error) return null;
@@ -129,11 +131,11 @@ function Failure() {
     <div role="alert" className={styles['problem']}>
       <p>
         {error instanceof NotFetched
-          ? `A part of Lightcone did not arrive. ${WHY_LOST}`
-          : `Something in Lightcone went wrong, and the rest still works: ${error.message}`}
+          ? `Part of Lightcone failed to load. ${WHY_LOST}`
+          : `Part of Lightcone failed, but the rest still works: ${error.message}`}
       </p>
       <button type="button" className={controls['button']} onClick={() => location.reload()}>
-        Load the page again
+        Reload the page
       </button>
       <Dismiss onClick={() => dismissBroken()} />
     </div>
@@ -142,7 +144,7 @@ function Failure() {
 
 export interface WaysOnProps {
   readonly problem: PageProblem;
-  /** Embedded in another page: the link opens a tab of its own. */
+  /** True if embedded in another page. Links then open in a new tab. */
   readonly framed: boolean;
 }
 
@@ -154,7 +156,7 @@ export function WaysOn({ problem: { ways }, framed }: WaysOnProps) {
   ));
 }
 
-/** A few are said one after the other; of many, the number, and the list on request. */
+/** Shows a few notices inline. Many are collapsed behind their count. */
 function Notices({ notices }: { readonly notices: readonly string[] }) {
   const run = useStore(current, (state) => state.run);
   const inVain = notices.filter(
@@ -165,7 +167,7 @@ function Notices({ notices }: { readonly notices: readonly string[] }) {
   return (
     <details>
       <summary>
-        {inVain.length} of the changes find nothing to act on in this run. {said(others)}
+        {inVain.length} of the edits had no effect in this run. {said(others)}
       </summary>
       <ul>
         {inVain.map((notice, place) => (

@@ -1,4 +1,4 @@
-/** What is said aloud: the event that was stepped to, the verdict of a new run. */
+/** Screen-reader announcement of the selected event, or of a new run's verdict. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { doneSentence } from '../../editing/done.ts';
@@ -32,14 +32,14 @@ function announcement(run: OpenRecording, selected: number | null, claim: string
     return wholeVerdict(verdict);
   }
   if (selected !== null && selected < trace.length) {
-    // As the table has it.
+    // Same text as in the events table.
     const now = nowHeld(surveyOf(trace, run.spans), pictureOf(run, false), selected);
     return fullSentence(trace.event(selected)).replace(/\.?$/, `${now}.`);
   }
   return ending(run);
 }
 
-/** A run has come, and the viewer has not turned to anything in it yet: its verdict is the news. */
+/** True until the user selects something in a new run. The verdict is announced until then. */
 function useIsNew(run: OpenRecording, selected: number | null, claim: string | null): boolean {
   const [arrival, setArrival] = useState({ run, selected, claim });
   if (arrival.run !== run) setArrival({ run, selected, claim });

@@ -1,4 +1,4 @@
-/** The warning that a stored value cannot be saved or read, with a way to save a file instead. */
+/** Storage warning, shown if a value cannot be saved or read. It offers a download instead. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { save } from '../../page/save.ts';

@@ -1,4 +1,4 @@
-/** The download of an answers file, to hand in or to restore later. */
+/** Download of an answers file, to submit or to restore later. */
 import type { GivenAnswer } from '../../../sim-core/teaching/answer.ts';
 import { writeAnswers, type HandedIn } from '../../../sim-core/teaching/handed-in.ts';
 import { fileName, saveJson } from '../../page/save.ts';

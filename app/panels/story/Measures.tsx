@@ -1,4 +1,4 @@
-/** What the run came to in numbers; beside it those of the run that it is compared with. */
+/** Measurements of a run, next to those of the compared run. */
 import { useStore } from 'zustand';
 import { measuredWords } from '../../../sim-core/checkers/measure.ts';
 import { current } from '../../session/current.ts';

@@ -1,4 +1,4 @@
-/** Where to go from here: another seed, the document's advice, the variant that is spared. */
+/** End of the story: another seed, the advice, the safe variant and the challenge. */
 import { useState } from 'react';
 import type { OpenRun } from '../../run/open-run.ts';
 import { stepOf } from '../../session/next-lesson.ts';
@@ -21,7 +21,7 @@ export function Next({ run }: { readonly run: OpenRun }) {
       {!hasStruck(run) && <AnotherSeed key={run.fingerprint} />}
       {mended.length > 0 && <Nevers run={run} claims={mended} />}
       <h3 className={controls['heading']}>
-        {lesson.isOurAdvice ? 'Advice' : 'The document’s advice'}
+        {lesson.isOurAdvice ? 'Advice' : 'Advice from the source'}
       </h3>
       <p>
         <Prose text={lesson.advice} />
@@ -36,7 +36,7 @@ export function Next({ run }: { readonly run: OpenRun }) {
             scrollToStart(currentTarget);
           }}
         >
-          See “{spared.title}” under the same luck
+          See “{spared.title}” with the same seed
         </button>
       )}
       {lesson.challenge !== '' && (
@@ -57,7 +57,7 @@ export function Next({ run }: { readonly run: OpenRun }) {
   );
 }
 
-/** What holds in this variant, and not in every other: the *nevers* that the lesson is about. */
+/** Returns the claims that hold in this variant but not in all others. */
 function mendedClaims({ lesson, variant }: OpenRun): readonly string[] {
   const fails = (claim: string) =>
     lesson.variants.some(({ expect }) => (expect[claim]?.is ?? 'holds') !== 'holds');
@@ -65,11 +65,11 @@ function mendedClaims({ lesson, variant }: OpenRun): readonly string[] {
   return held.filter(fails);
 }
 
-/** Runs the seeds after this one until the race strikes, and goes there. */
+/** Tries the following seeds until the race occurs, then opens that run. */
 function AnotherSeed() {
   const [said, setSaid] = useState('');
   const look = async () => {
-    setSaid('Looking …');
+    setSaid('Searching …');
     setSaid(await findStrike());
   };
   return (

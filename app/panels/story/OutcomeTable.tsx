@@ -1,6 +1,6 @@
 /**
- * In how many runs something happens: a row for each choice of a parameter, a column for each
- * variant. Every number opens such a run.
+ * Outcome table: violation counts with a row per parameter value and a column per variant. Each
+ * count opens a matching run.
  */
 import { useId } from 'react';
 import { useStore } from 'zustand';
@@ -29,7 +29,7 @@ export function OutcomeTable({ run, table }: OutcomeTableProps) {
         {table.title}
       </h3>
       <p>
-        <Prose text={`${whatHappened(run, table)}, in so many of ${SEEDS} runs:`} />
+        <Prose text={`${whatHappened(run, table)} (out of ${SEEDS} runs):`} />
       </p>
       <table aria-labelledby={id}>
         <thead>
@@ -84,9 +84,9 @@ function Counting({ run, table, cells }: CountingProps) {
       >
         {isRunning ? 'Stop' : `Run all ${cells.length}`}
       </button>
-      {isRunning && <progress value={done} max={of} aria-label="Runs made" />}
+      {isRunning && <progress value={done} max={of} aria-label="Runs completed" />}
       <span role="status">
-        {trouble ?? (!isRunning && done > 0 ? `${done} runs. Choose a number to see one.` : '')}
+        {trouble ?? (!isRunning && done > 0 ? `${done} runs. Click a number to open one.` : '')}
       </span>
     </div>
   );
@@ -95,9 +95,9 @@ function Counting({ run, table, cells }: CountingProps) {
 interface CountProps {
   readonly cell: Cell;
   readonly isRunning: boolean;
-  /** The run on the screen is one of these. */
+  /** True if the current run belongs to this cell. */
   readonly isOpen: boolean;
-  /** The elements that say what it is a count of. */
+  /** Ids of the row and column headers. */
   readonly heads: string;
 }
 
@@ -139,7 +139,7 @@ function isOf({ spec, lesson }: OpenRun, { parameter }: Table, cell: Cell): bool
   return spec.variant === cell.variant && open === own;
 }
 
-/** "A seat was sold twice", as the lesson's family says it. */
+/** Returns the family's description of the violation: "A seat was sold twice". */
 function whatHappened({ lesson, trace }: OpenRun, { claim }: Table): string {
   const { guide } = trace.data;
   const words = wordsOf(lesson, claim);

@@ -1,6 +1,6 @@
 /**
- * A paragraph of a lesson: words in `backquotes` are identifiers, *these* are said with stress. A
- * name that a newcomer does not know explains itself to pointer, focus and touch.
+ * Lesson text with inline markup: `backticks` for code and *asterisks* for emphasis. Glossary terms
+ * show a definition on hover, focus or touch.
  */
 import { useId, type ReactNode } from 'react';
 import type { Names } from '../../../sim-core/trace/guide.ts';
@@ -9,7 +9,7 @@ import styles from './story.module.css';
 
 interface ProseProps {
   readonly text: string;
-  /** What to explain in it, each where it stands first. */
+  /** Terms to explain at their first occurrence. */
   readonly terms?: Names;
 }
 
@@ -30,7 +30,7 @@ export function Prose({ text, terms = {} }: ProseProps) {
     }
     return words;
   };
-  // A piece is known by its place: the text of a lesson never changes.
+  // Index keys are safe, because a lesson's text never changes.
   return text.split(/(`[^`]+`|\*\*[^*]+\*\*|\*[^*]+\*)/).map((piece, place) => {
     if (piece.startsWith('`')) return <code key={place}>{explained(piece.slice(1, -1))}</code>;
     if (piece.startsWith('**')) return <strong key={place}>{piece.slice(2, -2)}</strong>;

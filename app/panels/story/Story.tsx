@@ -1,4 +1,4 @@
-/** What to see in a run: the question, the lesson, its beats in this run, and what to try next. */
+/** Story panel: the question, the lesson, its beats in this run, and what to try next. */
 import { useStore } from 'zustand';
 import { fetched } from '../../controls/fetched.tsx';
 import { Moment } from '../../controls/Moment.tsx';
@@ -20,11 +20,11 @@ import { brokenPromises, failedClaim, whySpared } from '../../run/struck.ts';
 import styles from './story.module.css';
 import controls from '../../style/controls.module.css';
 
-/** It stands below what is read first. */
+/** Loaded lazily, because it is below the fold. */
 const Next = fetched(async () => (await import('./Next.tsx')).Next, null);
-/** Few lessons have one. */
+/** Loaded lazily, because few lessons have one. */
 const OutcomeTable = fetched(async () => (await import('./OutcomeTable.tsx')).OutcomeTable, null);
-/** Few runs need it. */
+/** Loaded lazily, because few runs need it. */
 const Broken = fetched(async () => (await import('./Broken.tsx')).Broken, null);
 
 export function Story({ run }: { readonly run: OpenRun }) {
@@ -44,7 +44,7 @@ export function Story({ run }: { readonly run: OpenRun }) {
       <Outcome run={run} />
       <Further run={run} />
       <Measures run={run} />
-      <h3 className={controls['heading']}>What to understand</h3>
+      <h3 className={controls['heading']}>Explanation</h3>
       {run.solved !== null && <Solved why={run.solved} />}
       {run.solved === null && brokenPromises(run).length > 0 && <Broken run={run} />}
       {lesson.text.map((text, place) => (
@@ -113,7 +113,7 @@ function BeatOf({ beat: { text, event }, run: { trace }, now }: BeatProps) {
   );
 }
 
-/** What is wrong with the run, and what is right all the same; each leads to what shows it. */
+/** Lists the violated claims and one that holds. Each leads to its witness. */
 function Outcome({ run: { verdicts } }: { readonly run: OpenRun }) {
   const innocent = innocentWords(verdicts);
   return (
@@ -142,10 +142,10 @@ function Outcome({ run: { verdicts } }: { readonly run: OpenRun }) {
   );
 }
 
-/** From this one run to the others that there could have been. */
+/** Links to the Explore page. */
 function Further({ run }: { readonly run: OpenRun }) {
   const failed = failedClaim(run);
-  // Elsewhere it has room beside the playback.
+  // On larger screens the Explore button is next to the playback controls.
   const cramped = useMedia(CRAMPED);
   if (failed === null && !cramped) return null;
   return (
@@ -156,7 +156,7 @@ function Further({ run }: { readonly run: OpenRun }) {
   );
 }
 
-/** What a viewer was asked to bring about has come about. */
+/** Confirms that the user solved the challenge. */
 function Solved({ why }: { readonly why: string }) {
   return (
     <p className={styles['solved']}>

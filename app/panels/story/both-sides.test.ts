@@ -1,11 +1,11 @@
-/** The verdicts that end a story, and what it says where an edit made it untrue. */
+/** Tests of the verdicts that summarise a run, including edited runs. */
 import { expect, it } from 'vitest';
 import { markWords } from '../../words/claim-words.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { bothSides } from './both-sides.ts';
 import { brokenPromises } from '../../run/struck.ts';
 
-it('tells the lesson’s sentence: A is wronged, and the store is linearizable', () => {
+it('reports the silent conflict and that the store is linearizable', () => {
   const { verdicts } = sampleRun({ seed: 19 });
   expect(bothSides(verdicts).map(({ claim, tone }) => [claim, tone])).toEqual([
     ['silent-conflict', 'violated'],
@@ -13,14 +13,14 @@ it('tells the lesson’s sentence: A is wronged, and the store is linearizable',
   ]);
 });
 
-it('tells what was refused, too, and nothing that held because nothing happened', () => {
+it('reports rejected conflicts and omits unexercised claims', () => {
   const { verdicts } = sampleRun({ variant: 'both-put', seed: 19 });
   const told = bothSides(verdicts);
   expect(told.map(({ tone }) => tone)).toEqual(['refused', 'holds']);
   expect(bothSides(verdicts.map((verdict) => ({ ...verdict, premises: 0 })))).toHaveLength(1);
 });
 
-it('tells what the lesson is about where nothing went wrong', () => {
+it('reports the lesson’s main claim if nothing is violated', () => {
   const { verdicts } = sampleRun({
     scenario: 'kvs/out-of-band-trigger',
     variant: 'request',
@@ -29,7 +29,7 @@ it('tells what the lesson is about where nothing went wrong', () => {
   expect(bothSides(verdicts).map(({ claim }) => claim)).toEqual(['acted-before-the-data']);
 });
 
-it('tells one harm once, in the words that say most of it', () => {
+it('reports one failure once, with the most specific description', () => {
   const [first] = sampleRun({ seed: 19 }).verdicts;
   const lost = { ...first!, sentence: 'A replaced 11.', happened: 'An update was lost' };
   const silently = { ...lost, happened: 'An update was lost, and no client was told' };
@@ -38,7 +38,7 @@ it('tells one harm once, in the words that say most of it', () => {
   expect(bothSides([lost, another])).toEqual([lost, another]);
 });
 
-it('tells all that is violated in a run changed by hand, and which promises it broke', () => {
+it('reports all violations of an edited run, and which are unexpected', () => {
   const update = { from: 'A', to: 'server', type: 'update', n: 0 } as const;
   const lateCopy = [
     { do: 'duplicate', ...update, copy: 0 },

@@ -1,12 +1,12 @@
-/** How a run ended: what struck, and what held all along. */
+/** Selection of the verdicts that summarise a run. */
 import { verdictWords } from '../../words/claim-words.ts';
 import { isMarked, type ToldVerdict } from '../../words/tone.ts';
 
 /**
- * Everything that is violated, else the gravest of what became of a conflict; and one thing that
- * held: beside harm a promise that was kept all the same, else what the lesson is about, which it
- * names first. What held because nothing happened is left out,
- * and so is what another verdict tells in full.
+ * Returns all violations, or else the most severe conflict outcome, plus one claim that holds.
+ *
+ * Next to a violation, that claim is an `always` claim if possible. Otherwise it is the first that
+ * the lesson lists. Unexercised claims and verdicts that another one subsumes are omitted.
  */
 export function bothSides(verdicts: readonly ToldVerdict[]): readonly ToldVerdict[] {
   const violated = verdicts.filter(({ tone }) => tone === 'violated');
@@ -19,7 +19,10 @@ export function bothSides(verdicts: readonly ToldVerdict[]): readonly ToldVerdic
   return held ? [...struck, held] : struck;
 }
 
-/** “An update was lost, and no client was told” beside “An update was lost”, of the same update. */
+/**
+ * True if `verdict` subsumes `than`: “An update was lost, and no client was told” and “An update
+ * was lost”, about the same update.
+ */
 function tellsMore(verdict: ToldVerdict, than: ToldVerdict): boolean {
   const [words, fewer] = [verdictWords(verdict), verdictWords(than)];
   return verdict.sentence === than.sentence && words !== fewer && words.startsWith(fewer);

@@ -1,4 +1,4 @@
-/** A lesson's table as it fills, with a worker that says how runs end without making them. */
+/** Tests of the outcome table, with a fake worker that reports outcomes without simulating. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { withChoices } from '../../../scenarios/testing/with-choices.ts';
 import { addTallies, NO_RUNS, tallyOf } from '../../../sim-core/explore/tally.ts';
@@ -30,12 +30,12 @@ afterEach(() => {
   current.setState({ run: null, place: 'gallery' });
 });
 
-/** An update is lost with each seventh seed, where the clients start together and do not swap. */
+/** Every seventh seed loses an update, if the clients start together without compare-and-swap. */
 function isLost({ variant, parameters }: RunSpec, seed: number): boolean {
   return parameters['start'] === 0 && variant !== 'compare-and-swap' && seed % 7 === 0;
 }
 
-/** Answers when the test has time for it, the newest question first. */
+/** Fake worker that replies when the test asks it to, newest request first. */
 class TallyingWorker {
   private tell: (event: { readonly data: Tell }) => void = () => undefined;
   private isOver = false;
@@ -46,7 +46,7 @@ class TallyingWorker {
 
   postMessage(question: Ask) {
     asked.push(question);
-    if (question.ask !== 'tally') throw new Error('only tallies are wanted');
+    if (question.ask !== 'tally') throw new Error('expected only tally requests');
     const { id, spec, seeds } = question;
     waiting.push(() => {
       let tally = NO_RUNS;
@@ -72,7 +72,7 @@ function cells(of = open) {
   return rowsOf(of, table, counts.getState()).flatMap((row) => row.cells);
 }
 
-it('has a row for each choice and a column for each variant, before anything is counted', () => {
+it('starts with an empty row per choice and a column per variant', () => {
   const rows = rowsOf(open, table, counts.getState());
   expect(rows.map(({ choice }) => choice)).toEqual(['together', 'as usual', 'far apart']);
   expect(rows.map((row) => row.cells.map(({ variant }) => variant))).toEqual(
@@ -82,7 +82,7 @@ it('has a row for each choice and a column for each variant, before anything is 
   expect(cells().every(({ runs }) => runs === 0)).toBe(true);
 });
 
-it('counts every cell, and knows the first seed that shows it', () => {
+it('counts every cell and records the first violating seed', () => {
   countAll(open, table);
   expect(counts.getState().isRunning).toBe(true);
   answerAll();
@@ -93,7 +93,7 @@ it('counts every cell, and knows the first seed that shows it', () => {
   for (const cell of [swapped, ...others]) expect(cell).toMatchObject({ violated: 0, first: null });
 });
 
-it('is another table where something else is turned', () => {
+it('uses separate counts when another parameter changes', () => {
   const turned = { ...open, spec: { ...open.spec, parameters: { think: 9, start: 2 } } };
   countAll(turned, table);
   expect(asked[0]).toMatchObject({ spec: { parameters: { think: 9, start: 0 } } });
@@ -102,7 +102,7 @@ it('is another table where something else is turned', () => {
   expect(cells()[0]?.runs).toBe(0);
 });
 
-it('stops with what has come when it is told to, and when the lesson is left', () => {
+it('keeps partial counts when it is stopped or the lesson is closed', () => {
   for (const leave of [stopCounting, () => current.setState({ place: 'gallery' })]) {
     current.setState({ place: 'lab' });
     countAll(open, table);

@@ -1,6 +1,6 @@
 /**
- * A lesson's table as it fills, run after run. It is kept while the visitor opens runs out of it,
- * and given up with the lesson.
+ * State of a lesson's outcome table. It persists while the user opens runs from the table, and
+ * counting stops when the user leaves the lesson.
  */
 import { createStore } from 'zustand/vanilla';
 import { canonical } from '../../../sim-core/base/json.ts';
@@ -10,34 +10,34 @@ import { hasRecipe, type OpenRun } from '../../run/open-run.ts';
 import { runSeeds, type Crew } from '../../session/crew.ts';
 import { current } from '../../session/current.ts';
 
-/** Of each cell. */
+/** Seeds per cell. */
 export const SEEDS = 50;
 
-/** A cell's runs: of this variant, with this choice. */
+/** The runs of one variant with one parameter value. */
 export interface Cell {
   readonly variant: string;
   readonly parameters: Settings;
-  /** How many there are by now, and in how many of them the claim is violated. */
+  /** Number of runs so far, and how many of them violate the claim. */
   readonly runs: number;
   readonly violated: number;
-  /** The first seed with which it is; null: with none. */
+  /** The first violating seed, or null. */
   readonly first: number | null;
 }
 
 export interface Row {
   readonly choice: string;
-  /** In the order of the variants. */
+  /** In variant order. */
   readonly cells: readonly Cell[];
 }
 
 interface Counts {
   readonly scenario: string;
-  /** What else is turned, as text: with something else it is another table. */
+  /** The other parameters as canonical text. Different values make a different table. */
   readonly others: string;
-  /** In the order in which the table is read. */
+  /** In row-major order. */
   readonly cells: readonly Cell[];
   readonly isRunning: boolean;
-  /** A sentence for the visitor. */
+  /** Error message for the user, or null. */
   readonly trouble: string | null;
 }
 
@@ -45,7 +45,7 @@ const NOTHING: Counts = { scenario: '', others: '', cells: [], isRunning: false,
 
 export const counts = createStore<Counts>(() => NOTHING);
 
-/** The table that belongs to a run: what else is turned there is turned in all of it. */
+/** Returns the table for a run. The run's other parameters apply to every cell. */
 export function rowsOf(
   { spec, lesson }: Pick<OpenRun, 'spec' | 'lesson'>,
   { parameter: name }: OutcomeTable,
@@ -68,7 +68,7 @@ export function rowsOf(
   });
 }
 
-/** Every cell anew, with the seeds from 1 on. */
+/** Recounts every cell, starting at seed 1. */
 export function countAll(run: OpenRun, table: OutcomeTable): void {
   crew?.stop();
   const cells = rowsOf(run, table, NOTHING).flatMap((row) => row.cells);
@@ -113,7 +113,7 @@ function othersIn({ parameters }: RunSpec, parameter: string): Settings {
   return others;
 }
 
-// A lesson that was left needs no more runs.
+// Stop counting when the user leaves the lesson.
 current.subscribe(({ run, place }) => {
   const { isRunning, scenario } = counts.getState();
   const isOpen = place === 'lab' && run && hasRecipe(run) && run.spec.scenario === scenario;

@@ -1,10 +1,10 @@
-/** The story is scrolled to the step at the playhead, unless the reader has scrolled elsewhere. */
+/** Hook that scrolls the story to the step at the playhead, unless the user has scrolled away. */
 import { useEffect, useRef, type RefObject } from 'react';
 import { player, type Player } from '../../session/player.ts';
 import type { BeatFound } from '../../worker/messages.ts';
 import type { OpenRun } from '../../run/open-run.ts';
 
-/** @returns what to give the list of steps as its `ref` */
+/** @returns the `ref` for the list of steps */
 export function useStepInSight(
   run: OpenRun,
   now: BeatFound | undefined,
@@ -27,7 +27,7 @@ export function useStepInSight(
   return steps;
 }
 
-/** Where the story was when the playhead last came to another step. */
+/** Scroll position when the playhead last reached a new step. */
 interface Left {
   readonly lesson: string;
   readonly step: Element | null;
@@ -36,16 +36,19 @@ interface Left {
 
 const BEGINNING: Left = { lesson: '', step: null, top: 0 };
 
-/** What scrolls: the panel beside the picture, or the sheet over it. */
+/** The scroll container: the side panel, or the sheet that covers the diagram. */
 const PANEL = 'aside, [role="dialog"]';
 
-/** Back to the question. */
+/** Scrolls back to the question. */
 export function scrollToStart(within: Element): void {
   const panel = within.closest(PANEL);
   if (panel) panel.scrollTop = 0;
 }
 
-/** With room for the step after it. `scrollIntoView` would also have Tab go on from there. */
+/**
+ * Scrolls a step into view, with room for the next. `scrollIntoView` would also move the starting
+ * point of Tab.
+ */
 function bringIn(panel: Element, step: Element): void {
   const [room, { top, bottom }] = [panel.getBoundingClientRect(), step.getBoundingClientRect()];
   const above = room.top + AIR - top;
@@ -60,7 +63,7 @@ function isIn(panel: Element, step: Element): boolean {
   return bottom > room.top && top < room.bottom;
 }
 
-/** With reduced motion all of a run is shown: that begins with the question, not the last step. */
+/** With reduced motion the whole run is shown at once. The story then starts at the question. */
 function isOverview({ at, stepped, view }: Player, { trace: { ends } }: OpenRun): boolean {
   return stepped === null && at >= Math.min(ends, Math.ceil(view?.until ?? ends));
 }

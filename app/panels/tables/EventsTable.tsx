@@ -1,4 +1,4 @@
-/** Every event as a sentence, in order; bookkeeping on request, and a search. */
+/** Searchable table of events as sentences. Internal events are shown on request. */
 import { useId, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { count as counted, grouped } from '../../../sim-core/base/numbers-in-words.ts';
@@ -32,7 +32,7 @@ const COLUMNS: readonly GridColumn[] = [
   WHAT,
   { title: 'Event', width: '64px' },
 ];
-/** On a phone: the sentence says where. */
+/** Columns on a phone. The sentence already names the node. */
 const FEW_COLUMNS: readonly GridColumn[] = [TIME, WHAT];
 
 export function EventsTable({ run }: { readonly run: OpenRecording }) {
@@ -65,19 +65,19 @@ export function EventsTable({ run }: { readonly run: OpenRecording }) {
           return phone ? [time, what] : [time, whoIn(event), what, String(event.index)];
         }}
         onEnter={(row) => chooseEvent(run, found[row] ?? 0)}
-        empty={searched.over ? `No event is found by “${words}”.` : 'Nothing found yet.'}
+        empty={searched.over ? `No event matches “${words}”.` : 'No matches yet.'}
       />
     </>
   );
 }
 
-/** With what its node holds from then on, where the lesson is about that. */
+/** Returns the event's sentence, plus the node's new stored value if the lesson shows one. */
 function whatIn(run: OpenRecording, event: ToldEvent): string {
   const survey = surveyOf(run.trace, run.spans);
   return `${sentenceOf(event)}${nowHeld(survey, pictureOf(run, false), event.index)}`;
 }
 
-/** Only a search that asks about the selected event is made anew when another one is selected. */
+/** Selecting another event restarts the search only if the query refers to the selection. */
 function useFound(trace: OpenRecording['trace'], find: Find): Searched {
   const all = useStore(player, (state) => state.all);
   const isAsked = find.terms.some((term) => term.by === 'cone' && term.of === null);

@@ -1,4 +1,4 @@
-/** The field in which the events are searched, with what could be typed next, and examples. */
+/** Search field of the events table, with autocompletion. */
 import { Popover } from 'radix-ui';
 import { useId, useRef, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
@@ -11,7 +11,7 @@ import controls from '../../style/controls.module.css';
 
 export interface FindFieldProps {
   readonly trace: Trace;
-  /** What names the sentences about what was not understood. */
+  /** Id of the element with the query's error messages. */
   readonly troubleId: string | undefined;
 }
 
@@ -50,7 +50,7 @@ export function FindField({ trace, troubleId }: FindFieldProps) {
           onBlur={offered.close}
         />
       </Popover.Anchor>
-      {/* Not at the page's end: what is offered belongs to the field, and to its landmark. */}
+      {/* No portal, so that the suggestions stay inside the field's landmark. */}
       <Offered id={list} offered={offered} />
     </Popover.Root>
   );
@@ -67,7 +67,7 @@ function Offered({ id, offered: { items, at, take } }: OfferedProps) {
       className={styles['offered'] ?? ''}
       id={id}
       role="listbox"
-      aria-label="Could come next"
+      aria-label="Suggestions"
       side="top"
       align="start"
       sideOffset={6}
@@ -94,7 +94,7 @@ interface OptionProps {
   readonly onTake: () => void;
 }
 
-/** The field keeps the focus: what is taken goes on being typed. */
+/** The field keeps the focus, so that the user can continue typing. */
 function Option({ id, item, chosen, onTake }: OptionProps) {
   return (
     <div
@@ -114,7 +114,7 @@ function Option({ id, item, chosen, onTake }: OptionProps) {
 interface Offers {
   readonly open: boolean;
   readonly items: readonly Completion[];
-  /** The one that Enter takes, or -1. */
+  /** Index of the suggestion that Enter accepts, or -1. */
   readonly at: number;
   offer(field: HTMLInputElement): void;
   walk(by: number): void;
@@ -142,7 +142,7 @@ function useOffered(trace: Trace, field: React.RefObject<HTMLInputElement | null
       if (line.length > MOST_FIND) return;
       player.setState(findEvents(line));
       show(line, caret);
-      // The caret can be put once the line is there.
+      // Set the caret after the new text is rendered.
       requestAnimationFrame(() => field.current?.setSelectionRange(caret, caret));
     },
     close: () => setItems([]),

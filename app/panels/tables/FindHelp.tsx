@@ -1,4 +1,4 @@
-/** How the search is asked, by examples that can be pressed. */
+/** Search help with clickable examples. */
 import { Popover } from 'radix-ui';
 import { listed } from '../../../sim-core/run/resolve.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -26,7 +26,7 @@ export function FindHelp({ trace }: { readonly trace: Trace }) {
           sideOffset={6}
           aria-label="How to search"
         >
-          <p>Words are looked for in the sentences; a field says more exactly what is meant.</p>
+          <p>Plain words match the event text. Use a field for a more precise search.</p>
           <ul>
             {examplesFor(trace).map(([text, words]) => (
               <li key={text}>
@@ -41,8 +41,7 @@ export function FindHelp({ trace }: { readonly trace: Trace }) {
             ))}
           </ul>
           <p>
-            Fields are {listed(FIELDS)}. All that is asked has to be true; a minus in front turns it
-            round.
+            The fields are {listed(FIELDS)}. All terms must match. A leading minus negates a term.
           </p>
         </Popover.Content>
       </Popover.Portal>
@@ -53,13 +52,13 @@ export function FindHelp({ trace }: { readonly trace: Trace }) {
 function examplesFor(trace: Trace): readonly (readonly [find: string, words: string])[] {
   const [first = 'A'] = nodesOf(trace);
   return [
-    [`node=${written(first)}`, `what happened on ${first}’s line`],
-    ['kind=lose', 'messages that were lost'],
-    ['kind=lose -why=partition', '… for another reason than a wall'],
-    ['at>10ms at<=20ms', 'in a stretch of time'],
-    ['"received reply"', 'words next to each other'],
-    ['-sent', 'where a word is not said'],
-    ['past', 'what could have caused the selected event'],
-    ['concurrent', 'what has nothing to do with it'],
+    [`node=${written(first)}`, `events on ${first}’s lane`],
+    ['kind=lose', 'lost messages'],
+    ['kind=lose -why=partition', '… except those lost to a partition'],
+    ['at>10ms at<=20ms', 'events in a time range'],
+    ['"received reply"', 'an exact phrase'],
+    ['-sent', 'events without a word'],
+    ['past', 'possible causes of the selected event'],
+    ['concurrent', 'events concurrent with the selected one'],
   ];
 }

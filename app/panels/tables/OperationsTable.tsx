@@ -1,4 +1,4 @@
-/** What the clients called, and what came of it; by time, or by how long it took. */
+/** Sortable table of client operations and their outcomes. */
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { compareNames } from '../../../sim-core/base/names.ts';
@@ -14,7 +14,13 @@ import type { GridColumn, Sorted } from '../../controls/grid/grid-props.ts';
 import { ROW_OF_TWO_LINES } from '../../controls/grid/rows.ts';
 import { PHONE, useMedia } from '../../page/use-media.ts';
 
-const [FROM, TOOK, CLIENT, CALL, OUTCOME] = ['From', 'Took', 'Client', 'Call', 'Outcome'] as const;
+const [FROM, TOOK, CLIENT, CALL, OUTCOME] = [
+  'Start',
+  'Duration',
+  'Client',
+  'Call',
+  'Outcome',
+] as const;
 const SORTED_BY = [FROM, TOOK, CLIENT, CALL, OUTCOME] as const;
 
 const WIDE = {
@@ -27,7 +33,7 @@ const WIDE = {
   ],
 } as const;
 
-/** On a phone: the outcome under the call. */
+/** Layout on a phone, with the outcome below the call. */
 const STACKED = {
   columns: [
     { title: FROM, width: '82px' },
@@ -67,20 +73,20 @@ export function OperationsTable({ run: { trace, spans } }: { readonly run: OpenR
       }}
       text={textOf}
       onEnter={(row) => player.setState(goTo(operations[row]?.begun ?? 0, trace))}
-      empty="No client called anything in this run."
+      empty="No client operations in this run."
     />
   );
 }
 
 type Order = Pick<Sorted, 'column' | 'down'>;
 
-/** Up, down, and then as it happened. */
+/** Cycles through ascending, descending and run order. */
 function turned({ column, down }: Order, pressed: string): Order {
   if (column !== pressed) return { column: pressed, down: false };
   return down ? { column: null, down: false } : { column, down: true };
 }
 
-/** Equal ones stay in the order of the run. */
+/** Stable sort: ties stay in run order. */
 function inOrder(
   operations: readonly Operation[],
   { column, down }: Order,
@@ -116,7 +122,7 @@ function tookOf({ begun, ended }: Operation, trace: Trace): number {
 }
 
 function outcomeWords({ outcome, value, error }: Operation): string {
-  if (outcome === 'info') return `nobody knows: ${error}`;
+  if (outcome === 'info') return `unknown: ${error}`;
   if (outcome === 'fail') return `failed: ${error}`;
   return value === null ? 'ok' : `ok: ${answerInWords(value)}`;
 }

@@ -1,4 +1,4 @@
-/** Every part of every node, as it is at the playhead, with what the step to there changed. */
+/** Table of every part's state at the playhead. Changes made by the last step are highlighted. */
 import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { currentEvent, goTo, player } from '../../session/player.ts';
@@ -16,17 +16,17 @@ const WIDE = {
     { title: 'Node', width: 'minmax(70px, 130px)' },
     { title: 'Part', width: 'minmax(56px, 130px)' },
     { title: 'State', width: 'minmax(70px, 150px)' },
-    { title: 'Holds', width: 'minmax(0, 1fr)' },
+    { title: 'Data', width: 'minmax(0, 1fr)' },
   ] as readonly GridColumn[],
 } as const;
 
-/** On a phone: what it holds under the rest. */
+/** Layout on a phone, with the data on a second line. */
 const STACKED = {
   columns: [
     { title: 'Node', width: 'minmax(0, 1fr)' },
     { title: 'Part', width: 'minmax(0, 1fr)' },
     { title: 'State', width: 'minmax(0, 1fr)' },
-    { title: 'Holds', width: '' },
+    { title: 'Data', width: '' },
   ] as readonly GridColumn[],
   each: ROW_OF_TWO_LINES,
   stacked: true,
@@ -60,7 +60,7 @@ export function StatesTable({ run }: { readonly run: OpenRecording }) {
   );
 }
 
-/** A part, or one of its fields where it is unfolded. */
+/** A row for a part, or for one field of an expanded part. */
 interface Shown {
   readonly part: PartRow;
   readonly field: FieldRow | null;
@@ -92,7 +92,7 @@ function cellsOf(
   if (field) {
     const name = <code key="name">{field.name}</code>;
     const value = <Value key="value" {...field} />;
-    // Under each other they begin at one edge.
+    // Align the stacked name and value on the left.
     return phone ? [name, '', '', value] : ['', name, '', value];
   }
   const sign = isOpen === null ? '' : isOpen ? '▾' : '▸';
@@ -111,7 +111,7 @@ function cellsOf(
 
 type Changed = Pick<FieldRow, 'words' | 'was'>;
 
-/** What is new is marked, and what it was is said. */
+/** Highlights a changed value and shows the previous one. */
 function Value({ words, was }: Changed) {
   if (was === null) return <>{words}</>;
   return (

@@ -1,4 +1,4 @@
-/** The same run in tables: what it keeps, events, states, operations, verdicts. */
+/** Tabbed tables of a run: stored data, events, states, operations and verdicts. */
 import { Tabs } from 'radix-ui';
 import { useStore } from 'zustand';
 import { unreachable } from '../../../sim-core/base/assert.ts';
@@ -46,7 +46,7 @@ export function Tables({ run }: { readonly run: OpenRecording }) {
         ))}
       </Tabs.List>
       {tabs.map((one) => (
-        // What is inside takes the focus.
+        // The panel's content takes the focus instead.
         <Tabs.Content key={one} value={one} tabIndex={-1}>
           <Section name="This table" about={run}>
             <Table tab={one} run={run} />

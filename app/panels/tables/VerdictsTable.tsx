@@ -1,4 +1,4 @@
-/** Every claim and its verdict; a row leads to its evidence. */
+/** Table of claims and verdicts. Each row leads to its witness. */
 import { useStore } from 'zustand';
 import { player } from '../../session/player.ts';
 import { nameWords } from '../../words/claim-words.ts';
@@ -14,9 +14,9 @@ import styles from './tables.module.css';
 
 const OUTCOME: GridColumn = { title: 'Verdict', width: '128px' };
 const CLAIM = 'Claim';
-const SENTENCE = 'What this run shows';
+const SENTENCE = 'Details';
 
-/** How it is laid out: the sentence is what a row is for, and is not cut where it need not be. */
+/** Layouts. The sentence is the most important column, so it gets as much space as possible. */
 const WIDE = {
   columns: [
     OUTCOME,
@@ -25,7 +25,7 @@ const WIDE = {
   ],
 } as const;
 const MIDDLING = { ...WIDE, each: ROW_OF_TWO_LINES } as const;
-/** On a phone: under the claim. */
+/** Layout on a phone, with the sentence below the claim. */
 const STACKED = {
   columns: [OUTCOME, { title: CLAIM, width: 'minmax(0, 1fr)' }, { title: SENTENCE, width: '' }],
   each: ROW_OF_THREE_LINES,
@@ -65,7 +65,7 @@ export function VerdictsTable({ run: { verdicts } }: { readonly run: OpenRecordi
         const verdict = verdicts[row];
         if (verdict) showVerdict(verdict);
       }}
-      empty="No claim is asked of this variant."
+      empty="This variant has no claims."
     />
   );
 }

@@ -1,4 +1,4 @@
-/** What may be typed next in the search field: fields, and what this run has in them. */
+/** Autocompletion for the search field: field names and the values that occur in this run. */
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 import { openTexts } from '../../../sim-core/trace/texts.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -7,11 +7,11 @@ import { COUNTED, NAMED, SIDES, wordsOf, written, type NameField } from './find.
 import { nodesOf } from './search.ts';
 
 export interface Completion {
-  /** The whole line, once it is taken. */
+  /** The whole query after accepting the completion. */
   readonly line: string;
-  /** Where one goes on typing then. */
+  /** The caret position after accepting it. */
   readonly caret: number;
-  /** What is taken. */
+  /** The inserted text. */
   readonly text: string;
   readonly words: string;
 }
@@ -19,23 +19,23 @@ export interface Completion {
 const MOST = 12;
 
 const WORDS: Readonly<Record<(typeof NAMED | typeof COUNTED | typeof SIDES)[number], string>> = {
-  node: 'on whose line',
+  node: 'the event’s node',
   kind: 'send, lose, crash …',
-  type: 'of message, timer or call',
+  type: 'message, timer or call name',
   peer: 'the other end',
-  part: 'of a node',
-  why: 'lost or held, or the outcome',
-  request: 'all copies of one',
-  at: 'when: at>12ms',
-  event: 'its number',
-  n: 'the how-manieth, from 0',
-  copy: 'above 0: doubled on the way',
-  past: 'could have caused the selected',
-  future: 'the selected could affect it',
-  concurrent: 'neither of the two',
+  part: 'a state machine of a node',
+  why: 'reason or outcome',
+  request: 'request ID',
+  at: 'time: at>12ms',
+  event: 'event number',
+  n: 'occurrence, from 0',
+  copy: 'above 0 for duplicates',
+  past: 'may have caused the selection',
+  future: 'may depend on the selection',
+  concurrent: 'neither past nor future',
 };
 
-/** @param caret where one types */
+/** @param caret the caret's index in `line` */
 export function completionsOf(trace: Trace, line: string, caret: number): readonly Completion[] {
   const word = wordsOf(line).find(({ from, until }) => from <= caret && caret <= until);
   const { from, text } = word ?? { from: caret, text: '' };
@@ -56,7 +56,7 @@ export function completionsOf(trace: Trace, line: string, caret: number): readon
     .map((one) => put(`${field}${is}${written(one)}`, '', ' '));
 }
 
-/** A field is followed by what it should be, a side by the next word. */
+/** Returns a space after a light-cone keyword. A field's value follows without one. */
 function after(sign: string): string {
   return sign === '' ? ' ' : '';
 }
@@ -73,7 +73,7 @@ function bare(begun: string, rest: string): readonly Begun[] {
   return fields.filter(([name]) => name.startsWith(begun.toLowerCase()) && name !== begun);
 }
 
-/** By run: what its events have in a field, each once. */
+/** Cache of each field's distinct values, per trace. */
 const known = new WeakMap<Trace, Map<NameField, readonly string[]>>();
 
 function valuesOf(trace: Trace, field: NameField): readonly string[] {
@@ -99,7 +99,7 @@ function readValues(trace: Trace, field: NameField): readonly string[] {
   }
 }
 
-/** The texts in a column of the table of details. */
+/** Returns the strings in one column of the trace's details table. */
 function textsIn({ data: { details, texts } }: Trace, word: number): readonly string[] {
   const text = openTexts(texts);
   const numbers = new Set<number>();

@@ -1,4 +1,4 @@
-/** The language of the search field: what it understands, what it says of what it does not. */
+/** Tests of the query parser and its error messages. */
 import fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { unreachable } from '../../../sim-core/base/assert.ts';
@@ -40,7 +40,7 @@ const term: fc.Arbitrary<Term> = fc.oneof(
 );
 
 describe('the search field', () => {
-  it('reads every term that it writes', () => {
+  it('parses every term that it formats', () => {
     fc.assert(
       fc.property(fc.array(term, { maxLength: 5 }), (terms) => {
         expect(parseFind(terms.map(writeTerm).join(' '))).toEqual({ terms, errors: [] });
@@ -48,7 +48,7 @@ describe('the search field', () => {
     );
   });
 
-  it('answers whatever is typed with terms and sentences, and never throws', () => {
+  it('returns terms and error messages for any input, and never throws', () => {
     const piece = fc.constantFrom(
       'node',
       'at',
@@ -85,7 +85,7 @@ describe('the search field', () => {
     );
   });
 
-  it('knows where its words are', () => {
+  it('records the position of each token', () => {
     expect(wordsOf(' node="a b"  c')).toEqual([
       { text: 'node="a b"', from: 1, until: 11 },
       { text: 'c', from: 13, until: 14 },
@@ -112,22 +112,22 @@ test.each<readonly [string, Term]>([
   ['-', { by: 'text', words: '-', not: false }],
   ['past', { by: 'cone', side: 'past', of: null, not: false }],
   ['-future=42', { by: 'cone', side: 'future', of: 42, not: true }],
-])('%s is understood', (text, found) => {
+])('parses %s', (text, found) => {
   expect(parseFind(text)).toEqual({ terms: [found], errors: [] });
 });
 
 test.each([
-  ['nod=S1', 'There is no field “nod”; did you mean node?'],
-  ['colour=red', /^There is no field “colour”; there are node, kind, type, .*copy\.$/],
-  ['=S1', /begins with a field/],
-  ['node=', 'Which node? Write it behind the =.'],
-  ['node>S1', '“node” is a name: compare it by = or by !=.'],
-  ['kind=loose', 'There is no kind “loose”; did you mean lose?'],
-  ['at>soon', '“at” is a time, such as 12ms or 1.5s, not “soon”.'],
-  ['event=1.5', '“event” is compared with a whole number, not “1.5”.'],
-  ['past>3', 'Write past alone, or with an event: past=42.'],
-  ['""', 'There is nothing between these quotes.'],
-])('%s is not understood, and the rest is searched for all the same', (text, sentence) => {
+  ['nod=S1', 'Unknown field “nod”. Did you mean node?'],
+  ['colour=red', /^Unknown field “colour”\. The fields are node, kind, type, .*copy\.$/],
+  ['=S1', /starts with a field/],
+  ['node=', '“node” needs a value after =.'],
+  ['node>S1', '“node” is a name. Compare it with = or !=.'],
+  ['kind=loose', 'Unknown kind “loose”. Did you mean lose?'],
+  ['at>soon', '“at” must be a time such as 12ms or 1.5s, not “soon”.'],
+  ['event=1.5', '“event” must be an integer, not “1.5”.'],
+  ['past>3', 'Use past alone or with an event number, as in past=42.'],
+  ['""', 'These quotes are empty.'],
+])('rejects %s and keeps the other terms', (text, sentence) => {
   const { terms, errors } = parseFind(`${text} node=S1`);
   expect(terms).toHaveLength(1);
   expect(errors).toEqual([
@@ -135,7 +135,7 @@ test.each([
   ]);
 });
 
-/** So that `parseFind` reads the same term again. */
+/** Formats a term so that `parseQuery` returns it unchanged. */
 function writeTerm(term: Term): string {
   switch (term.by) {
     case 'text':

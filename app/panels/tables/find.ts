@@ -1,25 +1,25 @@
 /**
- * What the events table is searched for, in one line:
+ * Query language of the events table:
  *
  *     node=S1 kind!=send at>12ms "in quotes" -word concurrent past=42
  *
- * Every term has to be true of an event. A line that is wrong somewhere still searches for the
- * rest of it, and says in sentences what it did not understand.
+ * An event must match every term. Invalid terms produce error messages, and the valid terms still
+ * apply.
  */
 import { nearest } from '../../../sim-core/base/nearest.ts';
 import { quoted } from '../../../sim-core/base/quoted.ts';
 import type { Micros } from '../../../sim-core/base/time.ts';
 import { EVENT_KINDS } from '../../../sim-core/trace/event.ts';
 
-/** What is compared as a name: whole, in small letters or capitals. */
+/** Fields that are compared as whole names, ignoring case. */
 export const NAMED = ['node', 'kind', 'type', 'peer', 'part', 'why', 'request'] as const;
 export type NameField = (typeof NAMED)[number];
 
-/** What is compared as a number; `at` is a time, in microseconds. */
+/** Fields that are compared as numbers. `at` is a time in microseconds. */
 export const COUNTED = ['at', 'event', 'n', 'copy'] as const;
 type NumberField = (typeof COUNTED)[number];
 
-/** What an event can be asked for by a comparison. */
+/** All fields that support comparison. */
 export const FIELDS: readonly string[] = [...NAMED, ...COUNTED];
 
 export const SIDES = ['past', 'future', 'concurrent'] as const;
@@ -41,7 +41,7 @@ export type Term =
       readonly is: Comparator;
       readonly value: number;
     }
-  /** Of an event, or of the one that is selected. */
+  /** Light cone of the given event, or of the selected event if `of` is null. */
   | {
       readonly by: 'cone';
       readonly side: Side;
@@ -51,11 +51,11 @@ export type Term =
 
 export interface Find {
   readonly terms: readonly Term[];
-  /** What was not understood, and is not searched for. */
+  /** Error messages for the invalid terms, which are ignored. */
   readonly errors: readonly string[];
 }
 
-/** Never throws: every text is searched for as far as it can be understood. */
+/** Parses the valid terms of a query. Never throws. */
 export function parseFind(text: string): Find {
   const terms: Term[] = [];
   const errors: string[] = [];
@@ -67,12 +67,12 @@ export function parseFind(text: string): Find {
   return { terms, errors };
 }
 
-/** A name as it stands behind a `=`: in quotes where it would otherwise fall apart. */
+/** Formats a value for use after `=`, quoting it if necessary. */
 export function written(value: string): string {
   return /^[^\s"]+$/.test(value) ? value : `"${value.replaceAll('"', '')}"`;
 }
 
-/** A word of the line, and where it stands. Quotes hold together what has spaces in it. */
+/** A token of the query and its position. Quoted text may contain spaces. */
 export interface Word {
   readonly text: string;
   readonly from: number;
@@ -87,7 +87,7 @@ export function wordsOf(line: string): readonly Word[] {
 
 const WORD = /^(?<minus>-?)(?<name>[a-z]*)(?<is>!=|<=|>=|=|<|>|:)(?<value>.*)$/is;
 
-/** A term, or a sentence about what is wrong with it. */
+/** Returns a term, or an error message. */
 function termOf({ text }: Word): Term | string {
   const { minus = '', name = '', is = '', value = '' } = WORD.exec(text)?.groups ?? {};
   if (is === '') return textOrSide(text);
@@ -112,15 +112,15 @@ function textOrSide(text: string): Term | string {
   const side = oneOf(SIDES, bare.toLowerCase());
   if (side) return { by: 'cone', side, of: null, not };
   const words = unquoted(bare).toLowerCase();
-  return words === '' ? 'There is nothing between these quotes.' : { by: 'text', words, not };
+  return words === '' ? 'These quotes are empty.' : { by: 'text', words, not };
 }
 
 function nameTerm(field: NameField, { is, value, not }: Given): Term | string {
-  if (is !== '=' && is !== '!=') return `“${field}” is a name: compare it by = or by !=.`;
-  if (value === '') return `Which ${field}? Write it behind the ${is}.`;
+  if (is !== '=' && is !== '!=') return `“${field}” is a name. Compare it with = or !=.`;
+  if (value === '') return `“${field}” needs a value after ${is}.`;
   const known: readonly string[] = EVENT_KINDS;
   if (field === 'kind' && !known.some((kind) => sameName(kind, value))) {
-    return `There is no kind ${quoted(value)}${meant(nearest(value, known))}`;
+    return `Unknown kind ${quoted(value)}${meant(nearest(value, known))}`;
   }
   return { by: 'name', field, value, not: not !== (is === '!=') };
 }
@@ -128,14 +128,15 @@ function nameTerm(field: NameField, { is, value, not }: Given): Term | string {
 function numberTerm(field: NumberField, { is, value, not }: Given): Term | string {
   const number = field === 'at' ? microsIn(value) : wholeIn(value);
   if (number !== null) return { by: 'number', field, is: not ? OPPOSITE[is] : is, value: number };
-  const like = field === 'at' ? 'a time, such as 12ms or 1.5s' : 'compared with a whole number';
-  return `“${field}” is ${like}${value === '' ? '.' : `, not ${quoted(value)}.`}`;
+  const like = field === 'at' ? 'a time such as 12ms or 1.5s' : 'an integer';
+  return `“${field}” must be ${like}${value === '' ? '.' : `, not ${quoted(value)}.`}`;
 }
 
 function sideTerm(side: Side, { is, value, not }: Given): Term | string {
   const of = wholeIn(value);
   const compared = is === '=' || is === '!=';
-  if (of === null || !compared) return `Write ${side} alone, or with an event: ${side}=42.`;
+  if (of === null || !compared)
+    return `Use ${side} alone or with an event number, as in ${side}=42.`;
   return { by: 'cone', side, of, not: not !== (is === '!=') };
 }
 
@@ -149,17 +150,17 @@ const OPPOSITE: Readonly<Record<Comparator, Comparator>> = {
 };
 
 function noField(name: string): string {
-  if (name === '') return 'A comparison begins with a field, as in node=S1.';
+  if (name === '') return 'A comparison starts with a field, as in node=S1.';
   const close = nearest(name.toLowerCase(), FIELDS);
-  const others = `; there are ${FIELDS.join(', ')}.`;
-  return `There is no field ${quoted(name)}${close === null ? others : meant(close)}`;
+  const others = `. The fields are ${FIELDS.join(', ')}.`;
+  return `Unknown field ${quoted(name)}${close === null ? others : meant(close)}`;
 }
 
 function meant(name: string | null): string {
-  return name === null ? '.' : `; did you mean ${name}?`;
+  return name === null ? '.' : `. Did you mean ${name}?`;
 }
 
-/** Names are told apart by their letters, not by their size. */
+/** Compares names, ignoring case. */
 export function sameName(a: string, b: string): boolean {
   return a.toLowerCase() === b.toLowerCase();
 }
@@ -170,7 +171,7 @@ function unquoted(value: string): string {
 
 const UNITS: Readonly<Record<string, number>> = { s: 1_000_000, ms: 1000, us: 1, µs: 1, μs: 1 };
 
-/** Without a unit it is milliseconds, as most axes have them. */
+/** Parses a time. The default unit is milliseconds, as on most axes. */
 function microsIn(value: string): Micros | null {
   const [, figure = '', unit = ''] = /^(\d{1,9}(?:\.\d{1,6})?)\s?([a-zµμ]*)$/i.exec(value) ?? [];
   const scale = UNITS[unit.toLowerCase() || 'ms'];

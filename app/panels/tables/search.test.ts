@@ -1,4 +1,4 @@
-/** What is found in a run: by columns as by sentences, in slices as at once. */
+/** Tests that the columnar, incremental search agrees with a naive scan. */
 import fc from 'fast-check';
 import { expect, it, test } from 'vitest';
 import { lightCone, relation } from '../../../sim-core/trace/causality.ts';
@@ -28,7 +28,7 @@ test.each<readonly [string, (event: TraceEvent) => boolean]>([
   ['pause fired', (event) => /pause.*fired/.test(told(event))],
   ['SENT', (event) => sentenceOf(event).includes('sent')],
   ['sent server -reply', (event) => /sent.*server/.test(told(event)) && !/reply/.test(told(event))],
-])('“%s” finds what a look at every event finds', (text, isMeant) => {
+])('“%s” matches the same events as a naive scan', (text, isMeant) => {
   const wide = text.includes('kind=step');
   const meant = indices(trace.length).filter((index) => {
     return isShown(trace.kind(index), wide) && isMeant(trace.event(index));
@@ -37,12 +37,12 @@ test.each<readonly [string, (event: TraceEvent) => boolean]>([
   expect(foundBy(text)).toEqual(meant);
 });
 
-it('finds what was lost, and why, and the copies', () => {
+it('finds lost messages by reason, and duplicates', () => {
   expect(foundBy('kind=lose why=partition', small)).toEqual([13]);
   expect(foundBy('copy>0', small)).toEqual([4, 7]);
 });
 
-it('finds by the light cone of the selected event, or of one that is named', () => {
+it('searches the light cone of the selected or given event', () => {
   const selected = 30;
   const cone = lightCone(trace, selected);
   for (const side of ['past', 'future', 'concurrent'] as const) {
@@ -54,14 +54,14 @@ it('finds by the light cone of the selected event, or of one that is named', () 
   }
 });
 
-it('finds bookkeeping when it is asked for by name, or by number', () => {
+it('includes internal events if their kind or number is given', () => {
   expect(foundBy('kind=step').length).toBeGreaterThan(0);
   const [step = -1] = foundBy('kind=step');
   expect(foundBy(`event=${step}`)).toEqual([step]);
   expect(foundBy('node=A').some((index) => trace.kind(index) === 'step')).toBe(false);
 });
 
-it('finds the same in slices of any size, and says how far it is', () => {
+it('gives the same result for any slice size and reports progress', () => {
   const question = { find: parseFind('server -"reply"'), all: true, selected: null };
   const whole = foundBy('server -"reply"', trace, { all: true });
   fc.assert(
@@ -81,11 +81,11 @@ it('finds the same in slices of any size, and says how far it is', () => {
 });
 
 test.each([
-  ['node=S9', 'Nothing in this run has the node “S9”.'],
-  ['type=putt', 'Nothing in this run has the type “putt”.'],
+  ['node=S9', 'This run has no node “S9”.'],
+  ['type=putt', 'This run has no type “putt”.'],
   ['concurrent', /^Select an event first/],
   ['past=9999', 'This run has no event 9999.'],
-])('“%s” cannot be in this run, and a sentence says so', (text, sentence) => {
+])('reports that “%s” cannot match in this run', (text, sentence) => {
   const trouble = strangersIn(parseFind(text), trace, null);
   expect(trouble).toEqual([
     typeof sentence === 'string' ? sentence : expect.stringMatching(sentence),

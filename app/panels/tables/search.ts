@@ -1,7 +1,6 @@
 /**
- * Looks through the events of a run, a slice at a time, so that a page with a million of them stays
- * responsive. What numbers can decide is decided by columns; words are compared last, once
- * for all events that say the same.
+ * Incremental event search. It works in slices, so the page stays responsive with a million events.
+ * Numeric columns are tested first. Text is tested last, once per distinct sentence.
  */
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import { parsePlace } from '../../../sim-core/trace/places.ts';
@@ -17,20 +16,20 @@ import { sameName, type Comparator, type Find, type NameField, type Term } from 
 
 export interface Question {
   readonly find: Find;
-  /** Bookkeeping events too. */
+  /** True to include internal events. */
   readonly all: boolean;
-  /** What `past`, `future` and `concurrent` are asked of. */
+  /** The event that `past`, `future` and `concurrent` refer to. */
   readonly selected: number | null;
 }
 
 export interface Search {
-  /** The numbers of the events found so far, in order. */
+  /** Indices of the matches so far, in order. */
   readonly found: readonly number[];
-  /** How many there are to be found among, so far. */
+  /** Number of candidate events examined so far. */
   readonly among: number;
-  /** From 0 to 1. */
+  /** Progress from 0 to 1. */
   readonly done: number;
-  /** Looks on, up to that many events; whether it has come to the end. */
+  /** Examines up to `events` more events. Returns true at the end of the trace. */
   look(events: number): boolean;
 }
 
@@ -63,14 +62,14 @@ export function startSearch(trace: Trace, { find, all, selected }: Question): Se
   };
 }
 
-/** What this run cannot have: nodes and types that are not in it, a selection where none is. */
+/** Returns error messages for unknown nodes, types and events, and for a missing selection. */
 export function strangersIn({ terms }: Find, trace: Trace, selected: number | null): string[] {
   return terms.flatMap((term) => {
     if (term.by === 'cone') return coneTrouble(term, trace, selected) ?? [];
     if (term.by !== 'name' || !(term.field === 'node' || term.field === 'type')) return [];
     const known = term.field === 'node' ? nodesOf(trace) : trace.data.types;
     if (known.some((name) => sameName(name, term.value))) return [];
-    return `Nothing in this run has the ${term.field} ${quoted(term.value)}.`;
+    return `This run has no ${term.field} ${quoted(term.value)}.`;
   });
 }
 
@@ -81,12 +80,12 @@ export function nodesOf({ nodes }: Trace): readonly string[] {
 function coneTrouble(term: Term & { by: 'cone' }, trace: Trace, selected: number | null) {
   const { side, of } = term;
   if (of === null && selected === null) {
-    return `Select an event first, or name one: “${side}” is asked of it, as in ${side}=42.`;
+    return `Select an event first, or give “${side}” an event number, as in ${side}=42.`;
   }
   return of !== null && of >= trace.length ? `This run has no event ${of}.` : null;
 }
 
-/** A search that names hidden events is a request to see them. */
+/** True if a term names internal events, which are then included. */
 function asksForBookkeeping(term: Term): boolean {
   if (term.by === 'number') return term.field === 'event' && term.is === '=';
   if (term.by !== 'name' || term.field !== 'kind' || term.not) return false;
@@ -98,7 +97,7 @@ function passes(tests: readonly Test[], event: number): boolean {
   return true;
 }
 
-/** The dearest last. */
+/** Returns one test per term, cheapest first. */
 function testsOf(trace: Trace, terms: readonly Term[], selected: number | null): readonly Test[] {
   const cost = { number: 0, name: 1, cone: 2, text: 3 } as const;
   const cheapest = terms.toSorted((a, b) => cost[a.by] - cost[b.by]);
@@ -172,7 +171,7 @@ function nameTest(trace: Trace, field: NameField, value: string): Test {
   }
 }
 
-/** Each name is compared once, however many events have it. */
+/** Compares each distinct name only once. */
 function inColumn(
   column: Narrow,
   names: readonly string[],
@@ -182,7 +181,7 @@ function inColumn(
   return (event) => meant[column[event] ?? 0] === 1;
 }
 
-/** The column `word` of the table of details holds texts. An odd detail is a number alone. */
+/** Matches a text column of the details table. An odd detail is a plain number without a row. */
 function inDetails({ data }: Trace, word: number, value: string): Test {
   const { detail, details, texts } = data;
   const text = openTexts(texts);
@@ -205,7 +204,7 @@ function coneTest(trace: Trace, term: Term & { by: 'cone' }, selected: number | 
   return turned((other) => relation(trace, cone, event, other) === side, not);
 }
 
-/** A sentence says nothing of when, how-manieth or why: equal ones are looked at once. */
+/** Caches results by sentence, which does not depend on an event's time, ordinal or cause. */
 function textTest(trace: Trace, words: string): Test {
   const { kind, place, peer, type, detail, places, types } = trace.data;
   const known = new Map<number, Map<number, boolean>>();

@@ -1,4 +1,4 @@
-/** The table of states: what a step changed is marked, and nothing else. */
+/** Tests that the states table highlights exactly what a step changed. */
 import { expect, it } from 'vitest';
 import { shownEvents } from '../../axis/steps.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
@@ -16,7 +16,7 @@ it('has a row for each part of each node that has started', () => {
   expect(stateRows(run, 0, false).length).toBeLessThanOrEqual(rows.length);
 });
 
-it('marks what is new since the event that was stepped from, and says what it was', () => {
+it('highlights changes since the previous visible event, with old values', () => {
   for (const [place, event] of shown.entries()) {
     const before = shown[place - 1];
     if (before === undefined) continue;
@@ -33,7 +33,7 @@ it('marks what is new since the event that was stepped from, and says what it wa
   }
 });
 
-it('marks on the bookkeeping after a shown event what is new since the one before that', () => {
+it('keeps the last visible event’s highlights during internal events', () => {
   const end = trace.length - 1;
   expect(end).toBeGreaterThan(shown.at(-1) ?? end);
   const old = new Map(stateRows(run, shown.at(-2) ?? 0, false).map((row) => [row.key, row]));

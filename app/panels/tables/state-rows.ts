@@ -1,4 +1,4 @@
-/** Every part of every node at one event, as rows: in each what the step to that event changed. */
+/** Rows of the states table: every part at one event, with the changes since the previous step. */
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import type { PartSnapshot } from '../../../sim-core/trace/states.ts';
@@ -8,26 +8,26 @@ import { isShown } from '../../axis/steps.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 
 export interface PartRow {
-  /** What it is known by, whatever becomes of it. */
+  /** Stable key of the row. */
   readonly key: string;
   readonly node: string;
   readonly part: string;
   readonly state: string;
-  /** What the state was, if it is another one now. */
+  /** The previous state, or null if it is unchanged. */
   readonly stateWas: string | null;
   readonly fields: readonly FieldRow[];
-  /** The step that left it so. */
+  /** Index of the step event that produced this state. */
   readonly step: number;
 }
 
 export interface FieldRow {
   readonly name: string;
   readonly words: string;
-  /** What it was, if it is something else now. */
+  /** The previous value, or null if it is unchanged. */
   readonly was: string | null;
 }
 
-/** @param all bookkeeping is stepped through, too */
+/** @param all true if stepping includes internal events */
 export function stateRows(run: OpenRecording, event: number, all: boolean): readonly PartRow[] {
   const { trace, momentAt } = run;
   const before = stepBefore(run, event, all);
@@ -37,7 +37,7 @@ export function stateRows(run: OpenRecording, event: number, all: boolean): read
   });
 }
 
-/** What a viewer saw before they stepped to the last thing that is shown by now. */
+/** Returns the visible event before the last visible event at or before `event`. */
 function stepBefore({ trace }: OpenRecording, event: number, all: boolean): number {
   const lastShown = (from: number): number => {
     let last = from;
@@ -47,7 +47,7 @@ function stepBefore({ trace }: OpenRecording, event: number, all: boolean): numb
   return lastShown(lastShown(event) - 1);
 }
 
-/** A row for each part; of a process that is down what its disk keeps of them, if anything. */
+/** Returns one row per part. For a crashed node, the rows show its durable state, if any. */
 function rowsOf(
   moment: NodeMoment,
   before: readonly PartSnapshot[] | null,
@@ -77,7 +77,7 @@ function rowsOf(
 }
 
 function stateWords({ down, paused }: NodeMoment, value: Json): string {
-  return down ? 'down: on its disk' : `${paused ? 'paused · ' : ''}${chartWords(value)}`;
+  return down ? 'down (disk contents)' : `${paused ? 'paused · ' : ''}${chartWords(value)}`;
 }
 
 function fieldRows(held: Json, before: PartSnapshot['context'] | null): readonly FieldRow[] {

@@ -1,18 +1,20 @@
-/** The search of the events table: at once where it is short, else on frames, beside the rest. */
+/**
+ * Hook that searches events. A short search finishes at once, and a long one is spread over frames.
+ */
 import { useEffect, useMemo, useReducer } from 'react';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { onEveryFrame } from '../../page/frames.ts';
 import type { Find } from './find.ts';
 import { startSearch, type Search } from './search.ts';
 
-/** What one frame has time for, in milliseconds. */
+/** Time budget per frame, in milliseconds. */
 const SLICE = 8;
-/** Until the clock is looked at again. */
+/** Number of events between checks of the clock. */
 const EVENTS = 500;
 
 export interface Searched {
   readonly search: Search;
-  /** How many it has found by now; the list itself grows in place. */
+  /** Number of matches so far. The list itself grows in place. */
   readonly count: number;
   readonly over: boolean;
 }

@@ -1,4 +1,4 @@
-/** The ways from a run to what else could have become of it. */
+/** Buttons that open the Explore page. */
 import { explore } from '../../session/visit.ts';
 import controls from '../../style/controls.module.css';
 
@@ -7,7 +7,7 @@ export function ExploreButton() {
     <button
       type="button"
       className={controls['button']}
-      title="Other orders, other luck, all states"
+      title="Reorderings, other seeds and model checking"
       onClick={() => explore()}
     >
       Explore
@@ -15,11 +15,11 @@ export function ExploreButton() {
   );
 }
 
-/** Beside a claim that the run violates: to the fewest steps that do the same. */
+/** Opens the minimal counterexample for a violated claim. */
 export function ShortestButton({ claim }: { readonly claim: string }) {
   return (
     <button type="button" className={controls['button']} onClick={() => explore(claim)}>
-      Show me the shortest
+      Minimal counterexample
     </button>
   );
 }

@@ -1,6 +1,6 @@
 /**
- * What a *never* stands on, as a shape: closed for all states, cut off for a depth, threads for
- * seeds. Its words are to stand beside it.
+ * Coverage icon: closed if exhaustive, cut off if depth-bounded, threads if sampled. Always show it
+ * with a text label.
  */
 import type { Footing } from '../../../sim-core/run/footing.ts';
 

@@ -1,4 +1,4 @@
-/** What a lesson says never happens in this variant, and what each such *never* stands on. */
+/** Safety claims that are expected to hold in this variant, each with its coverage. */
 import { footingLimits, isVacuous, type Footing } from '../../../sim-core/run/footing.ts';
 import { UntestedIcon } from '../../controls/icons.tsx';
 import type { OpenRun } from '../../run/open-run.ts';
@@ -12,7 +12,9 @@ import { useFootings } from './use-footings.ts';
 
 export interface NeversProps {
   readonly run: OpenRun;
-  /** By name. Those that the variant does not promise, or that this run violates, are left out. */
+  /**
+   * Claim names. Claims that this run violates or that the variant does not guarantee are omitted.
+   */
   readonly claims: readonly string[];
 }
 
@@ -34,8 +36,8 @@ export function Nevers({ run, claims }: NeversProps) {
 }
 
 const ON_RECORD =
-  'An earlier search stored this result. To search the current code, open Explore and choose ' +
-  '“Can it happen at all?”.';
+  'This result was stored by an earlier search. To check the current code, open Explore and ' +
+  'use “Model checking”.';
 
 function Never({ verdict, footing }: { readonly verdict: ToldVerdict; readonly footing: Footing }) {
   const isSampled = footing.on === 'seeds';
@@ -60,8 +62,8 @@ function Never({ verdict, footing }: { readonly verdict: ToldVerdict; readonly f
         <span>
           {`${nameWords(verdict)}: `}
           <strong>{neverWords(footing, verdict.kind)}</strong>
-          {isSampled ? '. ' : ' of the smallest configuration (on record). '}
-          <u>{isSampled ? 'Why no more?' : 'Within which budgets?'}</u>
+          {isSampled ? '. ' : ' in the minimal model (on record). '}
+          <u>{isSampled ? 'Why only sampled?' : 'Within which budgets?'}</u>
         </span>
       </summary>
       {!isSampled && <p>{ON_RECORD}</p>}

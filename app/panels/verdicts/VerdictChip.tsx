@@ -1,6 +1,6 @@
 /**
- * How the run ended, in a few words: the gravest verdict, and whether the conflict was silent,
- * noticed or refused. A click leads to what shows it.
+ * Verdict chip: the most severe verdict, and whether a conflict was silent, noticed or rejected.
+ * Clicking it shows the witness.
  */
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import { solvedWords, toldWith, verdictWords } from '../../words/claim-words.ts';
@@ -43,10 +43,10 @@ export function VerdictChip({ run }: { readonly run: OpenRecording }) {
   );
 }
 
-/** "It happened: a silent conflict"; "every claim holds"; "every exercised claim holds". */
+/** "An update was lost", "every claim holds" or "every exercised claim holds". */
 function endWords({ verdicts, conflict }: OpenRecording): string {
   const gravest = verdicts[0];
-  if (gravest?.tone === 'absent') return 'nothing struck';
+  if (gravest?.tone === 'absent') return 'nothing went wrong';
   if (gravest?.tone === 'untested') return 'no claim was exercised';
   if (!gravest || gravest.tone === 'holds') {
     const promised = verdicts.filter(({ isObservation }) => !isObservation);

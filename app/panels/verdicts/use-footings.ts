@@ -1,11 +1,11 @@
-/** What the *nevers* of a run's variant stand on. It is asked for when it is to be shown. */
+/** Hook that loads the coverage of a variant's safety claims on demand. */
 import { useEffect, useState } from 'react';
 import type { Footings } from '../../../sim-core/run/footings.ts';
 import type { RunSpec } from '../../../sim-core/run/spec.ts';
 import { useFailing } from '../../failures/Section.tsx';
 import { askFootings } from '../../session/client.ts';
 
-/** None while the answer is under way. */
+/** Returns an empty record until the response arrives. */
 export function useFootings({ scenario, variant }: RunSpec): Footings {
   const [known, setKnown] = useState({ scenario, variant, footings: NONE });
   const fail = useFailing();
