@@ -1,4 +1,6 @@
-/** What a viewer does to a run: whichever broker dies, no client waits for ever for its commit. */
+/**
+ * Faults injected by the user. No client may wait forever for a commit, whichever broker crashes.
+ */
 import { describe, expect, it } from 'vitest';
 import { assert } from '../../sim-core/base/assert.ts';
 import { ms, seconds, type Micros } from '../../sim-core/base/time.ts';
@@ -12,15 +14,15 @@ import type { RunSpec } from '../../sim-core/run/spec.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import { SCENARIOS } from './scenarios.ts';
 
-/** One for each seed, from 1. */
+/** Fault times, one per seed, starting with seed 1. */
 const MOMENTS = [ms(5), ms(30), ms(50)];
 
-/** The same, from the first message between ranks 0 and 1: before it they are not connected. */
+/** Fault times relative to the first message between ranks 0 and 1, which connects them. */
 const AFTER_THE_FIRST = [ms(1), ms(5), ms(20)];
 const RESET = 'the connection of ranks 0 and 1 is reset';
-const FOR_GOOD = 'rank 1 is down for good';
+const FOR_GOOD = 'rank 1 is down permanently';
 
-/** Its connection breaks without a broker noticing, and then a commit may well be forgotten. */
+/** In this lesson no broker notices a broken connection, so a commit may get no response. */
 const UNNOTICED = 'kvs/lost-setroot';
 
 type Deed = (at: Micros, ranks: readonly string[]) => readonly Intervention[];
@@ -42,7 +44,7 @@ function strikes(at: Micros, fault: Fault): Intervention {
 
 const tried = SCENARIOS.filter(({ lesson }) => lesson.id !== UNNOTICED);
 
-/** Some lessons have one broker only. */
+/** Some lessons have only one broker. */
 function hasRank1(scenario: Scenario): boolean {
   const [variant] = scenario.lesson.variants;
   const { nodes } = builtOf(scenario, { variant: variant?.id ?? '', parameters: {} });
@@ -52,11 +54,11 @@ function hasRank1(scenario: Scenario): boolean {
 describe.each(Object.keys(DEEDS))('if %s', (name) => {
   const concerned = name === RESET || name === FOR_GOOD ? tried.filter(hasRank1) : tried;
   it.each(concerned.map((scenario) => [scenario.lesson.id, scenario] as const))(
-    'every commit is answered or refused in %s',
+    'every commit gets a response or an error in %s',
     (_id, scenario) => {
       const runs = scenario.lesson.variants.flatMap(({ id }) => runsOf(scenario, id, name));
       expect(runs.filter(({ verdict }) => verdict?.outcome === 'violated')).toEqual([]);
-      // Who is below a broker that does not come back learns it after 300 s, the others soon.
+      // Brokers below a permanently crashed one notice after 300 s. The others notice quickly.
       const limit = name === FOR_GOOD ? seconds(700) : seconds(10);
       expect(runs.filter((one) => boundOf(one) !== null || one.ends > limit)).toEqual([]);
       expect(runs.filter(({ notApplied }) => notApplied.length > 0)).toEqual([]);
@@ -90,11 +92,11 @@ function firstMessage(scenario: Scenario, spec: RunSpec): Micros {
     if (kind === 'send' && pair.includes(node) && pair.includes(peer)) first ??= at;
   };
   run(scenario, spec, { recorder: { event } });
-  assert(first !== null, 'ranks 0 and 1 have something to say');
+  assert(first !== null, 'ranks 0 and 1 exchange a message');
   return first;
 }
 
-it.each([75, 100, 130])('its own connection breaks after %i ms: no broker is blamed', (moment) => {
+it.each([75, 100, 130])('blames no broker when a client connection breaks at %i ms', (moment) => {
   const scenario = SCENARIOS.find(({ lesson }) => lesson.id === 'kvs/broker-dies')!;
   const spec = { scenario: 'kvs/broker-dies', variant: 'leaf', parameters: {}, seed: 1 };
   const reset = strikes(ms(moment), { type: 'reset', between: ['A', 'rank3'] });
@@ -103,7 +105,7 @@ it.each([75, 100, 130])('its own connection breaks after %i ms: no broker is bla
   expect(verdicts.find(({ claim }) => claim === OTHERS_ARE_CUT_OFF.name)?.outcome).toBe('holds');
 });
 
-it('an answer that comes twice finds no handler that is still there, and harms nothing', () => {
+it('ignores a duplicate response whose handler has already exited', () => {
   const twice = { from: 'rank0', to: 'rank1', type: 'jobs.running', n: 0, copy: 0 } as const;
   const spec = { scenario: 'kvs/blocked-reactor', variant: 'coroutine', parameters: { think: 0 } };
   const doubled = { ...spec, seed: 6203376, interventions: [{ do: 'duplicate', ...twice }] };

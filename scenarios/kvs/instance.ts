@@ -1,4 +1,4 @@
-/** What the KVS lessons have in common: the network of an instance, and the contract. */
+/** Shared setup of the KVS lessons: the network of an instance and the KVS contract. */
 import { ms } from '../../sim-core/base/time.ts';
 import type { Range } from '../../sim-core/base/integers.ts';
 import { CONTRACT } from '../../sim-core/protocols/kvs/claim-words.ts';
@@ -6,12 +6,12 @@ import type { Network, Rule } from '../../sim-core/network/rules.ts';
 import type { Expectation, HeldValue } from '../../sim-core/run/lesson.ts';
 import { holds } from '../vocabulary.ts';
 
-/** What the KVS promises, in every run. */
+/** Expects every claim of the KVS contract to hold in every run. */
 export const kept: Readonly<Record<string, Expectation>> = Object.fromEntries(
   CONTRACT.map(({ name }) => [name, holds]),
 );
 
-/** Along the lane of each rank: which version of the KVS it has. */
+/** Shows each rank's KVS version along its lane. */
 export const VERSION_HELD: HeldValue = {
   name: 'version',
   part: 'kvs',
@@ -19,8 +19,8 @@ export const VERSION_HELD: HeldValue = {
 };
 
 /**
- * Connections: between brokers a message takes 1 to 10 ms, from a client to the broker of its own
- * machine a fraction of one.
+ * Creates the network. A message takes 1 to 10 ms between brokers, and a fraction of a millisecond
+ * between a client and its local broker.
  */
 export function treeOf(clients: readonly string[], more: readonly Rule[] = []): Network {
   const local: Range = { low: 100, high: 300 };

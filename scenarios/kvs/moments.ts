@@ -1,17 +1,17 @@
-/** What the questions of this family look for in a run. */
+/** Event patterns shared by this family's questions. */
 import type { Pattern } from '../../sim-core/kernel/pattern.ts';
 
-/** A client takes something to be true from now on. */
+/** Matches a client updating its view of a value. */
 export function believes(node: string, data: Pattern['data'] = {}): Pattern {
   return { kind: 'fact', type: 'believes', node, data };
 }
 
-/** The store has something new. */
+/** Matches a committed write. */
 export function commits(data: Pattern['data'] = {}): Pattern {
   return { kind: 'fact', type: 'committed', data };
 }
 
-/** A rank has this version from now on. */
+/** Matches a rank adopting the given version. */
 export function adopts(node: string, version: number): Pattern {
   return { kind: 'fact', type: 'adopted', node, data: { version } };
 }

@@ -1,6 +1,6 @@
 /**
- * A changes a configuration at rank 1 and says so, B loads it at rank 2: what the lessons of ranks
- * that are behind have in common.
+ * Shared setup of the replication lag lessons. A changes a configuration at rank 1 and notifies B,
+ * which loads it at rank 2.
  */
 import { ms } from '../../sim-core/base/time.ts';
 import type { Network, Rule } from '../../sim-core/network/rules.ts';
@@ -19,16 +19,16 @@ import { word } from '../../sim-core/protocols/program/index.ts';
 import type { Built } from '../../sim-core/run/scenario.ts';
 import { treeOf } from './instance.ts';
 
-/** Times in ms. */
+/** All times are in ms. */
 export interface TwoRanks {
   readonly says: Saying;
-  /** The most that all messages from rank 0 to rank 2 take longer: drawn once, and it stays so. */
+  /** Maximum extra latency from rank 0 to rank 2. It is drawn once and applies to every message. */
   readonly far: number;
-  /** The most that word from A to B takes, past Flux. */
+  /** Maximum latency of A's notification to B, which bypasses Flux. */
   readonly word: number;
-  /** Whether A looks up what it wrote, when it has said so. */
+  /** True if A reads its own write after notifying B. */
   readonly looks: boolean;
-  /** How long after the first time B looks once more; null: it does not. */
+  /** Delay before B's second read, or null if B reads only once. */
   readonly again: number | null;
   readonly threads: 'own' | 'one';
 }
@@ -68,6 +68,6 @@ function farTree({ far, word }: TwoRanks): Network {
     from: 'rank0',
     to: 'rank2',
   };
-  // The first rule decides: B is not on A's machine, as A's broker is.
+  // The first matching rule wins. Unlike A's broker, B is not on A's machine.
   return { links, rules: [told, ...rules, offset] };
 }

@@ -1,19 +1,19 @@
-/** How many answers will there be, of two services that ask each other? */
+/** Question: how many requests complete when two services call each other? */
 import { apart, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
-  // Usually they ask so seldom that most runs go well.
+  // With the default think time, calls are so rare that most runs succeed.
   parameters: { think: 100 },
   stop: { kind: 'begin' },
 
   ask: () => ({
-    text: prose`To answer A, the service \`jobs\` has to ask the service \`nodes\`. To answer B,
-      \`nodes\` has to ask \`jobs\`. A and B ask twice each. How many of the four questions will
-      be answered?`,
+    text: prose`To serve A, the service \`jobs\` has to call the service \`nodes\`. To serve B,
+      \`nodes\` has to call \`jobs\`. A and B send two requests each. How many of the four requests
+      will complete?`,
     choices: [
-      { text: 'all four', because: 'Each service knows what it is asked.' },
-      { text: 'one, two or three', because: 'Now and then they get in each other’s way.' },
+      { text: 'all four', because: 'Each service has the data that it is asked for.' },
+      { text: 'one, two or three', because: 'The services sometimes block each other.' },
       { text: 'none', because: 'Each waits for the other.' },
     ],
   }),
@@ -25,15 +25,15 @@ export const question: Question = {
     const [asker, other] = second?.node === 'rank1' ? ['jobs', 'nodes'] : ['nodes', 'jobs'];
     return {
       right: answers.length === 4 ? 0 : answers.length > 0 ? 1 : 2,
-      happened: `${['None', 'One', 'Two', 'Three', 'All four'][answers.length] ?? ''} ${
-        answers.length < 2 ? 'was' : 'were'
-      } answered.`,
+      happened:
+        `${['None', 'One', 'Two', 'Three', 'All four'][answers.length] ?? ''} ` +
+        `${answers.length < 2 ? 'was' : 'were'} completed.`,
       because: isStuck
-        ? prose`\`${asker ?? ''}\` asked ${apart(first, second)} after \`${other ?? ''}\`, whose
-            question was still on its way. Now each waits for the other, and answers nothing.`
+        ? prose`\`${asker ?? ''}\` made its call ${apart(first, second)} after \`${other ?? ''}\`,
+          whose request was still in flight. Now each waits for the other and serves nothing.`
         : run.variant === 'blocking'
-          ? 'Whenever one service waited, the other was free. That was luck.'
-          : 'A service that waits for an answer goes on answering others.',
+          ? 'By chance, whenever one service waited, the other was free.'
+          : 'A service that is waiting for a response keeps serving other requests.',
       decides: isStuck ? second : (answers.at(-1) ?? null),
       ...(isStuck ? { label: 'now each waits for the other' } : {}),
       shows: isStuck ? null : (answers.at(-1) ?? null),
@@ -44,16 +44,19 @@ export const question: Question = {
   often: (variant) =>
     variant === 'blocking'
       ? {
-          ask: 'In how many of 100 runs do the two get stuck?',
+          ask: 'In how many of 100 runs do the services deadlock?',
           counts: [1, 2],
-          yes: 'got stuck',
-          no: 'went well',
-          by: { title: 'When one asked, from the arrival of the other’s question', unit: 'ms' },
+          yes: 'deadlocked',
+          no: 'completed',
+          by: {
+            title: 'Time of one call, relative to the arrival of the other’s request',
+            unit: 'ms',
+          },
         }
       : null,
   next: {
-    ask: 'Which one message would have to come later, so that all four are answered?',
-    answer: 'B’s first question. If it comes 10 ms later, `nodes` is free to answer `jobs`.',
+    ask: 'Which single message must be delayed so that all four requests complete?',
+    answer: 'B’s first request. If it arrives 10 ms later, `nodes` is free to respond to `jobs`.',
     change: {
       do: 'delay',
       by: 10_000,
@@ -66,13 +69,15 @@ export const question: Question = {
   },
 };
 
-/** The last two questions between the services: in a run that got stuck, the two that did it. */
+/**
+ * Returns the last two calls between the services. In a deadlocked run, these caused the deadlock.
+ */
 function stuckIn(run: Played) {
   const asked = run.all({ kind: 'fact', type: 'awaits' });
   return { first: asked.at(-2) ?? null, second: asked.at(-1) ?? null };
 }
 
-/** The closest they came: one's question, from the arrival of the other's before it. */
+/** Returns the smallest gap from the arrival of one service's call to the other's next call. */
 function closestIn(run: Played): number | null {
   const ways = [
     { asks: 'rank1', type: 'nodes.free', other: 'rank2', back: 'jobs.running' },

@@ -1,4 +1,6 @@
-/** Two services at different ranks, and a client of each; the variants differ in how they wait. */
+/**
+ * Scenario: two services on different ranks, each with a client. Variants differ in how they wait.
+ */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { BOTH_ANSWERED } from '../../../sim-core/protocols/flux/claim-words.ts';
@@ -19,7 +21,7 @@ import { treeOf } from '../instance.ts';
 const WAYS: readonly WaitingStyle[] = ['blocking', 'asynchronous', 'coroutine'];
 
 interface Size {
-  /** Where the services are. */
+  /** Ranks of the two services. */
   readonly jobs: number;
   readonly nodes: number;
   readonly times: number;
@@ -38,7 +40,7 @@ export const scenario: Scenario = {
     built(variant, { jobs: 1, nodes: 2, times: 2, think: ms(parameters['think'] ?? 0) }),
   smallest: (variant) => {
     const once = { times: 1, think: 0 };
-    // A blocked reactor needs a thread to block, and what threads do has many orders.
+    // A blocked reactor needs its own thread, and threads add many interleavings.
     const size =
       variant === 'blocking'
         ? ({ jobs: 0, nodes: 0, ...once } as const)
@@ -49,7 +51,7 @@ export const scenario: Scenario = {
 
 function built(variant: string, { jobs, nodes, times, think, threads = 'own' }: Size): Built {
   const waiting = WAYS.find((way) => way === variant);
-  assert(waiting !== undefined, `a way to build ${variant}`);
+  assert(waiting !== undefined, `the variant ${variant} exists`);
   const jobsService = askingService(
     {
       name: 'jobs',

@@ -1,4 +1,4 @@
-/** Brokers that die: the tree is not a cloud. */
+/** Lesson: a broker crash cuts off its whole subtree. */
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   ALL_IS_WRITTEN,
@@ -10,15 +10,16 @@ import { kept } from '../instance.ts';
 
 const always = { ...kept, 'all-is-written': holds };
 
-/** The page that it took for lost. */
+/** A finds the page whose commit returned an error. */
 const found: Beat = {
   when: { kind: 'fact', type: 'noticed', node: 'A' },
-  text: prose`A does not simply write its page again. It looks first, and the page is there: the error did not mean that the commit had failed.`,
+  text: prose`A reads the page before retrying, and finds it there. The error did not mean that the
+    commit had failed.`,
 };
 
 export const lesson: Lesson = {
   id: 'kvs/broker-dies',
-  title: 'A broker dies',
+  title: 'A broker crashes',
   alsoCalled: [
     'single point of failure',
     'unknown outcome',
@@ -26,29 +27,40 @@ export const lesson: Lesson = {
     'lost acknowledgement',
   ],
   theme: 'membership',
-  question: 'One of four brokers dies. Who is cut off, and what became of their commits?',
+  question:
+    'One of four brokers crashes. Which clients are cut off, and what happens to their commits?',
   source: { document: 'Flux RFC 3 and RFC 6', where: 'Background; Exceptional Conditions' },
   text: [
-    prose`Flux’s brokers are numbered, and called *ranks*. They form a tree, and every message goes from one to the next: up to the root, where
-      commits are put in order, and down again. Rank 3 is below rank 1; ranks 1 and 2 are below
-      the root. A and B write three pages each, through ranks 3 and 2. C is at the root, and asks
-      rank 3 now and then which version it has.`,
-    prose`If a *leaf* dies, its own clients are cut off. If an *interior* broker dies, the brokers below it have no way to the root. At first they do not notice. When the dead broker is back, it does not know them, and rejects what they send; then they start again, and that cuts off their clients, too. Requests from above that go through the dead broker are answered with \`EHOSTUNREACH\`: in a tree there is no other way.`,
-    prose`A client that is cut off in the middle of a commit is told that the connection broke (\`ECONNRESET\`). That does not say whether the commit took effect. So the clients of this lesson connect again, and look before they write again.`,
+    prose`Flux’s brokers are numbered and are called *ranks*. They form a tree, and every message
+      travels hop by hop: up to the root, which orders commits, and back down. Rank 3 is a child of
+      rank 1, and ranks 1 and 2 are children of the root. A and B write three pages each, through
+      ranks 3 and 2. C is connected to the root and periodically asks rank 3 for its version.`,
+    prose`If a *leaf* crashes, its own clients are cut off. If an *interior* broker crashes, the
+      brokers below it have no path to the root, and at first they do not notice. Once restarted,
+      the broker does not recognise them and rejects their messages. They then restart, which cuts
+      off their clients too. Requests from above that pass through the crashed broker fail with
+      \`EHOSTUNREACH\`, because a tree has no alternative route.`,
+    prose`A client that is cut off during a commit gets a connection error (\`ECONNRESET\`). The
+      error does not say whether the commit took effect, so the clients in this lesson reconnect and
+      read before they retry.`,
   ],
-  footnote: prose`In flux-core, systemd restarts a broker that has ended itself. That takes seconds, here 10 ms. If the parent does not come back, a broker leaves it after 300 s without a heartbeat.`,
+  footnote: prose`In flux-core, systemd restarts a broker that has exited. That takes seconds; here
+    it takes 10 ms. If its parent does not return, a broker gives up after 300 s without a
+    heartbeat.`,
   advice: prose`It is the client’s responsibility to implement any timeouts or other mitigation to
     handle missing or delayed responses.`,
-  challenge: prose`In “a leaf”, A never notices anything. Break one connection so that A does notice, but no other broker dies. There is only one that will do: which?`,
+  challenge: prose`In “a leaf”, A never notices anything. Break one connection so that A does
+    notice, but no other broker goes down. Only one connection works. Which?`,
   goal: {
     variant: 'leaf',
     by: 'hand',
     shows: [{ kind: 'end', node: 'A', why: 'fail' }],
-    why: prose`A is told that its own connection broke. Between two brokers a break makes the lower one start again, with all that are below it.`,
+    why: prose`A gets an error because its own connection broke. A break between two brokers would
+      restart the lower one and its whole subtree.`,
   },
   seed: 1,
   parameters: [
-    { name: 'think', title: 'Before a page up to', unit: 'ms', least: 0, most: 100, usual: 60 },
+    { name: 'think', title: 'Think time up to', unit: 'ms', least: 0, most: 100, usual: 60 },
   ],
   picture: {
     messages: [
@@ -70,19 +82,21 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash', node: 'rank1' },
-          text: 'Rank 1 dies. No client is connected to it.',
+          text: 'Rank 1 crashes. No client is connected to it.',
         },
         {
           when: { kind: 'end', node: 'C', data: { error: 'EHOSTUNREACH' } },
-          text: prose`C and its broker are up. But C asks rank 3, and the only way there is down: \`EHOSTUNREACH\`.`,
+          text: prose`C and its broker are up, but the only path to rank 3 is down. C gets
+            \`EHOSTUNREACH\`.`,
         },
         {
           when: { kind: 'crash', node: 'rank3' },
-          text: prose`Rank 3 did not fail. But rank 1 is back, does not know it, and has told it to disconnect. So rank 3 starts again, and forgets its clients.`,
+          text: prose`Rank 3 did not fail. But rank 1 has restarted, does not recognise it and has
+            ordered it to disconnect. Rank 3 restarts and loses its clients.`,
         },
         {
           when: { violated: 'others-are-cut-off' },
-          text: 'A’s broker did not fail, and still A is told that its connection broke.',
+          text: 'A’s broker did not fail, but A still gets a connection error.',
         },
         found,
         {
@@ -93,11 +107,11 @@ export const lesson: Lesson = {
             why: 'ok',
             after: { kind: 'restart', node: 'rank3' },
           },
-          text: prose`Ranks 1 and 3 are back. They know nothing, and ask the rank above when a
-            client wants something. A goes on.`,
+          text: prose`Ranks 1 and 3 are running again. Their caches are empty, so they ask their
+            parents for whatever a client needs. A continues.`,
         },
       ],
-      otherwise: 'Every page that reached the root was confirmed this time.',
+      otherwise: 'Every page that reached the root was acknowledged this time.',
     },
     {
       id: 'leaf',
@@ -107,44 +121,43 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash', node: 'rank2' },
-          text: 'Rank 2 dies. No other broker is below it.',
+          text: 'Rank 2 crashes. It has no children.',
         },
         {
           when: { kind: 'end', node: 'A', why: 'ok', after: { kind: 'crash', node: 'rank2' } },
-          text: 'A writes on. For ranks 0, 1 and 3 nothing has changed.',
+          text: 'A keeps writing. Ranks 0, 1 and 3 are unaffected.',
         },
         {
           when: { kind: 'end', node: 'B', why: 'ok', after: { kind: 'restart', node: 'rank2' } },
-          text: 'Rank 2 is back, and so is B. No other client was cut off.',
+          text: 'Rank 2 has restarted and B has reconnected. No other client was cut off.',
         },
       ],
     },
     {
       id: 'mid-commit',
-      title: 'in the middle of a commit',
-      ends: 'done, and not told',
+      title: 'during a commit',
+      ends: 'committed, but no ack',
       expect: { ...always, 'others-are-cut-off': breaks, 'done-and-not-told': sometimes(52) },
       story: [
         {
           when: { kind: 'send', node: 'rank1', type: 'kvs.relaycommit' },
-          text: 'A’s first page is on its way up, and rank 1 passes it on.',
+          text: 'Rank 1 forwards A’s first page towards the root.',
         },
         {
           when: { kind: 'crash', node: 'rank1' },
-          text: 'Rank 1 dies. No answer can come down to A any more.',
+          text: 'Rank 1 crashes. No response can reach A now.',
         },
         {
           when: { violated: 'done-and-not-told' },
-          text: 'It has reached the root: the page is written.',
+          text: 'The commit reaches the root, and the page is written.',
         },
         {
           when: { kind: 'end', node: 'A', type: 'commit', why: 'info' },
-          text: 'A is told that its connection broke, and not whether its page is written.',
+          text: 'A gets a connection error, which does not say whether the page was written.',
         },
         found,
       ],
-      otherwise:
-        'The page that A was not told of was lost with rank 1 this time, and A wrote it again.',
+      otherwise: 'This time the unacknowledged page was lost with rank 1, and A wrote it again.',
     },
   ],
 };

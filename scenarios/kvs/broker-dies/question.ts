@@ -1,21 +1,21 @@
-/** Is a page in the store whose client was told of an error? */
+/** Question: is a page stored even though its commit returned an error? */
 import { apart, saidIn, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { commits } from '../moments.ts';
 
 export const question: Question = {
-  // In the other, A notices nothing.
+  // In the remaining variant, A notices nothing.
   variants: ['interior', 'mid-commit'],
   stop: (run) => (momentsOf(run).failed ? run.first({ kind: 'begin', node: 'A' }) : null),
 
   ask: () => ({
-    text: prose`A’s pages go to the store through rank 1, which will soon die. For one page, A
-      will be told of an error. Will that page be in the store then?`,
+    text: prose`A’s pages reach the store through rank 1, which is about to crash. A will get an
+      error for one page. Will that page be in the store at that point?`,
     choices: [
-      { text: 'no', because: 'An error means that it failed.' },
-      { text: 'yes', because: 'It may have got through before.' },
-      { text: 'half of it', because: 'It was cut off in the middle.' },
+      { text: 'no', because: 'An error means that the write failed.' },
+      { text: 'yes', because: 'It may have got through before the crash.' },
+      { text: 'half of it', because: 'The write was cut off halfway.' },
     ],
   }),
 
@@ -27,30 +27,30 @@ export const question: Question = {
       right: stored ? 1 : 0,
       happened: `A’s *${page}* ${stored ? 'was' : 'was not'} in the store.`,
       because: stored
-        ? prose`It had got there ${
-            stored.index < (crash?.index ?? 0) ? `${before} before rank 1 died` : 'all the same'
-          }. Only the answer was lost, and A was told that its connection broke.`
+        ? prose`It reached the store
+          ${stored.index < (crash?.index ?? 0) ? `${before} before rank 1 crashed` : 'anyway'}.
+          Only the response was lost, and A got a connection error.`
         : way === 0
-          ? 'A wrote it when rank 1 was dead already.'
-          : prose`It was lost on its way, with rank 1. A was told that its connection broke: just
-            what it would have been told otherwise.`,
+          ? 'A wrote it after rank 1 had crashed.'
+          : prose`It was lost in transit when rank 1 crashed. A got a connection error, the same
+            error as if the page had been stored.`,
       decides: stored ?? crash,
-      label: stored ? 'the page is stored' : 'rank 1 dies first',
+      label: stored ? 'the page is stored' : 'rank 1 crashes first',
       shows: failed,
       measure: way,
     };
   },
 
   often: {
-    ask: 'In how many of 100 runs is the page in the store, in spite of the error?',
+    ask: 'In how many of 100 runs is the page stored despite the error?',
     counts: [1],
-    yes: 'had it in the store',
-    no: 'had lost it',
-    by: { title: 'How many brokers the page had reached when rank 1 died', unit: 'times' },
+    yes: 'stored the page',
+    no: 'lost the page',
+    by: { title: 'Brokers that the page had reached when rank 1 crashed', unit: 'times' },
   },
 };
 
-/** The first of A's pages that ends with an error, and how far it came. */
+/** Finds A's first page that ends in an error, and how many brokers it reached. */
 function momentsOf(run: Played) {
   const failed = run.first({
     kind: 'end',

@@ -1,6 +1,6 @@
 /**
- * Four brokers, two clients that write, and one that asks another rank; the variants differ in who
- * dies, and when.
+ * Scenario: four brokers, two writers and a client that polls another rank. Variants differ in
+ * which broker crashes, and when.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -19,15 +19,15 @@ import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 import { treeOf } from '../instance.ts';
 
-/** How long a broker is gone. */
+/** Downtime of a broker. */
 const OUTAGE = ms(50);
 
-/** However often it is gone: a viewer may break more. */
+/** Restarts the broker after every crash, since the user may inject more faults. */
 const BACK = { after: OUTAGE, times: 100 };
 
 interface Way {
   readonly failed: string;
-  /** Those who write by way of other brokers. */
+  /** Clients that write through other brokers. */
   readonly others: readonly string[];
   readonly script: readonly ScriptedFault[];
 }
@@ -58,12 +58,12 @@ const WAYS: Readonly<Record<string, Way>> = {
   },
 };
 
-/** Rank 3 is below rank 1, and ranks 1 and 2 are below the root. */
+/** Rank 3 is a child of rank 1. Ranks 1 and 2 are children of the root. */
 const TREE = { size: 4, fanout: 2 };
 
 const PAGES = 3;
 
-/** C asks rank 3 for its version, so often that it also does while there is no way there. */
+/** C polls rank 3 for its version, often enough to hit the outage. */
 const asking = calls({
   call: {
     operation: 'get_version',
@@ -109,7 +109,7 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/** A alone, with one page. The broker dies at any moment, and is back at any later one. */
+/** Minimal model: only A, with one page. The broker may crash and restart at any point. */
 function smallest(variant: string): Smallest {
   const built = build(variant, {});
   const { failed = '' } = WAYS[variant] ?? {};

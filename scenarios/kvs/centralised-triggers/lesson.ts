@@ -1,4 +1,4 @@
-/** Keys that others watch: group them, and keep what was there. Advice, two by two. */
+/** Lesson: group watched keys, and append instead of replacing. The variants combine the two. */
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   KNOWS_IN_THE_END,
@@ -10,30 +10,30 @@ import { kept } from '../instance.ts';
 
 const moves: Beat = {
   when: { kind: 'end', node: 'db', type: 'commit', why: 'ok' },
-  text: prose`The service has moved. Its new host and its new port are one commit: no version has
-    only one of them.`,
+  text: prose`The service has moved. It writes its new host and port in one commit, so no version
+    has only one of them.`,
 };
 
 const late: Beat = {
   when: { kind: 'begin', node: 'db', type: 'commit', nth: 2 },
-  text: 'It moves again. The new place replaces the old one.',
+  text: 'The service moves again. The new address replaces the old one.',
 };
 
 const missed: Beat = {
   when: { kind: 'fact', type: 'watches' },
-  text: prose`A begins to watch, and is told where the service is now. Nothing tells it where the
-    service was before.`,
+  text: prose`A starts watching and receives the current address. It learns nothing about earlier
+    addresses.`,
 };
 
 const told: Beat = {
   when: { kind: 'fact', type: 'watches' },
-  text: 'A begins to watch, and is told everything from the first line on, however late it comes.',
+  text: 'A starts watching and receives the whole history, however late it joins.',
 };
 
 const mixedUp: Beat = {
   when: { violated: 'stale-pair-of-triggers' },
-  text: prose`A has been told of only one of the two, and acts: a new host with an old port, or the
-    other way round. Nothing ever listened there.`,
+  text: prose`A has received only one of the two updates, and connects to a new host with an old
+    port, or the reverse. Nothing ever listened there.`,
 };
 
 const fine = {
@@ -54,28 +54,30 @@ export const lesson: Lesson = {
     where: 'Preferred Patterns, Centralize update triggers, L74–77',
   },
   text: [
-    prose`\`db\` moves from host to host, and writes down where it is. A watches, and connects to
-      the place that it is told. It may come after the service has begun to move, as after a restart.`,
-    prose`RFC 9 has two pieces of advice for such keys, and they cure two different problems.
-      *Group* the points to be watched: two watches are two streams, and a client that acts between them acts on a pair that never existed. *Append* instead of replacing: a value that was replaced is gone for clients that come later.`,
-    'That makes four variants. Only the last one shows A every place in the right order.',
+    prose`\`db\` moves from host to host and writes its address to the KVS. A watches the address
+      and connects to it. A may join after the service has started moving, for example after a
+      restart.`,
+    prose`RFC 9 gives two pieces of advice for such keys, and they fix different problems. *Group*
+      the watched keys, because two watches are two streams, and a client that acts between their
+      updates sees a pair that never existed. *Append* instead of replacing, because a replaced
+      value is gone for clients that join later.`,
+    'That gives four variants. Only the last one shows A every address in the right order.',
   ],
   advice: prose`Services that use this form of notification SHOULD group the points to be watched
     and/or retain the updates made by appending to rather than replacing values.`,
-  challenge: prose`“And/or”, says the RFC. Which client needs only the grouping, and which only the
-    appending? Then find a run in which A reads two appended keys and could still have worked out
-    the right pairs.`,
+  challenge: prose`The RFC says “and/or”. Which client needs only grouping, and which needs only
+    appending? Then find a run in which A reads two appended keys and still gets the right pairs.`,
   goal: {
     variant: 'scattered-append',
     by: 'seed',
     keeps: ['stale-pair-of-triggers'],
-    why: prose`In this run A had the right pairs. It cannot know that: nothing ties a port to its
-      host.`,
+    why: prose`In this run A had the right pairs. It cannot know that, because nothing ties a port
+      to its host.`,
   },
   seed: 3,
   parameters: [
-    { name: 'gap', title: 'It moves after up to', unit: 'ms', least: 0, most: 500, usual: 40 },
-    { name: 'late', title: 'A comes within', unit: 'ms', least: 0, most: 500, usual: 80 },
+    { name: 'gap', title: 'db moves after up to', unit: 'ms', least: 0, most: 500, usual: 40 },
+    { name: 'late', title: 'A joins within', unit: 'ms', least: 0, most: 500, usual: 80 },
   ],
   picture: {
     messages: [
@@ -94,30 +96,30 @@ export const lesson: Lesson = {
     {
       id: 'scattered-replace',
       title: 'scattered, replaced',
-      ends: 'mixed up, and with gaps',
+      ends: 'torn reads and gaps',
       expect: {
         ...fine,
         'stale-pair-of-triggers': sometimes(27),
         'transition-missed': sometimes(48),
       },
       story: [moves, late, missed, mixedUp],
-      otherwise: 'A was told of every place this time, and never acted between the two.',
+      otherwise: 'A saw every address this time, and never acted between the two updates.',
     },
     {
       id: 'grouped-replace',
       title: 'grouped, replaced',
-      ends: 'with gaps',
+      ends: 'gaps',
       expect: { ...fine, 'transition-missed': sometimes(48) },
       story: [moves, late, missed],
-      otherwise: 'A was told of every place this time.',
+      otherwise: 'A saw every address this time.',
     },
     {
       id: 'scattered-append',
       title: 'scattered, appended',
-      ends: 'mixed up',
+      ends: 'torn reads',
       expect: { ...fine, 'stale-pair-of-triggers': sometimes(48) },
       story: [moves, told, mixedUp],
-      otherwise: 'Each time A acted, it had been told of both.',
+      otherwise: 'A had received both updates each time it acted.',
     },
     {
       id: 'grouped-append',
@@ -134,7 +136,7 @@ export const lesson: Lesson = {
             node: 'A',
             data: { about: 'db', value: 'n4:7004' },
           },
-          text: 'A knows where the service is, and everywhere it has been.',
+          text: 'A knows the service’s current address and all earlier ones.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** Where will A look for a service that moves? */
+/** Question: at which addresses does A look for a service that moves? */
 import { apart, saidIn, timeFrom, violationIn, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { adopts, believes } from '../moments.ts';
@@ -11,17 +11,17 @@ export const question: Question = {
   },
 
   ask: () => ({
-    text: prose`\`db\` will move three times, and each time write down its new host and port
-      together. A wants to follow it. Where will A look for \`db\`?`,
+    text: prose`\`db\` will move three times, and write its new host and port together each time. A
+      wants to follow it. Where will A look for \`db\`?`,
     choices: [
-      { text: 'at each of its places, in turn', because: 'A is told of each change.' },
+      { text: 'at each of its addresses, in turn', because: 'A is notified of each change.' },
       {
-        text: 'at some of its places, and nowhere else',
-        because: 'A may come too late for the others.',
+        text: 'at only some of its addresses',
+        because: 'A may join too late for the others.',
       },
       {
-        text: 'even at a place where it never was',
-        because: 'A may take a new host with an old port.',
+        text: 'even at an address it never had',
+        because: 'A may combine a new host with an old port.',
       },
     ],
   }),
@@ -37,8 +37,8 @@ export const question: Question = {
         ...common,
         right: 2,
         happened: `A looked at *${saidIn(wrong, 'value')}*.`,
-        because: prose`\`db\` was never there. A follows host and port in two separate watches, and
-          had been told of only one change when it acted.`,
+        because: prose`\`db\` was never there. A follows host and port with two separate watches,
+          and had received only one update when it acted.`,
         decides: wrong,
         label: 'half new, half old',
       };
@@ -47,38 +47,38 @@ export const question: Question = {
       return {
         ...common,
         right: 1,
-        happened: 'A looked only at some of its places.',
-        because: prose`It came ${apart(second, comes)} after its machine had heard of the second
-          move, and what was replaced is gone.`,
+        happened: 'A looked at only some of the addresses.',
+        because: prose`It joined ${apart(second, comes)} after its machine learned of the second
+          move, and replaced values are gone.`,
         decides: comes,
-        label: 'A comes too late',
+        label: 'A joins too late',
       };
     }
     return {
       ...common,
       right: 0,
-      happened: 'A looked at each place, in turn.',
+      happened: 'A looked at each address in turn.',
       because: run.variant.endsWith('append')
-        ? prose`Each place was appended to the others, so it did not matter when A came.`
-        : prose`It came in time, ${apart(comes, second)} before its machine heard of the second
-            move.`,
+        ? prose`Each address was appended, so it did not matter when A joined.`
+        : prose`It joined in time, ${apart(comes, second)} before its machine learned of the second
+          move.`,
       decides: comes,
-      label: 'A comes',
+      label: 'A joins',
     };
   },
 
   often: (variant) => OFTEN[variant] ?? null,
   next: {
-    ask: 'Whose promise is broken when A looks at a place where `db` never was?',
-    answer: prose`None of the store’s. Host and port change together there, but A asked for them in
-      two separate watches.`,
+    ask: 'Which guarantee is violated when A looks at an address that `db` never had?',
+    answer: prose`None of the store’s. It changes host and port atomically, but A used two separate
+      watches.`,
   },
 };
 
 const MIXED_UP: HowOften = {
   ask: 'In how many of 100 runs does A look where `db` never was?',
   counts: [2],
-  yes: 'looked at a wrong place',
+  yes: 'tried a wrong address',
   no: 'did not',
 };
 
@@ -86,15 +86,15 @@ const OFTEN: Readonly<Record<string, HowOften>> = {
   'scattered-replace': MIXED_UP,
   'scattered-append': MIXED_UP,
   'grouped-replace': {
-    ask: 'In how many of 100 runs does A miss one of the places?',
+    ask: 'In how many of 100 runs does A miss an address?',
     counts: [1],
-    yes: 'missed a place',
+    yes: 'missed an address',
     no: 'missed none',
-    by: { title: 'When A came, from the moment when the second new place was known', unit: 'ms' },
+    by: { title: 'Start of A’s watch, relative to the arrival of the second move', unit: 'ms' },
   },
 };
 
-/** When its last watch begins. */
+/** Returns the event at which A's last watch starts. */
 function comesIn(run: Played) {
   return run.last({ kind: 'deliver', node: 'rank1', peer: 'A', type: 'kvs-watch.lookup' });
 }

@@ -1,4 +1,6 @@
-/** A service that moves, and a client that follows it; the variants differ in what is watched. */
+/**
+ * Scenario: a service that moves and a client that follows it. Variants differ in the watched keys.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
@@ -35,8 +37,8 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: prose`Two watches of two logs, through two moves, have more states than a tab
-    searches in 20 seconds.`,
+  whyNoSmallest: prose`Two watches on two logs, over two moves, have more states than a browser tab
+    can search in 20 seconds.`,
 };
 
 function build(variant: string, { gap = 0, late = 0 }: Parameters): Built {
@@ -66,7 +68,9 @@ function build(variant: string, { gap = 0, late = 0 }: Parameters): Built {
   };
 }
 
-/** Two watches, and the two moves that one can miss. A rank's own work is done at once. */
+/**
+ * Minimal model: two watches and the two moves that can be missed. A rank's local work is eager.
+ */
 function smallest(variant: string): Smallest | null {
   if (variant === 'scattered-append') return null;
   return inStates(build(variant, {}), {

@@ -1,4 +1,4 @@
-/** Many commits, one version: a number for two, and one bad commit among good ones. */
+/** Lesson: merged commits share one version, and an invalid commit can fail its whole batch. */
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   BAD_COMMIT_REFUSED,
@@ -10,13 +10,13 @@ import { kept, VERSION_HELD } from '../instance.ts';
 
 const begun: Beat = {
   when: { kind: 'begin', type: 'commit', nth: 2 },
-  text: prose`A second client commits. While rank 0 stores one commit, others have to wait.`,
+  text: prose`A second client commits. While rank 0 stores one commit, the others wait.`,
 };
 
 const same: Beat = {
   when: { violated: 'number-given-twice' },
-  text: prose`Two clients are told ok, and both are told the same number. Their commits were
-    neighbours in the queue, so rank 0 made one version of them.`,
+  text: prose`Two clients get an ack with the same version number. Their commits were adjacent in
+    the queue, so rank 0 merged them into one version.`,
 };
 
 const fine = {
@@ -28,26 +28,31 @@ const fine = {
 
 export const lesson: Lesson = {
   id: 'kvs/commit-merge',
-  title: 'A place in the queue',
+  title: 'A position in the queue',
   alsoCalled: ['Many commits, one version', 'group commit', 'batching', 'sequence number'],
   theme: 'conflicts',
-  question: 'Each commit is answered with a version. Can that be your place in a queue?',
+  question: 'Each commit returns a version number. Can you use it as your position in a queue?',
   source: { document: 'flux-kvs(1)', where: 'Consistency' },
   text: [
-    prose`Clients line up. Each writes its name into the directory \`queue\`, is told which version
-      that made, and takes this number for its place. It looks like a counter that comes for free, and mostly it works.`,
-    prose`But a version is not a commit. When several commits are waiting, rank 0 *merges* them: one
-      new root, one event to all ranks, one number. That saves most of the work when many commit at once. But two clients have the same place. And if both write the same key, a watcher may be told of the last value only.`,
-    prose`X asks for something impossible: it appends to a directory. A merged batch with X in it
-      fails as a whole. As built, rank 0 then does each commit by itself, and only X is refused.
-      “All or none” shows what would happen if it did not.`,
+    prose`Clients line up. Each writes its name into the directory \`queue\` and uses the resulting
+      version number as its position. This looks like a free counter, and it usually works.`,
+    prose`But a version is not a commit. When several commits are waiting, rank 0 *merges* them into
+      one new root, one event to all ranks and one version number. That saves most of the work under
+      load, but two clients get the same position. If both write the same key, a watcher may see
+      only the last value.`,
+    prose`X sends an invalid commit: it appends to a directory. A merged batch that contains it
+      fails as a whole. Flux’s rank 0 then retries each commit separately and rejects only X’s. “All
+      or none” shows what would happen without the retry.`,
   ],
-  footnote: prose`“All or none” never existed in Flux: it is what merging would be without the
-    second try. A \`fence\`, with which several clients made one commit on purpose, was removed in
-    2025. Hypothesis, from reading \`kvs.c\`: at any other rank than 0, even a commit that was never merged is answered with the version before its own. So a client at rank 0 and one at rank 2 can be told the same number.`,
-  advice: prose`A version is not a count of commits. If you need a place in a queue, append your name to one key, and look where it stands.`,
-  challenge: prose`Let storing take ten times as long. For the last one in the queue, which of the three
-    variants gets better, and which gets worse?`,
+  footnote: prose`“All or none” never existed in Flux; it is merging without the retry. The
+    \`fence\`, with which several clients deliberately made one commit, was removed in 2025.
+    Hypothesis, from reading \`kvs.c\`: at any rank other than 0, even an unmerged commit returns
+    the version before its own. A client at rank 0 and one at rank 2 can therefore get the same
+    number.`,
+  advice: prose`Versions do not count commits. If you need a position in a queue, append your name
+    to one key and read its position.`,
+  challenge: prose`Make storing take ten times as long. For the last client in the queue, which of
+    the three variants gets better, and which gets worse?`,
   goal: null,
   seed: 4,
   parameters: [
@@ -60,22 +65,23 @@ export const lesson: Lesson = {
     {
       id: 'merge',
       title: 'merged',
-      ends: 'one number for two',
+      ends: 'shared version',
       expect: { ...fine, 'number-given-twice': sometimes(22) },
       story: [
         begun,
         same,
         {
           when: { kind: 'end', node: 'X', type: 'commit', why: 'fail' },
-          text: prose`X is told \`EISDIR\`. If other commits were in one batch with it, they have lost some time, and nothing else: rank 0 has done each of them again, alone.`,
+          text: prose`X gets \`EISDIR\`. Any other commits in its batch only lost some time, because
+            rank 0 retried each of them separately.`,
         },
       ],
-      otherwise: 'No two good commits were merged this time: each client has a number of its own.',
+      otherwise: 'No two valid commits were merged this time, so each client has its own number.',
     },
     {
       id: 'all-or-none',
       title: 'merged, all or none',
-      ends: 'refused for another',
+      ends: 'valid commit rejected',
       expect: {
         ...fine,
         'number-given-twice': sometimes(21),
@@ -86,21 +92,24 @@ export const lesson: Lesson = {
         same,
         {
           when: { violated: 'refused-for-another' },
-          text: prose`This client is told \`EISDIR\`, though it did nothing wrong. Its commit was merged with the one of X.`,
+          text: prose`This client gets \`EISDIR\` although its commit was valid. It was merged with
+            X’s commit.`,
         },
       ],
-      otherwise: prose`Each client has a number of its own this time, and only X was refused.`,
+      otherwise: prose`Each client has its own number this time, and only X was rejected.`,
     },
     {
       id: 'no-merge',
-      title: 'each alone',
-      ends: 'a number each',
+      title: 'not merged',
+      ends: 'distinct versions',
       expect: fine,
       story: [
         begun,
         {
           when: { kind: 'end', type: 'commit', why: 'ok', nth: 4 },
-          text: prose`With \`FLUX_KVS_NO_MERGE\` each commit takes a version, an event to all ranks, and a turn at rank 0. Four clients have four numbers: here, where all are connected to rank 0.`,
+          text: prose`With \`FLUX_KVS_NO_MERGE\`, each commit costs a version, an event to all ranks
+            and a turn at rank 0. The four clients get four numbers, at least here, where all are
+            connected to rank 0.`,
         },
       ],
     },

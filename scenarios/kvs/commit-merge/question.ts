@@ -1,13 +1,19 @@
-/** How many different places in the queue will four clients get? */
+/** Question: how many distinct queue positions do four clients get? */
 import { saidIn, violationIn, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { commits } from '../moments.ts';
 
-/** X is there too, but what it asks for is impossible. */
+/** Excludes X, whose commit is invalid. */
 const CLIENTS = ['A', 'B', 'C', 'D'];
 
-const HOW_MANY = ['no place', 'only one place', 'only two places', 'three places', 'four places'];
+const HOW_MANY = [
+  'no position',
+  'only one position',
+  'only two positions',
+  'three positions',
+  'four positions',
+];
 
 export const question: Question = {
   stop: (run) => {
@@ -15,12 +21,12 @@ export const question: Question = {
   },
 
   ask: () => ({
-    text: prose`A, B, C and D line up. Each adds its name to the store, is told which version that
-      made, and takes this number for its place. How many different places will they get?`,
+    text: prose`A, B, C and D line up. Each adds its name to the store and uses the resulting
+      version number as its position. How many different positions will they get?`,
     choices: [
-      { text: 'four', because: 'Every change makes a new version.' },
-      { text: 'three', because: 'Two of them may come at the same time.' },
-      { text: 'two or one', because: 'The store may take many changes together.' },
+      { text: 'four', because: 'Every change creates a new version.' },
+      { text: 'three', because: 'Two of them may commit at the same time.' },
+      { text: 'two or one', because: 'The store may batch many changes.' },
     ],
   }),
 
@@ -36,13 +42,15 @@ export const question: Question = {
       right: places.size === 4 ? 0 : places.size === 3 ? 1 : 2,
       happened: `They got ${HOW_MANY[places.size] ?? ''}.`,
       because: refused
-        ? prose`${refused.node} has none: it was waiting together with X, whose mistake was held
-            against both.`
+        ? prose`${refused.node} has none. Its commit was merged with X’s invalid one, and both were
+          rejected.`
         : shared.length > 1
-          ? prose`${names} were waiting together, and the store made one version of their changes.`
+          ? prose`${names} were waiting at the same time, and the store merged their changes into
+            one version.`
           : run.variant === 'no-merge'
-            ? 'The store made a version for each of them, though some were waiting together.'
-            : 'None of them was waiting together with another one. That was luck.',
+            ? 'The store created a version for each commit, although some were waiting at the ' +
+              'same time.'
+            : 'By chance, no two of them were waiting at the same time.',
       decides: refused ?? shared.at(-1) ?? run.last(commits()),
       ...(shared.length > 1 && !refused ? { label: `one version for ${names}` } : {}),
       shows: run.last({ kind: 'end', type: 'commit' }),
@@ -51,24 +59,24 @@ export const question: Question = {
 
   often: (variant) => (variant === 'no-merge' ? null : OFTEN),
   next: {
-    ask: 'Whose promise is broken if two have the same place?',
-    answer: 'None of the store’s. It counts versions, and never said that it counts changes.',
+    ask: 'Which guarantee is violated if two clients get the same position?',
+    answer: 'None of the store’s. It counts versions, and never promised to count changes.',
   },
 };
 
 const OFTEN: HowOften = {
-  ask: 'In how many of 100 runs are there fewer than four places?',
+  ask: 'In how many of 100 runs are there fewer than four positions?',
   counts: [1, 2],
   yes: 'had fewer than four',
   no: 'had four',
 };
 
-/** The answers with a number. */
+/** Returns the successful commits, each of which has a version number. */
 function placesIn(run: Played): readonly TraceEvent[] {
   return run.all({ kind: 'end', type: 'commit', why: 'ok' });
 }
 
-/** The names that came with others into one version: of the first such version. */
+/** Returns the writes of the first version that merged several commits. */
 function sharedIn(run: Played): readonly TraceEvent[] {
   const names = run.all(commits());
   const version = names

@@ -1,4 +1,6 @@
-/** Clients who commit at about the same time; the variants differ in what rank 0 makes of it. */
+/**
+ * Scenario: clients commit at about the same time. Variants differ in how rank 0 merges commits.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
@@ -20,7 +22,7 @@ import { question } from './question.ts';
 import { treeOf } from '../instance.ts';
 
 interface Way extends KvsOptions {
-  /** Whether clients ask for a version of their own. */
+  /** True if clients commit with `NO_MERGE`. */
   readonly alone?: boolean;
 }
 
@@ -36,7 +38,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, parameters) => built(variant, parameters, ['A', 'B', 'C', 'D']),
-  // On one thread a new root comes back to rank 0 before it takes up the next commit.
+  // On a single thread, rank 0 receives its own new root before it starts the next commit.
   smallest: (variant) => ({
     ...built(variant, {}, ['A', 'B'], 'one'),
     endless: [],

@@ -1,4 +1,4 @@
-/** All ranks are to know of something: by one event, or by a watch each. */
+/** Lesson: notifying all ranks with one event, or with a watch on each rank. */
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   EVERYBODY_KNOWS,
@@ -12,7 +12,7 @@ import { kept } from '../instance.ts';
 
 export const lesson: Lesson = {
   id: 'kvs/global-notification',
-  title: 'Telling everybody',
+  title: 'Notifying every rank',
   alsoCalled: ['broadcast', 'fan-out', 'push versus pull'],
   theme: 'notification',
   question:
@@ -20,22 +20,23 @@ export const lesson: Lesson = {
   source: { document: 'Flux RFC 9', where: 'General Guidelines, L65' },
   text: [
     prose`An operator at a leaf of the tree announces maintenance, and a module on every rank has to
-      know. Either the announcement is written into the KVS, and every rank watches the key, or it is an event.`,
-    prose`A watch only tells a rank that there is a new root, and which keys have changed. *What* is
-      in them now it has to ask for, each rank from the one above. An event brings everything with
-      it, and passes each connection once.`,
-    prose`But an event is gone when it has passed. What must be found later belongs in the KVS: see
-      “Notify and persist”.`,
+      know. The announcement is either written to a KVS key that every rank watches, or published as
+      an event.`,
+    prose`A watch only tells a rank that there is a new root and which keys have changed. Each rank
+      has to fetch the new *values* from its parent. An event carries its whole payload and crosses
+      each connection once.`,
+    prose`But events are not stored. Data that must be found later belongs in the KVS: see “Notify
+      and persist”.`,
   ],
   advice: 'For global notifications, prefer events.',
-  challenge: prose`Double the brokers. Which grows faster, the number of messages or the time until
-    the last one knows?`,
+  challenge: prose`Double the number of brokers. Which grows faster, the number of messages or the
+    time until the last rank knows?`,
   goal: {
     variant: 'watches',
     by: { brokers: [14, 31] },
     keeps: ['it-is-announced'],
-    why: prose`The messages: twice the brokers, twice as many. The time grows only with the depth
-      of the tree.`,
+    why: prose`The messages: twice the brokers need twice as many. The time grows only with the
+      depth of the tree.`,
   },
   seed: 1,
   parameters: [
@@ -54,7 +55,7 @@ export const lesson: Lesson = {
     },
     {
       name: 'sooner-for-the-last',
-      sentence: 'With an event the last rank knows sooner.',
+      sentence: 'With an event, the last rank knows sooner.',
       measure: 'until-the-last-knew',
       less: 'event',
       than: 'watches',
@@ -65,7 +66,7 @@ export const lesson: Lesson = {
     {
       id: 'watches',
       title: 'a watch on every rank',
-      ends: 'every rank asks',
+      ends: 'every rank fetches',
       expect: {
         ...kept,
         'told-that-and-not-what': breaks,
@@ -75,25 +76,25 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'committed' },
-          text: prose`Rank 0 has committed the key. Every rank is sent the number of the new
-            version, and the names of the keys that changed.`,
+          text: prose`Rank 0 has committed the key. It sends every rank the new version number and
+            the names of the changed keys.`,
         },
         {
           when: { kind: 'send', type: 'kvs.load' },
-          text: prose`A rank looks at the new version, and does not have what is in it. It asks the
-            rank above, which may have to ask in turn.`,
+          text: prose`A rank reads the new version but does not have its objects. It asks its
+            parent, which may have to ask its own parent.`,
         },
         {
           when: { violated: 'told-that-and-not-what' },
-          text: prose`The first rank that had to ask knows now. It had been told before that
-            something had changed, and could do nothing with that.`,
+          text: prose`The first rank that had to fetch now has the value. The earlier notification
+            said only that something had changed, which was not enough to act on.`,
         },
       ],
     },
     {
       id: 'event',
       title: 'one event',
-      ends: 'everybody knows',
+      ends: 'every rank knows',
       expect: {
         'told-that-and-not-what': holds,
         'everybody-knows': holds,
@@ -102,16 +103,16 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'send', node: 'operator' },
-          text: 'The operator asks rank 0 to publish the event: no other rank may.',
+          text: 'The operator asks rank 0 to publish the event, since no other rank may publish.',
         },
         {
           when: { kind: 'send', type: 'maintenance' },
-          text: prose`The event sets out, with everything in it that there is to say. Each broker
-            passes it on to those below.`,
+          text: prose`The event carries the whole announcement. Each broker forwards it to its
+            children.`,
         },
         {
           when: { kind: 'fact', type: 'believes', nth: 3 },
-          text: 'A rank that has the event knows: there is nothing to ask.',
+          text: 'A rank that receives the event has nothing more to fetch.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** How many messages does it take to tell all machines? */
+/** Question: how many messages does it take to notify all brokers? */
 import type { Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -8,12 +8,15 @@ export const question: Question = {
   ask(run) {
     const all = brokersOf(run);
     return {
-      text: prose`The news of tonight’s maintenance has come up to rank 0. All ${String(all)}
-        brokers have to know of it. How many messages will that take, all in all?`,
+      text: prose`The announcement of tonight’s maintenance has reached rank 0. All ${String(all)}
+        brokers have to know of it. How many messages will that take in total?`,
       choices: [
         { text: `about ${all}`, because: 'One for each broker.' },
         { text: `about ${2 * all}`, because: 'One to each broker, and one back.' },
-        { text: `about ${3 * all}`, because: 'Each is told, asks for more, and is answered.' },
+        {
+          text: `about ${3 * all}`,
+          because: 'Each gets a notification, sends a request and gets a response.',
+        },
       ],
     };
   },
@@ -25,18 +28,19 @@ export const question: Question = {
       right: Math.round(messages / brokersOf(run)) - 1,
       happened: `It took ${messages} messages.`,
       because: asks
-        ? prose`The brokers were told that something had changed, but not what. So each had to ask
-            the one above it.`
-        : prose`The announcement had everything in it, so no broker had to ask. Its way up and the
-            answer to its sender count, too.`,
+        ? prose`The brokers learned that something had changed, but not the new value. Each had to
+          ask its parent.`
+        : prose`The event carried the whole announcement, so no broker had to ask. The count
+          includes its path to the root and the response to its sender.`,
       decides: asks ?? run.first({ kind: 'send', node: 'rank0', type: 'maintenance' }),
-      label: asks ? 'and what has changed?' : 'all is in it',
+      label: asks ? 'fetches the new value' : 'carries the whole payload',
       shows: null,
     };
   },
   next: {
-    ask: 'The news was written at the last of the brokers. Is that one the first to know?',
-    answer: prose`No. It has to go up to rank 0 first, and only what comes down again counts.`,
+    ask: 'The announcement was made at the last broker. Is that broker the first to know?',
+    answer: prose`No. The announcement goes up to rank 0 first, and a broker acts only on what comes
+      back down.`,
   },
 };
 

@@ -1,4 +1,6 @@
-/** An operator at a leaf, and a module on each rank that is to know; the variants differ in how. */
+/**
+ * Scenario: an operator at a leaf notifies a module on each rank. Variants differ in the mechanism.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance, rankName } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
@@ -45,7 +47,7 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/** For the contract of the KVS, which an event does not use. */
+/** Minimal model for the KVS contract. The event variant does not use the KVS. */
 function smallest(variant: string): Smallest | null {
   return variant === 'event' ? null : inStates(build(variant, {}));
 }

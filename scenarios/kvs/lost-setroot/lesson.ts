@@ -1,4 +1,4 @@
-/** A setroot that is lost: the rank is right again with the next one, and its clients are not. */
+/** Lesson: after a lost setroot, the next one repairs the rank but not its clients. */
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   RANKS_CATCH_UP,
@@ -14,13 +14,13 @@ const eventLost = { kind: 'lose', type: 'kvs.namespace-primary-setroot' } as con
 const lost: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'committed', data: { key: 'power.limit' } },
-    text: prose`The limit is 200 from now on. Rank 0 tells all ranks with one event. It has the new
-      version, the names of the changed keys, and the names of the commits.`,
+    text: prose`The limit is now 200. Rank 0 notifies all ranks with one event, which contains the
+      new version, the changed keys and the names of the commits.`,
   },
   {
     when: eventLost,
-    text: prose`The connection to rank 1 breaks for a moment, and the event is lost. Events are not
-      answered, so rank 0 does not know.`,
+    text: prose`The connection to rank 1 breaks briefly, and the event is lost. Events are not
+      acknowledged, so rank 0 does not notice.`,
   },
 ];
 
@@ -32,30 +32,34 @@ export const lesson: Lesson = {
   alsoCalled: ['lost event', 'missed notification', 'sequence gap'],
   theme: 'notification',
   question:
-    'One event is lost, and the next one has all that was in it. Is everything right again?',
+    'One event is lost, but the next one includes its changes. Does that repair everything?',
   source: { document: 'flux-core', where: 'kvs.c and kvs-watch.c; flux_event_publish(3)' },
   text: [
-    prose`Every change of the KVS is a new version, and rank 0 tells the other brokers of it with an event, the *setroot*. Every version is complete. A rank that
-      misses one is right again with the next: it needs no history. So it looks as if a lost event
-      could do no harm.`,
-    prose`**But the event does two more things.** It names the keys that have changed, and that
-      wakes the watchers. And it names the commits that are in it, and that answers their clients.
-      The next event repeats neither. The governor goes on with the old limit, and the admin waits
-      for ever, though the rank that serves them has everything right.`,
-    prose`Looking at every version (\`WATCH_FULL\`) helps the watcher, a little later, but not the admin. What helps both is to ask for the event that is missing: events are numbered, so a
-      rank can see the gap. As built, it only logs it.`,
+    prose`Every change to the KVS creates a new version, which rank 0 announces to the other brokers
+      with an event, the *setroot*. Every version is a complete snapshot, so a rank that misses one
+      catches up with the next. A lost event therefore looks harmless.`,
+    prose`**But the event does two more things.** It lists the changed keys, which wakes the
+      watchers. It also lists its commits, which triggers the responses to their clients. The next
+      event repeats neither list. The governor keeps the old limit and the admin waits forever,
+      although their rank is up to date.`,
+    prose`Checking every version (\`WATCH_FULL\`) helps the watcher a little later, but not the
+      admin. Requesting the missing event helps both. Events are numbered, so a rank can detect the
+      gap, but Flux only logs it.`,
   ],
-  footnote: prose`A hypothesis: it follows from the code, and no such case is reported. Usually a break is noticed, and the lower broker is restarted with its whole subtree. Here the connection stands again before either side has sent anything, and so neither notices. The manual leaves asking for missed events to the future; how it is done
-    here is ours.`,
-  advice: prose`Events are not acknowledged. If you cannot do without one, check the numbers, and ask for what is missing.`,
-  challenge: prose`Let the next version come much later. What does that change for the governor, in
+  footnote: prose`This is a hypothesis. It follows from the code, and no such case has been
+    reported. A broken connection is usually noticed, and the lower broker restarts with its whole
+    subtree. Here the connection is restored before either side sends anything, so neither notices.
+    The manual leaves requests for missed events as future work, so this implementation is ours.`,
+  advice: prose`Events are not acknowledged. If you cannot afford to miss one, check the sequence
+    numbers and request what is missing.`,
+  challenge: prose`Make the next version come much later. What does that change for the governor in
     each of the three variants?`,
   goal: {
     variant: 'log-only',
     by: { next: [500, 1000] },
     shows: [{ violated: 'watcher-never-told' }],
-    why: prose`In all three the governor has the old limit until the next version comes. Where
-      the gap is only logged, it keeps it even then.`,
+    why: prose`In all three variants, the governor has the old limit until the next version arrives.
+      If the gap is only logged, it keeps the old limit even then.`,
   },
   seed: 4,
   parameters: [
@@ -78,7 +82,7 @@ export const lesson: Lesson = {
     {
       id: 'log-only',
       title: 'the gap is logged',
-      ends: 'two who wait',
+      ends: 'both wait',
       expect: {
         ...always,
         'watcher-never-told': sometimes(36),
@@ -88,21 +92,21 @@ export const lesson: Lesson = {
         ...lost,
         {
           when: { kind: 'note', node: 'rank1' },
-          text: prose`There is a gap in the numbers of the events. Rank 1 writes that into its log,
-            and takes the next version: the limit in it is right.`,
+          text: prose`Rank 1 finds a gap in the event sequence numbers. It logs the gap and adopts
+            the next version, which has the correct limit.`,
         },
         {
           when: { kind: 'end', node: 'admin', type: 'commit', why: 'info' },
-          text: prose`The limit was changed, and the admin will never be told. Nor will the
-            governor: it goes on with 300.`,
+          text: prose`The limit was changed, but the admin never gets a response. The governor is
+            never notified and keeps using 300.`,
         },
       ],
       otherwise,
     },
     {
       id: 'full-watch',
-      title: 'the watcher looks at every version',
-      ends: 'one who waits',
+      title: 'the watcher checks every version',
+      ends: 'the admin waits',
       expect: {
         ...always,
         'watcher-never-told': holds,
@@ -118,8 +122,8 @@ export const lesson: Lesson = {
             data: { value: '200' },
             after: eventLost,
           },
-          text: prose`The governor looks at every version, whichever keys it names. In the next one,
-            which is about something else, it finds the new limit.`,
+          text: prose`The governor checks every version, whichever keys it lists. It finds the new
+            limit in the next version, which changed a different key.`,
         },
         {
           when: { kind: 'end', node: 'admin', type: 'commit', why: 'info' },
@@ -131,8 +135,8 @@ export const lesson: Lesson = {
     },
     {
       id: 'resend',
-      title: 'the gap is asked for',
-      ends: 'late, and all there',
+      title: 'the missing event is resent',
+      ends: 'late but complete',
       expect: {
         ...always,
         'watcher-never-told': holds,
@@ -140,17 +144,17 @@ export const lesson: Lesson = {
       story: [
         {
           when: eventLost,
-          text: prose`The limit is 200 from now on, and the event that tells rank 1 so is lost.
-            Events are not answered, so rank 0 does not know.`,
+          text: prose`The limit is now 200, and the event that announces it to rank 1 is lost.
+            Events are not acknowledged, so rank 0 does not notice.`,
         },
         {
           when: { kind: 'send', type: 'event.resend' },
-          text: prose`There is a gap in the numbers of the events. Rank 1 leaves the next event
-            aside, and asks for the one that is missing.`,
+          text: prose`Rank 1 finds a gap in the event sequence numbers. It sets the next event aside
+            and requests the missing one.`,
         },
         {
           when: { kind: 'end', node: 'admin', type: 'commit', why: 'ok', after: eventLost },
-          text: 'The admin is answered by the event that names its commit, as it should be.',
+          text: 'The event that names the admin’s commit arrives, and the admin gets its response.',
         },
       ],
       otherwise,

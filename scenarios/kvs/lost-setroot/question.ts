@@ -1,4 +1,4 @@
-/** Who will hear of a change whose announcement is lost? */
+/** Question: which clients learn of a change whose setroot is lost? */
 import { saidIn } from '../../../sim-core/run/played.ts';
 import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { believes, commits } from '../moments.ts';
@@ -13,14 +13,14 @@ export const question: Question = {
   },
 
   ask: () => ({
-    text: prose`Rank 0 is about to tell rank 1 of the new limit. If that message is lost, the next
-      one has the limit, too. Who will know, the governor that watches it, or the admin that set
-      it?`,
+    text: prose`Rank 0 is about to send the new limit to rank 1. If that message is lost, the next
+      one also contains the limit. Who will know of the change: the governor that watches it, or the
+      admin that set it?`,
     choices: [
       { text: 'both of them', because: 'The next message makes up for a lost one.' },
       { text: 'only the governor', because: 'It keeps watching.' },
-      { text: 'only the admin', because: 'It is waiting for its ok.' },
-      { text: 'neither', because: 'What is lost is lost.' },
+      { text: 'only the admin', because: 'It is waiting for its ack.' },
+      { text: 'neither', because: 'A lost message cannot be recovered.' },
     ],
   }),
 
@@ -44,30 +44,30 @@ export const question: Question = {
 
   often: (variant) => (variant === 'resend' ? null : OFTEN),
   next: {
-    ask: 'Whose promise is broken if the admin hears nothing?',
-    answer: 'The store’s: it answers every change that is asked of it.',
+    ask: 'Which guarantee is violated if the admin gets no response?',
+    answer: 'The store’s: it promises a response to every commit.',
   },
 };
 
 const HAPPENED = [
   'Both know of the new limit.',
-  'The governor knows. The admin was never answered.',
-  'The admin was answered. The governor does not know.',
-  'The governor does not know, and the admin was never answered.',
+  'The governor knows. The admin never got a response.',
+  'The admin got a response. The governor does not know.',
+  'The governor does not know, and the admin never got a response.',
 ];
 
 const AFTER_A_LOSS = [
-  'Rank 1 saw that a message was missing, and asked for it.',
-  prose`The next message had the new limit, but it did not say whose change that was. So the
-    governor found it, and the admin waits for ever.`,
-  'The next message had the new limit, but it did not say that it had changed.',
-  prose`The next message had the new limit, but it did not say that it had changed, nor whose change
-    it was.`,
+  'Rank 1 noticed that a message was missing and requested it.',
+  prose`The next message had the new limit, but did not name the admin’s commit. The governor found
+    the limit, and the admin waits forever.`,
+  'The next message had the new limit, but did not list it as changed.',
+  prose`The next message had the new limit, but neither listed it as changed nor named the admin’s
+    commit.`,
 ];
 
 const OFTEN: HowOften = {
-  ask: 'In how many of 100 runs does one of them hear nothing?',
+  ask: 'In how many of 100 runs is one of them never notified?',
   counts: [1, 2, 3],
   yes: 'left one waiting',
-  no: 'told both',
+  no: 'notified both',
 };

@@ -1,4 +1,4 @@
-/** A version that one rank never hears of; the variants differ in what is done about it. */
+/** Scenario: one rank misses a setroot event. Variants differ in how they recover. */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -37,11 +37,11 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: prose`It rests on a script: the connection breaks under that one version. Any
-    later, it takes a commit or an answer with it.`,
+  whyNoSmallest: prose`This depends on a script that breaks the connection during one particular
+    setroot. A later break would also lose a commit or a response.`,
 };
 
-/** The version with the new limit, on its way to rank 1. */
+/** Matches the setroot with the new limit when it is sent to rank 1. */
 const newLimit: Pattern = {
   kind: 'send',
   type: 'kvs.namespace-primary-setroot',
@@ -63,7 +63,7 @@ function build(variant: string, parameters: Parameters): Built {
       ...fluxInstance({
         size: 2,
         resendsEvents: way.resendsEvents,
-        // Else rank 1 would start again, and ask for the newest version.
+        // Otherwise rank 1 would restart and fetch the latest version.
         noticesBreaks: false,
         modules: (rank) => kvsModules(rank, { contents: LIMIT_AT_FIRST }),
       }),
@@ -81,8 +81,8 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /**
- * For the contract of the KVS. The connection breaks at any moment after that version, and may take
- * more with it: a commit, or an answer that the watch needs.
+ * Minimal model for the KVS contract. The connection may break at any point after that setroot, so
+ * it may also lose a commit or a response that the watch needs.
  */
 function smallest(variant: string): Smallest {
   return inStates(build(variant, {}), {

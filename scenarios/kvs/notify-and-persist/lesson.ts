@@ -1,4 +1,4 @@
-/** An event is gone when it has passed; a key stays. */
+/** Lesson: events are transient and keys persist. */
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   EARLY_BIRD_NEVER_KNOWS,
@@ -11,7 +11,7 @@ import { kept } from '../instance.ts';
 
 const written: Beat = {
   when: { kind: 'fact', type: 'committed' },
-  text: 'The announcement is written into the KVS. It will still be there tomorrow.',
+  text: 'The announcement is written to the KVS, where it will still be tomorrow.',
 };
 
 export const lesson: Lesson = {
@@ -19,28 +19,35 @@ export const lesson: Lesson = {
   title: 'Notify and persist',
   alsoCalled: ['late subscriber', 'missed event', 'fire and forget'],
   theme: 'notification',
-  question: 'Maintenance was announced a moment ago. How does a latecomer hear of it?',
+  question: 'Maintenance was announced a moment ago. How does a late joiner find out?',
   source: { document: 'Flux RFC 9', where: 'General Guidelines, L67–68' },
   text: [
-    prose`An operator announces maintenance for tonight. Two workers, A and B, have to know. Each of
-      them may come before the announcement, or after it.`,
-    prose`An *event* reaches all that are listening, once. A worker that comes later hears nothing, and no error is raised: the publisher never learns who got it. A *key* stays. It can be watched,
-      and then it does both: it notifies, and it persists.`,
-    prose`There is a catch. A watch of a key that does not exist yet ends at once, with \`ENOENT\`. Now the workers that were there first are left out. Even one that comes afterwards may be too early, if its broker (its *rank*) has not heard yet. With the flag \`WAITCREATE\` a watch waits until the key is there.`,
+    prose`An operator announces maintenance for tonight. Two workers, A and B, have to know. Each
+      may join before or after the announcement.`,
+    prose`An *event* reaches all current subscribers once. A worker that joins later receives
+      nothing, and there is no error, because the publisher never learns who got the event. A *key*
+      persists. It can also be watched, so it provides both notification and persistence.`,
+    prose`There is a catch. A watch on a key that does not exist yet ends immediately with
+      \`ENOENT\`, so now the early workers miss out. Even a worker that joins after the write may be
+      too early, if its broker (its *rank*) is behind. With the flag \`WAITCREATE\`, a watch waits
+      until the key exists.`,
   ],
   advice: prose`For data which should be persisted and produce a notification, prefer to write to
     the KVS in a way that supports watches.`,
-  challenge: prose`In “key, waited for”, a worker whose connection breaks connects again, and watches again. Break what you like, but no worker. Can you make one miss the announcement for good?`,
+  challenge: prose`In “key, waited for”, a worker whose connection breaks reconnects and watches
+    again. Break anything except a worker. Can you make a worker miss the announcement
+    permanently?`,
   goal: {
     variant: 'waitcreate',
     by: 'hand',
     shows: [{ violated: 'everybody-knows' }],
     keeps: ['it-is-announced'],
-    why: prose`A worker never hears of it, because its broker is gone for good. If only a connection breaks, or the broker comes back, the key is still there to be found.`,
+    why: prose`A worker never finds out, because its broker is down permanently. If only a
+      connection breaks, or the broker restarts, the worker still finds the key.`,
   },
   seed: 4,
   parameters: [
-    { name: 'late', title: 'Each comes within', unit: 'ms', least: 0, most: 500, usual: 60 },
+    { name: 'late', title: 'Each joins within', unit: 'ms', least: 0, most: 500, usual: 60 },
   ],
   picture: {
     messages: [
@@ -64,7 +71,7 @@ export const lesson: Lesson = {
     {
       id: 'event',
       title: 'event only',
-      ends: 'latecomers never know',
+      ends: 'late joiners miss it',
       expect: {
         'late-joiner-never-knows': sometimes(58),
         'everybody-knows': sometimes(58),
@@ -73,19 +80,20 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'send', type: 'maintenance' },
-          text: 'The event goes down the tree, to all that are listening at this moment.',
+          text: 'The event travels down the tree to all current subscribers.',
         },
         {
           when: { violated: 'late-joiner-never-knows' },
-          text: prose`This worker begins to listen when the event has passed. Events are not kept, so it will never know.`,
+          text: prose`This worker subscribes after the event has passed. Events are not stored, so
+            it will never know.`,
         },
       ],
-      otherwise: 'Both workers heard the event this time.',
+      otherwise: 'Both workers received the event this time.',
     },
     {
       id: 'watch',
       title: 'key, watched',
-      ends: 'early ones never know',
+      ends: 'early joiners miss it',
       expect: {
         ...kept,
         'early-bird-never-knows': sometimes(65),
@@ -96,21 +104,22 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'step', enters: 'deaf' },
-          text: prose`This worker wanted to watch a key that its rank does not have yet. \`ENOENT\`:
-            the watch is over before it began.`,
+          text: prose`This worker tried to watch a key that its rank does not have yet. The watch
+            ends immediately with \`ENOENT\`.`,
         },
         written,
         {
           when: { kind: 'fact', type: 'believes' },
-          text: 'A worker that watches the key after it was written finds it at once.',
+          text: 'A worker that watches the key after it was written finds it immediately.',
         },
       ],
-      otherwise: prose`Both workers found the key this time. In most runs at least one of them comes too early.`,
+      otherwise: prose`Both workers found the key this time. In most runs at least one of them joins
+        too early.`,
     },
     {
       id: 'waitcreate',
       title: 'key, waited for',
-      ends: 'everybody knows',
+      ends: 'both know',
       expect: {
         ...kept,
         'late-joiner-never-knows': holds,
@@ -122,11 +131,12 @@ export const lesson: Lesson = {
         written,
         {
           when: { kind: 'fact', type: 'believes' },
-          text: prose`A worker that waited for the key is told when it is there, and one that comes later finds it. It makes no difference which was first.`,
+          text: prose`A worker that waited for the key is notified when it is created, and a worker
+            that joins later finds it. The order does not matter.`,
         },
         {
           when: { kind: 'fact', type: 'believes', nth: 2 },
-          text: 'Both know.',
+          text: 'Both workers know.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** Who will know of an announcement? */
+/** Question: which workers learn of an announcement? */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { adopts, believes } from '../moments.ts';
@@ -13,17 +13,17 @@ type Worker = (typeof WORKERS)[number];
 const WHO = ['Both', 'Only A', 'Only B', 'Neither'];
 
 export const question: Question = {
-  // The first of the three that does anything.
+  // Stops at the first message from any of the three clients.
   stop: (run) => run.all({ kind: 'send' }).find(({ node }) => !node.startsWith('rank')) ?? null,
 
   ask: () => ({
-    text: prose`The operator is going to announce tonight’s maintenance. The workers A and B
-      each begin to listen at some moment, before that or after. Which of them will know of it?`,
+    text: prose`The operator is going to announce tonight’s maintenance. Workers A and B each start
+      listening at some point before or after that. Which of them will know of it?`,
     choices: [
       { text: 'both', because: 'It is announced to all.' },
-      { text: 'only A', because: 'B may come at the wrong moment.' },
-      { text: 'only B', because: 'A may come at the wrong moment.' },
-      { text: 'neither', because: 'Both may come at the wrong moment.' },
+      { text: 'only A', because: 'B may join at the wrong time.' },
+      { text: 'only B', because: 'A may join at the wrong time.' },
+      { text: 'neither', because: 'Both may join at the wrong time.' },
     ],
   }),
 
@@ -44,8 +44,8 @@ export const question: Question = {
 
   often: (variant) => OFTEN[variant] ?? null,
   next: {
-    ask: 'Which one message would have to come later, so that A knows, too?',
-    answer: prose`The announcement, on its way to A’s machine. If it comes 5 ms later, A is
+    ask: 'Which single message must be delayed so that A knows too?',
+    answer: prose`The announcement to A’s machine. If it arrives 5 ms later, A is already
       listening.`,
     change: {
       do: 'delay',
@@ -60,20 +60,20 @@ export const question: Question = {
 };
 
 const LEFT_OUT: Omit<HowOften, 'by'> = {
-  ask: 'In how many of 100 runs does a worker not know of it?',
+  ask: 'In how many of 100 runs does a worker miss the announcement?',
   counts: [1, 2, 3],
-  yes: 'left a worker out',
+  yes: 'missed a worker',
   no: 'reached both',
 };
 
 const OFTEN: Readonly<Record<string, HowOften>> = {
   event: {
     ...LEFT_OUT,
-    by: { title: 'When the later one began to listen, from the announcement', unit: 'ms' },
+    by: { title: 'Later subscription, relative to the announcement', unit: 'ms' },
   },
   watch: {
     ...LEFT_OUT,
-    by: { title: 'When the earlier one asked, from the announcement', unit: 'ms' },
+    by: { title: 'Earlier watch request, relative to the announcement', unit: 'ms' },
   },
 };
 
@@ -85,20 +85,20 @@ function leftOut(run: Played, worker: Worker): string {
   const { asks, arrives } = momentsOf(run, worker);
   const by = apart(asks, arrives);
   return isEvent(run)
-    ? prose`${worker.name} began to listen ${by} after the announcement had passed. An event is not
-        kept.`
-    : prose`${worker.name} asked ${by} before the announcement was there. It was told so, and that
-        ended its watch.`;
+    ? prose`${worker.name} subscribed ${by} after the announcement had passed. Events are not
+      stored.`
+    : prose`${worker.name} asked ${by} before the key existed. The resulting error ended its
+      watch.`;
 }
 
 function noneLeftOut({ variant }: Played): string {
-  if (variant === 'event') return 'Both were listening when it passed. That was luck.';
+  if (variant === 'event') return 'By chance, both had subscribed before the event arrived.';
   return variant === 'watch'
-    ? 'It was there when each of them asked. That was luck.'
-    : 'It is kept. A worker that comes too early waits for it, and one that comes late finds it.';
+    ? 'By chance, the key existed when each of them asked.'
+    : 'The key persists. An early worker waits for it, and a late worker finds it.';
 }
 
-/** How the worker fared that was worse off: of events the later one, of watches the earlier. */
+/** Returns the worst timing: the later worker's for events, the earlier worker's for watches. */
 function worstOf(run: Played): number | null {
   const times = WORKERS.map((worker) => {
     const { asks, arrives } = momentsOf(run, worker);
@@ -107,7 +107,7 @@ function worstOf(run: Played): number | null {
   return isEvent(run) ? Math.max(...times) : Math.min(...times);
 }
 
-/** When it asks at its rank, and when the announcement gets there. */
+/** Finds the arrivals of the worker's request and of the announcement at the worker's rank. */
 function momentsOf(run: Played, { name, rank }: Worker) {
   const type = isEvent(run) ? 'event.subscribe' : 'kvs-watch.lookup';
   return {

@@ -1,4 +1,7 @@
-/** An operator, and two workers who come when they come; the variants differ in how they hear. */
+/**
+ * Scenario: an operator and two workers that join at random times. Variants differ in how the
+ * workers are notified.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
@@ -40,7 +43,7 @@ export const scenario: Scenario = {
   build: (variant, parameters) =>
     built(variant, { size: 3, workers: ['A', 'B'], late: ms(parameters['late'] ?? 0) }),
   smallest: (variant) => {
-    // What the KVS does has many orders: there one worker is enough.
+    // The KVS adds many interleavings, so its variants use only one worker.
     const few =
       variant === 'event' ? { size: 1, workers: ['A', 'B'] } : { size: 3, workers: ['A'] };
     return { ...built(variant, { ...few, late: 0 }), endless: [] };

@@ -1,4 +1,4 @@
-/** A trigger that does not go the way of the data, and is there first. */
+/** Lesson: a trigger takes a different path from the data and overtakes it. */
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   ACTED_BEFORE_THE_DATA,
@@ -10,7 +10,7 @@ import { kept, VERSION_HELD } from '../instance.ts';
 
 const committed: Beat = {
   when: { kind: 'fact', type: 'committed' },
-  text: 'The new configuration is in version 1. Rank 0 tells the other two ranks.',
+  text: 'The new configuration is in version 1. Rank 0 notifies the other two ranks.',
 };
 
 const fine = {
@@ -36,36 +36,43 @@ export const lesson: Lesson = {
     'out-of-band notification',
   ],
   theme: 'notification',
-  question: 'You are told that the data are ready. Are they ready where you look?',
+  question: 'You are notified that the data is ready. Is it ready where you read it?',
   source: {
     document: 'Flux RFC 9',
     where: 'Preferred Patterns, KVS request and response, L82–85',
   },
   text: [
-    prose`A writes a new configuration into the KVS at rank 1, waits until that is done, and tells
-      B: *reload*. B loads the configuration at rank 2 (ranks are Flux’s brokers). Each step comes after the one before it, and still B can end up with the old configuration.`,
-    prose`There are two ways from A to B. The data go through rank 0 and down the tree. The trigger
-      goes straight from process to process. Nothing keeps the two in step. The data are ready, but not yet at B’s rank.`,
-    prose`So the trigger has to say **what** it is about: a version, which B’s rank can wait for.
-      But which number is that? A has two to choose from, and one of them may be too old.`,
+    prose`A writes a new configuration to the KVS at rank 1, waits for the ack and sends B a
+      *reload* message. B loads the configuration at rank 2 (ranks are Flux’s brokers). Each step
+      follows the previous one, but B can still end up with the old configuration.`,
+    prose`There are two paths from A to B. The data goes through rank 0 and down the tree. The
+      trigger goes directly from process to process. Nothing synchronises the two, so the data can
+      be committed but not yet at B’s rank.`,
+    prose`The trigger therefore has to name a **version** that B’s rank can wait for. But which one?
+      A has two numbers to choose from, and one of them may be too old.`,
   ],
-  footnote: prose`Three variants are hypotheses from reading flux-core’s \`kvs.c\`. The answer to a commit at any other rank than 0 has the version before it. \`flux_kvs_commit(3)\` and the KVS guide promise the opposite, and the guide recommends this very number (\`flux_kvs_commit_get_sequence\`). That events arrive in order, the guide does say; that a request cannot overtake an event, no document does.`,
+  footnote: prose`Three variants are hypotheses from reading flux-core’s \`kvs.c\`. At any rank
+    other than 0, the response to a commit contains the previous version. \`flux_kvs_commit(3)\` and
+    the KVS guide promise the opposite, and the guide recommends using this number
+    (\`flux_kvs_commit_get_sequence\`). The guide does say that events arrive in order. No document
+    says that a request cannot overtake an event.`,
   advice: prose`If out-of-band triggers are used, \`kvs_get_version()\` SHOULD be used to retrieve
     the KVS version in which the data is ready, and \`kvs_wait_version()\` SHOULD be used by the
     client to wait for consistency.`,
-  challenge: prose`Let the trigger take up to 200 ms. The race is almost gone, but not quite: that is how a \`sleep\` gets into a script. How slow must a trigger be, to be safe?`,
+  challenge: prose`Let the trigger take up to 200 ms. The race almost disappears, which is how a
+    \`sleep\` gets into a script. How slow must a trigger be to be safe?`,
   goal: {
     variant: 'trigger-only',
     by: { trigger: [200, 200] },
     shows: [{ violated: 'acted-before-the-data' }],
-    why: prose`The trigger overtook the data all the same. Slower triggers make that rarer, and
-      none is slow enough to be safe.`,
+    why: prose`The trigger still overtook the data. Slower triggers make that rarer, but no delay is
+      long enough to be safe.`,
   },
   seed: 4,
   parameters: [
     {
       name: 'far',
-      title: 'Rank 2 is farther by up to',
+      title: 'Rank 2 lags by up to',
       unit: 'ms',
       least: 0,
       most: 200,
@@ -99,19 +106,18 @@ export const lesson: Lesson = {
     {
       id: 'trigger-only',
       title: 'the trigger only',
-      ends: 'old for ever',
+      ends: 'stale forever',
       expect: early,
       story: [
         committed,
         {
           when: { kind: 'send', node: 'A', type: 'updated' },
-          text: prose`A’s commit has been answered. A tells B to reload, and that message does not
-            go through Flux.`,
+          text: prose`A’s commit has been acknowledged. A tells B to reload, with a message that
+            bypasses Flux.`,
         },
         {
           when: { violated: 'acted-before-the-data' },
-          text: prose`B looks, as it was told. Version 1 is still on its way to rank 2, so the
-            answer is *old*.`,
+          text: prose`B reads the key. Version 1 is still in flight to rank 2, so B gets *old*.`,
         },
         {
           when: {
@@ -120,7 +126,8 @@ export const lesson: Lesson = {
             type: 'adopted',
             after: { kind: 'end', node: 'B', type: 'lookup' },
           },
-          text: prose`Now rank 2 has it. But B has reloaded already, and thinks that it is up to date. There was no error that could have told it.`,
+          text: prose`Now rank 2 has version 1. But B has already reloaded and believes that it is
+            up to date. It got no error.`,
         },
       ],
       otherwise: 'B read *new* this time. A test would have passed.',
@@ -128,27 +135,26 @@ export const lesson: Lesson = {
     {
       id: 'commit-version',
       title: 'with the commit’s version (hypothesis)',
-      ends: 'waits for too little',
+      ends: 'waits for the wrong version',
       expect: early,
       story: [
         committed,
         {
           when: { kind: 'end', node: 'A', type: 'commit', why: 'ok' },
-          text: prose`The answer has a version in it, and it is 0. A’s rank answers as soon as it
-            hears of the new root, and takes the root over afterwards: this is the number that it
-            still had.`,
+          text: prose`The response contains version 0. A’s rank responds as soon as it receives the
+            new root and adopts the root afterwards, so it reports its previous version.`,
         },
         {
           when: { kind: 'begin', node: 'B', type: 'wait_version' },
-          text: 'B does the right thing with the wrong number. Rank 2 has had version 0 all along.',
+          text: 'B waits correctly, but for the wrong version. Rank 2 has had version 0 all along.',
         },
         {
           when: { violated: 'acted-before-the-data' },
-          text: prose`It reads *old*, though it has waited. Had A been at rank 0, the number would
-            have been right: a test that runs there passes.`,
+          text: prose`B reads *old* although it waited. If A had been at rank 0, the number would
+            have been right, so a test that runs there passes.`,
         },
       ],
-      otherwise: 'B waited for the wrong version, and was lucky: it read *new* all the same.',
+      otherwise: 'B waited for the wrong version, but happened to read *new*.',
     },
     {
       id: 'version-afterwards',
@@ -159,8 +165,8 @@ export const lesson: Lesson = {
         committed,
         {
           when: { kind: 'end', node: 'A', type: 'get_version' },
-          text: prose`When its commit is answered, A asks its rank for the version. It is 1 now, and
-            A sends it along with the trigger.`,
+          text: prose`After its commit is acknowledged, A asks its rank for the version. It is now
+            1, and A sends it with the trigger.`,
         },
         {
           when: { kind: 'begin', node: 'B', type: 'wait_version' },
@@ -168,25 +174,25 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
-          text: 'Then it looks. Whatever was faster, the trigger or the data, it reads *new*.',
+          text: 'Then B reads the key. It gets *new*, whether the trigger or the data arrived first.',
         },
       ],
     },
     {
       id: 'in-band',
-      title: 'an event of Flux (hypothesis)',
+      title: 'a Flux event (hypothesis)',
       ends: 'new',
       expect: fine,
       story: [
         committed,
         {
           when: { kind: 'begin', node: 'A', type: 'publish' },
-          text: prose`A’s trigger is an event now. Rank 0 publishes it, as it published the new
-            version before.`,
+          text: prose`A’s trigger is now an event. Rank 0 publishes it after the new version.`,
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
-          text: prose`Both came down the same connection, which keeps them in order: when B hears of the trigger, rank 2 has the data. No number is needed.`,
+          text: prose`Both came down the same ordered connection, so rank 2 has the data when B
+            receives the trigger. No version number is needed.`,
         },
       ],
     },
@@ -199,11 +205,15 @@ export const lesson: Lesson = {
         committed,
         {
           when: { kind: 'begin', node: 'A', type: 'reload' },
-          text: prose`B has registered a service, and A calls it: a request to rank 2, by way of rank 0. It takes the same connection as the new version, which was sent before.`,
+          text: prose`B has registered a service, and A calls it with a request to rank 2 through
+            rank 0. The request uses the same connection as the new version, which was sent
+            earlier.`,
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
-          text: prose`So B reads *new*, without a number. But only the order of one connection ensures that. RFC 9 asks for the version with such a trigger as well, and then it may take any way.`,
+          text: prose`B reads *new* without a version number, but only because one connection
+            preserves order. RFC 9 asks for the version with such a trigger too, so that it may take
+            any path.`,
         },
       ],
     },

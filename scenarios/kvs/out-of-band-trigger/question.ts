@@ -1,4 +1,4 @@
-/** Which configuration will B have in the end? */
+/** Question: which configuration does B end up with? */
 import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { adopts, believes } from '../moments.ts';
@@ -7,11 +7,11 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'rank0', type: 'kvs.relaycommit' },
 
   ask: () => ({
-    text: prose`A is storing a new configuration. Once it has been told ok, it tells B to load the
-      configuration. Which one will B have in the end?`,
+    text: prose`A is storing a new configuration. Once the write is acknowledged, A tells B to load
+      the configuration. Which one will B end up with?`,
     choices: [
-      { text: 'the new one', because: 'A waits for its ok before it tells B.' },
-      { text: 'the old one', because: 'B’s machine may not know yet.' },
+      { text: 'the new one', because: 'A waits for its ack before it notifies B.' },
+      { text: 'the old one', because: 'B’s machine may not have the change yet.' },
       { text: 'first the old one, then the new one', because: 'B is corrected a moment later.' },
     ],
   }),
@@ -27,16 +27,12 @@ export const question: Question = {
       right: isOld ? 1 : values.includes('old') ? 2 : 0,
       happened: `B has the ${isOld ? 'old' : 'new'} configuration.`,
       because: isOld
-        ? prose`It looked ${by} before the new one reached its machine.
-            ${
-              run.variant === 'commit-version'
-                ? 'It had waited for a version, but for the one before.'
-                : 'Nothing tells it to look again.'
-            }`
+        ? prose`It read the key ${by} before the new one reached its machine.
+          ${run.variant === 'commit-version' ? 'It had waited, but for the previous version.' : 'Nothing prompts it to read again.'}`
         : (REASONS[run.variant] ??
-          `The new one had reached B’s machine ${by} before B looked. That was luck.`),
+          `By chance, the new one reached B’s machine ${by} before B read it.`),
       decides: asked,
-      label: isOld ? `B looks ${by} too early` : 'B looks',
+      label: isOld ? `B reads ${by} too early` : 'B reads',
       shows: loaded.at(-1) ?? null,
       measure: timeFrom(arrives, asked),
     };
@@ -49,17 +45,23 @@ export const question: Question = {
           counts: [1],
           yes: 'left B with the old one',
           no: 'gave B the new one',
-          by: { title: 'When B looked, from the moment when its machine knew', unit: 'ms' },
+          by: {
+            title: 'B’s read, relative to the arrival of the change at its machine',
+            unit: 'ms',
+          },
         }
       : null,
   next: {
-    ask: 'Whose promise is broken if B has the old one?',
-    answer: 'None of the store’s. A took its ok to mean “everywhere”. It meant “here”.',
+    ask: 'Which guarantee is violated if B has the old one?',
+    answer:
+      'None of the store’s. A took its ack to mean “visible everywhere”, but it meant ' +
+      '“visible here”.',
   },
 };
 
 const REASONS: Readonly<Record<string, string>> = {
-  'version-afterwards': 'B was told which version has the new one, and waited for that version.',
-  'in-band': 'A’s word took the same way as the configuration, and so it came after it.',
-  request: 'A’s word took the same way as the configuration, and so it came after it.',
+  'version-afterwards':
+    'B received the version number of the new configuration and waited for that version.',
+  'in-band': 'A’s trigger took the same path as the configuration, so it arrived after it.',
+  request: 'A’s trigger took the same path as the configuration, so it arrived after it.',
 };

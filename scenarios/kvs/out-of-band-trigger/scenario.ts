@@ -1,4 +1,4 @@
-/** A reload that overtakes what is to be loaded; the variants differ in what is sent with it. */
+/** Scenario: a reload trigger overtakes the data. Variants differ in what the trigger carries. */
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import {
   ENDS_WITH_THE_NEW,
@@ -28,12 +28,13 @@ export const scenario: Scenario = {
   smallest: (variant) => {
     const isEvent = variant === 'in-band' || variant === 'request';
     return {
-      // Where a trigger is one message A looks, too: else there is hardly an order to choose.
+      // If the trigger is a single message, A also reads. Otherwise there are hardly any
+      // interleavings.
       ...build(variant, {}, { threads: 'one', looks: !isEvent }),
       endless: [],
-      // Nothing is sent before there is a listener.
+      // Nothing is sent until there is a listener.
       patient: isEvent ? ['program/wait'] : [],
-      // What A is told only lets it go on.
+      // Responses to A only let it continue.
       prompt: isEvent ? [] : ['rank1>A'],
     };
   },

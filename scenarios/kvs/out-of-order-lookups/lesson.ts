@@ -1,4 +1,4 @@
-/** Two lookups at once, and their answers cross. */
+/** Lesson: the responses to two concurrent lookups arrive out of order. */
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   IS_ANSWERED,
@@ -10,13 +10,13 @@ import { kept, VERSION_HELD } from '../instance.ts';
 
 const opened: Beat = {
   when: { kind: 'fact', type: 'committed', data: { value: 'open' } },
-  text: 'The door is opened, and an event tells the watchman that it has moved.',
+  text: 'The door is opened, and an event notifies the watchman that it has moved.',
 };
 
 const closed: Beat = {
   when: { kind: 'fact', type: 'committed', data: { value: 'closed' } },
-  text: prose`The door is closed again. The whole KVS is now as it was at first, so it has the same
-    hash as at first.`,
+  text: prose`The door is closed again. The whole KVS is back in its initial state, so it has its
+    initial hash.`,
 };
 
 const fine = {
@@ -28,35 +28,36 @@ const fine = {
 
 export const lesson: Lesson = {
   id: 'kvs/out-of-order-lookups',
-  title: 'Two questions in a row',
-  alsoCalled: ['Answers that cross', 'out-of-order responses', 'stale response', 'race condition'],
+  title: 'Two lookups in a row',
+  alsoCalled: ['Reordered replies', 'out-of-order responses', 'stale response', 'race condition'],
   theme: 'notification',
-  question: 'You ask twice, and get two answers. Which of them is the newer one?',
+  question: 'You send two lookups and get two responses. Which one is newer?',
   source: { document: 'flux-core', where: 'kvs-watch.c, ordering note' },
   text: [
-    prose`A watchman looks up \`door\` whenever an event says that it has moved, and does not wait
-      for one answer before asking again: RFC 9 wants asynchronous requests. The KVS answers each
-      lookup from the version that was there when it came.`,
-    prose`But it does not answer them in order. What a rank has, it answers at once; what it does
-      not have, it must fetch from above. *open* is new, and has to be fetched. *closed* was there
-      before. Objects are named by their hashes, so the rank finds the old one in its cache.`,
-    prose`Every connection keeps its order, and every answer is right for its version. Still the watchman can end up believing that the door is open, when it has long been closed.`,
+    prose`A watchman looks up \`door\` whenever an event says that it has moved. It does not wait
+      for one response before sending the next lookup, because RFC 9 recommends asynchronous
+      requests. The KVS serves each lookup from the version that was current when it arrived.`,
+    prose`But it does not respond in order. A rank responds immediately if it has the objects, and
+      otherwise fetches them from its parent. *open* is new and has to be fetched. *closed* was
+      stored before, and objects are named by their hashes, so the rank finds it in its cache.`,
+    prose`Every connection preserves order, and every response is correct for its version. The
+      watchman can still end up believing that the door is open long after it was closed.`,
   ],
-  advice: prose`Wait for the answer before the next lookup, or put the answers in order. A watch
-    does it for you: \`kvs-watch\` keeps a list of its lookups in commit order, and responds from
-    its head.`,
-  challenge: prose`Let the door stand open for longer. When does the race become impossible? Which
+  advice: prose`Wait for the response before the next lookup, or put the responses in order. A watch
+    does this for you: \`kvs-watch\` keeps its lookups in a list in commit order and responds from
+    the head.`,
+  challenge: prose`Keep the door open for longer. When does the race become impossible? Which
     messages decide that?`,
   goal: {
     variant: 'by-arrival',
     by: { open: [100, 200] },
     keeps: ['older-after-newer'],
-    why: prose`The answers did not cross. They cannot, where the door stays open for longer than
-      a lookup and its answer take.`,
+    why: prose`The responses arrived in order. They always do if the door stays open for longer than
+      a lookup’s round trip.`,
   },
   seed: 3,
   parameters: [
-    { name: 'open', title: 'It stays open up to', unit: 'ms', least: 1, most: 200, usual: 40 },
+    { name: 'open', title: 'Door open for up to', unit: 'ms', least: 1, most: 200, usual: 40 },
   ],
   picture: {
     messages: [
@@ -73,27 +74,27 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'by-arrival',
-      title: 'as they come',
-      ends: 'open for ever',
+      title: 'in arrival order',
+      ends: 'open forever',
       expect: { ...fine, 'older-after-newer': sometimes(16), 'learns-the-last': sometimes(16) },
       story: [
         opened,
         closed,
         {
           when: { kind: 'send', type: 'kvs.load' },
-          text: 'The first lookup needs something that rank 1 does not have. It has to be fetched.',
+          text: 'The first lookup needs an object that rank 1 has to fetch.',
         },
         {
           when: { kind: 'fact', type: 'believes', node: 'watchman', data: { value: 'closed' } },
-          text: 'The second lookup is answered at once, from the cache: *closed*.',
+          text: 'The second lookup is served immediately from the cache: *closed*.',
         },
         {
           when: { violated: 'older-after-newer' },
-          text: prose`Now the first lookup is answered, from its own version: *open*. This answer
-            came last, so the watchman believes it.`,
+          text: prose`Now the first lookup returns the value in its own version: *open*. This
+            response arrived last, so the watchman believes it.`,
         },
       ],
-      otherwise: 'The answers did not cross this time.',
+      otherwise: 'The responses arrived in order this time.',
     },
     {
       id: 'wait',
@@ -105,14 +106,14 @@ export const lesson: Lesson = {
         closed,
         {
           when: { kind: 'begin', type: 'lookup', nth: 2 },
-          text: prose`The watchman looks again only when the first answer is there. That may be
-            later, but the answers are never in the wrong order.`,
+          text: prose`The watchman sends the second lookup only after the first response. That may
+            be slower, but the responses are never out of order.`,
         },
       ],
     },
     {
       id: 'by-number',
-      title: 'by their numbers',
+      title: 'by sequence number',
       ends: 'in order',
       expect: fine,
       story: [
@@ -120,8 +121,8 @@ export const lesson: Lesson = {
         closed,
         {
           when: { kind: 'fact', type: 'believes', node: 'watchman', data: { value: 'closed' } },
-          text: prose`*closed* is the answer to the second lookup. The answer to the first one is
-            older, so it is ignored when it comes.`,
+          text: prose`*closed* is the response to the second lookup. The response to the first is
+            older, so it is ignored when it arrives.`,
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** Which answers will the watchman get, and in which order? */
+/** Question: which responses does the watchman get, and in which order? */
 import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
@@ -6,17 +6,17 @@ import { prose, type Question } from '../../vocabulary.ts';
 const ORDERS = ['open, closed', 'closed, open', 'closed, closed'];
 
 export const question: Question = {
-  // Usually it stays open for so long that the answers seldom cross.
+  // By default the door stays open so long that responses are rarely reordered.
   parameters: { open: 20 },
   stop: { kind: 'begin', node: 'keeper' },
 
   ask: () => ({
-    text: prose`The door will be opened, and soon closed again. Each time the watchman is told that
-      it has moved, and asks how it stands. Which two answers will he get, in which order?`,
+    text: prose`The door will be opened and soon closed again. Each time, the watchman is notified
+      and looks up its state. Which two responses will he get, and in which order?`,
     choices: [
-      { text: '*open*, then *closed*', because: 'That is how it happens.' },
-      { text: '*closed*, then *open*', because: 'One answer may take longer than the other.' },
-      { text: '*closed*, and again *closed*', because: 'He may ask too late to find it open.' },
+      { text: '*open*, then *closed*', because: 'That is the order of events.' },
+      { text: '*closed*, then *open*', because: 'One response may take longer than the other.' },
+      { text: '*closed*, then *closed*', because: 'He may ask too late to find it open.' },
     ],
   }),
 
@@ -27,11 +27,11 @@ export const question: Question = {
     return {
       right,
       happened:
-        ['The answers came in order.', 'The answers crossed.'][right] ??
-        'He was told twice that the door is closed.',
+        ['The responses arrived in order.', 'The responses arrived out of order.'][right] ??
+        'Both responses said that the door is closed.',
       because: becauseOf(run, right),
       decides: right === 2 ? (answers[0] ?? null) : fetched,
-      ...(right === 1 ? { label: 'now rank 1 has what it needs' } : {}),
+      ...(right === 1 ? { label: 'rank 1 has fetched the object' } : {}),
       shows: answers.at(-1) ?? null,
       measure: timeFrom(fetched, again),
     };
@@ -41,11 +41,11 @@ export const question: Question = {
     variant === 'wait'
       ? null
       : {
-          ask: 'In how many of 100 runs do the answers cross?',
+          ask: 'In how many of 100 runs are the responses reordered?',
           counts: [1],
-          yes: 'crossed',
-          no: 'came in order',
-          by: { title: 'When he asked again, from the moment when rank 1 had it all', unit: 'ms' },
+          yes: 'were reordered',
+          no: 'were in order',
+          by: { title: 'Second lookup, relative to the end of rank 1’s fetch', unit: 'ms' },
         },
 };
 
@@ -55,13 +55,14 @@ function doorIn(answer: TraceEvent): string {
 
 function becauseOf(run: Played, right: number): string {
   const { fetched, again } = momentsOf(run);
-  if (right === 2) return 'When he first asked, his machine had heard of both changes.';
-  if (run.variant === 'wait') return 'He asked again only when he had his first answer.';
+  if (right === 2) return 'His machine had received both changes before his first lookup.';
+  if (run.variant === 'wait') return 'He sent the second lookup only after the first response.';
   const by = apart(fetched, again);
-  if (right === 0) return `He asked again ${by} after his machine had fetched the first answer.`;
-  return prose`*open* was new, and his machine had to fetch it. It still had *closed* from before,
-    and he asked for that ${by} too early.
-    ${run.variant === 'by-number' ? 'But the answers are numbered, so he is not misled.' : ''}`;
+  if (right === 0)
+    return `His second lookup came ${by} after his machine had fetched the first value.`;
+  return prose`*open* was new, so his machine had to fetch it. *closed* was still cached, and he
+    asked for it ${by} before the fetch finished.
+    ${run.variant === 'by-number' ? 'But the responses are numbered, so he is not misled.' : ''}`;
 }
 
 function momentsOf(run: Played) {

@@ -1,4 +1,7 @@
-/** A door, and a client that looks twice; the variants differ in how answers are taken. */
+/**
+ * Scenario: a client looks up a door's state twice. Variants differ in how it handles the
+ * responses.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
@@ -38,7 +41,7 @@ export const scenario: Scenario = {
     ...build(variant, { open: 0 }),
     endless: [],
     prompt: ['rank0>keeper', 'watchman>rank1', 'rank1>watchman'],
-    // The watchman has subscribed before the door moves.
+    // The watchman subscribes before the door moves.
     keepsPrompt: true,
   }),
 };

@@ -1,4 +1,4 @@
-/** One key for many values: the second anti-pattern of Flux RFC 9. */
+/** Lesson: replacing one key's value for each update, the second anti-pattern of Flux RFC 9. */
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   HISTORY_INFERRED,
@@ -12,8 +12,8 @@ const always = { ...kept, 'latest-known': holds };
 
 const submits: Beat = {
   when: { kind: 'begin', type: 'commit' },
-  text: prose`Somebody submits a job: its name is written into \`sched.submitted\`, over what was
-    there before.`,
+  text: prose`A client submits a job by writing its name to \`sched.submitted\`, which overwrites
+    the previous value.`,
 };
 
 function neverHeard(text: string): Beat {
@@ -23,7 +23,7 @@ function neverHeard(text: string): Beat {
 const restarts: readonly Beat[] = [
   {
     when: { kind: 'crash', node: 'scheduler' },
-    text: 'The scheduler is away for a moment: an update, say.',
+    text: 'The scheduler goes down briefly, for example for an upgrade.',
   },
   {
     when: {
@@ -32,14 +32,14 @@ const restarts: readonly Beat[] = [
       type: 'kvs-watch.lookup',
       after: { kind: 'restart', node: 'scheduler' },
     },
-    text: 'It is back, and watches again. It does not remember what it was told before.',
+    text: 'The scheduler restarts and watches again. It does not remember earlier notifications.',
   },
 ];
 
 const counts: Beat = {
   when: { kind: 'send', node: 'A', type: 'kvs.commit' },
-  text: prose`A writes how many jobs there have been so far. It does not wait for the answer before
-    it writes the next number.`,
+  text: prose`A writes the number of jobs so far. It does not wait for the response before it writes
+    the next number.`,
 };
 
 export const lesson: Lesson = {
@@ -51,16 +51,22 @@ export const lesson: Lesson = {
     'Three jobs are submitted through one key, and a scheduler watches it. How many will start?',
   source: { document: 'Flux RFC 9', where: 'Anti-Patterns, “KVS replacement updates”, L46–50' },
   text: [
-    prose`A, B and C submit a job each, by writing its name into \`sched.submitted\`. The scheduler
-      watches that key, and starts a job whenever it is told of a value. When you try it by hand,
-      it always works.`,
-    prose`**A key holds a value, not a history.** What happens between two reads is gone, and a watcher can miss a value in several ways. Rank 0, the broker that makes all versions, merges commits that are waiting. The scheduler restarts, and is told only of the latest value. Or it asks only for values that differ (\`WATCH_UNIQ\`), and two people submit the same job.`,
-    prose`If every value matters, values have to be *appended*. The flag \`FLUX_KVS_NO_MERGE\` helps against merging only: each commit gets a version of its own, but a scheduler that restarts still misses values. A counter may be replaced if it goes up by one: if you see 3 and then 5, you know that there was a 4. If it goes up by any number, you cannot know.`,
+    prose`A, B and C each submit a job by writing its name to \`sched.submitted\`. The scheduler
+      watches that key and starts a job for each value that it receives. In a manual test, this
+      always works.`,
+    prose`**A key holds a value, not a history.** Changes between two reads are gone, and a watcher
+      can miss a value in several ways. Rank 0, the broker that creates all versions, merges waiting
+      commits. The scheduler restarts and receives only the latest value. Or it asks only for
+      changed values (\`WATCH_UNIQ\`), and two users submit the same job.`,
+    prose`If every value matters, values have to be *appended*. The flag \`FLUX_KVS_NO_MERGE\` only
+      prevents merging: each commit gets its own version, but a scheduler that restarts still misses
+      values. A counter that increases by one may be replaced, because if you see 3 and then 5, you
+      know that there was a 4. With arbitrary increments you cannot know.`,
   ],
   advice: prose`Services SHOULD NOT use replacement on the value of each update. Keys for which only
     the most recent value is useful MAY prefer replacement.`,
-  challenge: prose`In “appended” the scheduler restarts too, and misses nothing. But does it now do
-    something else wrong? Look at what it is told after the restart.`,
+  challenge: prose`In “appended” the scheduler also restarts, but misses nothing. Does it now make a
+    different mistake? Look at what it receives after the restart.`,
   goal: null,
   seed: 3,
   parameters: [
@@ -78,74 +84,82 @@ export const lesson: Lesson = {
     {
       id: 'merged',
       title: 'replaced, three writers',
-      ends: 'merged away',
+      ends: 'lost in a merge',
       expect: { ...always, 'value-never-seen': sometimes(29) },
       story: [
         submits,
         neverHeard(
-          prose`This job was submitted, and its owner was told ok. But its commit was merged with a later one, which replaced the job before any version had it. The scheduler is never told, so the job never starts.`,
+          prose`This job was submitted and acknowledged. But its commit was merged with a later one,
+            which replaced it before it appeared in any version. The scheduler never sees the job,
+            so it never starts.`,
         ),
       ],
-      otherwise: prose`No job was merged away this time. With a single user who waits for each answer, none ever is.`,
+      otherwise: prose`No job was lost in a merge this time. That never happens with a single user
+        who waits for each response.`,
     },
     {
       id: 'watcher-restarts',
       title: 'replaced, the watcher restarts',
-      ends: 'missed while away',
+      ends: 'missed while down',
       expect: { ...always, 'value-never-seen': sometimes(80) },
       story: [
         submits,
         ...restarts,
         neverHeard(
-          prose`Nothing was merged here, and still a job is lost. It was replaced before the scheduler could be told of it: a watch tells what the key holds now, not what it held.`,
+          prose`Nothing was merged here, but a job is still lost. It was replaced before the
+            scheduler could see it. A watch reports the current value of a key, not its history.`,
         ),
       ],
-      otherwise: 'The scheduler was told of every job this time.',
+      otherwise: 'The scheduler saw every job this time.',
     },
     {
       id: 'equal-values',
       title: 'replaced, two of them equal',
-      ends: 'taken for the same',
+      ends: 'treated as one',
       expect: { ...always, 'value-never-seen': sometimes(65) },
       story: [
         submits,
         neverHeard(
-          prose`A and C submit the same script, *sim.sh*. With \`WATCH_UNIQ\` the scheduler is told only of a value that differs from the one before. So it was told of *sim.sh* once, and starts one job for the two.`,
+          prose`A and C submit the same script, *sim.sh*. With \`WATCH_UNIQ\`, the scheduler
+            receives only values that differ from the previous one. It saw *sim.sh* once, and starts
+            one job instead of two.`,
         ),
       ],
-      otherwise: prose`B came between A and C, so each value differed from the one before.`,
+      otherwise: prose`B came between A and C, so each value differed from the previous one.`,
     },
     {
       id: 'appended',
       title: 'appended',
-      ends: 'all there',
+      ends: 'complete',
       expect: { ...always, 'value-never-seen': holds },
       story: [
         {
           when: { kind: 'begin', type: 'commit' },
-          text: prose`The first job is submitted: its name is *appended*. Merged or not, it stands
-            beside the others and does not replace them.`,
+          text: prose`The first job is submitted by *appending* its name. Whether or not commits are
+            merged, it does not replace the other names.`,
         },
         ...restarts,
         {
           when: { kind: 'fact', type: 'observed', after: { kind: 'restart', node: 'scheduler' } },
-          text: prose`It is told everything, from the beginning, so nothing is missing. But it has
-            to remember by itself which jobs it has already started.`,
+          text: prose`The scheduler receives the whole log, so nothing is missing. But it has to
+            keep its own record of the jobs that it has already started.`,
         },
       ],
     },
     {
       id: 'counter-by-one',
       title: 'a counter, by one',
-      ends: 'missed, and no harm done',
+      ends: 'missed, but harmless',
       expect: { ...always, 'value-never-seen': observed(sometimes(29)), 'history-inferred': holds },
       story: [
         counts,
         neverHeard(
-          prose`Not every number got a version of its own: some were merged with a later one. The scheduler is told of that one, and knows just as much: a counter at 5 has been at 4.`,
+          prose`Some numbers were merged with a later one and never got their own version. The
+            scheduler sees the later number and loses no information, because a counter at 5 must
+            have been at 4.`,
         ),
       ],
-      otherwise: 'The scheduler was told of every number, though it did not need to be.',
+      otherwise: 'The scheduler saw every number, although it did not need to.',
     },
     {
       id: 'counter-by-any-step',
@@ -158,11 +172,11 @@ export const lesson: Lesson = {
       },
       story: [
         counts,
-        neverHeard(prose`Not every number got a version of its own, and nothing tells the scheduler
-          what it missed: if there are five more jobs, was it two and then three, or three and
-          then two?`),
+        neverHeard(prose`Some numbers never got their own version, and the scheduler cannot infer
+          what it missed. If there are five more jobs, was it two and then three, or three and then
+          two?`),
       ],
-      otherwise: 'The scheduler was told of every number, so there was nothing to guess.',
+      otherwise: 'The scheduler saw every number, so there was nothing to infer.',
     },
   ],
 };

@@ -1,4 +1,4 @@
-/** How many of three jobs will the scheduler start? */
+/** Question: how many of three jobs does the scheduler start? */
 import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type HowOften, type Question } from '../../vocabulary.ts';
@@ -7,17 +7,17 @@ import { believes, commits } from '../moments.ts';
 const STARTED = ['no job', 'one job', 'two jobs', 'all three jobs'];
 
 export const question: Question = {
-  // In the others the key has a counter.
+  // In the other variants the key holds a counter.
   variants: ['merged', 'watcher-restarts', 'equal-values', 'appended'],
   stop: { kind: 'begin', type: 'commit' },
 
   ask: () => ({
-    text: prose`A, B and C will each submit a job: they write its name into a key that the scheduler
+    text: prose`A, B and C will each submit a job by writing its name to a key that the scheduler
       watches. How many of the three jobs will it start?`,
     choices: [
-      { text: 'three', because: 'A watch tells of every change.' },
+      { text: 'three', because: 'A watch reports every change.' },
       { text: 'two', because: 'One name may be replaced too soon.' },
-      { text: 'one', because: 'A key has room for one name only.' },
+      { text: 'one', because: 'A key holds only one name.' },
     ],
   }),
 
@@ -48,7 +48,7 @@ const LOST: HowOften = {
 const OFTEN: Readonly<Record<string, HowOften>> = {
   merged: {
     ...LOST,
-    by: { title: 'When the third name came, after the first was stored', unit: 'ms' },
+    by: { title: 'Arrival of the third name, relative to the first commit', unit: 'ms' },
   },
   'equal-values': LOST,
   'watcher-restarts': {
@@ -57,15 +57,15 @@ const OFTEN: Readonly<Record<string, HowOften>> = {
   },
 };
 
-/** @param missed the place of the first name that it did not hear of, or -1 */
+/** @param missed index of the first name that the scheduler missed, or -1 */
 function reasonOf(run: Played, names: readonly TraceEvent[], missed: number) {
   const [before, gone, next] = [names[missed - 1], names[missed], names[missed + 1]];
   if (!gone) return { because: ALL_HEARD[run.variant] ?? '', decides: names.at(-1) ?? null };
   const one = nameIn(gone);
   if ([before, next].some((other) => other && nameIn(other) === one)) {
     return {
-      because: prose`*${one}* was written twice in a row. The scheduler asked to be told of changes,
-        and the second time nothing had changed.`,
+      because: prose`*${one}* was written twice in a row. The scheduler asked only for changes, and
+        the second write changed nothing.`,
       decides: gone,
       label: `${one} again`,
     };
@@ -74,27 +74,29 @@ function reasonOf(run: Played, names: readonly TraceEvent[], missed: number) {
   const isMerged = saidIn(gone, 'version') === saidIn(next ?? null, 'version');
   return {
     because: isMerged
-      ? prose`*${one}* and *${other}* were waiting together, and the store made one change of both.
-          Only *${other}* was left, and both owners were told ok.`
+      ? prose`*${one}* and *${other}* were waiting at the same time, and the store merged them. Only
+        *${other}* remained, but both writes were acknowledged.`
       : prose`*${one}* was replaced by *${other}* after ${apart(gone, next ?? null)}, while the
-          scheduler was down. Its owner had been told ok.`,
+        scheduler was down. The write had been acknowledged.`,
     decides: next ?? gone,
     label: `${one} is replaced`,
   };
 }
 
-const NOT_MERGED =
-  'Each name was stored by itself, and the scheduler was told of each. That was luck.';
+const NOT_MERGED = 'By chance, each name was stored separately, and the scheduler saw each one.';
 
 const ALL_HEARD: Readonly<Record<string, string>> = {
   merged: NOT_MERGED,
   'equal-values': NOT_MERGED,
-  'watcher-restarts': 'No name was replaced while it was down. That was luck.',
-  appended: prose`Each name was appended, and none replaced another. So the scheduler found all of
-    them, though it had been down.`,
+  'watcher-restarts': 'By chance, no name was replaced while it was down.',
+  appended: prose`Each name was appended, so the scheduler found all of them although it had been
+    down.`,
 };
 
-/** Where two jobs have the same name, what counts is how often the scheduler was told. */
+/**
+ * Returns a test for whether the scheduler saw a write. If two jobs have the same name, the number
+ * of notifications decides.
+ */
 function hearingOf(run: Played): (name: TraceEvent) => boolean {
   if (run.variant !== 'equal-values') {
     const heard = new Set(run.all(believes('scheduler')).map(nameIn));
@@ -111,7 +113,7 @@ function hearingOf(run: Played): (name: TraceEvent) => boolean {
   };
 }
 
-/** What was appended last, where names are appended. */
+/** Returns the job name in a value. If names are appended, returns the last one. */
 function nameIn(event: TraceEvent): string {
   return saidIn(event, 'value').trim().split('\n').at(-1) ?? '';
 }

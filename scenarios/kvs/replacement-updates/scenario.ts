@@ -1,4 +1,7 @@
-/** Several clients write one key, and one acts on each value; the variants differ in how. */
+/**
+ * Scenario: several clients write one key, and a scheduler acts on each value. Variants differ in
+ * how the key is written and watched.
+ */
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
@@ -24,7 +27,7 @@ import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 interface Way {
-  /** What A, B and C submit; or the sums that A alone writes. */
+  /** Jobs that A, B and C submit. With `sums`, A alone writes running totals instead. */
   readonly values?: readonly string[];
   readonly sums?: readonly number[];
   readonly appends?: boolean;
@@ -54,10 +57,10 @@ export const scenario: Scenario = {
   build,
   smallest: (variant) => ({
     ...build(variant, {}),
-    // No node crashes: the scheduler may begin late, which has the same effect.
+    // No crashes are needed. The scheduler may start late, which has the same effect.
     script: [],
     endless: [],
-    // No client does anything with an answer.
+    // No client acts on a response.
     prompt: ['A', 'B', 'C', 'scheduler'].map((client) => `rank0>${client}`),
   }),
 };
@@ -94,9 +97,8 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /**
- * The scheduler is away for most of the time in which jobs are submitted, and until they are
- * stored.
- * @param think how long that time is, and more than 0: it cannot come back at once
+ * Takes the scheduler down for most of the submission period, and until the jobs are stored.
+ * @param think length of that period; must be positive, since a restart cannot be instant
  */
 function awayFor(think: Micros): readonly ScriptedFault[] {
   return [

@@ -1,4 +1,4 @@
-/** Requests by way of the KVS, and a service that restarts: what has it to go by? */
+/** Lesson: requests are passed through the KVS, and the service has to recover after a restart. */
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   EACH_REQUEST_WRITTEN,
@@ -12,12 +12,12 @@ const died = { kind: 'crash', node: 'clerk' } as const;
 
 const response: Beat = {
   when: { kind: 'end', node: 'clerk', type: 'commit', why: 'ok' },
-  text: 'The clerk has served a request: the response is in the KVS.',
+  text: 'The clerk has served a request and written the response to the KVS.',
 };
 
 const crash: Beat = {
   when: died,
-  text: 'The clerk dies. What it had in memory is gone; what is in the KVS stays.',
+  text: 'The clerk crashes. It loses its memory, but the data in the KVS remains.',
 };
 
 const fine = {
@@ -35,26 +35,30 @@ export const lesson: Lesson = {
   question: 'The service restarts. Which requests does it serve now?',
   source: { document: 'Flux RFC 9', where: 'Preferred Patterns, KVS request and response, L79–85' },
   text: [
-    prose`A and B write requests into the KVS. A clerk serves them, and writes the responses. When
-      the clerk restarts, the KVS still has everything. What the clerk makes of it depends on
-      *where* the requests are, and on *what makes it look*.`,
-    prose`With a key for each client, it finds every request that was ever written there, and serves them again: the responses are under other keys, which it does not watch. With one
-      *touch-point*, to which requests and responses are appended, it reads the whole story first,
-      and goes on where it stopped.`,
-    prose`A trigger from outside can replace the watch. An event that comes while the clerk is down is gone, and the client does not know. A call is refused: the client knows, and calls again.`,
+    prose`A and B write requests to the KVS. A clerk serves them and writes the responses. When the
+      clerk restarts, the KVS still has everything. What the clerk does next depends on *where* the
+      requests are, and on *what triggers a read*.`,
+    prose`With one key per client, the clerk finds every request ever written there and serves it
+      again, because the responses are under other keys that it does not watch. With a single
+      *touch-point*, a log to which requests and responses are appended, it reads the whole log
+      first and resumes where it stopped.`,
+    prose`An external trigger can replace the watch. An event published while the clerk is down is
+      lost, and the client does not notice. An RPC fails, so the client notices and retries.`,
   ],
-  footnote: prose`The clerk is at rank 0, the broker that has every version first. At any other rank the trigger SHOULD bring the version along, and the clerk wait for it (\`flux_kvs_wait_version\`): see “The trigger and the data”.`,
+  footnote: prose`The clerk is at rank 0, the broker that has every version first. At any other
+    rank, the trigger SHOULD carry the version and the clerk should wait for it
+    (\`flux_kvs_wait_version\`). See “The trigger and the data”.`,
   advice: prose`The service SHOULD provide either a single touch-point that it will watch in the KVS
     for requests or an event or request name to trigger the read of the data.`,
-  challenge: prose`Under “an event says: read”, what is the least that the clerk would have to do
-    when it starts, so that nothing is forgotten? Then crash it yourself, at the worst moment,
-    under “one touch-point”.`,
+  challenge: prose`In “triggered by an event”, what is the least that the clerk must do on startup
+    so that no request is forgotten? Then, in “one touch-point”, crash it yourself at the worst
+    moment.`,
   goal: {
     variant: 'touch-point',
     by: 'hand',
     shows: [{ kind: 'crash', node: 'clerk', nth: 2 }, { violated: 'request-forgotten' }],
-    why: prose`The clerk is gone, and A and B wait. Their requests are not lost: they are in the
-      store until a clerk comes back and reads them.`,
+    why: prose`The clerk is down, and A and B wait. Their requests are not lost. They stay in the
+      store until a clerk restarts and reads them.`,
   },
   seed: 3,
   parameters: [
@@ -76,7 +80,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'scattered',
-      title: 'a key for each client',
+      title: 'one key per client',
       ends: 'served twice',
       expect: { ...fine, 'served-twice': sometimes(53) },
       story: [
@@ -84,11 +88,12 @@ export const lesson: Lesson = {
         crash,
         {
           when: { violated: 'served-twice' },
-          text: prose`The request is still where it was, and to the new clerk it looks new. It is
-            served a second time.`,
+          text: prose`The request is still in its key and looks new to the restarted clerk, which
+            serves it a second time.`,
         },
       ],
-      otherwise: 'No request was served twice this time: none had been served when the clerk died.',
+      otherwise:
+        'No request was served twice this time, because none had been served when the clerk crashed.',
     },
     {
       id: 'touch-point',
@@ -100,49 +105,50 @@ export const lesson: Lesson = {
         crash,
         {
           when: { kind: 'fact', type: 'observed', after: { kind: 'restart', node: 'clerk' } },
-          text: prose`The clerk watches the log again, and is told all of it from the beginning:
-            what was asked, and what was answered. It serves nothing before it has read all of it.`,
+          text: prose`The clerk watches the log again and receives all past requests and responses.
+            It serves nothing until it has read the whole log.`,
         },
         {
           when: { kind: 'end', node: 'clerk', type: 'commit', why: 'ok', after: died },
-          text: prose`It serves what is still open. The response and the line that says so are one
-            commit: no crash can come between them.`,
+          text: prose`It serves the pending requests. The response and its log entry are one commit,
+            so no crash can separate them.`,
         },
       ],
     },
     {
       id: 'event',
-      title: 'an event says: read',
+      title: 'triggered by an event',
       ends: 'forgotten',
       expect: { ...fine, 'request-forgotten': sometimes(43) },
       story: [
         crash,
         {
           when: { violated: 'request-forgotten' },
-          text: 'This request is in the KVS, and the clerk never serves it.',
+          text: 'This request is in the KVS, but the clerk never serves it.',
         },
         {
           when: { kind: 'end', type: 'publish', why: 'ok', after: died },
-          text: prose`Rank 0 answers ok to a client that publishes an event. That only means that the event has a number, and not that it was heard.`,
+          text: prose`Rank 0 acknowledges a published event. That only means that the event has a
+            sequence number, not that anyone received it.`,
         },
       ],
       otherwise: prose`Every request was served this time.`,
     },
     {
       id: 'rpc',
-      title: 'a call says: read',
-      ends: 'refused, then served',
+      title: 'triggered by an RPC',
+      ends: 'fails, then served',
       expect: fine,
       story: [
         crash,
         {
           when: { kind: 'end', type: 'call', why: 'fail' },
-          text: prose`\`ENOSYS\`: there is no such service at the moment. The request is in the
-            KVS all the same, and the client knows that it has to call again.`,
+          text: prose`\`ENOSYS\`: the service is not registered at the moment. The request is still
+            in the KVS, and the client knows that it has to retry the call.`,
         },
         {
           when: { kind: 'end', type: 'call', why: 'ok', after: died },
-          text: 'The clerk is back, reads the log, serves what is open and answers the call.',
+          text: 'The clerk has restarted. It reads the log, serves the pending requests and responds to the call.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** How many requests will a clerk have served that is started again? */
+/** Question: how many requests does a clerk serve if it restarts? */
 import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
@@ -8,12 +8,12 @@ export const question: Question = {
   stop: { kind: 'crash', node: 'clerk' },
 
   ask: () => ({
-    text: prose`A and B have one request each for the clerk. Now it is about to die, and will soon
-      be started again. How many times will it have served a request in the end?`,
+    text: prose`A and B each have one request for the clerk. The clerk is about to crash and will
+      soon restart. How many times in total will it serve a request?`,
     choices: [
       { text: 'twice', because: 'Once for each of them.' },
-      { text: 'more often', because: 'It does not know what it did before.' },
-      { text: 'less often', because: 'What comes while it is down is lost.' },
+      { text: 'more than twice', because: 'It does not remember what it has done.' },
+      { text: 'less than twice', because: 'Requests that arrive while it is down are lost.' },
     ],
   }),
 
@@ -31,8 +31,8 @@ export const question: Question = {
         ...common,
         right: 1,
         happened: `It served ${client}’s request twice.`,
-        because: prose`${client} had been served ${apart(first, crash)} before the clerk died. The
-          request was still in the store, and looked new.`,
+        because: prose`${client} was served ${apart(first, crash)} before the clerk crashed. The
+          request was still in the store and looked new.`,
         decides: again,
         label: `${client} is served again`,
         shows: again,
@@ -56,7 +56,7 @@ export const question: Question = {
         counts: [1],
         yes: 'served one again',
         no: 'served each once',
-        by: { title: 'When the first request was served, from the death of the clerk', unit: 'ms' },
+        by: { title: 'First response, relative to the clerk’s crash', unit: 'ms' },
       };
     }
     return variant === 'event'
@@ -82,24 +82,24 @@ function forgotten(run: Played, served: readonly TraceEvent[]) {
     right: 2,
     happened:
       names.length === 1 ? `It never served ${names[0] ?? ''}.` : 'It served neither of them.',
-    because: prose`It was down when it was called to look, and such a call is not kept. What it was
-      asked for is in the store, but it does not know.`,
+    because: prose`It was down when the trigger event was published, and events are not stored. The
+      request is in the store, but the clerk does not know.`,
     decides: call,
     label: 'the clerk is not listening',
     shows: null,
   };
 }
 
-const IN_ONE_PLACE = 'Requests and responses are in one place, so it sees what is left to do.';
+const IN_ONE_PLACE = 'Requests and responses are in one log, so it sees what is left to do.';
 
 const ONCE_EACH: Readonly<Record<string, string>> = {
-  scattered: 'It had served none of them before it died. That was luck.',
+  scattered: 'By chance, it had served neither of them before it crashed.',
   'touch-point': IN_ONE_PLACE,
-  event: 'It was up whenever it was called to look. That was luck.',
+  event: 'By chance, it was up whenever a trigger arrived.',
   rpc: IN_ONE_PLACE,
 };
 
-/** Each response that the clerk wrote. */
+/** Returns the responses that the clerk wrote, in order. */
 function servedIn(run: Played): readonly TraceEvent[] {
   return ['A.response', 'B.response']
     .flatMap((key) => run.all(commits({ key })))

@@ -1,4 +1,6 @@
-/** Two clients, and a clerk that dies once; the variants differ in how it learns of requests. */
+/**
+ * Scenario: two clients and a clerk that crashes once. Variants differ in how it finds requests.
+ */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { at, when } from '../../../sim-core/kernel/script.ts';
@@ -31,15 +33,15 @@ export const scenario: Scenario = {
   solution: { seed: 1, change: { do: 'fault', at: 56_000, fault: crash('clerk') } },
   build,
   smallest,
-  whyNoSmallest: prose`It rests on time: a clerk that were back before its last commit has arrived
-    would serve again.`,
+  whyNoSmallest: prose`This depends on elapsed time. A clerk that restarted before its last commit
+    arrived would serve the request again.`,
 };
 
 const clients = ['A', 'B'];
 
 function build(variant: string, { think = 0 }: Parameters): Built {
   const by = WAYS.find((way) => way === variant);
-  assert(by !== undefined, `a way to build ${variant}`);
+  assert(by !== undefined, `the variant ${variant} exists`);
   const requests = clients.map((client) => ({ client, response: responseKey(client) }));
   return {
     nodes: [
@@ -61,8 +63,8 @@ function build(variant: string, { think = 0 }: Parameters): Built {
 }
 
 /**
- * A alone, and the clerk dies at any moment. It may be back before its last commit has arrived, and
- * serve A again: that a restart takes longer is a matter of time.
+ * Minimal model: only A, and the clerk may crash at any point. Model checking ignores how long a
+ * restart takes, so the clerk may restart before its last commit arrives and serve A again.
  */
 function smallest(variant: string): Smallest {
   const built = build(variant, {});

@@ -1,4 +1,4 @@
-/** A handler that works for a fifth of a second: "any longer than necessary". */
+/** Lesson: a handler that runs for 200 ms blocks the reactor "longer than necessary". */
 import {
   ALL_IS_DONE,
   HEARTBEAT_HEARD_LATE,
@@ -16,7 +16,7 @@ const goesOn = {
 
 const counted: Beat = {
   when: { kind: 'end', node: 'B', nth: 2 },
-  text: 'B has both its numbers, and did not have to wait for the report.',
+  text: 'B has received both counts without waiting for the report.',
 };
 
 export const lesson: Lesson = {
@@ -27,31 +27,32 @@ export const lesson: Lesson = {
   question: 'A report takes 200 ms. Who has to wait for it?',
   source: { document: 'Flux RFC 9', where: 'General Guidelines, L60' },
   text: [
-    prose`\`jobs\` answers two questions: how many jobs there are, which takes no time, and what
-      there is to report on them, which takes 200 ms of work. It also hears every heartbeat, by
-      which the modules of an instance know when to tidy up. For all of this it has one thread,
-      with one loop.`,
-    prose`If the report is written in its handler, everything that comes meanwhile has to wait. B only wants a number, and waits for A’s report; and heartbeats pass before the service hears them.`,
-    prose`The work can be cut into *slices*, with a return to the reactor after each. Then others
-      wait for one slice at most, and the report takes a little longer. Or a worker does it: the handler sends it there, *asynchronously*, and passes the answer on.`,
+    prose`\`jobs\` serves two requests: a job count, which takes no time, and a report, which takes
+      200 ms of work. It also receives every heartbeat, which tells the modules of an instance when
+      to clean up. It has one thread with one event loop for all of this.`,
+    prose`If the handler writes the report itself, everything that arrives meanwhile has to wait. B
+      only wants a count but waits for A’s report, and heartbeats are handled late.`,
+    prose`The work can be cut into *slices*, with a return to the reactor after each. Other requests
+      then wait for at most one slice, and the report takes a little longer. Alternatively, the
+      handler sends the work to a worker *asynchronously* and forwards the response.`,
   ],
-  footnote: prose`A heartbeat comes every 2 s in flux-core, here every 100 ms. RFC 9 gives the rule
-    and no example: the service is ours.`,
+  footnote: prose`flux-core sends a heartbeat every 2 s; here it is every 100 ms. RFC 9 gives the
+    rule without an example, so the service is ours.`,
   advice: 'Services SHOULD NOT block the reactor any longer than necessary.',
   challenge:
-    'How long may a report take before B notices? And who has to wait longer “in slices”: does A?',
+    'How long can a report take before B notices? And who waits longer with “in slices”? Does A?',
   goal: {
     variant: 'inline',
     by: { work: [1, 199] },
     keeps: ['short-requests-wait', 'heartbeat-heard-late'],
-    why: 'Neither B nor the heartbeat had to wait: the report was short enough for that.',
+    why: 'The report was short enough that neither B nor the heartbeat had to wait.',
   },
   seed: 1,
   parameters: [
     { name: 'work', title: 'A report takes', unit: 'ms', least: 0, most: 500, usual: 200 },
     {
       name: 'pause',
-      title: 'Before a short request up to',
+      title: 'B’s think time up to',
       unit: 'ms',
       least: 0,
       most: 1000,
@@ -66,7 +67,7 @@ export const lesson: Lesson = {
   pairs: [
     {
       name: 'hears-the-heart-sooner',
-      sentence: 'In slices, the service never goes without a heartbeat for as long.',
+      sentence: 'With slices, the longest gap between handled heartbeats is shorter.',
       measure: 'longest-silence',
       less: 'slices',
       than: 'inline',
@@ -74,7 +75,7 @@ export const lesson: Lesson = {
     },
     {
       name: 'hears-the-heart-soonest',
-      sentence: 'With a worker, the service never goes without a heartbeat for as long.',
+      sentence: 'With a worker, the longest gap between handled heartbeats is shorter.',
       measure: 'longest-silence',
       less: 'asynchronous',
       than: 'inline',
@@ -94,19 +95,19 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'take', type: 'jobs.report' },
-          text: 'The work on A’s report begins. Until it is done, this thread takes nothing else.',
+          text: 'Work on A’s report starts. This thread handles nothing else until it is done.',
         },
         {
           when: { violated: 'short-requests-wait' },
-          text: prose`B only wanted to know how many jobs there are. The answer takes no work, but the thread was busy.`,
+          text: prose`B only wanted the job count. That takes no work, but the thread was busy.`,
         },
         {
           when: { violated: 'heartbeat-heard-late' },
-          text: prose`The service hears a heartbeat when the next one is almost due. Whatever it
-            does by the heartbeat, it does late.`,
+          text: prose`The service handles a heartbeat when the next one is almost due. Any work that
+            the heartbeat triggers is late too.`,
         },
       ],
-      otherwise: prose`B was lucky: it did not ask while the report was being written.`,
+      otherwise: prose`By chance, B sent no request while the report was being written.`,
     },
     {
       id: 'slices',
@@ -116,13 +117,13 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'take', type: 'slice' },
-          text: prose`The work on A’s report begins, and stops after 10 ms. Before the next slice,
-            the reactor takes what has come meanwhile.`,
+          text: prose`Work on A’s report starts, and yields after 10 ms. The reactor handles any
+            queued messages before the next slice.`,
         },
         counted,
         {
           when: { kind: 'end', node: 'A' },
-          text: 'A has its report. It was as much work as before.',
+          text: 'A has its report. The total work was the same.',
         },
       ],
     },
@@ -134,13 +135,13 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'take', type: 'worker.report' },
-          text: prose`\`jobs\` has passed A’s request to a worker, which has a thread of its own,
-            and is free again.`,
+          text: prose`\`jobs\` has passed A’s request to a worker with its own thread, and is free
+            again.`,
         },
         counted,
         {
           when: { kind: 'end', node: 'A' },
-          text: 'The worker’s answer is passed on to A.',
+          text: 'The worker’s response is forwarded to A.',
         },
       ],
     },

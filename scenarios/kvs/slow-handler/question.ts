@@ -1,9 +1,9 @@
-/** How long will a short question have to wait? */
+/** Question: how long does a short request wait? */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
-/** In microseconds: there and back, and a slice of the work. */
+/** Thresholds in microseconds: a round trip, and one slice of work. */
 const AT_ONCE = 1_000;
 const ONE_SLICE = 12_000;
 
@@ -11,12 +11,12 @@ export const question: Question = {
   stop: { kind: 'begin' },
 
   ask: ({ parameters }) => ({
-    text: prose`A wants a report, which a service needs ${String(parameters['work'] ?? 0)} ms to
-      make. B twice wants a number from it, which is ready. How long will B have to wait at
-      most?`,
+    text: prose`A wants a report that takes the service ${String(parameters['work'] ?? 0)} ms to
+      produce. B asks the service twice for a number that is already available. What is the longest
+      that B will wait?`,
     choices: [
       { text: 'hardly at all', because: 'The number is ready.' },
-      { text: 'about 10 ms', because: 'It may be let in between.' },
+      { text: 'about 10 ms', because: 'Its request may be handled between slices of work.' },
       { text: 'much longer', because: 'The service may be busy with the report.' },
     ],
   }),
@@ -27,16 +27,12 @@ export const question: Question = {
     const { work, asks, answered } = momentsOf(run);
     return {
       right,
-      happened: `B waited for ${apart(asks, answered)} at most.`,
+      happened: `B’s longest wait was ${apart(asks, answered)}.`,
       because:
         right === 0
           ? (REASONS[run.variant] ?? '')
-          : prose`It asked ${apart(work, asks)} after the service had begun the report.
-              ${
-                run.variant === 'slices'
-                  ? 'The service looks up from it every 10 ms.'
-                  : 'The service has one thread, and that was busy.'
-              }`,
+          : prose`It asked ${apart(work, asks)} after the service had started the report.
+            ${run.variant === 'slices' ? 'The service checks its inbox every 10 ms.' : 'The service’s only thread was busy.'}`,
       decides: right === 0 ? asks : work,
       label: right === 0 ? 'the service is free' : 'the service is busy',
       shows: answered,
@@ -50,13 +46,13 @@ export const question: Question = {
           ask: 'In how many of 100 runs does B have to wait?',
           counts: [1, 2],
           yes: 'had to wait',
-          no: 'had its numbers at once',
-          by: { title: 'When B asked, from the beginning of the work on the report', unit: 'ms' },
+          no: 'did not wait',
+          by: { title: 'B’s request, relative to the start of the report', unit: 'ms' },
         }
       : null,
   next: {
-    ask: 'Which one message would have to come later, so that B is answered at once?',
-    answer: 'A’s wish for a report. If it comes 50 ms later, B has its number by then.',
+    ask: 'Which single message must be delayed so that B gets an immediate response?',
+    answer: 'A’s request for a report. If it arrives 50 ms later, B already has its number.',
     change: {
       do: 'delay',
       by: 50_000,
@@ -70,12 +66,12 @@ export const question: Question = {
 };
 
 const REASONS: Readonly<Record<string, string>> = {
-  inline: 'The service was not busy with the report at either time. That was luck.',
-  slices: 'The service was not busy with the report at either time. That was luck.',
-  asynchronous: 'A worker makes the report, so the service is free for others.',
+  inline: 'By chance, the service was not busy with the report either time.',
+  slices: 'By chance, the service was not busy with the report either time.',
+  asynchronous: 'A worker produces the report, so the service is free for other requests.',
 };
 
-/** When the work on the report began, and B's question that waited longest. */
+/** Finds the start of the report and B's longest-waiting request. */
 function momentsOf(run: Played) {
   const work = run.first({ kind: 'deliver', node: 'rank1', peer: 'A', type: 'jobs.report' });
   const asked = run.all({ kind: 'begin', node: 'B' });

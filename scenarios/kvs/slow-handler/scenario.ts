@@ -1,4 +1,7 @@
-/** One service, a client that wants a lot and one that wants little; the variants differ in how. */
+/**
+ * Scenario: one service, with a client that sends a long request and one that sends short ones.
+ * Variants differ in how the service does the long work.
+ */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import {
@@ -26,21 +29,21 @@ import { question } from './question.ts';
 
 const WAYS: readonly WorkingStyle[] = ['inline', 'slices', 'asynchronous'];
 
-/** Two seconds in flux-core; this lesson has no time for that. */
+/** Heartbeat period. flux-core's two seconds are too long for this lesson. */
 const PERIOD = ms(100);
 
-/** When A wants its report, at the latest. */
+/** Latest time at which A requests its report. */
 const THINK = ms(200);
 
 const report = { operation: 'report', key: 'jobs', topic: 'jobs.report', returns: 'report' };
 const count = { operation: 'count', key: 'jobs', topic: 'jobs.count', returns: 'count' };
 
-/** No `smallest`: it is about how long some wait, and where orders are tried no time passes. */
+/** No minimal model, because this lesson is about waiting times and model checking ignores time. */
 export const scenario: Scenario = { lesson, question, build };
 
 function build(variant: string, parameters: Parameters): Built {
   const working = WAYS.find((way) => way === variant);
-  assert(working !== undefined, `a way to build ${variant}`);
+  assert(working !== undefined, `the variant ${variant} exists`);
   const work = ms(parameters['work'] ?? 0);
   const pause = ms(parameters['pause'] ?? 0);
   return {
@@ -54,7 +57,7 @@ function build(variant: string, parameters: Parameters): Built {
     ],
     network: treeOf(['A', 'B']),
     script: [],
-    // When the report is made and both short requests are answered, and a heartbeat later.
+    // One heartbeat after the report and both short requests have completed.
     ends: THINK + 2 * work + 2 * pause + PERIOD,
     claims: claimsOf(lesson, variant, [
       shortRequestsWait('count', ms(50)),

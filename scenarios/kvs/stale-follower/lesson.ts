@@ -1,4 +1,6 @@
-/** A follower is a cache: what one rank acknowledges, another one may not have yet. */
+/**
+ * Lesson: a follower is a cache, and may not yet have a write that another rank has acknowledged.
+ */
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   ENDS_WITH_THE_NEW,
@@ -10,13 +12,13 @@ import { kept, VERSION_HELD } from '../instance.ts';
 const written: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'committed' },
-    text: prose`Rank 0 makes version 1, in which \`config\` is *new*, and tells the other two ranks.
-      Each of them hears of it a little later.`,
+    text: prose`Rank 0 creates version 1, in which \`config\` is *new*, and notifies the other two
+      ranks. Each receives it a little later.`,
   },
   {
     when: { kind: 'end', node: 'A', type: 'commit', why: 'ok' },
-    text: prose`A is told that its commit is done. That means: rank 0 has it, and so has A’s own
-      rank. It says nothing about rank 2.`,
+    text: prose`A’s commit is acknowledged. That means that rank 0 and A’s own rank have it. It says
+      nothing about rank 2.`,
   },
 ];
 
@@ -35,39 +37,44 @@ export const lesson: Lesson = {
     'read your writes',
   ],
   theme: 'notification',
-  question: 'The put has been answered. Who can read it now?',
+  question: 'The put has been acknowledged. Who can read it now?',
   source: { document: 'flux-core', where: 'KVS guide, consistency; t1001-kvs-internals.t' },
   text: [
-    prose`Flux’s brokers are called ranks. A writes \`config\` at rank 1. When that is done, B looks it up at rank 2: the same key of the same store, on another machine. B may read *old*.`,
-    prose`Every rank answers lookups from what it has. Only rank 0 makes versions; the others are
-      caches that follow. A commit is answered when the new version has reached the rank **of the client that committed**. So A always reads what it wrote, and no client goes back to an older version. That is promised to each client by itself. Between two clients nothing is promised, except that they will agree in the end.`,
-    prose`What is missing is one number. A’s rank knows which version has the new value. If B is
-      told that number, it can wait for that version. Or A sends the root of that version, and B
-      reads there, whatever its own rank has.`,
+    prose`Flux’s brokers are called ranks. A writes \`config\` at rank 1. After the write completes,
+      B looks it up at rank 2, on another machine. It is the same key in the same store, but B may
+      read *old*.`,
+    prose`Every rank serves lookups from its local state. Only rank 0 creates versions, and the
+      other ranks are caches that follow it. A commit is acknowledged when the new version has
+      reached the rank **of the client that committed**. So A always reads its own writes, and no
+      client goes back to an older version. These guarantees are per client. Between clients, the
+      only guarantee is eventual consistency.`,
+    prose`B is missing one number. A’s rank knows which version has the new value, and B can wait
+      for that version if A sends it the number. Alternatively, A sends the root of that version and
+      B reads at that root, whatever version its own rank has.`,
   ],
-  advice: prose`Pass the version along: \`flux_kvs_get_version\` where it was written,
-    \`flux_kvs_wait_version\` where it is to be read.`,
-  challenge: prose`Under “read at the root”, let B look again at once, in whatever its rank has by
-    then. Can that be older than what it has just read? Say why not: what did rank 2 have to
-    fetch, and what came before it on the same connection?`,
+  advice: prose`Pass the version along. Call \`flux_kvs_get_version\` at the writer and
+    \`flux_kvs_wait_version\` at the reader.`,
+  challenge: prose`In “read at the root”, let B read again immediately from its local broker. Why
+    can it not see an older value? Consider what rank 2 had to fetch, and what came before that on
+    the same connection.`,
   goal: {
     variant: 'pinned-root',
     by: { again: [0, 0] },
     keeps: ['read-older-than-acknowledged', 'monotonic-reads'],
-    why: prose`It is not older. To read at that root, rank 2 had to fetch what it lacked, and the
-      new version had come before that on the same connection.`,
+    why: prose`The value is not older. To read at that root, rank 2 had to fetch objects, and the
+      new version arrived before them on the same connection.`,
   },
   seed: 4,
   parameters: [
     {
       name: 'far',
-      title: 'Rank 2 is farther by up to',
+      title: 'Rank 2 lags by up to',
       unit: 'ms',
       least: 0,
       most: 200,
       usual: 10,
     },
-    { name: 'again', title: 'B looks again after', unit: 'ms', least: 0, most: 500, usual: 50 },
+    { name: 'again', title: 'B reads again after', unit: 'ms', least: 0, most: 500, usual: 50 },
   ],
   picture: {
     messages: [
@@ -93,23 +100,23 @@ export const lesson: Lesson = {
         ...written,
         {
           when: { violated: 'read-older-than-acknowledged' },
-          text: prose`Rank 2 answers B from version 0, the latest that it has. The answer is *old*,
-            and nothing about it says so.`,
+          text: prose`Rank 2 serves B from version 0, the latest that it has. B gets *old*, with no
+            indication that it is stale.`,
         },
         {
           when: { kind: 'fact', node: 'rank2', type: 'adopted', after: readOld },
-          text: 'Now rank 2 has version 1, too. From now on B reads *new* there.',
+          text: 'Now rank 2 has version 1 too. From now on B reads *new* there.',
         },
         {
           when: { ...readOld, nth: 2 },
-          text: 'B has looked again, and still reads *old*: rank 2 is that far behind.',
+          text: 'B reads again and still gets *old*, because rank 2 is that far behind.',
         },
         {
           when: { ...readOld, data: { value: 'new' }, after: readOld },
-          text: 'B has looked again, and reads *new*. Nothing was lost.',
+          text: 'B reads again and gets *new*. Nothing was lost.',
         },
       ],
-      otherwise: prose`Version 1 reached rank 2 before B asked. It looks as if a commit were done
+      otherwise: prose`Version 1 reached rank 2 before B’s lookup. The commit appears to take effect
         everywhere at once.`,
     },
     {
@@ -121,16 +128,16 @@ export const lesson: Lesson = {
         ...written,
         {
           when: { kind: 'end', node: 'A', type: 'get_version' },
-          text: 'A asks its rank which version it has: 1. It tells B this number.',
+          text: 'A asks its rank for the current version, which is 1, and sends this number to B.',
         },
         {
           when: { kind: 'begin', node: 'B', type: 'wait_version' },
-          text: prose`B asks rank 2 to answer when it has version 1, or a later one. If it has it
-            already, it answers at once.`,
+          text: prose`B asks rank 2 to respond once it has version 1 or later. If it already does,
+            it responds immediately.`,
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
-          text: 'Only then does it look. What it reads cannot be older than what A wrote.',
+          text: 'Only then does B read. The result cannot be older than A’s write.',
         },
       ],
     },
@@ -143,17 +150,17 @@ export const lesson: Lesson = {
         ...written,
         {
           when: { kind: 'end', node: 'A', type: 'getroot' },
-          text: prose`A asks for the root of its version, and gives it to B. It is a hash: it names
-            this version and no other, for ever.`,
+          text: prose`A gets the root of its version and sends it to B. The root is a hash, so it
+            identifies exactly this version forever.`,
         },
         {
           when: { kind: 'begin', node: 'B', type: 'lookup' },
-          text: 'B does not ask what `config` is, but what it is under this root.',
+          text: 'B asks for the value of `config` under this root, instead of its current value.',
         },
         {
           when: { kind: 'send', node: 'rank2', type: 'kvs.load' },
-          text: prose`Rank 2 does not have that root in its cache. It fetches it from above,
-            whatever version it has itself.`,
+          text: prose`Rank 2 does not have that root in its cache. It fetches the root from its
+            parent, whatever its own version is.`,
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** What will A read, and what B, on another machine? */
+/** Question: what do the writer and a client on another machine read? */
 import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { adopts } from '../moments.ts';
@@ -7,12 +7,12 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'rank0', type: 'kvs.relaycommit' },
 
   ask: () => ({
-    text: prose`A is storing *new* in place of *old*. Once it has been told ok, both A and B read
-      it, each on its own machine. What will they find?`,
+    text: prose`A is replacing *old* with *new*. Once the write is acknowledged, A and B both read
+      the key, each on its own machine. What will they read?`,
     choices: [
-      { text: 'both *new*', because: '“Ok” means that it is done.' },
-      { text: 'A *new*, B *old*', because: 'B’s machine may not know yet.' },
-      { text: 'both *old*', because: 'A change takes its time everywhere.' },
+      { text: 'both *new*', because: 'The ack means that the write is done.' },
+      { text: 'A *new*, B *old*', because: 'B’s machine may not have the change yet.' },
+      { text: 'both *old*', because: 'A change takes time to reach any machine.' },
     ],
   }),
 
@@ -26,15 +26,15 @@ export const question: Question = {
     const isEarly = (timeFrom(arrives, asked) ?? 0) < 0;
     return {
       right: found[0] === 'old' ? 2 : isOld ? 1 : 0,
-      happened: isOld ? 'A found *new*, and B found *old*.' : 'Both found *new*.',
+      happened: isOld ? 'A read *new*, and B read *old*.' : 'Both read *new*.',
       because: isOld
-        ? prose`B asked ${by} before the change reached its machine. “Ok” had meant that it had
-            reached A’s.`
+        ? prose`B asked ${by} before the change reached its machine. The ack only meant that it had
+          reached A’s.`
         : isEarly
-          ? prose`B was ${by} early, but knew which version to look for.`
+          ? prose`B was ${by} early, but knew which version to read.`
           : prose`The change had reached B’s machine ${by} before B asked.`,
       decides: isOld || isEarly ? asked : arrives,
-      label: isOld || isEarly ? `B is ${by} early` : `B’s machine knows, by ${by}`,
+      label: isOld || isEarly ? `B is ${by} early` : `arrives ${by} before B asks`,
       shows: b ?? null,
       measure: timeFrom(arrives, asked),
     };
@@ -43,16 +43,20 @@ export const question: Question = {
   often: (variant) =>
     variant === 'plain-get'
       ? {
-          ask: 'In how many of 100 runs does B find *old*?',
+          ask: 'In how many of 100 runs does B read *old*?',
           counts: [1],
-          yes: 'found *old*',
-          no: 'found *new*',
-          by: { title: 'When B asked, from the moment when its machine knew', unit: 'ms' },
+          yes: 'read *old*',
+          no: 'read *new*',
+          by: {
+            title: 'B’s request, relative to the arrival of the change at its machine',
+            unit: 'ms',
+          },
         }
       : null,
   next: {
-    ask: 'Which one message would have to come later, so that B finds *new*?',
-    answer: 'A’s word to B. If it comes 10 ms later, B asks after the change has arrived.',
+    ask: 'Which single message must be delayed so that B reads *new*?',
+    answer:
+      'A’s notification to B. If it arrives 10 ms later, B asks after the change has arrived.',
     change: {
       do: 'delay',
       by: 10_000,

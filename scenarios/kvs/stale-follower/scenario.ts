@@ -1,4 +1,4 @@
-/** A client writes at one rank, and reads at two; the variants differ in what the other is told. */
+/** Scenario: a key is written at one rank and read at two. Variants differ in what A sends to B. */
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
 import { ENDS_WITH_THE_NEW } from '../../../sim-core/protocols/kvs/follower-claim-words.ts';
 import { readOlderThanAcknowledged } from '../../../sim-core/protocols/kvs/follower-claims.ts';
@@ -24,7 +24,7 @@ export const scenario: Scenario = {
     ...build(variant, {}, 'one'),
     endless: [],
     patient: ['program/again'],
-    // What they are told only lets them go on. A plain lookup leaves few orders as it is.
+    // Responses only let the clients continue. A plain lookup has few interleavings anyway.
     prompt: variant === 'plain-get' ? ['rank1>A'] : ['rank1>A', 'rank2>B'],
   }),
 };

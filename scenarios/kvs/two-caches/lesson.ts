@@ -1,4 +1,6 @@
-/** Two modules of one process, each with a root of its own. From the museum: mended in 2018. */
+/**
+ * Lesson: two modules in one process each cache their own root. A historical bug, fixed in 2018.
+ */
 import { CONTRACT } from '../../../sim-core/protocols/kvs/claim-words.ts';
 import {
   IS_ANSWERED,
@@ -10,7 +12,7 @@ import { kept } from '../instance.ts';
 
 const written: Beat = {
   when: { kind: 'end', node: 'A', type: 'commit', why: 'ok' },
-  text: 'A has changed the limit to 20, and is told so by `kvs`, which has the new root.',
+  text: 'A has changed the limit to 20 and gets an ack from `kvs`, which has the new root.',
 };
 
 const fine = {
@@ -22,38 +24,42 @@ const fine = {
 
 export const lesson: Lesson = {
   id: 'kvs/two-caches',
-  title: 'Write, then watch (museum)',
+  title: 'Write, then watch (historical)',
   alsoCalled: ['Two caches', 'read your writes', 'stale cache', 'cache coherence'],
   theme: 'notification',
-  question: 'You write 20, and are told ok. What do you read next, on the same machine?',
+  question: 'You write 20 and get an ack. What do you read next, on the same machine?',
   source: { document: 'flux-core', where: 'issue 1838 and pull request 1863 (2018)' },
   text: [
-    prose`A client changes \`queue.limit\`, and when that is acknowledged it begins to watch it.
-      Everything happens at one broker. But two modules serve it: \`kvs\` takes commits and
-      lookups, and \`kvs-watch\` takes watches. Each learns of new roots by itself, from events.`,
-    prose`So they are like two machines: copies that agree in the end. A client that goes from one to the other can read an older version, though nothing was sent over a network.`,
-    prose`The cure is one source of truth. \`kvs-watch\` begins with whatever \`kvs\` has now, and
-      \`kvs.lookup-plus\` says which version that is. Older news that arrives later is ignored.`,
+    prose`A client changes \`queue.limit\` and starts watching it once the write is acknowledged.
+      Everything happens at one broker, but two modules are involved: \`kvs\` handles commits and
+      lookups, and \`kvs-watch\` handles watches. Each learns of new roots independently, from
+      events.`,
+    prose`The modules therefore behave like two eventually consistent replicas. A client that
+      switches from one to the other can read an older version, although nothing crossed a
+      network.`,
+    prose`The fix is a single source of truth. \`kvs-watch\` starts from the current root of
+      \`kvs\`, and \`kvs.lookup-plus\` reports which version that is. Older events that arrive later
+      are ignored.`,
   ],
-  footnote: prose`From the museum: mended in 2018. The issue argues that this could happen, and
-    nobody reported that it did. Here \`kvs-watch\` hears of a new root some milliseconds after
-    \`kvs\`; how far apart the two really were is not documented.`,
-  advice: prose`Keep one copy, and ask the module that has it. Where there must be two, each answer has to
-    say which version it is from.`,
-  challenge: prose`Let A wait before it watches. How long must it wait, so that the race is gone?
-    And would you build on that?`,
+  footnote: prose`This is a historical bug, fixed in 2018. The issue argues that it could happen,
+    but nobody reported that it did. Here \`kvs-watch\` receives a new root a few milliseconds after
+    \`kvs\`. The real lag is not documented.`,
+  advice: prose`Keep one copy, and ask the module that has it. If there must be two, each response
+    has to state its version.`,
+  challenge: prose`Make A wait before it watches. How long must it wait to avoid the race? Would you
+    rely on that?`,
   goal: {
     variant: 'separate',
     by: { pause: [11, 100] },
     keeps: ['older-after-newer'],
-    why: prose`A waited for long enough this time. But no document says how far behind the
-      other cache can be.`,
+    why: prose`A waited long enough this time. But no document bounds how far the other cache can
+      lag.`,
   },
   seed: 1,
   parameters: [
     {
       name: 'behind',
-      title: 'kvs-watch is behind by up to',
+      title: 'kvs-watch lags by up to',
       unit: 'ms',
       least: 0,
       most: 100,
@@ -75,15 +81,15 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'separate',
-      title: 'each its own root',
-      ends: 'back in time',
+      title: 'separate roots',
+      ends: 'goes back in time',
       expect: { ...fine, 'older-after-newer': sometimes(47), 'read-your-writes': sometimes(47) },
       story: [
         written,
         {
           when: { violated: 'older-after-newer' },
-          text: prose`A begins to watch, and is told 10. \`kvs-watch\` has not heard of the new root
-            yet, and has looked at the old one.`,
+          text: prose`A starts watching and gets 10. \`kvs-watch\` has not received the new root
+            yet, so it read the old one.`,
         },
         {
           when: {
@@ -93,22 +99,22 @@ export const lesson: Lesson = {
             data: { value: '20' },
             after: { kind: 'fact', type: 'believes', node: 'A', data: { value: '10' } },
           },
-          text: 'Then `kvs-watch` hears of it, too, and A is told 20.',
+          text: 'Then `kvs-watch` receives the new root, and A gets 20.',
         },
       ],
-      otherwise: 'When A began to watch, `kvs-watch` had heard of the new root, so A was told 20.',
+      otherwise: '`kvs-watch` already had the new root when A started watching, so A got 20.',
     },
     {
       id: 'lookup-plus',
       title: 'one root',
-      ends: 'its own write first',
+      ends: 'reads its own write',
       expect: fine,
       story: [
         written,
         {
           when: { kind: 'fact', type: 'observed', data: { watcher: 'A.2' } },
-          text: prose`The watch begins with what \`kvs\` has: 20, and its version. When the event
-            reaches \`kvs-watch\`, it has nothing new for A.`,
+          text: prose`The watch starts from the state of \`kvs\`: the value 20 and its version. When
+            the event reaches \`kvs-watch\`, it contains nothing new for A.`,
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** What is a client told that has just changed what it begins to watch? */
+/** Question: what does a client see first when it watches a key that it has just written? */
 import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { believes } from '../moments.ts';
@@ -9,12 +9,12 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'rank0', type: 'kvs.commit' },
 
   ask: () => ({
-    text: prose`A is raising the limit from 10 to 20. Once it has been told ok, it begins to watch
-      the limit, on the same machine. What will it be told first?`,
+    text: prose`A is raising the limit from 10 to 20. Once the write is acknowledged, A starts
+      watching the limit on the same machine. What will it receive first?`,
     choices: [
       { text: '20', because: 'A has just written that.' },
-      { text: '10', because: 'Not every part of that machine may know yet.' },
-      { text: 'nothing, until the next change', because: 'A watch is about changes.' },
+      { text: '10', because: 'Some modules on that machine may not have the change yet.' },
+      { text: 'nothing, until the next change', because: 'A watch reports changes.' },
     ],
   }),
 
@@ -27,17 +27,17 @@ export const question: Question = {
     const isEarly = (timeFrom(hears, asked) ?? 0) < 0;
     return {
       right: ['20', '10', ''].indexOf(value),
-      happened: value === '' ? 'A was told nothing.' : `A was told ${value}.`,
+      happened: value === '' ? 'A received nothing.' : `A received ${value}.`,
       because:
         value === '10'
-          ? prose`Two services share this machine. \`kvs\` had taken the 20, and \`kvs-watch\` heard
-              of it ${by} after A had asked.`
+          ? prose`Two services share this machine. \`kvs\` had committed the 20, but \`kvs-watch\`
+            learned of it ${by} after A’s request.`
           : isEarly
-            ? prose`\`kvs-watch\` heard of the 20 only ${by} later. But it does not rely on that: it
-                asks \`kvs\` what there is.`
-            : prose`\`kvs-watch\` had known the 20 for ${by} when A asked.`,
+            ? prose`\`kvs-watch\` learned of the 20 only ${by} later. But it does not rely on its
+              own copy, and asks \`kvs\` for the current value.`
+            : prose`\`kvs-watch\` learned of the 20 ${by} before A’s request.`,
       decides: hears,
-      label: 'kvs-watch hears of the 20',
+      label: 'kvs-watch learns of the 20',
       shows: isEarly ? hears : told,
       measure: timeFrom(hears, asked),
     };
@@ -46,15 +46,18 @@ export const question: Question = {
   often: (variant) =>
     variant === 'separate'
       ? {
-          ask: 'In how many of 100 runs is A told 10?',
+          ask: 'In how many of 100 runs does A receive 10?',
           counts: [1],
-          yes: 'told A 10',
-          no: 'told A 20',
-          by: { title: 'When A asked, from the moment when `kvs-watch` knew', unit: 'ms' },
+          yes: 'returned 10',
+          no: 'returned 20',
+          by: {
+            title: 'A’s request, relative to the arrival of the change at `kvs-watch`',
+            unit: 'ms',
+          },
         }
       : null,
   next: {
-    ask: 'Whose promise is broken if A is told 10?',
-    answer: 'The store’s: a client that has written something finds it there.',
+    ask: 'Which guarantee is violated if A receives 10?',
+    answer: 'The store’s: a client reads its own writes.',
   },
 };

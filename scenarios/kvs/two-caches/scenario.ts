@@ -1,4 +1,6 @@
-/** A client that writes, then watches; the variants differ in whose root the watch begins with. */
+/**
+ * Scenario: a client writes a key and then watches it. Variants differ in the watch's initial root.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
@@ -21,7 +23,7 @@ import { treeOf } from '../instance.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-/** Whether a watch begins with the root that `kvs-watch` has heard of itself. */
+/** True if a watch starts from the root cached by `kvs-watch`. */
 const OWN_ROOT: Readonly<Record<string, boolean>> = { separate: true, 'lookup-plus': false };
 
 const looking = {

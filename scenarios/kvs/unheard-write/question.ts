@@ -1,4 +1,4 @@
-/** How many watchers will know of a change? */
+/** Question: how many watchers learn of a change? */
 import { saidIn, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { believes, commits } from '../moments.ts';
@@ -9,10 +9,10 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'admin' },
 
   ask: () => ({
-    text: prose`Three clients want to be told when the limit changes. It is 10, and the admin is
-      about to make it 20. How many of the three will know in the end?`,
+    text: prose`Three clients want to be notified when the limit changes. It is 10, and the admin is
+      about to set it to 20. How many of the three will eventually know?`,
     choices: [
-      { text: 'three', because: 'All of them asked to be told.' },
+      { text: 'three', because: 'All of them asked to be notified.' },
       { text: 'two', because: 'One of them misses the change.' },
       { text: 'one', because: 'Only the most thorough one notices.' },
       { text: 'none', because: 'It may change in a way that is not announced.' },
@@ -27,7 +27,7 @@ export const question: Question = {
       happened:
         misled.length === 0
           ? 'All three know that it is 20.'
-          : `${misled.length === 3 ? 'None of them knows' : `${names} did not hear`} of the 20.`,
+          : `${misled.length === 3 ? 'None of them learned' : `${names} did not learn`} of the 20.`,
       because: (misled.length === 0 ? ALL_KNOW : UNHEARD)[run.variant] ?? '',
       decides: run.first(commits()),
       label: LABELS[run.variant] ?? '',
@@ -40,34 +40,39 @@ export const question: Question = {
 };
 
 const UNHEARD: Readonly<Record<string, string>> = {
-  'directory-replaced': prose`The admin replaced the directory \`queue\`, with the limit in it,
-    and only \`queue\` was announced. \`WATCH_FULL\` looks at every version, whatever is
+  'directory-replaced': prose`The admin replaced the directory \`queue\`, which contains the limit,
+    and only \`queue\` was announced. \`WATCH_FULL\` checks every version, whichever keys are
     announced.`,
-  'made-again': prose`The admin removed the limit, and then made it again. For a moment there was
-    none, and that ended each watch that had begun.`,
+  'made-again': prose`The admin removed the limit and then recreated it. The key was briefly
+    missing, which ended every active watch.`,
 };
 
 const ALL_KNOW: Readonly<Record<string, string>> = {
-  'directory-replaced': 'Those that could have missed the change came after it. That was luck.',
-  'made-again': 'None of them was there when the limit was removed for a moment. That was luck.',
-  written: 'The admin wrote the limit itself, and nothing around it. So each watcher was told.',
+  'directory-replaced': 'By chance, the clients that could have missed the change joined after it.',
+  'made-again': 'By chance, none of them was watching while the limit was missing.',
+  written: 'The admin wrote the key itself, not its directory, so every watcher was notified.',
 };
 
 const LABELS: Readonly<Record<string, string>> = {
   'directory-replaced': 'its directory is replaced',
-  'made-again': 'there is no limit',
+  'made-again': 'the limit is removed',
   written: 'the limit itself is written',
 };
 
 const OFTEN: HowOften = {
-  ask: 'In how many of 100 runs does one of them not know in the end?',
+  ask: 'In how many of 100 runs does a watcher miss the change?',
   counts: [1, 2, 3],
-  yes: 'left one in the dark',
-  no: 'told all three',
-  by: { title: 'When the first that can miss it began to watch, from the change', unit: 'ms' },
+  yes: 'missed a watcher',
+  no: 'notified all three',
+  by: {
+    title: 'Start of the first watch that can miss the change, relative to the change',
+    unit: 'ms',
+  },
 };
 
-/** When the first of those began that can miss the change: in microseconds, from the change. */
+/**
+ * Returns the start of the first watch that can miss the change, in microseconds after the change.
+ */
 function firstOf(run: Played): number {
   const canMiss = run.variant === 'made-again' ? WATCHERS : WATCHERS.slice(0, 2);
   const changed = run.last(commits())?.at ?? 0;

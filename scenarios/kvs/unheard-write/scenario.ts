@@ -1,4 +1,4 @@
-/** Three watchers of one key, one for each flag; the variants differ in how the key is changed. */
+/** Scenario: three watchers of one key, one per flag. Variants differ in how the key is changed. */
 import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
@@ -26,7 +26,7 @@ const WAYS: Readonly<Record<string, Change>> = {
   written: 'written',
 };
 
-/** Watchers are called like what they watch with. */
+/** Each watcher is named after its flag. */
 const WATCHERS: readonly (readonly [string, readonly WatchFlag[]])[] = WATCH_FLAGS.map((flag) => [
   flag,
   flag === 'WATCH' ? [] : [flag],
@@ -45,7 +45,7 @@ export const scenario: Scenario = {
   }),
 };
 
-/** Two commits have more orders than one: what a watcher is told has to be prompt as well. */
+/** Two commits add interleavings, so responses to the other watchers must be eager too. */
 function moreOf(variant: string): readonly string[] {
   return variant === 'directory-replaced' ? [] : ['rank0>WATCH', 'rank0>WATCH_UNIQ'];
 }

@@ -1,4 +1,4 @@
-/** Watch chaining: the anti-pattern with which Flux RFC 9 begins. */
+/** Lesson: watch chaining, the first anti-pattern of Flux RFC 9. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   CONTRACT,
@@ -13,7 +13,7 @@ import { kept } from '../instance.ts';
 
 const STATE = 'lwj.7.state';
 
-/** The n-th watch that JSC asks for. */
+/** Matches JSC's n-th watch request. */
 function watches(nth: number): Pattern {
   return { kind: 'send', node: 'JSC', type: 'kvs-watch.lookup', nth };
 }
@@ -24,23 +24,23 @@ function committed(value: string): Pattern {
 
 const watchesForJobs: Beat = {
   when: watches(1),
-  text: 'JSC watches `lwj.next-id`, to hear of every new job (`lwj`: light-weight job).',
+  text: 'JSC watches `lwj.next-id` to learn of every new job (`lwj`: lightweight job).',
 };
 
 const newJob: readonly Beat[] = [
   watchesForJobs,
   {
     when: committed('7'),
-    text: prose`There is a new job, number 7. JSC is told at once, but its callbacks run one after
-      the other, and the job does not wait for them.`,
+    text: prose`Job 7 is created. JSC is notified immediately, but its callbacks run one at a time,
+      and the job does not wait for them.`,
   },
 ];
 
-/** The first answer of the second watch: what the key holds by then. */
+/** Story step for the second watch's first response, which is the key's value at that time. */
 function firstSight(value: string, gone: string): Beat {
   return {
     when: { kind: 'fact', type: 'observed', data: { key: STATE, response: 1, value } },
-    text: `This watch begins with *${value}*. ${gone}: a watch does not look back.`,
+    text: `This watch starts with *${value}*. ${gone}, and a watch does not report the past.`,
   };
 }
 
@@ -63,32 +63,34 @@ export const lesson: Lesson = {
   title: 'Watch chaining',
   alsoCalled: ['missed update', 'late subscriber', 'race condition'],
   theme: 'notification',
-  question: 'You hear of a new job, and watch its state at once. What do you see first?',
+  question: 'You learn of a new job and immediately watch its state. What do you see first?',
   source: { document: 'Flux RFC 9', where: 'Anti-Patterns, “Watch chaining”, L38–44' },
   text: [
-    prose`A Flux instance has a broker on every machine, a *rank*, and all ranks share a key-value store, the KVS. \`wreck\` runs jobs, and writes into the KVS what becomes of them: *reserved*, *starting*,
-      *running*, *complete*. JSC (“job status and control”) has to act on every state. It watches the number of the next job,
-      and in the callback that brings a new one it begins to watch the state of that job.`,
-    prose`**A watch tells you what there is now, and then what changes. It does not tell you what
-      was there before.** While the callback waits for its turn, the job goes on. If the job has
-      no state yet, the watch ends at once with \`ENOENT\`, and JSC never hears of that job again.
-      If it has one, the key holds only the latest, and the earlier ones are gone.`,
-    prose`With the flag \`WAITCREATE\` a watch waits until its key is there. That cures the first problem, and hides the second. Three things cure both. The
-      job can wait until it is watched. Its states can be kept, in one place that is there from
-      the beginning. Or each state is announced by an event that says which version has it, and a
-      version never changes.`,
+    prose`A Flux instance has a broker, or *rank*, on every machine, and all ranks share a key-value
+      store, the KVS. \`wreck\` runs jobs and writes their states to the KVS: *reserved*,
+      *starting*, *running*, *complete*. JSC (“job status and control”) has to act on every state.
+      It watches the next job number, and the callback for a new job starts a watch on that job’s
+      state.`,
+    prose`**A watch reports the current value and later changes. It does not report earlier
+      values.** The job continues while the callback waits for its turn. If the job has no state
+      yet, the watch ends immediately with \`ENOENT\`, and JSC never hears of that job again. If it
+      has one, the key holds only the latest state.`,
+    prose`With the flag \`WAITCREATE\`, a watch waits until its key exists. That fixes the first
+      problem and hides the second. Three designs fix both. The job can wait until it is watched.
+      Its states can be appended to one key that exists from the start. Or an event can announce
+      each state together with its version, which is immutable.`,
   ],
-  footnote: prose`The programs and keys are from flux-core’s issue 206 (2015). Today the states of a
-    job are appended to an eventlog (RFC 18).`,
+  footnote: prose`The programs and keys are from flux-core issue 206 (2015). Today a job’s states
+    are appended to an eventlog (RFC 18).`,
   advice: 'Flux services SHOULD NOT employ a pattern of chained watches.',
-  challenge: prose`Make JSC as fast as it can be: let its callbacks take no time. Does that help the
-    chain? Say what you expect before you look.`,
+  challenge: prose`Make JSC as fast as possible by letting its callbacks take no time. Does that
+    help the chained watches? Predict the result before you look.`,
   goal: {
     variant: 'chained',
     by: { busy: [0, 0] },
     shows: [{ violated: 'states-missed' }],
-    why: prose`It makes things worse. JSC is now so fast that there is no state to watch yet: its
-      watch ends, and it never hears of any.`,
+    why: prose`It makes things worse. JSC is now so fast that the state key does not exist yet. Its
+      watch ends, and it never sees any state.`,
   },
   seed: 28,
   parameters: [
@@ -131,16 +133,17 @@ export const lesson: Lesson = {
         ...newJob,
         {
           when: watches(2),
-          text: 'It is the callback’s turn. JSC asks to watch `lwj.7.state`.',
+          text: 'The callback runs, and JSC requests a watch on `lwj.7.state`.',
         },
         {
           when: { kind: 'fact', node: 'JSC', type: 'noticed' },
-          text: prose`\`ENOENT\`: JSC was too early. Job 7 has no state yet, so the watch is over.
-            The job will go through all of its states, and JSC will not be told of any.`,
+          text: prose`\`ENOENT\`: JSC was too early. Job 7 has no state yet, so the watch ends. JSC
+            will not see any of the job’s states.`,
         },
         ...lateSights,
       ],
-      otherwise: prose`JSC was lucky: its watch came after the job was *reserved* and before it was *starting*. At any other moment it would have missed something.`,
+      otherwise: prose`JSC’s watch happened to start after *reserved* and before *starting*. At any
+        other time it would have missed something.`,
     },
     {
       id: 'waitcreate',
@@ -157,13 +160,13 @@ export const lesson: Lesson = {
         ...newJob,
         {
           when: watches(2),
-          text: prose`JSC asks to watch \`lwj.7.state\`, and will wait if there is no such key yet.
-            Being early does no harm now.`,
+          text: prose`JSC requests a watch on \`lwj.7.state\`, which waits if the key does not exist
+            yet. Being early is now harmless.`,
         },
         ...lateSights,
       ],
-      otherwise: prose`JSC’s watch came before the job was *starting*, so nothing was missed. It
-        looks as if the chain were mended.`,
+      otherwise: prose`JSC’s watch started before the job was *starting*, so it missed nothing. The
+        bug appears to be fixed.`,
     },
     {
       id: 'handshake',
@@ -174,14 +177,14 @@ export const lesson: Lesson = {
         watchesForJobs,
         {
           when: { kind: 'begin', node: 'wreck', type: 'lookup' },
-          text: prose`There is a new job, number 7, but \`wreck\` does not start it yet. It waits
-            for a key in which JSC says that it is watching: “additional external
-            synchronization”, in the words of the RFC.`,
+          text: prose`Job 7 is created, but \`wreck\` does not start it yet. It waits for a key in
+            which JSC confirms that it is watching. The RFC calls this “additional external
+            synchronization”.`,
         },
         {
           when: { kind: 'begin', node: 'JSC', type: 'commit' },
-          text: prose`JSC watches, and says so. Both messages go the same way, so the watch arrives
-            first.`,
+          text: prose`JSC starts its watch and then writes the confirmation. Both messages take the
+            same path, so the watch arrives first.`,
         },
         {
           when: committed('reserved'),
@@ -198,17 +201,18 @@ export const lesson: Lesson = {
       story: [
         {
           when: watches(1),
-          text: prose`JSC watches one key, \`lwj.eventlog\`. It is there from the beginning, and it
-            says what became of every job.`,
+          text: prose`JSC watches one key, \`lwj.eventlog\`, which exists from the start and records
+            the states of every job.`,
         },
         {
           when: committed('6 complete\n7 reserved\n'),
-          text: prose`Job 7 is *reserved*. This line is appended: it overwrites nothing, and JSC is
-            told of it.`,
+          text: prose`Job 7 is *reserved*. This line is appended, so it overwrites nothing, and JSC
+            is notified.`,
         },
         {
           when: { kind: 'fact', node: 'JSC', type: 'believes', data: { value: 'complete' } },
-          text: prose`JSC may have been late, but it has missed nothing: what is appended stays.`,
+          text: prose`JSC may have been late, but it missed nothing, because appended lines
+            remain.`,
         },
       ],
     },
@@ -220,18 +224,18 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', node: 'wreck', type: 'publish' },
-          text: prose`Job 7 is *reserved*. \`wreck\` publishes an event that says which version of
-            the KVS has this state.`,
+          text: prose`Job 7 is *reserved*. \`wreck\` publishes an event that names the KVS version
+            with this state.`,
         },
         {
           when: { kind: 'send', node: 'JSC', type: 'kvs.lookup' },
-          text: prose`JSC looks up \`lwj.7.state\` in that version, not in the latest one. A version
-            never changes, however late you come.`,
+          text: prose`JSC looks up \`lwj.7.state\` in that version instead of the latest one. A
+            version never changes, however late it is read.`,
         },
         {
           when: { kind: 'fact', node: 'JSC', type: 'believes', data: { value: 'complete' } },
-          text: prose`Every state was read in the version in which it was written. But JSC had to be
-            listening before the first event: an event is gone when it has passed.`,
+          text: prose`JSC read every state in the version in which it was written. But it had to
+            subscribe before the first event, because events are not stored.`,
         },
       ],
     },

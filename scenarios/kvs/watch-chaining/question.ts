@@ -1,4 +1,4 @@
-/** What will JSC be told first of a new job? */
+/** Question: which state of a new job does JSC see first? */
 import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { believes, commits } from '../moments.ts';
@@ -7,13 +7,13 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'wreck' },
 
   ask: () => ({
-    text: prose`A new job, number 7, will be *reserved*, then *starting*, *running* and
-      *complete*. JSC wants to hear of each state. Which one will it be told first?`,
+    text: prose`A new job, number 7, will be *reserved*, then *starting*, *running* and *complete*.
+      JSC wants to see every state. Which one will it see first?`,
     choices: [
-      { text: '*reserved*', because: 'Every job begins with that.' },
+      { text: '*reserved*', because: 'Every job starts in that state.' },
       { text: '*starting*', because: 'The job does not wait for JSC.' },
       { text: '*running* or *complete*', because: 'JSC may be busy for a while.' },
-      { text: 'none, ever', because: 'There may be nothing to follow yet.' },
+      { text: 'none, ever', because: 'There may be nothing to watch yet.' },
     ],
   }),
 
@@ -28,22 +28,22 @@ export const question: Question = {
       return {
         ...common,
         right: 3,
-        happened: 'JSC was never told anything of job 7.',
-        because: prose`It asked ${before} before the job was *reserved*. There was nothing to
-          follow yet, and that ended its watch.`,
+        happened: 'JSC never saw any state of job 7.',
+        because: prose`It asked ${before} before the job was *reserved*. The key did not exist yet,
+          which ended its watch.`,
         decides: asked,
         label: `JSC asks ${before} too early`,
         shows: null,
       };
     }
-    const happened = `JSC was told *${state}* first.`;
+    const happened = `JSC saw *${state}* first.`;
     if (right > 0) {
       return {
         ...common,
         right: Math.min(right, 2),
         happened,
-        because: prose`*reserved* had been replaced ${apart(replaced, asked)} before JSC asked. A
-          watch tells what there is now, not what there was.`,
+        because: prose`*reserved* was replaced ${apart(replaced, asked)} before JSC asked. A watch
+          reports the current value, not earlier ones.`,
         decides: replaced,
         label: '“reserved” is replaced',
       };
@@ -57,8 +57,8 @@ export const question: Question = {
         NO_RACE[run.variant] ??
         (isEarly
           ? prose`It asked ${before} before the job was *reserved*, and its watch waited for that.`
-          : prose`It asked ${apart(asked, replaced)} before *reserved* was replaced by *starting*.
-              That was luck.`),
+          : prose`By chance, it asked ${apart(asked, replaced)} before *reserved* was replaced by
+            *starting*.`),
       decides: asked ?? run.first({ kind: 'end', node: 'wreck' }),
       ...(asked ? { label: 'JSC asks in time' } : {}),
     };
@@ -66,8 +66,8 @@ export const question: Question = {
 
   often: (variant) => OFTEN[variant] ?? null,
   next: {
-    ask: 'Which one message would have to come later, so that JSC is told *reserved* first?',
-    answer: prose`\`wreck\`’s word that the job is *starting*. If it comes 40 ms later, JSC is in
+    ask: 'Which single message must be delayed so that JSC sees *reserved* first?',
+    answer: prose`The commit that sets the job to *starting*. If it arrives 40 ms later, JSC is in
       time.`,
     change: {
       do: 'delay',
@@ -82,30 +82,30 @@ export const question: Question = {
 };
 
 const NO_RACE: Readonly<Record<string, string>> = {
-  handshake: 'The job did not begin before JSC was watching.',
-  'touch-point': 'Its states are appended to one key, so none of them is ever gone.',
-  'event-with-version': prose`An event said which version has that state, and JSC looked there. A
-    version never changes.`,
+  handshake: 'The job did not start until JSC was watching.',
+  'touch-point': 'Its states are appended to one key, so none is ever overwritten.',
+  'event-with-version': prose`An event named the version with that state, and JSC read that version.
+    A version never changes.`,
 };
 
 const OFTEN: Readonly<Record<string, HowOften>> = {
   chained: {
-    ask: 'In how many of 100 runs is JSC never told anything of the job?',
+    ask: 'In how many of 100 runs does JSC see no state of the job?',
     counts: [3],
-    yes: 'never told JSC of the job',
-    no: 'told JSC something',
-    by: { title: 'When JSC asked, from the moment when the job was *reserved*', unit: 'ms' },
+    yes: 'showed JSC no state',
+    no: 'showed JSC a state',
+    by: { title: 'JSC’s request, relative to the commit of *reserved*', unit: 'ms' },
   },
   waitcreate: {
-    ask: 'In how many of 100 runs does JSC not hear of *reserved*?',
+    ask: 'In how many of 100 runs does JSC miss *reserved*?',
     counts: [1, 2],
-    yes: 'left *reserved* out',
-    no: 'told JSC of it',
-    by: { title: 'When JSC asked, from the moment when the job was *starting*', unit: 'ms' },
+    yes: 'missed *reserved*',
+    no: 'saw it',
+    by: { title: 'JSC’s request, relative to the commit of *starting*', unit: 'ms' },
   },
 };
 
-/** Whether a watch waits for its key: then only the next state can end *reserved*. */
+/** True if the watch waits for its key. JSC can then miss *reserved* only by being late. */
 function isWaiting({ variant }: Played): boolean {
   return variant !== 'chained';
 }

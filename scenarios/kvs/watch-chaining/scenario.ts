@@ -1,4 +1,4 @@
-/** A job, and a client that follows it; the variants differ in how. */
+/** Scenario: a job and a client that follows its states. Variants differ in the mechanism. */
 import { ms } from '../../../sim-core/base/time.ts';
 import { fluxClient, fluxInstance } from '../../../sim-core/protocols/flux/index.ts';
 import { contract } from '../../../sim-core/protocols/kvs/claims.ts';
@@ -47,17 +47,21 @@ export const scenario: Scenario = {
   smallest: (variant) => ({ ...smallestOf(variant), endless: [], prompt: promptFor(variant) }),
 };
 
-/** What `wreck` is told only lets it go on. What JSC looks up in a version is the same whenever. */
+/**
+ * Returns the eager links. Responses only let `wreck` continue, and a lookup in a fixed version
+ * does not depend on timing.
+ */
 function promptFor(variant: string): readonly string[] {
   return wayOf(variant).by === 'events' ? ['rank0>wreck', 'JSC>rank0'] : ['rank0>wreck'];
 }
 
-/** Both on one rank, and a job of few states. */
+/** Minimal model: both clients on one rank, and a job with few states. */
 function smallestOf(variant: string): Built {
   const way = wayOf(variant);
   const all =
     way.by === 'touch-point' ? ['reserved', 'running', 'complete'] : ['reserved', 'complete'];
-  // No time passes here, so nothing else would let JSC listen before there is an event.
+  // Model checking ignores time, so only an explicit wait makes JSC subscribe before the first
+  // event.
   const heard = way.by === 'events' ? { ...way, awaitsListener: true } : way;
   return builtOf(heard, variant, { ranks: 1, states: all, parameters: {} });
 }

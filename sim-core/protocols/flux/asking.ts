@@ -1,17 +1,17 @@
 /**
- * How modules and programs ask for messages. Neither ever touches the network: a module asks the
- * broker of its process, a program the handle that its client library gave it.
+ * Messaging API for modules and programs. Neither uses the network directly. A module calls its
+ * process's broker, and a program calls its client handle.
  */
 import type { PartCall, Payload } from '../../kernel/effects.ts';
 import type { Msg, Rpc } from './messages.ts';
 
-// For modules.
+// Calls for modules.
 
 /**
- * Sends a request. Its responses come as inputs `response`, with the matchtag.
+ * Sends a request. Its responses arrive as `response` inputs with the matchtag.
  *
- * @param matchtag another one for each request that is still open, from 1
- * @param about the id of the request that this one is part of (`msg.request`); left out: its own
+ * @param matchtag unique among the sender's pending requests, starting at 1
+ * @param about id of the parent request (`msg.request`); by default the request gets its own
  */
 export function rpc({
   matchtag,
@@ -21,7 +21,10 @@ export function rpc({
   return { part: 'broker', type: 'rpc', payload: { matchtag, rpc, about: about ?? null } };
 }
 
-/** Answers a request, at once or later; of a stream as often as one likes, with an error last. */
+/**
+ * Responds to a request, immediately or later. A stream has any number of responses and ends with
+ * an error.
+ */
 export function respond(
   msg: Msg,
   { errnum = 0, payload = {} }: { readonly errnum?: number; readonly payload?: Payload } = {},
@@ -29,12 +32,15 @@ export function respond(
   return { part: 'broker', type: 'respond', payload: { msg, errnum, payload } };
 }
 
-/** Rank 0 numbers the event and sends it down the tree. Its receivers do not confirm it. */
+/**
+ * Publishes an event. Rank 0 numbers it and sends it down the tree. Receivers do not acknowledge
+ * it.
+ */
 export function publish(event: { readonly topic: string; readonly payload?: Payload }): PartCall {
   return rpc(unanswered('event.publish', { payload: {}, ...event }, 0));
 }
 
-/** From now on events whose topic begins so come as inputs of their topic. */
+/** Subscribes to a topic prefix. Each matching event arrives as an input named after its topic. */
 export function subscribe(topic: string): PartCall {
   return rpc(unanswered('event.subscribe', { topic }));
 }
@@ -44,61 +50,58 @@ function unanswered(topic: string, payload: Payload, nodeid?: number) {
   return { matchtag: 0, topic, ...target, flags: ['noresponse'], payload } as const;
 }
 
-// For programs, to their handle.
+// Calls for programs.
 
-/** A call that its program waits for: an operation, in the words of a history. */
+/** A blocking call, recorded as an operation in the history. */
 export type Invocation = Rpc & {
   readonly operation: string;
-  /** What it is on. */
+  /** The key that the operation acts on. */
   readonly key: string;
-  /** What it is called with, as the history has it; left out: nothing. */
+  /** Arguments to record in the history. Default: none. */
   readonly args?: Payload;
-  /** The field of the answer that is its value, by its path (`val.data`); left out: all of them. */
+  /** Path of the response field that is the result (`val.data`). Default: the whole payload. */
   readonly returns?: string;
 };
 
-/** Asks and waits (`flux_future_get`). The program is told `result`. */
+/** Sends a request and waits (`flux_future_get`). The program receives `result`. */
 export function invoke(invocation: Invocation): PartCall {
   return { part: 'flux', type: 'invoke', payload: { invocation } };
 }
 
 /**
- * Asks and goes on (`flux_future_then`). The program is told `response` whenever an answer comes,
- * with the future's name.
+ * Sends a request without waiting (`flux_future_then`). The program receives each response as a
+ * `response` input with the future's name.
  */
 export function start(future: string, rpc: Rpc): PartCall {
   return { part: 'flux', type: 'start', payload: { future, rpc } };
 }
 
 /**
- * Connects to the broker again after an error, however long that takes (`flux_reconnect`). What the
- * program had subscribed to and registered is forgotten.
+ * Reconnects to the broker after an error, without a timeout (`flux_reconnect`). The program's
+ * subscriptions and services are lost.
  */
 export function reconnect(): PartCall {
   return { part: 'flux', type: 'reconnect' };
 }
 
-/**
- * Asks the service to end a request that it has not answered for good (RFC 6, Cancellation).
- * @public
- */
+/** Asks the service to end a pending request (RFC 6, Cancellation). @public */
 export function cancel(future: string): PartCall {
   return { part: 'flux', type: 'cancel', payload: { future } };
 }
 
-/** From now on events whose topic begins so come as inputs of their topic. */
+/** Subscribes to a topic prefix. Each matching event arrives as an input named after its topic. */
 export function listen(topic: string): PartCall {
   const { matchtag: _none, ...rpc } = unanswered('event.subscribe', { topic });
   return start('', rpc);
 }
 
-/** From now on requests for this service come as inputs of their topic, each with its `msg`. */
+/** Registers a service. Each request arrives with its `msg`, as an input named after its topic. */
 export function serve(service: string): PartCall {
   const { matchtag: _none, ...rpc } = unanswered('service.add', { service });
   return start('', rpc);
 }
 
-/** Answers a request that came to this program. */
+/** Responds to a request that this program received. */
 export function answer(
   msg: Msg,
   { errnum = 0, payload = {} }: { readonly errnum?: number; readonly payload?: Payload } = {},

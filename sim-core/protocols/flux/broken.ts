@@ -1,8 +1,7 @@
 /**
- * Broken connections. A broker keeps track of the requests that it passed on (`rpc_track`): if the
- * neighbour that was to answer is gone, it answers in its place, with EHOSTUNREACH. And it keeps
- * track of the services that its clients used: if a client is gone, they are told
- * (`<service>.disconnect`, RFC 6).
+ * Broken connections. A broker tracks the requests that it forwarded (`rpc_track`), and fails them
+ * with EHOSTUNREACH if the next hop disconnects. It also tracks the services that its clients used,
+ * and notifies them when a client disconnects (`<service>.disconnect`, RFC 6).
  */
 import type { NodeId } from '../../base/names.ts';
 import type { Outgoing, PartCall, ReplyEffect } from '../../kernel/effects.ts';
@@ -28,7 +27,7 @@ import {
   type Taken,
 } from './rules.ts';
 
-/** A request without its payload, and the neighbour that is to answer it. */
+/** A forwarded request without its payload, and the neighbour that owes the response. */
 export type Forwarded = {
   readonly to: NodeId;
   readonly topic: string;
@@ -36,16 +35,19 @@ export type Forwarded = {
   readonly request: string;
 };
 
-/** A service that a client used, and where. */
+/** A service that a client used, and its rank. */
 export type Used = Pick<Rpc, 'nodeid'> & { readonly service: string };
 
-/** A connection broke, or stands again. */
+/** Notification that a connection broke or was restored. */
 export interface Connection {
   readonly type: 'link.down' | 'link.up';
   readonly peer: NodeId;
 }
 
-/** What expects no answer is not kept. Of a client that is gone nothing is (`rpc_track.c`). */
+/**
+ * Tracks a forwarded request unless it expects no response. A disconnect drops all of its client's
+ * requests (`rpc_track.c`).
+ */
 export function track(broker: Broker, input: Taken): Partial<Broker> {
   const { topic, header, request } = requestOf(broker, input);
   if (topic.endsWith(DISCONNECT)) return { forwarded: withoutSender(broker, senderOf(header)) };
@@ -60,7 +62,7 @@ function withoutSender({ forwarded }: Broker, sender: Hop): readonly Forwarded[]
   return forwarded.filter(({ header }) => senderOf(header) !== sender);
 }
 
-/** Of a stream only the last answer ends it: an error. */
+/** Stops tracking a completed request. A stream completes only with an error response. */
 export function untrack({ forwarded }: Broker, input: Answered): Partial<Broker> {
   const { header, errnum } = returningOf(input);
   if (has('streaming', header) && errnum === 0) return {};
@@ -72,7 +74,10 @@ function isSame(one: Header, other: Header): boolean {
   return one.matchtag === other.matchtag && senderOf(one) === senderOf(other);
 }
 
-/** Only clients go and leave their broker behind; a module goes with it. */
+/**
+ * Records the service that a client used. Modules are not tracked, since they exit with their
+ * broker.
+ */
 export function remember({ used }: Broker, input: Taken): Partial<Broker> {
   if (!isFromClient(input)) return {};
   const known = used[input.from] ?? [];
@@ -87,9 +92,9 @@ function isFromClient(input: Taken): input is Wire & { readonly msg: Header } {
   return 'msg' in input && !isBroker(input.from);
 }
 
-// link.down
+// Rules for link.down.
 
-/** What the neighbour would have answered, and now never will. */
+/** Fails the requests that the disconnected neighbour can no longer respond to. */
 export function fail(broker: Broker, { peer }: Connection): ReplyEffect[] {
   return unanswered(broker, peer).flatMap((returning) => back(broker, returning));
 }
@@ -104,7 +109,7 @@ function unanswered({ forwarded }: Broker, peer: NodeId): Returning[] {
     .map((request) => answerTo(request, ERRNO.EHOSTUNREACH));
 }
 
-/** The client's services may forget it. */
+/** Notifies the services that a disconnected client used. */
 export function disconnect(broker: Broker, { peer }: Connection): Outgoing[] {
   const others = disconnects(broker, peer).filter((request) => goesOn(broker, request));
   return others.flatMap((request) => onward(broker, request));
@@ -122,7 +127,7 @@ function disconnects({ used, rank }: Broker, client: NodeId): Wire[] {
   });
 }
 
-/** A child is not online any more; a client is forgotten. */
+/** Marks a child as offline, or drops a client's state. */
 export function lose(broker: Broker, { peer }: Connection): Partial<Broker> {
   const { [peer]: _gone, ...used } = broker.used;
   return {

@@ -1,19 +1,20 @@
 /**
- * A broker: it passes messages on between its neighbours in the tree, its modules and its clients,
- * after RFC 3.
+ * Broker state machine. A broker routes messages between its neighbours in the tree, its modules
+ * and its clients, following RFC 3.
  *
  *               a request, from any sender
  *   online ----> to a module of this rank, or a neighbour, or back with an error
- *          ----> a response: back, the way that the request came
- *          ----> an event, from above: to all children, modules and clients that want it
+ *          ----> a response: back along the route of its request
+ *          ----> an event from the parent: to all children, and to subscribed modules and clients
  *
- * One that loses its parent ends itself, and is started again (`state_machine.c`, `parent-fail`):
+ * A broker that loses its parent exits and is restarted (`state_machine.c`, `parent-fail`):
  *
  *   online --link.down--> unheard --disconnect, or no heartbeat--> leaving --no child left--> gone
  *     ^                                                                                       |
  *     +------------- overlay.hello response -- joining <------------ systemd -----------------+
  *
- * Of the messages of the network it need not know the topics: whatever has no name here is one.
+ * The broker does not need to know message topics. Any input that is not named here is a network
+ * message.
  */
 import type { AnyStateMachine } from 'xstate';
 import { call, chartOf, exit, note, reply, send, update, when } from '../../kernel/chart.ts';
@@ -28,7 +29,7 @@ import * as rules from './rules.ts';
 
 const { createMachine } = chartOf<rules.Broker, Wire>()('hello', 'heartbeat');
 
-/** XState has no type for what `*` stands for; the rules have theirs. */
+/** XState cannot type the `*` wildcard. The rules declare their own input types. */
 const brokerMachine = createMachine as unknown as (chart: object) => AnyStateMachine;
 
 const ownAnswer = [reply(rules.answer), call(rules.answerHere)];
@@ -53,7 +54,7 @@ const request = [
 
 const response = [update(broken.untrack), reply(rules.passBack), call(rules.passBackHere)];
 
-/** From a neighbour, a client, or a module of this rank. */
+/** Inputs from a neighbour, a client or a local module. */
 const on = {
   rpc: request,
   respond: { actions: response },
@@ -73,7 +74,7 @@ const on = {
       ],
     },
   ],
-  // Else it is the first message that says who connects.
+  // Otherwise the first message identifies the peer.
   'link.up': [{ guard: when(overlay.isForgotten), actions: reply(overlay.rejectPeer) }, {}],
   '*': [
     { guard: when(overlay.isUnknown), actions: reply(overlay.reject) },
@@ -82,7 +83,7 @@ const on = {
       actions: [note(events.gapWords), send(resending.askAgain)],
     },
     { guard: when(resending.isAgain) },
-    // As built, a gap is only logged: no broker asks for what was lost.
+    // flux-core only logs a gap. No broker requests the lost events.
     {
       guard: when(events.isGap),
       actions: [note(events.gapWords), update(events.hear), ...spread],
@@ -97,22 +98,22 @@ const on = {
   ],
 };
 
-/** It takes nothing but what concerns its joining. */
+/** Blocks all inputs except those about joining. */
 const awaitsParent = { tags: 'blocking', meta: { awaits: overlay.isAboutJoining } };
 
 const early = { rpc: { actions: update(overlay.holdEarly) } };
 
-/** What a broker is given when it starts. */
+/** Startup configuration of a broker. */
 export type Place = Pick<rules.Broker, 'rank' | 'tree' | 'services' | 'kept' | 'noticesBreaks'>;
 
-/** One for all brokers: where they are in the tree, and what they have loaded, is told to each. */
+/** Shared by all brokers. Each receives its position in the tree and its modules as input. */
 export const brokerChart = brokerMachine({
   id: 'broker',
   context: ({ input }: { readonly input: PartInput }) => started(input),
   initial: 'starting',
   states: {
     starting: { always: [{ guard: when(overlay.hasToJoin), target: 'joining' }, 'online'] },
-    // At the same moment, but when the connection stands, if the parent runs.
+    // Says hello at the same instant, but after the connection is up if the parent is running.
     joining: { ...awaitsParent, after: { hello: 'greeting' }, on: early },
     greeting: {
       ...awaitsParent,

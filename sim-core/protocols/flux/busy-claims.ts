@@ -1,4 +1,4 @@
-/** Claims about a reactor that works: which requests wait meanwhile, and for how long. */
+/** Claims and measures about a busy reactor: which requests wait, and for how long. */
 import type { NodeId } from '../../base/names.ts';
 import { count } from '../../base/numbers-in-words.ts';
 import { timeWords, type Micros } from '../../base/time.ts';
@@ -15,7 +15,7 @@ import {
   SHORT_REQUESTS_WAIT,
 } from './claim-words.ts';
 
-/** An operation that was answered, and how long that took. */
+/** A completed operation and its duration. */
 interface Answered {
   readonly node: NodeId;
   readonly begun: number;
@@ -23,7 +23,7 @@ interface Answered {
   readonly took: Micros;
 }
 
-/** @returns looks at a run, and says of each operation of this name when it is answered */
+/** @returns an observer that reports each successful operation with this name */
 function timed(operation: string) {
   const history = gatherHistory();
   const begun = new Map<number, number>();
@@ -37,8 +37,8 @@ function timed(operation: string) {
 }
 
 /**
- * @param operation one that takes no work
- * @param within how long it may take, there and back
+ * @param operation an operation that takes no work
+ * @param within maximum round-trip time
  */
 export function shortRequestsWait(operation: string, within: Micros): Claim {
   return {
@@ -58,7 +58,7 @@ export function shortRequestsWait(operation: string, within: Micros): Claim {
           broken ??= violated(sentence, [one.begun, one.ended]);
         },
         verdict: () =>
-          broken ?? holds(`${count(answered, operation)}, each answered at once.`, answered),
+          broken ?? holds(`${count(answered, operation)}, each served promptly.`, answered),
       };
     },
   };
@@ -71,16 +71,16 @@ export function longestWait(operation: string): Measure {
   });
 }
 
-/** A time without a heartbeat, with the events that begin and end it. */
+/** An interval without a heartbeat, with the events that bound it. */
 interface Silence {
   readonly node: NodeId;
   readonly length: Micros;
   readonly witness: readonly number[];
 }
 
-/** @returns looks at a run, and tells whenever a module hears of a heartbeat */
+/** @returns an observer that reports the gap whenever a module handles a heartbeat */
 function silences(topic: string) {
-  // The first beat is at the start.
+  // The run starts with an implicit heartbeat.
   let last = { at: 0, witness: [] as readonly number[] };
   return (event: TraceEvent): Silence | null => {
     if (stated(event, 'observed')?.key !== topic) return null;
@@ -92,8 +92,8 @@ function silences(topic: string) {
 }
 
 /**
- * @param topic the heartbeat's
- * @param period how often it beats: half of that again is late
+ * @param topic topic of the heartbeat
+ * @param period heartbeat period; a gap of more than 1.5 periods is late
  */
 export function heartbeatHeardLate(topic: string, period: Micros): Claim {
   return {
@@ -110,9 +110,10 @@ export function heartbeatHeardLate(topic: string, period: Micros): Claim {
           heard++;
           const { node, length, witness } = silence;
           if (length <= period * 1.5) return;
-          broken ??= violated(`${node} heard no heartbeat for ${timeWords(length)}.`, witness);
+          broken ??= violated(`${node} handled no heartbeat for ${timeWords(length)}.`, witness);
         },
-        verdict: () => broken ?? holds(`${count(heard, 'heartbeat')}, each heard in time.`, heard),
+        verdict: () =>
+          broken ?? holds(`${count(heard, 'heartbeat')}, each handled in time.`, heard),
       };
     },
   };

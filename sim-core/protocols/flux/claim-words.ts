@@ -1,39 +1,39 @@
 /**
- * The words of the claims about Flux's services and their reactors: what a catalogue shows of them.
- * How they are judged is in `claims.ts`.
+ * Catalogue descriptions of the claims about Flux services and reactors. The checks are in
+ * `claims.ts`.
  */
 import type { ClaimWords } from '../../checkers/claim.ts';
 import type { MeasureWords } from '../../checkers/measure.ts';
 
 const GUIDELINE = 'Flux RFC 9, General Guidelines, L60–63';
 
-const SOMETHING_HAPPENS = 'so that no claim holds because nothing happened';
+const SOMETHING_HAPPENS = 'guards against the other claims holding vacuously';
 
 export const DEADLOCK: ClaimWords = {
   name: 'deadlock',
   kind: 'never',
-  sentence: 'Services wait for each other in a circle, and none of them ever goes on.',
+  sentence: 'Services wait for each other in a cycle, and none of them makes progress.',
   source: `${GUIDELINE}: services SHOULD NOT block the reactor any longer than necessary`,
 };
 
 export const SHORT_REQUESTS_WAIT: ClaimWords = {
   name: 'short-requests-wait',
   kind: 'never',
-  sentence: 'A request that takes no work waits for one that does.',
+  sentence: 'A request that takes no work waits for a long one.',
   source: `${GUIDELINE}: services SHOULD NOT block the reactor any longer than necessary`,
 };
 
 export const HEARTBEAT_HEARD_LATE: ClaimWords = {
   name: 'heartbeat-heard-late',
   kind: 'never',
-  sentence: 'A service hears of a heartbeat when the next one is almost due.',
+  sentence: 'A service handles a heartbeat when the next one is almost due.',
   source: `${GUIDELINE}: services SHOULD NOT block the reactor any longer than necessary`,
 };
 
 export const ALL_IS_DONE: ClaimWords = {
   name: 'all-is-done',
   kind: 'eventually',
-  sentence: 'The report is made, and every short request is answered.',
+  sentence: 'The report and every short request complete.',
   source: SOMETHING_HAPPENS,
 };
 
@@ -52,7 +52,7 @@ export const LONGEST_SILENCE: MeasureWords = {
 export const BOTH_ANSWERED: ClaimWords = {
   name: 'both-answered',
   kind: 'eventually',
-  sentence: 'Every call of both clients is answered.',
+  sentence: 'Every call of both clients gets a response.',
   source: `${GUIDELINE}: place an asynchronous request and return to the reactor`,
 };
 

@@ -1,4 +1,4 @@
-/** Every claim, held and violated, on runs made by hand. An event's time is its number, in µs. */
+/** Each claim, holding and violated, on hand-written runs. An event's time is its index, in µs. */
 import { describe, expect, it } from 'vitest';
 import { begins, ends, states } from '../../testing/posted.ts';
 import { judged, type Said } from '../../testing/told.ts';
@@ -33,15 +33,15 @@ describe('clients of services', () => {
   const both = allAnswered(BOTH_ANSWERED, { A: 1, B: 1 });
   const all = [begins('A', 'A#1'), begins('B', 'B#1'), ends('A', 'A#1'), ends('B', 'B#1')];
 
-  it('are all answered, or one waits in vain', () => {
+  it('all get responses, or the waiting client is reported', () => {
     expect(judged(both, all)).toMatchObject({ outcome: 'holds', witness: [2, 3] });
-    const sentence = 'B waited in vain.';
+    const sentence = 'B had a call that never succeeded.';
     expect(judged(both, all.slice(0, 3))).toMatchObject({ outcome: 'violated', sentence });
     const unknown = [...all.slice(0, 3), ends('B', 'B#1', 'info')];
     expect(judged(both, unknown).outcome).toBe('violated');
   });
 
-  it('have both called, or not', () => {
+  it('must both make a call', () => {
     expect(judged(bothCall(['A', 'B']), all)).toMatchObject({ outcome: 'holds', witness: [0, 1] });
     expect(judged(bothCall(['A', 'C']), all).outcome).toBe('violated');
   });
@@ -51,7 +51,7 @@ describe('two services that wait for each other', () => {
   const first = waits('rank1/jobs', 'rank1/jobs#1', 'rank2/nodes');
   const second = waits('rank2/nodes', 'rank2/nodes#1', 'rank1/jobs');
 
-  it('are a deadlock, unless one of them has answered already', () => {
+  it('deadlock unless one of them has already responded', () => {
     expect(judged(deadlock(), [first, second])).toMatchObject({
       outcome: 'violated',
       witness: [0, 1],
@@ -61,10 +61,10 @@ describe('two services that wait for each other', () => {
   });
 });
 
-describe('a reactor at work', () => {
+describe('a busy reactor', () => {
   const slow = [begins('B', 'B#1', 'count'), idle, idle, idle, ends('B', 'B#1')];
 
-  it('lets short requests wait', () => {
+  it('delays short requests', () => {
     expect(judged(shortRequestsWait('count', 3), slow)).toMatchObject({
       outcome: 'violated',
       witness: [0, 4],
@@ -73,7 +73,7 @@ describe('a reactor at work', () => {
     expect(judged(shortRequestsWait('report', 1), slow)).toMatchObject({ premises: 0 });
   });
 
-  it('hears of heartbeats late', () => {
+  it('handles heartbeats late', () => {
     const beats = [idle, hears(1), idle, hears(2), idle, idle, idle, hears(3)];
     expect(judged(heartbeatHeardLate('heartbeat.pulse', 2), beats)).toMatchObject({
       outcome: 'violated',
@@ -82,7 +82,7 @@ describe('a reactor at work', () => {
     expect(judged(heartbeatHeardLate('heartbeat.pulse', 3), beats).outcome).toBe('holds');
   });
 
-  it('is measured by the longest of both', () => {
+  it('is measured by the longest wait and the longest heartbeat gap', () => {
     const told = [...slow, begins('B', 'B#2', 'count'), ends('B', 'B#2'), hears(1)];
     const gauges = [longestWait('count'), longestSilence('heartbeat.pulse')].map((one) =>
       one.gauge(),

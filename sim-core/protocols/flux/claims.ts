@@ -1,4 +1,7 @@
-/** Claims about services and their clients. They read operations and facts, of whatever service. */
+/**
+ * Claims about services and their clients. They read only operations and facts, so they apply to
+ * any service.
+ */
 import type { NodeId } from '../../base/names.ts';
 import { count } from '../../base/numbers-in-words.ts';
 import { holds, type Claim, type ClaimWords } from '../../checkers/claim.ts';
@@ -8,7 +11,7 @@ import { stated } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import { BOTH_CALL, DEADLOCK } from './claim-words.ts';
 
-/** A blocked reactor answers no request: the service it waits for must not wait for it. */
+/** A blocked reactor serves no requests, so the service that it waits for must not wait for it. */
 export function deadlock(): Claim {
   const claim = deadlockFree(DEADLOCK);
   return {
@@ -32,7 +35,7 @@ export function deadlock(): Claim {
   };
 }
 
-/** @param times by client: how many of its calls are to be answered with ok */
+/** @param times number of calls that must succeed, by client */
 export function allAnswered(words: ClaimWords, times: Readonly<Record<NodeId, number>>): Claim {
   return eachEventually(words, Object.keys(times), () => {
     const answered = new Map<NodeId, number>();
@@ -42,8 +45,8 @@ export function allAnswered(words: ClaimWords, times: Readonly<Record<NodeId, nu
         return answered.get(node) === times[node];
       },
       kept: () => answered,
-      fine: () => `${count(sum(answered.values()), 'call')}, each answered.`,
-      otherwise: (who) => `${who} waited in vain.`,
+      fine: () => `${count(sum(answered.values()), 'call')}, each completed.`,
+      otherwise: (who) => `${who} had a call that never succeeded.`,
     };
   });
 }
@@ -67,6 +70,6 @@ export function bothCall(clients: readonly NodeId[]): Claim {
         },
       };
     },
-    'Not both clients called.',
+    'At least one client never called.',
   );
 }

@@ -1,19 +1,19 @@
 /**
- * Events: only rank 0 publishes, and gives each a number; brokers pass them down the tree and to
- * subscribers to a beginning of the topic. Delivery is open loop: no answer, no retransmission, and
- * a gap in the numbers is only logged (`overlay_event_checkseq`).
+ * Events. Only rank 0 publishes, and it gives each event a sequence number. Brokers forward events
+ * down the tree and to subscribers of a topic prefix. Delivery is open loop: there is no
+ * acknowledgement or retransmission, and a sequence gap is only logged (`overlay_event_checkseq`).
  */
 import type { Outgoing, PartCall, Payload } from '../../kernel/effects.ts';
 import type { Hop, Wire } from './messages.ts';
 import { partOf, rankName, requestOf, topicOf, wayOf, type Broker, type Taken } from './rules.ts';
 import { childrenOf } from './tree.ts';
 
-/** Every topic that begins so: a dot means nothing special. */
+/** A subscription to a topic prefix. Dots have no special meaning. */
 export type Subscription = { readonly by: Hop; readonly topic: string };
 
-// Requests to the broker's own service.
+// Requests to the broker's built-in service.
 
-/** At the root; elsewhere it is refused. */
+/** True for a publish request at the root. Other ranks reject it. */
 export function isPublish(broker: Broker, input: Taken): boolean {
   return broker.rank === 0 && isFor(broker, input, 'event.publish');
 }
@@ -28,7 +28,7 @@ function isFor(broker: Broker, input: Taken, method: string): boolean {
   return 'to' in way && way.to === 'here';
 }
 
-/** Events are numbered from 1. */
+/** Assigns the next sequence number, starting at 1. */
 export function number({ seq }: Broker): Partial<Broker> {
   return { seq: seq + 1 };
 }
@@ -39,13 +39,13 @@ export function subscribe(broker: Broker, input: Taken): Partial<Broker> {
   return { subscriptions: [...broker.subscriptions, subscription] };
 }
 
-// An event on its way down.
+// True for an event from the parent.
 
 export function isEvent(_broker: Broker, input: Taken): input is Wire {
   return input.type !== 'rpc' && !('msg' in input);
 }
 
-/** What was missed before the first event is not noticed. */
+/** True for a sequence gap or a duplicate. Losses before the first event are not detected. */
 export function isGap(broker: Broker, input: Wire): boolean {
   const { seq: last } = broker;
   const { seq = 0 } = input;
@@ -61,7 +61,7 @@ export function hear({ seq: last }: Broker, { seq = 0 }: Wire): Partial<Broker> 
   return { seq: Math.max(last, seq) };
 }
 
-/** To the children that can be reached, then to the clients that want it. */
+/** Sends the event to reachable children, then to subscribed clients. */
 export function spread(broker: Broker, input: Taken): Outgoing[] {
   const { topic, payload } = eventIn(broker, input);
   const { tree, rank, lost } = broker;
@@ -74,7 +74,7 @@ export function spread(broker: Broker, input: Taken): Outgoing[] {
   }));
 }
 
-/** To the modules of this rank that want it. */
+/** Delivers the event to subscribed local modules. */
 export function spreadHere(broker: Broker, input: Taken): PartCall[] {
   const { topic, payload } = eventIn(broker, input);
   const modules = subscribersTo(broker, topic).filter((hop) => hop.includes('/'));
@@ -83,11 +83,11 @@ export function spreadHere(broker: Broker, input: Taken): PartCall[] {
 
 interface Event {
   readonly topic: string;
-  /** Its number is in it. */
+  /** Includes the sequence number. */
   readonly payload: Payload;
 }
 
-/** One that comes from above, or one that this request publishes and that has its number by now. */
+/** Returns the event from the parent, or the newly numbered event that this request publishes. */
 export function eventIn(broker: Broker, input: Taken): Event {
   const { payload } = requestOf(broker, input);
   if (isEvent(broker, input)) return { topic: input.type, payload };
@@ -95,7 +95,7 @@ export function eventIn(broker: Broker, input: Taken): Event {
   return { topic: topic ?? '', payload: { ...fields, seq: broker.seq } };
 }
 
-/** Each once, however many of its subscriptions match. */
+/** Returns each subscriber once, however many of its subscriptions match. */
 function subscribersTo({ subscriptions }: Broker, topic: string): readonly Hop[] {
   const matching = subscriptions.filter((one) => topic.startsWith(one.topic));
   return [...new Set(matching.map(({ by }) => by))];

@@ -1,4 +1,7 @@
-/** For claims: whose failure it was that a broker died, or that a client lost its own. */
+/**
+ * Failure attribution for claims. Finds the root cause of a broker's exit or of a client's lost
+ * connection.
+ */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { asData, byKey } from '../../checkers/kept.ts';
@@ -9,8 +12,8 @@ import { childrenOf, parentOf, type Tree } from './tree.ts';
 export interface Failures {
   readonly see: (event: TraceEvent) => void;
   /**
-   * The crash of the broker that failed of itself, when a client's connection breaks; null if only
-   * the connection broke.
+   * Returns the original broker crash that broke a client's connection, or null if only a
+   * connection failed.
    */
   readonly behind: (linkDown: TraceEvent) => Failure | null;
   readonly kept: () => Json;
@@ -22,17 +25,17 @@ interface Failure {
 }
 
 /**
- * A broker that loses its parent ends itself, after all that are below it: so the failure is that
- * of the nearest broker above which is gone, and none if a connection between two of them broke.
- * @param by what tells that a connection broke with a death: a search through states has no causes
+ * A broker that loses its parent exits after its whole subtree. The cause is therefore the nearest
+ * crashed ancestor, or none if a connection between two brokers broke.
+ * @param by how to link a broken connection to a crash; model checking records no causes
  */
 export function gatherFailures(tree: Tree, by: 'causes' | 'who is down' = 'causes'): Failures {
   const down = new Set<NodeId>();
   const isByDeath = ({ cause, peer }: TraceEvent) =>
     by === 'causes' ? cause >= 0 : down.has(peer);
-  /** By broker: why it has lost its parent; null if only the connection broke. */
+  /** Cause of each broker losing its parent, or null if only the connection failed. */
   const cutOff = new Map<NodeId, Failure | null>();
-  /** By broker: why it died. */
+  /** Cause of each broker's crash. */
   const died = new Map<NodeId, Failure | null>();
   const parents = new Map(
     Array.from({ length: tree.size }, (_, rank) => {

@@ -1,5 +1,6 @@
 /**
- * A client's handle (`flux_t`): one operation at a time, and any number of futures beside it.
+ * State machine of a client handle (`flux_t`). It runs one operation at a time, plus any number of
+ * futures.
  *
  *          invoke / begin, send             response [of this request] / end, result
  *   idle -----------------------> waiting -------------------------------------------> idle
@@ -10,9 +11,9 @@
  *     |  ready               |
  *     +----- reconnecting <--+  reconnect
  *
- * Time-outs are up to the client (RFC 6), and most have none. A handle does not heal by itself: the
- * program is told (`flux_comms_error_set`), and has to connect anew (`flux_reconnect`) and to
- * subscribe again.
+ * Timeouts are up to the client (RFC 6), and most clients have none. A handle does not recover by
+ * itself. The program is notified (`flux_comms_error_set`), and has to reconnect (`flux_reconnect`)
+ * and subscribe again.
  */
 import type { AnyStateMachine } from 'xstate';
 import { begin, call, chartOf, end, reply, send, update, when } from '../../kernel/chart.ts';
@@ -22,7 +23,7 @@ import { READY, responseType, type Wire } from './messages.ts';
 
 const { createMachine } = chartOf<handle.Handle, Wire>()('timeout');
 
-/** XState has no type for what `*` stands for; the rules have theirs. */
+/** XState cannot type the `*` wildcard. The rules declare their own input types. */
 const handleMachine = createMachine as unknown as (chart: object) => AnyStateMachine;
 
 const meanwhile = {
@@ -39,7 +40,7 @@ const others = [
 
 const futuresFail = [call(handle.failFutures), update(handle.dropAll)];
 
-/** Nothing can be sent until the program has connected anew. */
+/** Nothing can be sent until the program reconnects. */
 const cutOff = {
   on: {
     invoke: {
@@ -56,7 +57,7 @@ const cutOff = {
   },
 };
 
-/** `flux_reconnect` blocks: what the program asks for meanwhile is sent when it is over. */
+/** `flux_reconnect` blocks, so the program's requests are queued until it completes. */
 const reconnecting = {
   entry: send(handle.askReady),
   on: {
@@ -70,10 +71,10 @@ const reconnecting = {
   },
 };
 
-/** One for all clients. */
+/** Shared by all clients without a timeout. */
 export const handleChart = chart({});
 
-/** The same for clients that give up an operation that is not answered in time. */
+/** Variant for clients whose operations time out. */
 export const impatientHandleChart = chart({
   timeout: {
     target: 'idle',
@@ -81,7 +82,7 @@ export const impatientHandleChart = chart({
   },
 });
 
-/** @param after what ends the wait for an answer, besides the answer */
+/** @param after delayed transitions that end the wait for a response */
 function chart(after: object): AnyStateMachine {
   return handleMachine({
     id: 'flux',
@@ -89,12 +90,12 @@ function chart(after: object): AnyStateMachine {
     initial: 'starting',
     states: {
       starting: { always: [{ guard: when(handle.isReborn), target: 'closed' }, 'idle'] },
-      // Its broker may be gone by now.
+      // After a restart, the client's broker may be down.
       closed: {
         on: {
           invoke: { target: 'reconnecting', actions: update(handle.hold) },
           start: { target: 'reconnecting', actions: update(handle.hold) },
-          // The program is told, like of an event.
+          // Forwarded to the program like an event.
           'link.up': { target: 'idle', actions: call(handle.pass) },
         },
       },
@@ -113,7 +114,7 @@ function chart(after: object): AnyStateMachine {
         after,
         on: {
           ...meanwhile,
-          // One at a time: the kernel refuses to begin another.
+          // The kernel rejects a second concurrent operation.
           invoke: { actions: begin(handle.operation) },
           'link.down': {
             target: 'cutOff',

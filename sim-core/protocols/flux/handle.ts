@@ -1,6 +1,4 @@
-/**
- * What a client's handle knows and does: requests by matchtag, and what waits for their answers.
- */
+/** State and rules of a client handle. It matches responses to pending requests by matchtag. */
 import { assert } from '../../base/assert.ts';
 import { address, type NodeId } from '../../base/names.ts';
 import type { Json } from '../../base/json.ts';
@@ -25,18 +23,18 @@ import { headerOf, rankName } from './rules.ts';
 
 export type Handle = {
   readonly self: NodeId;
-  /** The rank of the broker that it is connected to. */
+  /** Rank of the client's broker. */
   readonly rank: number;
   /**
-   * The last request's number, and that is its matchtag. They begin with 1, after a restart with
-   * 1001, so that answers to its earlier life are not taken for its own.
+   * Number of the last request, which is also its matchtag. Numbers start at 1, and at 1001 after a
+   * restart, so that responses from before the restart do not match.
    */
   readonly sent: number;
-  /** What the program waits for. */
+  /** The blocking call in progress. */
   readonly invocation: (Invocation & { readonly matchtag: number }) | null;
-  /** What it did not wait for, by the name that it gave it. */
+  /** Pending asynchronous requests, by the names that the program gave them. */
   readonly futures: { readonly [name: string]: Future };
-  /** While it connects anew: what the program has asked for; left out: nothing. */
+  /** Requests queued during a reconnect. Default: none. */
   readonly held?: readonly Held[];
 };
 
@@ -71,16 +69,16 @@ export interface Respond {
   readonly payload: Payload;
 }
 
-/** What a program is told when the connection to its broker has broken. */
+/** Input that notifies a program that its broker connection has broken. */
 export const COMMS_ERROR = 'comms_error';
 
-/** What a program is told when an operation is over. */
+/** Input that a program receives when an operation ends. */
 export interface HandleResult {
   readonly type: 'result';
   readonly operation: string;
   readonly key: string;
   readonly outcome: 'ok' | 'fail' | 'info';
-  /** `ENOENT`, or null. */
+  /** An error name such as `ENOENT`, or null. */
   readonly error: string | null;
   readonly value: Json;
 }
@@ -95,7 +93,7 @@ export function isReborn({ sent }: Handle): boolean {
   return sent > 0;
 }
 
-// An operation.
+// Operations.
 
 export function takeUp({ sent }: Handle, { invocation }: Invoke): Partial<Handle> {
   const matchtag = sent + 1;
@@ -111,7 +109,7 @@ export function ask(handle: Handle, { invocation }: Invoke): Outgoing {
   return requestFor(handle, invocation, handle.sent);
 }
 
-/** Requests are numbered, and the program's own: `A#3` is the third of A. */
+/** Requests are numbered per client. `A#3` is A's third request. */
 function requestId({ self }: Handle, matchtag: number): string {
   return `${self}#${matchtag}`;
 }
@@ -136,7 +134,10 @@ export function ended({ invocation }: Handle, answer: Wire): End {
   return { outcome: outcomeOf(errnum), error: errorName(errnum) };
 }
 
-/** After some errors it is unknown whether the request was served: only the answer may be lost. */
+/**
+ * Classifies an error. After some errors the outcome is unknown, because only the response may have
+ * been lost.
+ */
 function outcomeOf(errnum: number): 'fail' | 'info' {
   const unknown: readonly number[] = [
     ERRNO.EHOSTUNREACH,
@@ -171,10 +172,10 @@ export function putDown(): Partial<Handle> {
 
 // Futures.
 
-/** One that expects no answer is forgotten at once. */
+/** Registers a future, unless it expects no response. */
 export function keep({ sent, futures }: Handle, { future, rpc }: Start): Partial<Handle> {
   if (isUnanswered(rpc)) return {};
-  assert(!Object.hasOwn(futures, future), `a future has a name of its own: ${future}`);
+  assert(!Object.hasOwn(futures, future), `the future name ${future} is not in use`);
   const { topic, nodeid } = rpc;
   const kept = { matchtag: sent + 1, topic, ...(nodeid === undefined ? {} : { nodeid }) };
   return { sent: sent + 1, futures: { ...futures, [future]: kept } };
@@ -223,7 +224,7 @@ function responseTo(future: string, response: Payload): PartCall {
   return { part: 'program', type: 'response', payload: { future, ...response } };
 }
 
-/** Answers go on until an error, if they come in a stream. */
+/** Removes a completed future. A stream continues until an error response. */
 export function drop(handle: Handle, answer: Wire): Partial<Handle> {
   if (has('streaming', answer.msg ?? {}) && answer.msg?.errnum === undefined) return {};
   const { [futureOf(handle, answer) ?? '']: _done, ...futures } = handle.futures;
@@ -262,7 +263,7 @@ export function answer({ rank }: Handle, { msg, errnum, payload }: Respond): Rep
   };
 }
 
-// A time-out, or the end of the connection.
+// Timeouts and lost connections.
 
 export function timedOut(): End {
   return { outcome: 'info', error: 'ETIMEDOUT' };
@@ -276,12 +277,12 @@ export function cutOff(): End {
   return { outcome: 'info', error: 'ECONNRESET' };
 }
 
-/** The callback that a program has set for it (`flux_comms_error_set`). */
+/** Invokes the program's error callback (`flux_comms_error_set`). */
 export function commsError(): PartCall {
   return { part: 'program', type: COMMS_ERROR };
 }
 
-/** In the order in which they were asked for. */
+/** Fails all futures in the order in which they were started. */
 export function failFutures({ futures }: Handle): PartCall[] {
   const inOrder = Object.entries(futures).sort(([, a], [, b]) => a.matchtag - b.matchtag);
   return inOrder.map(([future, { matchtag, topic }]) =>
@@ -293,7 +294,7 @@ export function dropAll(): Partial<Handle> {
   return { futures: {} };
 }
 
-/** What cannot be sent was not done: that much is known. */
+/** An unsent request definitely had no effect. */
 export function unsent(): End {
   return { outcome: 'fail', error: 'ECONNRESET' };
 }
@@ -308,9 +309,9 @@ export function unsentFuture(_handle: Handle, { future, rpc }: Start): PartCall[
   return [responseTo(future, { topic, matchtag: 0, errnum: ERRNO.ECONNRESET, payload: {} })];
 }
 
-// A new connection.
+// Reconnecting.
 
-/** `try_reconnect` in `shell.c`; if the broker does not run, again when it does. */
+/** `try_reconnect` in `shell.c`. If the broker is down, this is sent again when it is back up. */
 export function askReady({ rank }: Handle): Outgoing {
   const msg: Header = { matchtag: 0, route: [] };
   return { to: address(rankName(rank), 'broker'), type: READY, payload: { msg } };

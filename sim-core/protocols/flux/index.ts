@@ -1,5 +1,5 @@
 /**
- * Flux's message layer: brokers in a tree, the modules that they load, and clients. After RFC 3
+ * Flux's message layer: a tree of brokers, their modules and their clients. Follows RFC 3
  * (messages), RFC 6 (RPC) and flux-core.
  */
 import { assert } from '../../base/assert.ts';
@@ -28,35 +28,35 @@ export { workingService, type WorkingStyle } from './services/working.ts';
 export { askingService, type AskingService, type WaitingStyle } from './services/asking.ts';
 
 export interface Instance {
-  /** Brokers, ranked from 0. It is fixed while the instance runs. */
+  /** Number of brokers, ranked from 0. Fixed while the instance runs. */
   readonly size: number;
-  /** Children of each broker in the tree. Usual: 2. */
+  /** Number of children per broker. Default: 2. */
   readonly fanout?: number;
   /**
-   * What a rank has loaded. A module is a part called like its service; its methods are the topics
-   * that its chart takes (`kvs.commit`). One that works for some time or waits for answers has a
-   * thread of its own: else its broker stands still with it.
+   * Returns the modules loaded on a rank. A module is a part named after its service, and its
+   * methods are the topics that its state machine accepts (`kvs.commit`). A module that takes time
+   * or waits for responses needs its own thread, or it blocks its broker.
    */
   readonly modules: (rank: number) => readonly Part[];
   /**
-   * `one`: modules have no threads of their own, whatever they say. For searches: mail between
-   * threads can happen in many orders. Usual: as each module says.
+   * `one` runs all modules on the broker's thread. Use it for model checking, since messages
+   * between threads add many interleavings. Default: `own`, as each module specifies.
    */
   readonly threads?: 'own' | 'one';
-  /** Whether a broker asks for events that it has missed. Usual: false, as built. */
+  /** True if brokers request missed events. Default: false, as in flux-core. */
   readonly resendsEvents?: boolean;
   /**
-   * Whether brokers notice that a connection between them broke, and then the lower one starts
-   * again. It goes unnoticed if it stands again before either has sent anything. Usual: true.
+   * True if brokers notice a broken connection between them, in which case the child restarts. A
+   * break goes unnoticed if it heals before either side sends anything. Default: true.
    */
   readonly noticesBreaks?: boolean;
 }
 
-/** One node for each rank: `rank0`, `rank1` … */
+/** Creates one node per rank: `rank0`, `rank1` … */
 export function fluxInstance(instance: Instance): readonly NodeSpec[] {
   const { size, fanout = 2, modules, threads = 'own' } = instance;
   const { resendsEvents = false, noticesBreaks = true } = instance;
-  assert(size > 0 && fanout > 0, 'an instance has brokers, and a tree branches');
+  assert(size > 0 && fanout > 0, 'size and fanout are positive');
   const tree = { size, fanout };
   const loaded = (rank: number) =>
     threads === 'own' ? modules(rank) : modules(rank).map(withoutThread);
@@ -77,7 +77,9 @@ const broker = definePart({
   durable: [],
 });
 
-/** How soon systemd starts a broker that has ended itself (`RestartSec`; there it is seconds). */
+/**
+ * Delay before systemd restarts a broker that has exited (`RestartSec`, which is seconds in Flux).
+ */
 const RESTART = ms(10);
 
 function brokerNode(modules: readonly Part[], where: Omit<Place, 'services'>): NodeSpec {
@@ -97,13 +99,13 @@ function methodsOf({ name, machine }: Part): readonly string[] {
 }
 
 export interface FluxClient {
-  /** The rank of the broker that it is connected to. */
+  /** Rank of the client's broker. */
   readonly rank: number;
-  /** What it does: a part called `program`. */
+  /** The client's logic, a part named `program`. */
   readonly program: Part;
-  /** What else its process has: a way to others that is not Flux. Usual: nothing. */
+  /** Additional parts of the process, such as a channel that bypasses Flux. Default: none. */
   readonly beside?: readonly Part[];
-  /** When it gives an operation up. Usual: never. */
+  /** Timeout of an operation. Default: none. */
   readonly timeout?: Micros;
 }
 
@@ -120,12 +122,12 @@ function impatient(timeout: Micros): Part {
   return { ...withTimeout, timers: { timeout: { low: timeout, high: timeout } } };
 }
 
-/** A process of its own, with a handle to a broker. */
+/** Creates a client process with a handle to a broker. */
 export function fluxClient(
   name: NodeId,
   { rank, program, beside = [], timeout }: FluxClient,
 ): NodeSpec {
-  assert(!isBroker(name), 'a client is not called like a broker');
+  assert(!isBroker(name), 'a client does not have a broker’s name');
   const handle = timeout === undefined ? patient : impatient(timeout);
   return defineNode(name, 'clients', [program, ...beside, { ...handle, options: { rank } }]);
 }

@@ -1,4 +1,7 @@
-/** What RFC 3 and RFC 6 promise of messages, over random trees, requests, latencies and faults. */
+/**
+ * Property tests of the guarantees in RFC 3 and RFC 6, over random trees, requests, latencies and
+ * faults.
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { keyedLuck } from '../../base/luck.ts';
@@ -22,7 +25,7 @@ const anyTree = fc.record({
 });
 
 describe('a tree', () => {
-  it('has every rank but the root below exactly one other, and all within reach', () => {
+  it('gives every non-root rank one parent and reaches every descendant', () => {
     fc.assert(
       fc.property(anyTree, (tree) => {
         const ranks = Array.from({ length: tree.size }, (_, rank) => rank);
@@ -47,7 +50,7 @@ const anyRun = fc.record({
   size: fc.integer({ min: 1, max: 9 }),
   fanout: fc.integer({ min: 1, max: 3 }),
   seed: fc.nat(),
-  /** Where each client is connected. */
+  /** Rank of each client. */
   clients: fc.array(fc.nat(), { minLength: 1, maxLength: 3 }),
   asked: fc.array(fc.record({ client: fc.nat(), nodeid: fc.nat(), at: fc.nat(40) }), {
     minLength: 1,
@@ -96,7 +99,7 @@ function play({ size, fanout, seed, clients, asked }: Run, script: readonly Scri
   return { events, requests };
 }
 
-/** What programs were told, as "words: errnum, words in the answer". */
+/** Lists the responses that programs received, as "request text: errnum, response text". */
 function answersIn(events: readonly TraceEvent[]): string[] {
   return events
     .filter(
@@ -108,7 +111,7 @@ function answersIn(events: readonly TraceEvent[]): string[] {
 }
 
 describe('an RPC', () => {
-  it('is answered once, with what was asked', () => {
+  it('gets exactly one response, which echoes the request', () => {
     fc.assert(
       fc.property(anyRun, (run) => {
         const { events, requests } = play(run);
@@ -119,7 +122,7 @@ describe('an RPC', () => {
     );
   });
 
-  it('reaches its service in the order in which its client sent it', () => {
+  it('reaches its service in the order in which the client sent it', () => {
     fc.assert(
       fc.property(anyRun, (run) => {
         const { events, requests } = play(run);
@@ -145,7 +148,7 @@ describe('an RPC', () => {
     );
   });
 
-  it('is answered once even if brokers die and connections break, if only with an error', () => {
+  it('gets exactly one response or error despite crashes and broken connections', () => {
     const anyFault = fc.record({ rank: fc.nat(), at: fc.nat(60), reset: fc.boolean() });
     let errors = 0;
     fc.assert(
@@ -165,7 +168,7 @@ describe('an RPC', () => {
   });
 });
 
-/** A broker's connection upward breaks, or it dies and comes back. */
+/** Breaks a broker's connection to its parent, or crashes and restarts the broker. */
 function struck(
   { size, fanout }: Run,
   fault: { rank: number; at: number; reset: boolean },

@@ -1,11 +1,11 @@
 /**
- * The overlay network between brokers (`overlay.c`): who is a neighbour. A parent knows a child
- * from its `overlay.hello` until their connection breaks. What it receives from any other broker it
- * answers with a control message: disconnect. A child that is told so leaves, and with it all that
- * are below it; systemd starts them again, and they say hello.
+ * The overlay network between brokers (`overlay.c`). A parent knows a child from its
+ * `overlay.hello` until their connection breaks, and replies to any other broker with a disconnect
+ * control message. A child that receives it exits with its whole subtree. systemd restarts them,
+ * and they say hello again.
  *
- * A child's ZeroMQ socket connects again by itself, so a child does not notice that its parent
- * died. It learns of it from the parent that is back, or if it hears no heartbeat for long.
+ * A child's ZeroMQ socket reconnects automatically, so the child does not notice that its parent
+ * crashed. It finds out from the restarted parent, or after a long time without a heartbeat.
  */
 import type { Outgoing, PartCall, Payload, ReplyEffect } from '../../kernel/effects.ts';
 import type { Connection } from './broken.ts';
@@ -16,28 +16,31 @@ import { childrenOf, parentOf, type Tree } from './tree.ts';
 export const HELLO = 'overlay.hello';
 export const WELCOME = 'overlay.hello response';
 
-/** `CONTROL_HEARTBEAT`: from a child that has had nothing else to say. */
+/** `CONTROL_HEARTBEAT`, sent by an otherwise idle child. */
 export const HEARTBEAT = 'control heartbeat';
 
 /** `CONTROL_DISCONNECT` */
 export const DISCONNECT = 'control disconnect';
 
-/** Children that a broker knows when it starts: all, when the instance does, and later none. */
+/**
+ * Returns the children that are offline at startup: none when the instance starts, and all after a
+ * restart.
+ */
 export function unknownAtFirst(tree: Tree, rank: number, lives: number) {
   return lives === 0 ? [] : childrenOf(tree, rank).map(rankName);
 }
 
-// A broker that starts again.
+// Rejoining after a restart.
 
-/** An instance is complete when a run begins: who starts later has to be let in. */
+/** The instance is complete when a run starts, so only a restarted broker has to join. */
 export function hasToJoin({ lives = 0, rank }: Broker): boolean {
   return lives > 0 && rank > 0;
 }
 
-/** It is told to disconnect because its parent has not heard its hello: that is underway. */
+/** Inputs handled while joining. A disconnect then only means that the hello is still in flight. */
 const JOINING: readonly string[] = [WELCOME, DISCONNECT, 'hello'];
 
-/** While it joins, a broker takes nothing but what concerns this. All else waits. */
+/** True for inputs that a joining broker handles. All others wait. */
 export function isAboutJoining(context: Payload, input: { readonly type: string }): boolean {
   if (JOINING.includes(input.type)) return true;
   return isAboutLink(input) && isParent(context as Broker, input);
@@ -61,7 +64,7 @@ export function letIn({ lost }: Broker, { from }: Wire): Partial<Broker> {
   return { lost: lost.filter((one) => one !== from) };
 }
 
-/** In the original modules are loaded when the broker has joined. */
+/** Queues a module's request. flux-core loads modules only after the broker has joined. */
 export function holdEarly({ early = [] }: Broker, asked: ModuleRpc): Partial<Broker> {
   const { matchtag, rpc, about, from: module } = asked;
   return { early: [...early, { matchtag, rpc, about, module }] };
@@ -75,14 +78,14 @@ export function forgetEarly(): Partial<Broker> {
   return { early: [] };
 }
 
-// A connection that broke.
+// Broken connections.
 
 export function isParent({ tree, rank }: Pick<Broker, 'tree' | 'rank'>, { peer }: Connection) {
   const parent = parentOf(tree, rank);
   return parent !== null && peer === rankName(parent);
 }
 
-/** It stands again before either end has sent anything, and so neither has noticed. */
+/** True if the connection was restored before either end sent anything, so neither noticed. */
 export function isUnnoticed({ noticesBreaks = true }: Broker, { peer }: Connection): boolean {
   return !noticesBreaks && isBroker(peer);
 }
@@ -97,7 +100,7 @@ function toParent({ tree, rank }: Pick<Broker, 'tree' | 'rank'>, type: string): 
   return parent === null ? [] : [{ to: partOf(rankName(parent)), type, payload: { rank } }];
 }
 
-/** `child_cb`: it is not among the children that are online. */
+/** `child_cb`: true if the sender is a child that is not online. */
 export function isUnknown({ lost }: Broker, { from }: Wire): boolean {
   return lost.includes(from);
 }
@@ -107,8 +110,8 @@ export function reject(_broker: Broker, { from }: Wire): ReplyEffect {
 }
 
 /**
- * Where breaks go unnoticed a child does not send a heartbeat when its connection stands again. If
- * its parent has died meanwhile it is told so at once.
+ * If breaks go unnoticed, a child sends no heartbeat when its connection is restored. A parent that
+ * has restarted meanwhile rejects it immediately instead.
  */
 export function isForgotten(broker: Broker, connection: Connection): boolean {
   return isUnnoticed(broker, connection) && broker.lost.includes(connection.peer);
@@ -118,13 +121,13 @@ export function rejectPeer(_broker: Broker, { peer }: Connection): ReplyEffect {
   return { to: partOf(peer), type: DISCONNECT };
 }
 
-// The end: children first, as in the original, where a broker waits for them to shut down.
+// Shutdown. Children exit first, as in flux-core, where a broker waits for them.
 
 export function dismiss(broker: Broker): Outgoing[] {
   return childrenOnline(broker).map((child) => ({ to: partOf(child), type: DISCONNECT }));
 }
 
-/** `spurn_hello`: a child that has started again asks the next life of this broker. */
+/** `spurn_hello`: a restarted child has to wait until this broker has restarted too. */
 export function spurn({ lost }: Broker, { from }: Wire): Partial<Broker> {
   return lost.includes(from) ? {} : { lost: [...lost, from] };
 }

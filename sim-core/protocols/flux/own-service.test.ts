@@ -10,13 +10,13 @@ const broker = {
   services: { kvs: ['kvs.getroot'] },
 } as unknown as Broker;
 
-/** A request of the module `kvs` to its own service. */
+/** Creates a request from the module `kvs` to its own service. */
 function asks(nodeid?: 'upstream'): ModuleRpc {
   const rpc = { topic: 'kvs.getroot', ...(nodeid ? { nodeid } : {}) };
   return { type: 'rpc', from: 'kvs', matchtag: 1, rpc, about: null };
 }
 
-it('serves a module that asks its own service, unless it asks upstream', () => {
+it('routes a module’s request to its own service, unless it is sent upstream', () => {
   expect(wayOf(broker, asks())).toEqual({ to: 'here' });
   expect(wayOf(broker, asks('upstream'))).toEqual({ to: 'rank0' });
 });

@@ -1,12 +1,12 @@
 /**
- * Services of clients (`flux_service_register(3)`). A client gives its broker the name of one, and
- * from then on requests come to it as they would come to a module. With the client its services are
- * gone, and requests for them are refused.
+ * Client services (`flux_service_register(3)`). A client registers a service name with its broker,
+ * and then receives requests as a module would. When the client disconnects, its services are
+ * removed and requests for them are rejected.
  */
 import type { NodeId } from '../../base/names.ts';
 import { topicOf, requestOf, wayOf, type Broker, type Taken } from './rules.ts';
 
-/** One that is not registered here yet; else it is refused. */
+/** True for a request to register an unused name here. A name that is taken is rejected. */
 export function isAdd(broker: Broker, input: Taken): boolean {
   if (topicOf(input) !== 'service.add') return false;
   const way = wayOf(broker, input);

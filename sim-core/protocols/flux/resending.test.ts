@@ -47,7 +47,10 @@ const listener = programPart<Record<never, never>, News>({
   },
 });
 
-/** What a client at the end of a row of three brokers hears, if the connection above it breaks. */
+/**
+ * Returns the events that a client at the end of a chain of three brokers receives, if its broker's
+ * upstream connection breaks.
+ */
 function heard(resendsEvents: boolean): unknown[] {
   const { events } = watch({
     nodes: [
@@ -71,14 +74,14 @@ function heard(resendsEvents: boolean): unknown[] {
   return beliefs.map(({ data }) => (data as unknown as { readonly value: number }).value);
 }
 
-describe('an event that is lost with its connection', () => {
-  it('is gone, as built', () => {
+describe('an event lost to a broken connection', () => {
+  it('stays lost by default, as in flux-core', () => {
     const all = heard(false);
     expect(all.length).toBeLessThan(EVENTS);
     expect(all.at(-1)).toBe(EVENTS);
   });
 
-  it('comes again if brokers ask for it, and those after it come after it', () => {
+  it('is resent in order if brokers request it', () => {
     expect(heard(true)).toEqual([1, 2, 3, 4, 5, 6]);
   });
 });

@@ -1,7 +1,7 @@
 /**
- * What `flux_event_publish(3)` leaves for later: a broker that sees a gap in the numbers of events
- * asks the one above for what is missing. That one sends it again, and all that followed, so events
- * stay in their order. An option; as built, a gap is only logged.
+ * Optional event retransmission, which `flux_event_publish(3)` leaves as future work. A broker that
+ * sees a sequence gap asks its parent for the missing event. The parent resends it and all later
+ * events, which preserves their order. flux-core only logs the gap.
  */
 import { address } from '../../base/names.ts';
 import type { Outgoing, Payload } from '../../kernel/effects.ts';
@@ -10,20 +10,20 @@ import type { Wire } from './messages.ts';
 import { partOf, rankName, requestOf, topicOf, type Broker, type Taken } from './rules.ts';
 import { parentOf } from './tree.ts';
 
-/** An event that went through here. Its number is in its payload. */
+/** An event that this broker forwarded. Its payload has the sequence number. */
 export type Kept = { readonly topic: string; readonly payload: Payload };
 
-/** Asked when the event has its number. */
+/** Stores an event for resending. Must run after the event has been numbered. */
 export function keep(broker: Broker, input: Taken): Partial<Broker> {
   return broker.kept ? { kept: [...broker.kept, eventIn(broker, input)] } : {};
 }
 
-/** It comes before its turn, and will come again. */
+/** True if the event arrives after a gap. It will be resent in order. */
 export function isEarly(broker: Broker, input: Wire): boolean {
   return broker.kept !== undefined && isEvent(broker, input) && (input.seq ?? 0) > broker.seq + 1;
 }
 
-/** It has been here already: another one was early, too. */
+/** True if the event was already seen, because several early events each caused a resend. */
 export function isAgain(broker: Broker, input: Wire): boolean {
   return broker.kept !== undefined && isEvent(broker, input) && (input.seq ?? 0) <= broker.seq;
 }

@@ -1,6 +1,6 @@
 /**
- * What a broker does with requests and responses, after RFC 3, "Request Routing". Events are in
- * `events.ts`, broken connections in `broken.ts`.
+ * Broker rules for requests and responses, following RFC 3, "Request Routing". Events are in
+ * `events.ts`, and broken connections are in `broken.ts`.
  */
 import { address, type Address, type NodeId } from '../../base/names.ts';
 import type { Outgoing, PartCall, Payload, ReplyEffect } from '../../kernel/effects.ts';
@@ -27,45 +27,45 @@ export type Broker = {
   readonly self: NodeId;
   readonly rank: number;
   readonly tree: Tree;
-  /** Modules that are loaded here, with the methods that each has. */
+  /** Methods of each locally loaded module. */
   readonly services: { readonly [service: string]: readonly string[] };
-  /** Services of clients that are connected here, with their clients. */
+  /** Services registered by local clients, each with its client. */
   readonly registered: { readonly [service: string]: NodeId };
-  /** Number of the event that was last published, or heard of; 0 before the first. */
+  /** Sequence number of the last event published or received, or 0 before the first. */
   readonly seq: number;
   readonly subscriptions: readonly Subscription[];
   /** Children that are not online. */
   readonly lost: readonly NodeId[];
-  /** Requests that other brokers have yet to answer. */
+  /** Forwarded requests that are waiting for a response. */
   readonly forwarded: readonly Forwarded[];
-  /** By client: the services that are to be told when it is gone. */
+  /** Services to notify when a client disconnects, by client. */
   readonly used: { readonly [client: string]: readonly Used[] };
-  /** Events that went through here. Left out: it sends none again. */
+  /** Events stored for resending. Omitted if resending is off. */
   readonly kept?: readonly Kept[];
-  /** How often it has died before; left out: never. */
+  /** Number of earlier crashes. Default: 0. */
   readonly lives?: number;
-  /** Left out: as in the original. */
+  /** Default: true, as in flux-core. */
   readonly noticesBreaks?: boolean;
-  /** What its modules ask for while it joins; left out: nothing. */
+  /** Module requests queued while the broker joins. Default: none. */
   readonly early?: readonly Early[];
 };
 
 type Early = Omit<ModuleRpc, 'type' | 'from'>;
 
-/** A module asks its broker to send a request for it. */
+/** A module's request for its broker to send an RPC. */
 export interface ModuleRpc {
   readonly type: 'rpc';
   /** The module's part. */
   readonly from: string;
   readonly matchtag: number;
   readonly rpc: Rpc;
-  /** Whose request it is part of; null: one of its own. */
+  /** Id of the parent request, or null if there is none. */
   readonly about: string | null;
-  /** The module's part, where the broker itself has kept the request for it. */
+  /** The module's part, if the broker queued the request and now replays it. */
   readonly module?: string;
 }
 
-/** A module answers a request that it was given. */
+/** A module's response to a request. */
 interface ModuleAnswer {
   readonly type: 'respond';
   readonly from: string;
@@ -74,10 +74,10 @@ interface ModuleAnswer {
   readonly payload: Payload;
 }
 
-/** A request as it comes in: from another process, or from a module of this one. */
+/** An incoming request from another process or from a local module. */
 export type Taken = Wire | ModuleRpc;
 
-/** The current request, whether it came from another process or from a module of this one. */
+/** A request in normalised form, whether it came from another process or from a local module. */
 export interface BrokerRequest {
   readonly topic: string;
   readonly header: Header;
@@ -89,7 +89,7 @@ export function rankName(rank: number): NodeId {
   return `rank${rank}`;
 }
 
-/** Each hop adds the name of the sender, as a ROUTER socket does. */
+/** Normalises a request. Each hop adds the sender's name to the route, as a ROUTER socket does. */
 export function requestOf(broker: Broker, input: Taken): BrokerRequest {
   if (isModuleRpc(input)) return requestOfModule(broker, input);
   const { type, from, request = '', msg = NO_HEADER } = input;
@@ -113,7 +113,7 @@ function requestOfModule(
   return { topic, header, payload, request: about ?? `${module}#${matchtag}` };
 }
 
-/** @param rank the sender's: "upstream" is above it, whichever broker passes the request on */
+/** @param rank the sender's rank; "upstream" is relative to it at every hop */
 export function headerOf({ nodeid, flags = [] }: Rpc, matchtag: number, rank: number): Header {
   const isUpstream = nodeid === 'upstream';
   const all = isUpstream ? [...flags, 'upstream' as const] : flags;
@@ -126,14 +126,14 @@ export function headerOf({ nodeid, flags = [] }: Rpc, matchtag: number, rank: nu
   };
 }
 
-// Where a request goes.
+// Routing.
 
-/** To a service of this rank, to a neighbour, or nowhere, with the error that says so. */
+/** A local service, a neighbour, or a routing error. */
 type NextHop = { readonly to: 'here' | NodeId } | { readonly errnum: number };
 
 /**
- * To any rank: the first service of this name on the way to the root. To one rank: there, whether
- * or not it has the service.
+ * Routes a request. Without a rank, it goes to the first broker with the service on the path to the
+ * root. With a rank, it goes there whether or not that rank has the service.
  */
 export function wayOf(broker: Broker, input: Taken): NextHop {
   const topic = topicOf(input);
@@ -172,10 +172,10 @@ function neighbour(rank: number, lost: readonly NodeId[]): NextHop {
   return lost.includes(name) ? { errnum: ERRNO.EHOSTUNREACH } : { to: name };
 }
 
-/** The broker's own: events, services of clients, its state. */
+/** Built-in services for events, client services and the broker's state. */
 const OWN: readonly string[] = ['event', 'service', 'state-machine'];
 
-/** A module, the broker itself, or a client. */
+/** Finds the local provider of a service: a module, the broker itself or a client. */
 function serverOf({ services, registered }: Broker, topic: string): NextHop | null {
   const service = serviceOf(topic);
   if (OWN.includes(service) || Object.hasOwn(services, service)) return { to: 'here' };
@@ -183,7 +183,7 @@ function serverOf({ services, registered }: Broker, topic: string): NextHop | nu
   return client === undefined ? null : { to: client };
 }
 
-// Serving it here, or passing it on.
+// Local dispatch and forwarding.
 
 export function isForModule(broker: Broker, input: Taken): boolean {
   const way = wayOf(broker, input);
@@ -215,9 +215,9 @@ function messageTo(
   return { to: partOf(neighbour), type: topic, payload: { ...payload, msg: header }, request };
 }
 
-// Answers find back by the names that the request gathered.
+// Responses follow the route that the request recorded.
 
-/** An answer, on its way back. */
+/** A response in normalised form. */
 export interface Returning {
   readonly topic: string;
   readonly header: Header;
@@ -226,19 +226,19 @@ export interface Returning {
   readonly request: string;
 }
 
-/** An answer that comes from another process, or from a module of this one. */
+/** An incoming response from another process or from a local module. */
 export type Answered = Wire | ModuleAnswer;
 
 export function isResponse(_broker: Broker, { type }: Wire): boolean {
   return answeredBy(type) !== null;
 }
 
-/** To another process; none if it is for a module of this one. */
+/** Forwards a response to another process, unless it is for a local module. */
 export function passBack(broker: Broker, input: Answered): ReplyEffect[] {
   return back(broker, returningOf(input));
 }
 
-/** To a module of this process, if it was one that asked. */
+/** Delivers a response to the local module that sent the request, if any. */
 export function passBackHere(broker: Broker, input: Answered): PartCall[] {
   return backHere(broker, returningOf(input));
 }
@@ -258,7 +258,7 @@ function isModuleAnswer(input: Answered): input is ModuleAnswer {
   return input.type === 'respond';
 }
 
-/** What the broker answers itself. */
+/** Responses from the broker itself. */
 export function answer(broker: Broker, input: Taken): ReplyEffect[] {
   return back(broker, ownAnswer(broker, input));
 }
@@ -268,8 +268,8 @@ export function answerHere(broker: Broker, input: Taken): PartCall[] {
 }
 
 /**
- * To what its service `event` was asked; else that no service takes the request, or that none can
- * be reached. Only rank 0 publishes.
+ * Responds for a built-in service, or reports that the service is unknown or unreachable. Only rank
+ * 0 publishes.
  */
 function ownAnswer(broker: Broker, input: Taken): Returning {
   const asked = requestOf(broker, input);
@@ -290,7 +290,7 @@ function ownAnswer(broker: Broker, input: Taken): Returning {
   }
 }
 
-/** Whether a client has registered the service that is asked for. */
+/** True if the requesting client has registered this service. */
 function isRegistered({ registered }: Broker, { header, payload }: BrokerRequest): boolean {
   return registered[String(payload['service'])] === header.route.at(-1);
 }
@@ -337,7 +337,7 @@ function isModuleOf(self: NodeId, hop: Hop): boolean {
   return hop.startsWith(`${self}/`);
 }
 
-/** Brokers are called `rank1`, clients are not. */
+/** Returns the address of a hop. Only brokers have names like `rank1`. */
 export function partOf(hop: Hop): Address {
   return address(hop, isBroker(hop) ? 'broker' : 'flux');
 }

@@ -1,4 +1,4 @@
-/** Clients that serve, and clients that restart. */
+/** Clients that provide services, and clients that restart. */
 import { expect, it } from 'vitest';
 import { ms, seconds } from '../../base/time.ts';
 import type { PartCall } from '../../kernel/effects.ts';
@@ -10,21 +10,21 @@ import { answer, fluxClient, fluxInstance, invoke, serve, type ModuleRequest } f
 import { echoService } from './testing/echo.ts';
 import { timedProgram } from '../../testing/timed.ts';
 
-it('asks the client that has the service, from when it has it', () => {
+it('routes requests to a client once it has registered the service', () => {
   expect(answersTo([0, 20])).toEqual(['ENOSYS', 'second 1']);
 });
 
-it('says so when that client is gone, before or after it was asked', () => {
+it('returns an error if that client crashes before or after the request', () => {
   const script = [at(ms(21) + 500, crash('server')), at(ms(40), restart('server'))];
   expect(answersTo([19, 30, 60], script)).toEqual(['EHOSTUNREACH', 'ENOSYS', 'third 1']);
 });
 
-it('gives a client that has restarted no answer to its earlier life', () => {
+it('gives a restarted client no response from before its restart', () => {
   const script = [at(ms(10), crash('A')), at(ms(11), restart('A'))];
   expect(answersTo([7], script)).toEqual(['crashed', 'first 2']);
 });
 
-it('tells no other rank when a client dies that used a service of its own rank', () => {
+it('notifies no other rank when a client of a local service crashes', () => {
   const { events } = watch({
     nodes: [
       ...fluxInstance({ size: 1, modules: () => [echoService()] }),
@@ -43,7 +43,7 @@ interface Echoed {
   readonly echoed: number;
 }
 
-/** It takes a while to start, and for each answer. Its answers are numbered from 1. */
+/** An echo client that takes time to start and to respond. Its responses are numbered from 1. */
 const echo = {
   ...programPart<Echoed, ModuleRequest<'echo.say', { readonly words: string }>>({
     memory: { echoed: 0 },
@@ -79,7 +79,7 @@ function say(words: string): PartCall {
 
 const WORDS = ['first', 'second', 'third'];
 
-/** A calls at these moments of its life, in milliseconds, from another rank. */
+/** Returns A's results when it calls from another rank at these times, in ms since it started. */
 function answersTo(moments: readonly number[], script: readonly ScriptedFault[] = []): string[] {
   const asked = moments.map((moment, n) => ({ at: ms(moment), call: say(WORDS[n] ?? '') }));
   const { events } = watch({

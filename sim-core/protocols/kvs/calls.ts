@@ -1,4 +1,4 @@
-/** What a client asks of the KVS, by its handle: the calls of `libkvs`, less their prefix. */
+/** KVS client API: the calls of `libkvs` without their prefix, made through the client's handle. */
 import type { PartCall, Payload } from '../../kernel/effects.ts';
 import { ERRNO, errorName, invoke, start, type Response, type Rpc } from '../flux/index.ts';
 import { PRIMARY, type Version } from './messages.ts';
@@ -33,7 +33,7 @@ export function commit(ops: readonly Op[], flags: readonly CommitFlag[] = []): P
   });
 }
 
-/** A commit that so many clients make together, each with its part, under one name. @public */
+/** A named commit to which `nprocs` clients each contribute operations. @public */
 export function fence(name: string, nprocs: number, ops: readonly Op[]): PartCall {
   return invoke({
     topic: 'kvs.fence',
@@ -44,7 +44,7 @@ export function fence(name: string, nprocs: number, ops: readonly Op[]): PartCal
   });
 }
 
-/** Does not wait: the program is told of the answer under the future's name. */
+/** Does not wait. The program receives the response under the future's name. */
 export function startCommit(future: string, ...ops: readonly Op[]): PartCall {
   return start(future, commitRpc(ops, []));
 }
@@ -53,12 +53,12 @@ function commitRpc(ops: readonly Op[], flags: readonly CommitFlag[]): Rpc {
   return { topic: 'kvs.commit', payload: { namespace: PRIMARY, ops, flags } };
 }
 
-/** @param at a snapshot; left out: what this rank has now */
+/** @param at a snapshot; defaults to this rank's current version */
 export function lookup(key: string, at?: Version): PartCall {
   return invoke({ ...lookupRpc(key, at), ...lookingUp(key, at ? { rootseq: at.rootseq } : {}) });
 }
 
-/** Does not wait: the program is told of the answer under the future's name. */
+/** Does not wait. The program receives the response under the future's name. */
 export function startLookup(future: string, key: string, at?: Version): PartCall {
   return start(future, lookupRpc(key, at));
 }
@@ -69,7 +69,7 @@ function lookupRpc(key: string, at: Version | undefined): Rpc {
   return { topic: 'kvs.lookup', payload };
 }
 
-/** Waits until the key is there. */
+/** Looks up a key, and waits until it exists. */
 export function lookupWaitcreate(key: string): PartCall {
   return invoke({
     topic: 'kvs-watch.lookup',
@@ -83,14 +83,14 @@ function lookingUp(key: string, args: Payload) {
 }
 
 /**
- * The version's number (`flux_kvs_get_version`), of the rank that the client is connected to:
- * others may be further.
+ * Gets the version number of the client's own rank (`flux_kvs_get_version`). Other ranks may be
+ * ahead.
  */
 export function getVersion(): PartCall {
   return invoke({ ...GETROOT, operation: 'get_version', returns: 'rootseq' });
 }
 
-/** The whole `Version`, at which every client can look up. */
+/** Gets the whole `Version`, at which any client can look up keys. */
 export function getroot(): PartCall {
   return invoke({ ...GETROOT, operation: 'getroot' });
 }
@@ -108,16 +108,15 @@ export function waitVersion(rootseq: number): PartCall {
   });
 }
 
-/** The program is told of every response under the future's name. `cancel` ends it. */
+/**
+ * Starts a watch. The program receives every response under the future's name. `cancel` ends it.
+ */
 export function watch(future: string, key: string, flags: readonly WatchFlag[]): PartCall {
   const payload = { key, flags: ['WATCH', ...flags], namespace: PRIMARY };
   return start(future, { topic: 'kvs-watch.lookup', flags: ['streaming'], payload });
 }
 
-/**
- * The test hook: the rank that the client is connected to hears of no new root until `unpause`.
- * @public
- */
+/** Test hook that stops the client's rank from adopting new roots until `unpause`. @public */
 export function pause(): PartCall {
   return setrootPause('pause');
 }
@@ -133,8 +132,8 @@ function setrootPause(operation: 'pause' | 'unpause'): PartCall {
 }
 
 /**
- * What a lookup or a watch brings (`flux_kvs_lookup_get`), less the end of its last line; '' where
- * there is no value. References and directories cannot be read as a text: `EINVAL`, the error.
+ * Returns the value in a lookup or watch response (`flux_kvs_lookup_get`) without its trailing
+ * newline, or '' if there is none. References and directories are not text, and yield `EINVAL`.
  */
 export function textIn({ payload }: Pick<Response, 'payload'>): string {
   const found = payload['val'] as TreeObj | null | undefined;

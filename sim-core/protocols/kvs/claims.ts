@@ -1,6 +1,6 @@
 /**
- * The contract of the KVS, as claims (`CONTRACT`): rank 0 is authoritative, all other ranks are
- * caches that never go back, and a client that knows a version can wait for it.
+ * Checks of the KVS contract (`CONTRACT`). Rank 0 is authoritative, all other ranks are caches
+ * whose version never decreases, and a client can wait for a known version.
  */
 import type { NodeId } from '../../base/names.ts';
 import { count } from '../../base/numbers-in-words.ts';
@@ -26,7 +26,7 @@ import {
 } from './claim-words.ts';
 import { PRIMARY } from './messages.ts';
 
-/** All of it, for every lesson. */
+/** Returns all claims of the contract. */
 export function contract(): readonly Claim[] {
   return [
     rootSeqNeverDecreases(),
@@ -40,14 +40,14 @@ export function contract(): readonly Claim[] {
 }
 
 /**
- * Versions are a namespace's own, and one that is removed and made again counts anew: only the
- * primary one is always the same. What a client reads at a root that it names is of none of them.
+ * Restricts a claim to the primary namespace. Versions are per namespace, and any other namespace
+ * starts counting again if it is recreated. A read at an explicit root belongs to no namespace.
  */
 function ofPrimary(claim: Claim): Claim {
   return shownOnly(claim, (event) => storeOf(event) === PRIMARY);
 }
 
-/** An event that names no store concerns all of them. */
+/** An event without a store applies to all stores. */
 function storeOf(event: TraceEvent): string | undefined {
   const read = stated(event, 'read');
   if (read) return read.store;
@@ -62,7 +62,7 @@ function rootSeqNeverDecreases(): Claim {
       looksAt: ['adopted', 'crash'],
       kept: () => byKey(roots, ({ version }) => version),
       see(event) {
-        // After a restart a rank has what was last on the disk.
+        // A restarted rank recovers the last version on disk.
         if (event.kind === 'crash') roots.delete(event.node);
         const adopted = stated(event, 'adopted');
         if (!adopted) return null;
@@ -77,7 +77,7 @@ function rootSeqNeverDecreases(): Claim {
   });
 }
 
-/** The fact is stated of the version that the rank has when it answers. */
+/** The `read` fact has the rank's version at the time of the response. */
 function waitVersionNeverEarly(): Claim {
   return firstBreach(WAIT_VERSION_NEVER_EARLY, 'A client waited for a version and got it', () => {
     const history = gatherHistory();
@@ -93,16 +93,16 @@ function waitVersionNeverEarly(): Claim {
         const [wanted, had] = [Number(ended.args['rootseq']), versions.get(ended.request)];
         if (had === undefined) return null;
         if (wanted <= had) return 'fine';
-        const sentence = `${ended.node} waited for version ${wanted}, and went on at ${had}.`;
+        const sentence = `${ended.node} waited for version ${wanted}, but resumed at ${had}.`;
         return violated(sentence, [ended.begun, ended.ended]);
       },
     };
   });
 }
 
-/** What a watcher was told so far, against the value that the key had in that version. */
+/** Compares a watcher's responses so far with the key's value in that version. */
 function appendStreamIsAPrefix(): Claim {
-  return firstBreach(APPEND_STREAM_IS_A_PREFIX, 'A watcher was told what was appended', () => {
+  return firstBreach(APPEND_STREAM_IS_A_PREFIX, 'A watcher received appended data', () => {
     const commits: (Stated<'committed'> & { readonly event: number })[] = [];
     const told = new Map<string, string>();
     return {
@@ -122,9 +122,9 @@ function appendStreamIsAPrefix(): Claim {
         const last = commits.findLast(
           (one) => one.version <= version && `${key}.`.startsWith(`${one.key}.`),
         );
-        // A commit that replaced the key's directory does not say what the key holds.
+        // A commit that replaced the key's directory does not record the key's value.
         if (last?.key !== key || String(last.value).startsWith(all)) return 'fine';
-        const sentence = `${watcher} was told ${all}, and ${key} was ${String(last.value)}.`;
+        const sentence = `${watcher} received ${all}, but ${key} was ${String(last.value)}.`;
         return violated(sentence, [last.event, event.index]);
       },
     };
@@ -139,10 +139,10 @@ function eachCommitAnsweredOnce(): Claim {
       const requests = new Requests();
       const made = new Set<string>();
       const cutOff = new Map<NodeId, number>();
-      // A commit that no client waits for is known by what it made.
+      // An asynchronous commit has no operation, so its `committed` fact identifies it.
       const isCommit = ({ request, operation, copies }: RequestRecord) =>
         copies.length > 0 && (operation ? COMMITS.includes(operation.name) : made.has(request));
-      // A client that died meanwhile, or lost its broker, cannot be answered.
+      // A client that has since crashed or lost its broker cannot get a response.
       const isWaiting = ({ client, asked }: RequestRecord) => (cutOff.get(client) ?? -1) < asked;
       return {
         see(event) {
@@ -169,7 +169,7 @@ function eachCommitAnsweredOnce(): Claim {
           if (again) return violated(answeredWords(again), witnessOf(again), premises);
           const left = commits.find((one) => answersTo(one).length === 0 && isWaiting(one));
           if (left) return notYet(answeredWords(left), run, { witness: witnessOf(left), premises });
-          const all = `${count(premises, 'commit')}, each answered once.`;
+          const all = `${count(premises, 'commit')}, each with exactly one response.`;
           return holds(premises === 0 ? 'There was no commit.' : all, premises);
         },
       };
@@ -192,5 +192,5 @@ function answeredWords(commit: RequestRecord): string {
   const { client, operation } = commit;
   const what = operation ? `${operation.name} of ${operation.key}` : 'commit';
   const times = answersTo(commit).length;
-  return `${client}'s ${what} was ${times === 0 ? 'never answered' : `answered ${times} times`}.`;
+  return `${client}'s ${what} got ${times === 0 ? 'no response' : `${times} responses`}.`;
 }

@@ -1,4 +1,4 @@
-/** Claims about ranks that are behind, on runs made by hand. */
+/** Claims about lagging ranks, on hand-written runs. */
 import { describe, expect, it } from 'vitest';
 import { begins, ends } from '../../testing/posted.ts';
 import { event, judged, type Said } from '../../testing/told.ts';
@@ -22,19 +22,19 @@ const looksUp = (version: number) => [
 ];
 
 describe.each([readOlderThanAcknowledged(), actedBeforeTheData()])('$name', (claim) => {
-  it('is violated by a lookup that begins later, and reads what was before', () => {
+  it('is violated by a later lookup that reads an older version', () => {
     const verdict = judged(claim, [...written, ...looksUp(0)]);
     expect(verdict).toMatchObject({ outcome: 'violated', premises: 1, witness: [1, 2, 3, 4] });
   });
 
-  it('holds of what is read in that version, or in a later one', () => {
+  it('holds for reads of that version or a later one', () => {
     for (const version of [1, 2]) {
       const verdict = judged(claim, [...written, ...looksUp(version)]);
       expect(verdict).toMatchObject({ outcome: 'holds', premises: 1 });
     }
   });
 
-  it('says nothing of a lookup that began before the answer, nor of another key', () => {
+  it('ignores a lookup that started before the ack, and other keys', () => {
     const [begun = begins('B', 'B#1', 'lookup', 'config'), ...rest] = looksUp(0);
     const early = judged(claim, [begun, ...written, ...rest]);
     expect(early).toMatchObject({ outcome: 'holds', premises: 0 });
@@ -47,7 +47,7 @@ describe.each([readOlderThanAcknowledged(), actedBeforeTheData()])('$name', (cla
     expect(judged(claim, other)).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 
-  it('asks nothing of a commit that was refused, or whose outcome is unknown', () => {
+  it('ignores a commit that failed or has an unknown outcome', () => {
     for (const why of ['fail', 'info'] as const) {
       const told = [...written.slice(0, 2), ends('A', 'A#1', why), ...looksUp(0)];
       expect(judged(claim, told)).toMatchObject({ outcome: 'holds', premises: 0 });

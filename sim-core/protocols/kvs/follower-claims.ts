@@ -1,6 +1,6 @@
 /**
- * Claims about ranks that are behind. `read your writes` asks of each client what it did itself;
- * these ask about the commits of all clients, as a user would who has several terminals.
+ * Claims about lagging ranks. `read your writes` covers only a client's own commits. These claims
+ * cover all clients' commits, as a user with several terminals would expect.
  */
 import { count } from '../../base/numbers-in-words.ts';
 import { holds, violated, type Claim, type ClaimWords } from '../../checkers/claim.ts';
@@ -18,7 +18,7 @@ export function readOlderThanAcknowledged(): Claim {
   return neverOlder(READ_OLDER_THAN_ACKNOWLEDGED);
 }
 
-/** Clients are told of a commit when it has been answered: those that were told look later. */
+/** Clients are notified after a commit is acknowledged, so their lookups start later. */
 export function actedBeforeTheData(): Claim {
   return neverOlder(ACTED_BEFORE_THE_DATA);
 }
@@ -38,7 +38,7 @@ function neverOlder(words: ClaimWords): Claim {
   };
 }
 
-/** By request: those that had been answered ok when it began. */
+/** Maps each request to the requests that had succeeded before it started. */
 function answeredBefore(operations: readonly SessionOperation[]): Keepable {
   const before = operations.map((later) => {
     const earlier = operations.filter((one) => isAnsweredBefore(one, later));
@@ -56,12 +56,12 @@ function judge(operations: readonly SessionOperation[]): Judgement {
   );
   const premises = pairs.length;
   const broken = pairs.find(({ read, wrote }) => read.version < wrote.version);
-  if (!broken) return holds(`${count(premises, 'lookup')} after a commit, none older.`, premises);
+  if (!broken) return holds(`${count(premises, 'lookup')} after a commit, none stale.`, premises);
   const { earlier, later, read, wrote, key } = broken;
   const [reader, writer] = [later.operation.node, earlier.operation.node];
   const sentence =
-    `${reader} read ${key} in version ${read.version}, ` +
-    `after ${writer} had been told that its commit is done: version ${wrote.version}.`;
+    `${reader} read ${key} at version ${read.version}, after ${writer}’s commit of version ` +
+    `${wrote.version} had been acknowledged.`;
   const { ended } = earlier.operation;
   const witness = inOrder([wrote.event, ended, later.operation.begun, read.event]);
   return violated(sentence, witness, premises);
@@ -72,7 +72,7 @@ function isAnsweredBefore(earlier: SessionOperation, later: SessionOperation): b
   return outcome === 'ok' && ended < later.operation.begun;
 }
 
-/** What the later one read of what the earlier one wrote. */
+/** Pairs the later operation's reads with the earlier operation's writes of the same keys. */
 function pairedWith(later: SessionOperation) {
   return (earlier: SessionOperation) =>
     [...earlier.wrote].flatMap(([key, { low: wrote }]) => {

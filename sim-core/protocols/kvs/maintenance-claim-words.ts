@@ -22,7 +22,7 @@ export const EARLY_BIRD_NEVER_KNOWS: ClaimWords = {
   name: 'early-bird-never-knows',
   kind: 'never',
   sentence: 'A worker that was there before an announcement is never told of it.',
-  source: 'flux_kvs_lookup(3): a watch of a key that does not exist ends with ENOENT',
+  source: 'flux_kvs_lookup(3): a watch on a key that does not exist ends with ENOENT',
 };
 
 export const EVERYBODY_KNOWS: ClaimWords = {
@@ -36,7 +36,7 @@ export const IT_IS_ANNOUNCED: ClaimWords = {
   name: 'it-is-announced',
   kind: 'eventually',
   sentence: 'The announcement is made, and its maker is told so.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };
 
 export const MESSAGES: MeasureWords = {

@@ -21,5 +21,5 @@ export const IS_ANSWERED: ClaimWords = {
   name: 'is-answered',
   kind: 'eventually',
   sentence: 'A client that looks finds something.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };

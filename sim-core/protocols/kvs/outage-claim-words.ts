@@ -19,5 +19,5 @@ export const ALL_IS_WRITTEN: ClaimWords = {
   name: 'all-is-written',
   kind: 'eventually',
   sentence: 'In the end every client has written what it wanted, whatever befell its broker.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };

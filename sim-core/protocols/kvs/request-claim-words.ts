@@ -21,5 +21,5 @@ export const EACH_REQUEST_WRITTEN: ClaimWords = {
   name: 'each-request-written',
   kind: 'eventually',
   sentence: 'Every client is told that its request is in the KVS.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };

@@ -15,5 +15,5 @@ export const VALUE_CHANGES: ClaimWords = {
   name: 'value-changes',
   kind: 'eventually',
   sentence: 'The new value is in the KVS.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'guards against the other claims holding vacuously',
 };

@@ -1,4 +1,4 @@
-/** A client that makes the same call a few times, each after a while. */
+/** Client program that repeats one call, with a think time before each. */
 import type { Micros } from '../../../base/time.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, waits } from '../../program/index.ts';
@@ -9,7 +9,7 @@ import { connectedProgram } from './connected.ts';
 export interface Calls {
   readonly call: Invocation;
   readonly times: number;
-  /** The most that passes before each; 0: it begins at once. */
+  /** Maximum think time before each call. With 0, the call starts immediately. */
   readonly think: Micros;
 }
 

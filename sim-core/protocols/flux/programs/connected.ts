@@ -1,7 +1,7 @@
 /**
- * A program that goes on when the connection to its broker has broken. As built, a client does
- * nothing of this by itself: it has to connect anew, to subscribe and watch again, to look for what
- * it may have missed, and to ask again for what it was not answered.
+ * Program wrapper that recovers from a broken broker connection. A Flux client does none of this
+ * automatically. It has to reconnect, subscribe and watch again, check for missed changes, and
+ * retry requests that got no response.
  */
 import type { Part } from '../../../kernel/part.ts';
 import { programPart, type Asking, type Program } from '../../program/index.ts';
@@ -17,16 +17,19 @@ export type ConnectedProgram<Memory extends object, Input extends Typed> = Progr
   Memory,
   Input
 > & {
-  /** The state in which it subscribes or watches: it begins there again. Left out: it goes on. */
+  /**
+   * State that subscribes or watches, which is re-entered after a reconnect. Default: stay in the
+   * current state.
+   */
   readonly opens?: string;
   /**
-   * Subscriptions and services that it needs wherever it goes on, and lookups of what it may have
-   * missed; left out: none.
+   * Calls to repeat after every reconnect: subscriptions, services and lookups of missed changes.
+   * Default: none.
    */
   readonly again?: readonly Asking<Memory>[];
-  /** What it learns when the connection breaks; left out: nothing. */
+  /** Memory update when the connection breaks. Default: none. */
   readonly learns?: (memory: Memory) => Partial<Memory>;
-  /** Where it finds out what became of a request that was not answered. Left out: it asks again. */
+  /** State that checks the outcome of an interrupted request. Default: retry the request. */
   readonly looks?: string;
 };
 
@@ -48,18 +51,18 @@ export function connectedProgram<Memory extends object, Input extends Typed>({
   return programPart<Memory, Input>({
     ...program,
     states: Object.fromEntries(states) as typeof program.states,
-    // No program names this input among its own.
+    // Cast because no program declares this input.
     always: { ...passesOver(program.always), [COMMS_ERROR]: connects } as object,
   });
 }
 
-/** A watch that ended with the connection says nothing. */
+/** Ignores the ECONNRESET response that ends a watch when the connection breaks. */
 function passesOver(on: object = {}): object {
   const { response, ...others } = on as { readonly response?: unknown };
   if (response === undefined) return on;
   const ways = Array.isArray(response) ? (response as unknown[]) : [response];
   const isReset = (errnum: number | undefined) => errnum === ERRNO.ECONNRESET;
-  // Without a name, by which the inspector would look for it in the program's own files.
+  // The guard is anonymous, because the inspector would look for a name in the program's own files.
   const reset = { if: (_: unknown, { errnum }: { errnum?: number }) => isReset(errnum) };
   return { ...others, response: [reset, ...ways] };
 }

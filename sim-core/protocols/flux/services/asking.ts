@@ -1,14 +1,14 @@
 /**
- * A service that cannot answer without asking another one, in the three ways in which its handler
- * can wait for that (RFC 9, General Guidelines).
+ * A service that has to call another service before it can respond. Its handler waits in one of
+ * three styles (RFC 9, General Guidelines).
  *
  *   blocking        ready --request / rpc--> asking (blocked) --response / respond--> ready
  *   asynchronous    ready --request / rpc, keep it--> ready --response / respond--> ready
  *   coroutine       ready --request / open a handler--> ready
  *                         its handler: asking --response / respond--> gone
  *
- * While a handler blocks, its reactor takes nothing but the answer: not even what could be answered
- * at once.
+ * While a handler blocks, its reactor accepts only the response. Even requests that could be served
+ * immediately have to wait.
  */
 import type { AnyStateMachine } from 'xstate';
 import { address } from '../../../base/names.ts';
@@ -24,18 +24,18 @@ import { rankName } from '../rules.ts';
 export type WaitingStyle = 'blocking' | 'asynchronous' | 'coroutine';
 
 export interface AskingService {
-  /** `jobs`: it serves `jobs.submit`. */
+  /** Service name. For example, `jobs` serves `jobs.submit`. */
   readonly name: string;
-  /** The method that asks another service. */
+  /** The method that calls the other service. */
   readonly asks: string;
-  /** What it asks, and at which rank. */
+  /** Topic and rank of the call to the other service. */
   readonly other: { readonly topic: string; readonly nodeid: number };
-  /** The method that it answers at once, and with what. */
+  /** The method that responds immediately, with the payload `answer`. */
   readonly tells: string;
   readonly answer: Payload;
 }
 
-/** Its parts, on a thread of their own. */
+/** Creates the service's parts, which share one dedicated thread. */
 export function askingService(service: AskingService, waiting: WaitingStyle): readonly Part[] {
   const { name } = service;
   const common = { timers: {}, durable: [], thread: name };
@@ -51,9 +51,9 @@ function handlerOf({ name }: AskingService): string {
 
 type Service = {
   readonly self: string;
-  /** RPCs sent so far, or handlers opened: the next one's number. */
+  /** Number of RPCs sent or handlers opened so far, used to number the next. */
   readonly matchtag: number;
-  /** Requests that wait for another service, by the matchtag of what it was asked for them. */
+  /** Requests that are waiting for the other service, by the matchtag of the outgoing call. */
   readonly open: { readonly [matchtag: string]: Msg };
 };
 
@@ -61,7 +61,7 @@ type Request = ModuleRequest<string>;
 
 const service = chartOf<Service, Request | Response>()();
 
-/** XState would have to know the topics by name; they are given. */
+/** Cast because XState needs literal topic names, and these are parameters. */
 const createMachine = service.createMachine as unknown as (chart: object) => AnyStateMachine;
 
 const CHARTS: Readonly<Record<WaitingStyle, (service: AskingService) => AnyStateMachine>> = {
@@ -117,7 +117,7 @@ const CHARTS: Readonly<Record<WaitingStyle, (service: AskingService) => AnyState
   },
 };
 
-/** One request, from its beginning to its end, in the order in which it is written here. */
+/** Creates the coroutine that handles one request from start to finish. */
 function handlerChart(service: AskingService): AnyStateMachine {
   const part = handlerOf(service);
   const { other } = service;
@@ -169,7 +169,7 @@ function isResponse(_state: Payload, { type }: { readonly type: string }): boole
   return type === 'response';
 }
 
-/** It passes on the answer that it got. */
+/** Forwards the other service's response to the client. */
 function answer({ open }: Service, { matchtag, errnum, payload }: Response): PartCall[] {
   const msg = open[matchtag];
   return msg ? [respond(msg, { errnum, payload })] : [];

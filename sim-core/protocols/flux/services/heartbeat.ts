@@ -1,6 +1,6 @@
 /**
- * The module `heartbeat` of rank 0: an event for all, again and again. Modules do their
- * housekeeping by it, so that a whole instance is woken at once and sleeps in between.
+ * The `heartbeat` module of rank 0, which publishes a periodic event. Modules do their housekeeping
+ * on it, so the whole instance wakes at once and sleeps in between.
  *
  *   beating (publishes heartbeat.pulse) --period--> beating
  */

@@ -1,6 +1,6 @@
 /**
- * A service with two methods: `jobs.count` takes no time, `jobs.report` a lot. The variants are
- * where the work is done; the service hears of each heartbeat, as modules do.
+ * A service with an instant method, `jobs.count`, and a slow one, `jobs.report`. The variants
+ * differ in where the work is done. Like other modules, the service receives every heartbeat.
  *
  *   inline         ready --report: works on it--> ready
  *   in slices      ready --report--> ready --next slice--> ready ...     others come in between
@@ -19,10 +19,10 @@ import { PULSE } from './heartbeat.ts';
 
 export type WorkingStyle = 'inline' | 'slices' | 'asynchronous';
 
-/** How long one slice takes. */
+/** Duration of one slice. */
 const SLICE = 10_000;
 
-/** Its parts, each on a thread of its own. */
+/** Creates the service's parts, each on its own thread. */
 export function workingService(working: WorkingStyle, work: Micros): readonly Part[] {
   const options = { slices: Math.max(1, Math.ceil(work / SLICE)) };
   const common = { name: 'jobs', durable: [], thread: 'jobs', options };
@@ -63,13 +63,15 @@ export function workingService(working: WorkingStyle, work: Micros): readonly Pa
 
 type Jobs = {
   readonly self: string;
-  /** Slices of which a report is made. */
+  /** Number of slices per report. */
   readonly slices: number;
-  /** Reports that were asked for: the next one's number, and its matchtag at the worker. */
+  /**
+   * Number of reports requested so far. It numbers each report, and is its matchtag at the worker.
+   */
   readonly asked: number;
-  /** Those that are not done yet, in the order of asking. */
+  /** Unfinished reports, in request order. */
   readonly open: readonly { readonly n: number; readonly msg: Msg }[];
-  /** Slices that the first of them still needs. */
+  /** Slices that the first unfinished report still needs. */
   readonly left: number;
 };
 
@@ -78,9 +80,9 @@ type Pulse = Published<typeof PULSE>;
 
 const { createMachine } = chartOf<Jobs, Request | Pulse | Response>()('slice');
 
-/** @param on what it does with what comes */
+/** @param on transitions, by input type */
 function service(id: 'jobs' | 'worker', on: object): AnyStateMachine {
-  // XState reads a chart's type off its literal, and a table has none.
+  // Cast because XState infers a machine's type from a literal, and `on` is not one.
   return (createMachine as unknown as (chart: object) => AnyStateMachine)({
     id,
     context: ({ input: { self, opened } }: { readonly input: PartInput }): Jobs => {
@@ -131,7 +133,7 @@ function report(_jobs: Jobs, { msg }: Request): PartCall {
 
 const REPORT = { report: '7 jobs, in all detail' };
 
-/** As a module does its housekeeping by the heartbeat. */
+/** Records the heartbeat, on which a real module would do its housekeeping. */
 function hears({ self }: Jobs, { seq }: Pulse): Fact {
   return { fact: 'observed', watcher: self, key: PULSE, version: seq, value: seq, response: seq };
 }
@@ -140,7 +142,7 @@ function keep({ asked, open }: Jobs, { msg }: Request): Partial<Jobs> {
   return { asked: asked + 1, open: [...open, { n: asked + 1, msg }] };
 }
 
-// In slices: after each the reactor takes what has come meanwhile.
+// Sliced variant. The reactor handles queued messages after each slice.
 
 function isAtWork({ open }: Jobs): boolean {
   return open.length > 0;
@@ -170,7 +172,7 @@ function finish({ slices, open }: Jobs): Partial<Jobs> {
   return { open: open.slice(1), left: slices };
 }
 
-// Asynchronous: another part does the work, and the answer is one more message.
+// Asynchronous variant. A worker does the work, and its response is an ordinary message.
 
 function handOn({ asked }: Jobs): PartCall {
   return rpc({ matchtag: asked, topic: 'worker.report' });

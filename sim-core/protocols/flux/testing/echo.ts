@@ -1,9 +1,9 @@
 /**
- * A service with one method of each kind that RFC 6 knows: answered at once, answered later and in
- * any order, answered many times, cancelled.
+ * Test service with one method for each RPC style in RFC 6: immediate, deferred and out of order,
+ * streaming, and cancellable.
  *
- *     echo.say {words}      {words}, at once
- *     echo.hold {words}     the same, when `echo.release` says so: the last one first
+ *     echo.say {words}      {words}, immediately
+ *     echo.hold {words}     the same, deferred until `echo.release`, in reverse order
  *     echo.count {to}       1, 2 ... and ENODATA; EPROTO if no stream is expected
  *     echo.watch {}         a response for each event `tick`, until it is cancelled
  */
@@ -106,7 +106,7 @@ function forgetOne({ watchers }: Echo, cancel: Cancel): Partial<Echo> {
   return { watchers: watchers.filter((msg) => !isMeant(msg, cancel)) };
 }
 
-/** A matchtag says nothing without its sender (RFC 6). */
+/** A matchtag is unique only per sender (RFC 6). */
 function isMeant(msg: Msg, cancel: Cancel): boolean {
   return msg.matchtag === cancel.matchtag && senderOf(msg) === senderOf(cancel.msg);
 }

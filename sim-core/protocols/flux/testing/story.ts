@@ -1,19 +1,19 @@
 /**
- * Stories about brokers: commands, and after each the messages that it led to. Every message takes
- * a millisecond, and every command has a second to itself.
+ * Data-driven broker tests. Each command is followed by the messages that it caused. Every message
+ * takes one millisecond, and every command gets its own second.
  *
- *     brokers 7 echo=0,6                  how many, and which ranks have the service `echo`
- *     brokers 3 jobs=1 nodes=2 blocking   two services that ask each other, and how they wait
- *     brokers 3 unnoticed                 a connection breaks, and no broker starts again for it
+ *     brokers 7 echo=0,6                  broker count, and the ranks with the service `echo`
+ *     brokers 3 jobs=1 nodes=2 blocking   two services that call each other, and how they wait
+ *     brokers 3 unnoticed                 a connection breaks, and no broker restarts
  *     client A 3                          a client of rank 3
  *     A echo.say words=hi                 a request; `echo.say@6` to one rank, `@upstream`
  *     A echo.count to=3 streaming         with a flag
  *     A jobs.submit@1 & B nodes.drain@2   two at once
  *     A cancel echo.watch
- *     A reconnect                         when its broker was gone
+ *     A reconnect                         after its broker was down
  *     A listen ti | A publish tick        events
  *
- * and those of `story-faults.ts`.
+ * The commands of `story-faults.ts` are also available.
  */
 import type { Json } from '../../../base/json.ts';
 import { seconds } from '../../../base/time.ts';
@@ -33,7 +33,7 @@ import { cancel, invoke, listen, reconnect, start } from '../index.ts';
 import { echoService } from './echo.ts';
 import { lineOf } from './telling.ts';
 
-/** A story with what happens in it: the text that its file should have. */
+/** Runs a story and returns the expected text of its file. */
 export function tell(story: string): string {
   return tellBySecond(story, buildWorld, lineOf);
 }
@@ -100,7 +100,7 @@ function nodesService(nodeid: number): AskingService {
   return { name: 'nodes', asks: 'nodes.drain', other, tells: 'nodes.free', answer: { free: 5 } };
 }
 
-/** Does what its commands say, each in its own second. */
+/** Creates a program that executes a client's commands, each in its own second. */
 function scripted(name: string, chapters: readonly Chapter[]): Part {
   return timedProgram(
     chapters.flatMap(({ command, from }) => {

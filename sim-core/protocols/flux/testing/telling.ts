@@ -1,6 +1,6 @@
 /**
- * Events in a few words: each message with its sender, receiver and route, and what clients are
- * told.
+ * Transcript format of the broker stories: each message with its sender, receiver and route, and
+ * each input to a client.
  */
 import { canonical, type Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
@@ -8,7 +8,7 @@ import type { Micros } from '../../../base/time.ts';
 import type { TraceEvent } from '../../../kernel/event.ts';
 import { errorName, type Header } from '../messages.ts';
 
-/** None for what another line says already. */
+/** Returns no line for an event that another line already covers. */
 export function lineOf(event: TraceEvent, since: Micros): string[] {
   const said = wordsOf(event);
   if (said === null) return [];
@@ -33,11 +33,11 @@ function wordsOf(event: TraceEvent): string | null {
     case 'linkDown':
       return `${node} -- ${peer}  broken`;
     case 'linkUp':
-      return `${node} -- ${peer}  stands`;
+      return `${node} -- ${peer}  restored`;
     case 'blocked':
       return `${node}  ${event.part} is blocked`;
     case 'unblocked':
-      return `${node}  ${event.part} goes on`;
+      return `${node}  ${event.part} resumes`;
     case 'note':
       return `${node}  # ${String(data)}`;
     case 'call':
@@ -62,14 +62,14 @@ function messageWords(type: string, data: Json): string {
   return [type, ...words.filter((word) => word !== '')].join(' ');
 }
 
-/** What a program is told. Of an operation's result its end says all. */
+/** Describes an input to a program. Results are skipped, since the operation's end shows them. */
 function toldWords(node: NodeId, type: string, data: Json): string | null {
   if (type === 'result') return null;
-  if (type !== 'response') return `${node} hears  ${type} ${canonical(data)}`;
+  if (type !== 'response') return `${node} receives  ${type} ${canonical(data)}`;
   const { topic, errnum, payload } = data as {
     readonly topic: string;
     readonly errnum: number;
     readonly payload: Json;
   };
-  return `${node} is told  ${topic} ${errnum === 0 ? canonical(payload) : errorName(errnum)}`;
+  return `${node} gets response  ${topic} ${errnum === 0 ? canonical(payload) : errorName(errnum)}`;
 }

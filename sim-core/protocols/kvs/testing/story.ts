@@ -43,7 +43,7 @@ import type { CommitFlag } from '../transaction.ts';
 import type { TreeObj } from '../treeobj.ts';
 import { lineOf } from './telling.ts';
 
-/** A story with what happens in it: the text that its file should have. */
+/** Runs a story and returns the expected text of its file. */
 export function tell(story: string): string {
   return tellBySecond(story, buildWorld, lineOf);
 }
