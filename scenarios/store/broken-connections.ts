@@ -1,6 +1,6 @@
 /**
- * Connections that break under a message. TCP loses nothing and doubles nothing, as long as a
- * connection lasts. What was on its way when it breaks is gone, and no side learns how far it got.
+ * Connection resets while a message is in flight. TCP neither loses nor duplicates messages while a
+ * connection lasts. A reset loses everything in flight, and neither side learns what was delivered.
  */
 import type { Ratio } from '../../sim-core/base/integers.ts';
 import type { Micros } from '../../sim-core/base/time.ts';
@@ -8,13 +8,13 @@ import type { Pattern } from '../../sim-core/kernel/pattern.ts';
 import { when, type TriggeredFault } from '../../sim-core/kernel/script.ts';
 import type { Fault } from '../../sim-core/network/faults.ts';
 
-/** More messages than any of these runs has. */
+/** Larger than the message count of any of these runs. */
 const ALL = 1000;
 
-/** No message is there as soon. */
+/** Shorter than any message's latency. */
 const HALF_WAY: Micros = 500;
 
-/** The chance that a connection breaks under a message of the client, and under an answer to it. */
+/** Probability of a reset during each request from the client, and during each reply to it. */
 export interface Breaks {
   readonly requests?: Ratio;
   readonly answers?: Ratio;

@@ -1,9 +1,9 @@
-/** Lessons cite the manual of 2012. What that does not have yet is said to be newer. */
+/** Lessons cite the 2012 manual, so they must point out calls that were added later. */
 import { expect, it } from 'vitest';
 import { FAMILY } from './family.ts';
 
 it.each(['get_remove', 'remove_if'])(
-  'a lesson that uses %s says since when it is there',
+  'a lesson that uses %s names the version that added it',
   (call) => {
     const using = FAMILY.lessons.filter((lesson) => JSON.stringify(lesson).includes(call));
     expect(using.length).toBeGreaterThan(0);

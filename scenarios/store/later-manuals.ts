@@ -1,2 +1,3 @@
-/** What lessons that cite the manual of 2012 take from a later one. */
-export const UNMATCHED_CONTENT = 'The manual has the error `unmatched_content` only since 2016.';
+/** Footnote for lessons that cite the 2012 manual but use something from a later edition. */
+export const UNMATCHED_CONTENT =
+  'The manual has included the error `unmatched_content` only since 2016.';

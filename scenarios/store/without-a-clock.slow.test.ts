@@ -1,8 +1,8 @@
 /**
- * A hive has too many orders to try them all: its nodes check each other without end, and one
- * newcomer and one call make more than 20 000. Its smallest configurations leave most checks out.
- * Here all are in, and luck chooses what happens next, of all that could: no message is too slow,
- * and no fault too unlikely.
+ * Random interleavings of the hive lessons, ignoring time. A hive is too large to model-check: its
+ * nodes check each other forever, and one joining node plus one call give more than 20,000
+ * interleavings. The minimal models therefore omit most checks. These tests keep them all and pick
+ * each step at random from all enabled events, so any message delay or fault can occur.
  */
 import { describe, expect, it } from 'vitest';
 import { below } from '../../sim-core/base/integers.ts';
@@ -23,7 +23,10 @@ import { scenario as unlessOtherwiseNoted } from './unless-otherwise-noted/scena
 const RUNS = 30;
 const CHOICES = 200;
 
-/** A slow node would be taken for dead, and only writes by majority tolerate that. */
+/**
+ * These timers fire only when idle. A slow node would be suspected, and only majority writes
+ * tolerate that.
+ */
 const CHECKS = ['ring/check', 'ring/search', 'store/timeout'];
 
 const HIVES: readonly (readonly [Scenario, patient: readonly string[]])[] = [
@@ -35,7 +38,7 @@ const HIVES: readonly (readonly [Scenario, patient: readonly string[]])[] = [
   [splitRing, ['store/timeout']],
 ];
 
-/** A client that rests gives the ring time, and here there is none. */
+/** Claims that rely on a client's backoff giving the ring time to stabilise. */
 const NEEDS_TIME = ['three-strikes'];
 
 describe(`over ${RUNS} runs without a clock`, () => {
@@ -44,7 +47,7 @@ describe(`over ${RUNS} runs without a clock`, () => {
       .filter(({ id }) => isSafe(lesson, id))
       .map(({ id }) => [lesson.id, id, build, patient] as const),
   );
-  it.each(spared)('%s keeps what it promises: %s', (_, variant, build, patient) => {
+  it.each(spared)('%s satisfies its claims: %s', (_, variant, build, patient) => {
     expect(broken(build, variant, patient)).toEqual([]);
   });
 
@@ -53,12 +56,12 @@ describe(`over ${RUNS} runs without a clock`, () => {
     ['two-copies', oneCopy, CHECKS, 'present-entry-not-found'],
     ['batch', unlessOtherwiseNoted, CHECKS, 'half-done'],
     ['rejoin', splitRing, ['store/timeout'], 'one-successful-put-per-alias'],
-  ] as const)('the harm of %s is found', (variant, { build }, patient, harm) => {
+  ] as const)('finds the violation in %s', (variant, { build }, patient, harm) => {
     expect(broken(build, variant, patient)).toContain(harm);
   });
 });
 
-/** The claims that some run violates; not what must happen in the end, which none comes to. */
+/** Returns the claims that some run violates. Skips liveness claims, because no run finishes. */
 function broken(build: Scenario['build'], variant: string, patient: readonly string[]): string[] {
   const built = build(variant, {});
   const claims = built.claims.filter(({ name, kind }) => {

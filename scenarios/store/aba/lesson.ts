@@ -1,4 +1,4 @@
-/** compare_and_swap compares contents, and contents may come back. */
+/** The ABA problem. compare_and_swap compares values, and an old value can reappear. */
 import {
   CONFLICT_REFUSED,
   STORE_IS_LINEARIZABLE,
@@ -15,28 +15,28 @@ export const lesson: Lesson = {
   title: 'Look, think, buy',
   alsoCalled: ['The same word, another car', 'ABA problem'],
   theme: 'conflicts',
-  question: 'A looked at a roadster, and there is still a roadster. Is it the same one?',
+  question: 'A saw a roadster, and the entry still says roadster. Is it the same car?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Conflicts resolution, L88' },
   text: [
-    prose`A looks at the \`car\`: a *roadster*. It thinks about it, and then buys with
-      \`compare_and_swap\`, so that it gets only what it has seen. Meanwhile B drives the roadster
-      away and leaves a *sedan*, and C swaps the sedan for another roadster.`,
-    prose`\`compare_and_swap\` compares contents, and these are equal. It does not see what
-      happened in between: a roadster, a sedan, a roadster again. Call these contents A, B and A,
-      and you have the name *ABA problem*. It does not matter for a counter. It does matter where
-      the content stands for a particular thing: a car, a node of a list, a shift that a colleague
-      took over and gave back.`,
-    prose`The cure is to put a number into the content that grows with each change. Then the same
-      content never comes back.`,
+    prose`A reads \`car\` and sees a *roadster*. It thinks for a while, then buys with
+      \`compare_and_swap\` so that it only gets the car it saw. Meanwhile B replaces the roadster
+      with a *sedan*, and C replaces the sedan with another roadster.`,
+    prose`\`compare_and_swap\` only compares values, and the values are equal. It cannot see the
+      changes in between: roadster, sedan, roadster. Call these values A, B and A, and you have the
+      name *ABA problem*. It is harmless for a counter. It matters when the value identifies a
+      particular thing, such as a car, a list node, or a shift that a colleague took over and gave
+      back.`,
+    prose`The fix is to include a version number in the value and increment it on every change. The
+      same value then never appears twice.`,
   ],
   footnote: UNMATCHED_CONTENT,
   advice: 'compare_and_swap updates the value if it matches and return the old/unchanged value.',
-  challenge: 'Let A think for a whole second. How often is it fooled now, and why not every time?',
+  challenge: 'Let A think for up to a second. How often is it fooled now, and why not every time?',
   goal: {
     variant: 'value-only',
     by: { think: [1000, 1000] },
     shows: [{ violated: 'fooled' }],
-    why: 'A was fooled. It is not if the roadster is still there, or not back yet.',
+    why: 'A was fooled. That does not happen if the first roadster is still there, or if the second has not arrived yet.',
   },
   seed: 3,
   parameters: [
@@ -47,21 +47,21 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'value-only',
-      title: 'compare the content',
+      title: 'compare the value',
       ends: 'silent',
       expect: { ...always, fooled: sometimes(16), 'conflict-refused': sometimes(30) },
       story: [
         {
           when: { kind: 'end', node: 'A', type: 'get', data: { value: 'roadster' } },
-          text: 'A has looked at a *roadster*, and thinks about it.',
+          text: 'A reads *roadster* and starts thinking.',
         },
         {
           when: { kind: 'end', node: 'A', type: 'get', data: { value: 'sedan' } },
-          text: 'A has looked, and found a *sedan*. That is not what it wants.',
+          text: 'A reads *sedan*, which is not the car it wants.',
         },
         {
           when: { kind: 'fact', type: 'committed', data: { value: 'sedan' } },
-          text: 'B drives the roadster away, and leaves a *sedan*.',
+          text: 'B replaces the roadster with a *sedan*.',
         },
         {
           when: { kind: 'fact', type: 'committed', data: { value: 'roadster' } },
@@ -69,40 +69,40 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'fooled' },
-          text: prose`A’s swap compares *roadster* with *roadster*, and succeeds. A has bought a
-            car that it has never looked at.`,
+          text: prose`A’s swap compares *roadster* with *roadster* and succeeds. A has bought a car
+            that it never saw.`,
         },
       ],
-      otherwise: 'This time A got the car that it had looked at, or none.',
+      otherwise: 'In this run A got either the car that it saw or no car.',
     },
     {
       id: 'versioned',
-      title: 'a number in the content',
-      ends: 'refused',
+      title: 'a version in the value',
+      ends: 'rejected',
       expect: { ...always, fooled: holds, 'conflict-refused': sometimes(14) },
       story: [
         {
           when: { kind: 'end', node: 'A', type: 'get', data: { value: 'roadster 1' } },
-          text: 'A has looked at *roadster 1*, and thinks about it.',
+          text: 'A reads *roadster 1* and starts thinking.',
         },
         ...['sedan 2', 'roadster 3'].map((car) => ({
           when: { kind: 'end', node: 'A', type: 'get', data: { value: car } } as const,
-          text: `A has looked, and found *${car}*. That is not what it wants.`,
+          text: `A reads *${car}*, which is not the car it wants.`,
         })),
         {
           when: { kind: 'fact', type: 'committed', data: { value: 'roadster 3' } },
-          text: 'A roadster is there again, but it is the third car.',
+          text: 'The entry holds a roadster again, but it is the third car.',
         },
         {
           when: { kind: 'end', node: 'A', type: 'compare_and_swap', why: 'fail' },
-          text: 'Refused: `unmatched_content`. A learns that it is not the car it wanted.',
+          text: 'The swap is rejected with `unmatched_content`. A learns that this is not the car it wanted.',
         },
         {
           when: { kind: 'end', node: 'A', type: 'compare_and_swap', why: 'ok' },
-          text: 'The number is the same: A has bought the car that it looked at.',
+          text: 'The version matches, so A has bought the car that it saw.',
         },
       ],
-      otherwise: 'The car had changed before A looked, and so A did not even ask for it.',
+      otherwise: 'The car changed before A read it, so A did not try to buy it.',
     },
   ],
 };

@@ -1,4 +1,4 @@
-/** A looks at a car, and buys it later. Is it the same car? */
+/** Question: A reads a car and buys it later. Does it get the same car? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
 import { arrival } from '../arrivals.ts';
@@ -7,7 +7,7 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'A', type: 'get' },
 
   ask: () => ({
-    text: prose`A wants a roadster. It looks at the \`car\`, thinks about it, and buys it if it is
+    text: prose`A wants a roadster. It reads \`car\`, thinks for a while, and buys the car if it is
       still there. What will A get?`,
     choices: [
       { text: 'the car that it saw', because: 'The store compares before it sells.' },
@@ -32,26 +32,26 @@ export const question: Question = {
   },
 
   often: {
-    ask: 'In how many of 100 runs does A get another car than it saw?',
+    ask: 'In how many of 100 runs does A get a different car from the one it saw?',
     counts: [1],
-    yes: 'sold A another car',
+    yes: 'sold A a different car',
     no: 'sold A the car that it saw, or none',
-    by: { title: 'How often the car changed between A’s look and its order', unit: 'times' },
+    by: { title: 'Changes to the car between A’s read and its swap', unit: 'times' },
   },
   next: {
-    ask: 'Which one message, moved, would save A from this?',
-    answer: 'That of C, 10 ms later. Then A is refused.',
+    ask: 'Which single message could you delay to prevent this?',
+    answer: 'C’s swap, by 10 ms. A’s swap is then rejected.',
     change: { ...drop('C', 'server', 'compare_and_swap'), do: 'delay', by: ms(10) },
   },
 };
 
-/** @param changes how often the car changed while A was thinking; null: A did not order it */
+/** @param changes number of changes while A was thinking, or null if A did not try to buy */
 function toldOf(hasOne: boolean, changes: number | null) {
   if (hasOne && changes === 0) {
     return {
       right: 0,
       happened: 'A got the car that it saw.',
-      because: 'Nothing had changed while A was thinking.',
+      because: 'Nothing changed while A was thinking.',
       label: 'still the same car',
     };
   }
@@ -59,20 +59,21 @@ function toldOf(hasOne: boolean, changes: number | null) {
     return {
       right: 1,
       happened: 'A got another roadster.',
-      because: prose`While A was thinking, B took the first one away, and C brought a second one.
-        The store compared *roadster* with *roadster*.`,
+      because: prose`While A was thinking, B took the first roadster and C added a second one. The
+        store compared *roadster* with *roadster*.`,
       label: 'another roadster',
     };
   }
   const refused = { right: 2, happened: 'A got no car.', label: 'not the car that A wants' };
   if (changes === null) {
-    return { ...refused, because: 'B had been there already. A saw that, and did not order.' };
+    return { ...refused, because: 'B had already taken it. A saw that and did not try to buy.' };
   }
   return {
     ...refused,
     because:
       changes === 1
-        ? 'While A was thinking, B took it away. A was refused.'
-        : 'There was a roadster again, but with another number. A was refused.',
+        ? 'B took the car while A was thinking, so A’s swap was rejected.'
+        : 'The entry held a roadster again, but with a different version, so A’s swap was ' +
+          'rejected.',
   };
 }

@@ -1,4 +1,4 @@
-/** A looks at a car and buys it later; meanwhile B takes it away, and C brings another one. */
+/** ABA scenario. A reads a car and buys it later. Meanwhile B takes it and C adds another. */
 import { ms } from '../../../sim-core/base/time.ts';
 import { conflictRefused, storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
@@ -11,7 +11,7 @@ import { calmConnections, claimsOf, lookUp } from '../../vocabulary.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-/** What the entry holds: at first, after B’s swap, after C’s. */
+/** The entry's value initially, after B's swap and after C's swap. */
 const CARS: Readonly<Record<string, readonly [string, string, string]>> = {
   'value-only': ['roadster', 'sedan', 'roadster'],
   versioned: ['roadster 1', 'sedan 2', 'roadster 3'],

@@ -1,4 +1,4 @@
-/** One client's calls: in order if it waits for each, and otherwise as they arrive. */
+/** Request order. A client's calls run in order if it waits for each, otherwise as they arrive. */
 import {
   EXACTLY_ONCE,
   STORE_IS_LINEARIZABLE,
@@ -31,34 +31,34 @@ export const lesson: Lesson = {
   title: 'One after the other',
   alsoCalled: ['message reordering', 'FIFO order', 'pipelining'],
   theme: 'conflicts',
-  question: 'A writes 501, 502, 503, and is told ok three times. What does it read?',
+  question: 'A writes 501, 502 and 503, and all three writes succeed. What does it read?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Guarantees, L35' },
   text: [
     prose`A writes each new price of \`stock3\` as it comes in. The manual promises that the
-      *synchronous* requests of one client are executed in order. That promise is easy to keep: a
-      client that waits for each answer never has two calls under way that could change places.`,
-    prose`This client does not wait. It gives every call a handle and a connection of its own, as
-      a pool of threads would. Now 502 can arrive after 503 and replace it. All three calls are
-      answered with ok, and the store is right: it is *linearizable*, because calls that are under
-      way at the same time may be carried out in any order. **Only A knew which price was the
-      newest.**`,
-    prose`On *one* connection its calls stay in order, and still it does not wait for the answers:
-      the same result in half the time. The calls of two clients are carried out in the order in
-      which they happen to reach the server.`,
+      *synchronous* requests of one client are executed in order. That is easy to guarantee: a
+      client that waits for each reply never has two requests in flight, so nothing can be
+      reordered.`,
+    prose`This client does not wait. It uses a separate handle and connection for every call, as a
+      thread pool would. Now 502 can arrive after 503 and overwrite it. All three calls return ok,
+      and the store is correct: it is *linearizable*, because concurrent calls may be executed in
+      any order. **Only A knew which price was the newest.**`,
+    prose`On a *single* connection the calls stay in order even though A does not wait for replies.
+      The result is the same in half the time. Calls from two different clients are executed in the
+      order in which they reach the server.`,
   ],
-  footnote: prose`The server here takes the calls for one entry one at a time. A server that
-    hands the calls of one connection to several threads may change their order, too.`,
+  footnote: prose`This server executes the calls for one entry one at a time. A server that
+    dispatches the calls from one connection to several threads may also reorder them.`,
   advice: prose`Synchronous clients requests are executed in order. However multiple requests coming
     from multiple clients are executed in an arbitrary order.`,
-  challenge: prose`Let new prices come in more slowly. When is no price overtaken any more, and
-    would you rely on that? What would the entry have to contain for the newest price to win in
-    any order?`,
+  challenge: prose`Make new prices come in more slowly. At what point does the reordering stop, and
+    would you rely on that? What would the entry have to contain for the newest price to win in any
+    order?`,
   goal: {
     variant: 'pipelined',
     by: { gap: [10, 100] },
     keeps: ['overtaken', 'program-order'],
-    why: prose`No price was overtaken: they came slowly enough this time. The program does not
-      ensure that.`,
+    why: prose`No price was overtaken, because they came in slowly enough in this run. The program
+      does not guarantee that.`,
   },
   seed: 2,
   parameters: [
@@ -71,7 +71,7 @@ export const lesson: Lesson = {
   pairs: [
     {
       name: 'sooner-without-waiting',
-      sentence: 'A client that does not wait for answers has written all prices sooner.',
+      sentence: 'A client that does not wait for replies finishes writing sooner.',
       measure: 'until-all-written',
       less: 'one-connection',
       than: 'sequential',
@@ -87,19 +87,19 @@ export const lesson: Lesson = {
       story: [
         {
           when: second,
-          text: 'A writes 502 as soon as it has that price, whether 501 has been answered or not.',
+          text: 'A writes 502 as soon as it has the price, without waiting for the reply to 501.',
         },
         {
           when: { violated: 'program-order' },
-          text: prose`An earlier price arrives after a later one, and replaces it. The server
-            carries out calls as they come, and answers both with ok.`,
+          text: prose`An earlier price arrives after a later one and overwrites it. The server
+            executes calls in order of arrival and acknowledges both.`,
         },
         {
           when: { violated: 'overtaken' },
-          text: 'A reads the entry, and finds a price that is not its last one.',
+          text: 'A reads the entry and does not find the last price that it wrote.',
         },
       ],
-      otherwise: 'This time the prices arrived in A’s order.',
+      otherwise: 'In this run the prices arrived in the order in which A sent them.',
     },
     {
       id: 'one-connection',
@@ -109,7 +109,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: second,
-          text: prose`A writes 502 without waiting. It comes after 501 on the same connection, and
+          text: prose`A writes 502 without waiting. It follows 501 on the same connection, so it
             cannot overtake it.`,
         },
         reads503,
@@ -117,13 +117,13 @@ export const lesson: Lesson = {
     },
     {
       id: 'sequential',
-      title: 'waiting for each answer',
-      ends: 'in order, and slower',
+      title: 'waiting for each reply',
+      ends: 'in order, but slower',
       expect: inOrder,
       story: [
         {
           when: second,
-          text: 'A writes 502 when 501 has been answered. The two cannot change places.',
+          text: 'A writes 502 only after the reply to 501, so the two cannot be reordered.',
         },
         reads503,
       ],
@@ -131,17 +131,16 @@ export const lesson: Lesson = {
     {
       id: 'concurrent',
       title: 'two clients, each waiting',
-      ends: 'each in order, both in any',
+      ends: 'in order per client',
       expect: inOrder,
       story: [
         {
           when: { kind: 'fact', type: 'committed', data: { value: '602' } },
-          text: prose`B writes 602 after its own 601. Where that falls among A’s prices is left to
-            chance.`,
+          text: prose`B writes 602 after its own 601. Its position among A’s prices is random.`,
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: 'A client reads the last price that had reached the server by then.',
+          text: 'A client reads the last price that has reached the server so far.',
         },
       ],
     },

@@ -1,26 +1,26 @@
-/** Three prices in a row: is the last one that was sent the one that stays? */
+/** Question: after three writes in a row, does the entry hold the last one sent? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
 import { drop, type Question } from '../../vocabulary.ts';
 import { arrivals } from '../arrivals.ts';
 
 const WHY_IN_ORDER: Readonly<Record<string, string>> = {
-  'one-connection': 'A did not wait for answers, but on one connection messages keep their order.',
+  'one-connection': 'A did not wait for replies, but messages on one connection stay in order.',
   sequential:
-    'A waited for each answer before it sent the next price: none could overtake another.',
+    'A waited for each reply before sending the next price, so no write could overtake another.',
 };
 
 export const question: Question = {
-  // With two clients the last price may be the other one’s.
+  // Omits the variant with two clients, where the last price may be the other client's.
   variants: ['pipelined', 'one-connection', 'sequential'],
   stop: { kind: 'begin', node: 'A', type: 'update', nth: 2 },
 
   ask: () => ({
-    text: 'A sets the price to 501, then to 502, then to 503. Which price will it find afterwards?',
+    text: 'A sets the price to 501, then 502, then 503. Which price will it read afterwards?',
     choices: [
       { text: '*503*', because: 'It was sent last.' },
       { text: '*502*', because: 'One message may overtake another.' },
-      { text: '*501*', because: 'The first one to come stays.' },
+      { text: '*501*', because: 'The first write to arrive wins.' },
     ],
   }),
 
@@ -35,28 +35,29 @@ export const question: Question = {
     const isNewest = found === '503';
     return {
       right: ['503', '502', '501'].indexOf(found),
-      happened: `A found *${found}*${isNewest ? ', its last price' : ''}.`,
+      happened: `A read *${found}*${isNewest ? ', its last price' : ''}.`,
       because: isNewest
         ? (WHY_IN_ORDER[run.variant] ??
-          `503 reached the server last, by ${by}. A did not wait, so that was luck.`)
-        : `*${found}* reached the server ${by} after 503, and replaced it. All three were told ok.`,
+          `503 reached the server last, by ${by}. A did not wait, so this was not guaranteed.`)
+        : `*${found}* reached the server ${by} after 503 and overwrote it. All three writes ` +
+          'succeeded.',
       decides: last,
-      label: `${found} comes last`,
+      label: `${found} arrives last`,
       shows: look,
       measure: timeFrom(older, newest),
     };
   },
 
   often: {
-    ask: 'In how many of 100 runs does A find an old price?',
+    ask: 'In how many of 100 runs does A read an old price?',
     counts: [1, 2],
-    yes: 'found an old price',
-    no: 'found 503',
-    by: { title: 'When 503 reached the server, from the later of the other two', unit: 'ms' },
+    yes: 'read an old price',
+    no: 'read 503',
+    by: { title: 'Arrival of 503, relative to the later of the other two writes', unit: 'ms' },
   },
   next: {
-    ask: 'Which one message, moved, would make it 503?',
-    answer: '503 itself, 10 ms later. Then it is the last to arrive.',
+    ask: 'Which single message could you delay so that A reads 503?',
+    answer: 'The write of 503, by 10 ms. It then arrives last.',
     change: { ...drop('A', 'server', 'update'), n: 2, do: 'delay', by: ms(10) },
   },
 };

@@ -1,4 +1,4 @@
-/** A client writes three prices, one after the other, and looks at what is there. */
+/** Request order scenario. A client writes three prices in a row and then reads the entry. */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Network } from '../../../sim-core/network/rules.ts';
 import {
@@ -20,14 +20,14 @@ import { question } from './question.ts';
 interface Way {
   readonly waits: boolean;
   readonly network: Network;
-  /** How many prices each client writes; and how many where every order is tried. */
+  /** Number of prices that each client writes. `fewest` is the number in the minimal model. */
   readonly prices: Prices;
   readonly fewest: Prices;
 }
 
 type Prices = { readonly [client: string]: number };
 
-/** What is sent on one connection does not wait for another one's messages: it may pass them. */
+/** Messages on different connections can overtake each other. */
 const manyConnections: Network = { ...calmConnections, links: 'unordered' };
 
 const alone = { A: 3 };
@@ -40,10 +40,10 @@ const WAYS: Readonly<Record<string, Way>> = {
   concurrent: { ...inTurn, prices: { A: 3, B: 3 } },
 };
 
-/** A writes 501, 502 and so on, B 601. */
+/** Each client's first price. A writes 501, 502 and so on. B starts at 601. */
 const FIRST: { readonly [client: string]: number } = { A: 501, B: 601 };
 
-/** More calls than a client makes. */
+/** Covers more calls than any client makes. */
 const HANDLES = [1, 2, 3, 4, 5];
 
 export const scenario: Scenario = { lesson, question, build, smallest };

@@ -1,4 +1,4 @@
-/** Lost update, in its three outcomes: silent, noticed, refused. */
+/** Lost update, with three outcomes: silent, detected and rejected. */
 import {
   ATTEMPTS,
   CAS_LOOP_ENDS,
@@ -17,15 +17,15 @@ import { ofEach } from '../two-clients.ts';
 
 const bothRead = ofEach((client) => ({
   when: { kind: 'end', node: client, type: 'get', data: { value: '10' } },
-  text: `${client} reads 10, and works out 11.`,
+  text: `${client} reads 10 and computes 11.`,
 }));
 
-/** The swap that gets in after one of the same client was refused. */
+/** Story step for a swap that succeeds after the same client's earlier swap was rejected. */
 function triesAgain(node: string): Beat {
   const swap = { kind: 'end', node, type: 'compare_and_swap' } as const;
   return {
     when: { ...swap, why: 'ok', after: { ...swap, why: 'fail' } },
-    text: `${node} tries again with what came back, and gets in. Nothing is lost.`,
+    text: `${node} retries with the returned value and succeeds. Nothing is lost.`,
   };
 }
 
@@ -34,28 +34,26 @@ export const lesson: Lesson = {
   title: 'A counter',
   alsoCalled: ['lost update', 'read-modify-write', 'race condition'],
   theme: 'conflicts',
-  question: 'Two clients add one each, with atomic calls. Is the sum right?',
+  question: 'Two clients each add one, using atomic calls. Is the sum right?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Conflicts resolution, L88' },
   text: [
-    prose`The entry holds 10. A and B each read it, add one, and write it back. Every call is
-      atomic, and still the counter can end at 11, because the *two calls together* are not
-      atomic.`,
-    prose`The three ways to write differ in what a client can know. With \`update\` the loss is
-      *silent*. With \`get_update\` as much is lost, but a client that overwrote a value is told
-      what it was, and so it can *notice*. \`compare_and_swap\` is *refused* if it comes too late,
-      and the client tries again with the new value: nothing is lost.`,
+    prose`The entry holds 10. A and B each read it, add one and write it back. Every call is atomic,
+      but the counter can still end at 11, because the *two calls together* are not atomic.`,
+    prose`The three ways to write differ in what the client learns. With \`update\` the loss is
+      *silent*. \`get_update\` loses just as many updates, but it returns the overwritten value, so
+      the client can *notice*. A \`compare_and_swap\` that comes too late is *rejected*, and the
+      client retries with the new value, so nothing is lost.`,
   ],
   footnote: UNMATCHED_CONTENT,
   advice: prose`It is possible to create more complex scenarii thanks to the get_update and
     compare_and_swap commands.`,
-  challenge: prose`Let the clients start within a whole second. How rare does the loss become, and
-    would your tests find it?`,
+  challenge: prose`Spread the clients’ start times over a whole second. How rare does the lost
+    update become, and would your tests find it?`,
   goal: {
     variant: 'get-and-update',
     by: { think: [1000, 1000] },
     shows: [{ violated: 'update-lost' }],
-    why: prose`An increment can still be lost, only far more rarely. A test would need luck to
-      find it.`,
+    why: prose`An increment can still be lost, but far more rarely. A test is unlikely to find it.`,
   },
   seed: 7,
   parameters: [
@@ -96,10 +94,10 @@ export const lesson: Lesson = {
         ...bothRead,
         {
           when: { kind: 'fact', type: 'committed', data: { value: '11' }, nth: 2 },
-          text: 'Another 11 replaces the first, and the store says ok. One increment is lost.',
+          text: 'A second write of 11 overwrites the first and succeeds. One increment is lost.',
         },
       ],
-      otherwise: 'No update was lost this time: each client had read the value that it replaced.',
+      otherwise: 'No update was lost in this run. Each client had read the value that it replaced.',
     },
     {
       id: 'get-update',
@@ -117,16 +115,16 @@ export const lesson: Lesson = {
         ...bothRead,
         {
           when: { kind: 'fact', type: 'noticed' },
-          text: prose`\`get_update\` brings back what it replaced: 11, where this client had read
-            10. The other’s increment is lost, and this client can know it.`,
+          text: prose`\`get_update\` returns the value it replaced, 11, but this client had read 10.
+            The other client’s increment is lost, and this client can detect that.`,
         },
       ],
-      otherwise: 'No update was lost this time: each client had read the value that it replaced.',
+      otherwise: 'No update was lost in this run. Each client had read the value that it replaced.',
     },
     {
       id: 'compare-and-swap',
       title: 'compare_and_swap loop',
-      ends: 'refused, then right',
+      ends: 'rejected, then correct',
       expect: {
         'update-lost': holds,
         'conflict-refused': sometimes(68),
@@ -139,11 +137,11 @@ export const lesson: Lesson = {
         ...bothRead,
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
-          text: 'Refused: `unmatched_content`. The answer brings the 11 that is there.',
+          text: 'The swap is rejected with `unmatched_content`. The reply contains the current value, 11.',
         },
         ...['A', 'B'].map(triesAgain),
       ],
-      otherwise: 'No swap was refused this time.',
+      otherwise: 'No swap was rejected in this run.',
     },
   ],
 };

@@ -1,4 +1,4 @@
-/** Ten, one more, and one more: is that twelve? */
+/** Question: do two increments take the counter from 10 to 12? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { beforeOrAfter, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
@@ -10,11 +10,11 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'server' },
 
   ask: () => ({
-    text: 'The counter holds 10, and A and B each add one. What will it hold in the end?',
+    text: 'The counter holds 10, and A and B each add one. What is its final value?',
     choices: [
-      { text: '*12*', because: 'Ten, one more, and one more.' },
+      { text: '*12*', because: 'Ten plus one plus one.' },
       { text: '*11*', because: 'Both may start from 10.' },
-      { text: '*10*', because: 'Two changes at once undo each other.' },
+      { text: '*10*', because: 'Two concurrent changes undo each other.' },
     ],
   }),
 
@@ -28,19 +28,19 @@ export const question: Question = {
     const refused = run.first({ kind: 'end', node: later, why: 'fail' });
     const right = ['12', '11', '10'].indexOf(saidIn(last, 'value'));
     const told = run.first({ kind: 'fact', type: 'noticed' })
-      ? 'The answer said that it had replaced 11, and not 10.'
-      : 'Each call was atomic, but not the two together.';
-    const both = prose`${later} had read the counter ${looked} ${writer}’s 11 arrived, and
-      wrote 11 as well. ${told}`;
-    const refusal = prose`${later} had also read 10, and its 11 was refused. So it added its one
-      to the 11 that was there.`;
-    const inTurn = `${later} read the counter ${looked} ${writer}’s 11 had arrived.`;
+      ? 'The reply said that the write had replaced 11, not 10.'
+      : 'Each call was atomic, but the read and write together were not.';
+    const both = prose`${later} read the counter ${looked} ${writer}’s 11 arrived, and also wrote
+      11. ${told}`;
+    const refusal = prose`${later} also read 10, but its write of 11 was rejected. It then added one
+      to the stored 11.`;
+    const inTurn = `${later} read the counter ${looked} ${writer}’s 11 arrived.`;
     return {
       right,
-      happened: right === 0 ? 'It holds *12*.' : 'It holds *11*: one of the two is missing.',
+      happened: right === 0 ? 'It holds *12*.' : 'It holds *11*, so one increment was lost.',
       because: right > 0 ? both : refused ? refusal : inTurn,
       decides: refused ?? look,
-      label: refused ? `${later} is refused` : `${looked} the other’s 11`,
+      label: refused ? `${later}’s swap is rejected` : `${looked} the first write`,
       shows: last,
       measure: timeFrom(write, look),
     };
@@ -51,11 +51,11 @@ export const question: Question = {
     counts: [1],
     yes: 'ended at 11',
     no: 'ended at 12',
-    by: { title: 'When the second `get` reached the server, from the first write', unit: 'ms' },
+    by: { title: 'Arrival of the second `get`, relative to the first write', unit: 'ms' },
   },
   next: {
-    ask: 'Which one message, moved, would make it 12?',
-    answer: 'A’s `get`, 10 ms later. Then it finds B’s 11.',
+    ask: 'Which single message could you delay so that the counter ends at 12?',
+    answer: 'A’s `get`, by 10 ms. It then returns B’s 11.',
     change: { ...drop('A', 'server', 'get'), do: 'delay', by: ms(10) },
   },
 };

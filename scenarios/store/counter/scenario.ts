@@ -1,4 +1,4 @@
-/** Two clients, one counter that holds 10; the variants differ in how it is written back. */
+/** Counter scenario. Two clients increment a counter from 10. Variants differ in how they write. */
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   callsAreExactlyOnce,

@@ -1,4 +1,4 @@
-/** One seat is left, and two want it. */
+/** Check-then-act. Two clients try to book the last seat. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   CONFLICT_REFUSED,
@@ -15,16 +15,16 @@ import { ofEach } from '../two-clients.ts';
 
 const always = { 'everybody-is-answered': holds, 'store-is-linearizable': holds };
 
-/** @param free what a client is told that looks at a free seat */
+/** @param free the result of reading a free seat */
 function looks(free: Pick<Pattern, 'why' | 'data'>): readonly Beat[] {
   return [
     ...ofEach((client) => ({
       when: { kind: 'end', node: client, type: 'get', ...free },
-      text: `${client} looks, and sees that the seat is free. It thinks about it.`,
+      text: `${client} reads the seat, sees that it is free, and starts thinking.`,
     })),
     ...ofEach((client, other) => ({
       when: { kind: 'end', node: client, type: 'get', data: { value: other } },
-      text: `${client} looks, and sees that ${other} has the seat.`,
+      text: `${client} reads the seat and sees that ${other} has it.`,
     })),
   ];
 }
@@ -39,11 +39,11 @@ function hasSeat(client: string): Pattern {
 const booked = ofEach((client, other) => ({
   when: hasSeat(client),
   unless: hasSeat(other),
-  text: `${client} books, and is told ok.`,
+  text: `${client} books the seat and gets ok.`,
 }));
 
 const ONE_SAW =
-  'One client had booked before the other looked, and the other saw that the seat was taken.';
+  'One client booked before the other read the seat, so the other saw that it was taken.';
 
 export const lesson: Lesson = {
   id: 'store/last-seat',
@@ -53,26 +53,26 @@ export const lesson: Lesson = {
   question: 'One seat is left, and two clients are looking at it. Who gets it?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Things to consider, L121' },
   text: [
-    prose`Seat 14c is the last one. A and B look, see that it is *free*, think about it, and book.
-      It was free when they looked. Both are told ok, and both turn up at the gate.`,
-    prose`The seat may be taken while a client thinks, so the booking itself has to check. If only
-      booked seats have entries, \`put\` fails for the second client. If free seats have entries,
-      too, \`compare_and_swap\` fails, because the seat is no longer *free*.`,
-    prose`A refusal can be wrong, too. If the answer to a booking is lost and the client books
-      again, it is refused because of its own first booking. Then both clients may be told that
-      the seat is taken, and it stays empty.`,
+    prose`Seat 14c is the last one. A and B each see that it is *free*, think for a while, and book
+      it. Both bookings succeed, and both passengers turn up at the gate.`,
+    prose`The seat can be taken while a client is thinking, so the booking itself has to do the
+      check. If only booked seats have entries, the second client’s \`put\` fails. If free seats
+      also have entries, its \`compare_and_swap\` fails because the seat is no longer *free*.`,
+    prose`A rejection can also mislead. If the reply to a booking is lost and the client retries,
+      the retry is rejected because of the client’s own first booking. Both clients may then
+      conclude that the seat is taken, and it stays empty.`,
   ],
   footnote: UNMATCHED_CONTENT,
   advice: prose`There is always an update delay, whatever system you’re using. The question is, what
     delay can your business case tolerate?`,
   challenge: prose`Let the clients think for 10 ms, as in a test, and then for a whole second, as
-    people do. How often do both book?`,
+    people do. How often do both book the seat?`,
   goal: {
     variant: 'look-think-update',
     by: { think: [1000, 1000] },
     shows: [{ violated: 'booked-twice' }],
-    why: prose`Both have booked, as in nearly every run in which clients think for so long. With
-      10 ms it is about one run in five.`,
+    why: prose`Both clients booked the seat, as they do in nearly every run with this much thinking
+      time. With 10 ms it happens in about one run in five.`,
   },
   seed: 2,
   parameters: [
@@ -97,8 +97,8 @@ export const lesson: Lesson = {
         ...booked,
         ...ofEach((client, other) => ({
           when: { ...hasSeat(client), after: hasSeat(other) },
-          text: prose`${client} books as well, relying on what it saw before. It is told ok, too:
-            \`update\` always succeeds. The seat is booked twice, and ${other} is not told.`,
+          text: prose`${client} also books, relying on its earlier read. It gets ok too, because
+            \`update\` always succeeds. The seat is booked twice, and ${other} is not notified.`,
         })),
       ],
       otherwise: ONE_SAW,
@@ -106,14 +106,14 @@ export const lesson: Lesson = {
     {
       id: 'put-per-seat',
       title: 'an entry for each booked seat',
-      ends: 'refused',
+      ends: 'rejected',
       expect: { ...always, 'booked-twice': holds, 'conflict-refused': sometimes(55) },
       story: [
         ...seesNoEntry,
         ...booked,
         ...ofEach((client) => ({
           when: { kind: 'end', node: client, type: 'put', why: 'fail' },
-          text: `\`alias_already_exists\`: ${client} is too late, and is told so.`,
+          text: `${client} is too late, and its \`put\` fails with \`alias_already_exists\`.`,
         })),
       ],
       otherwise: ONE_SAW,
@@ -121,23 +121,23 @@ export const lesson: Lesson = {
     {
       id: 'compare-and-swap',
       title: 'compare_and_swap',
-      ends: 'refused',
+      ends: 'rejected',
       expect: { ...always, 'booked-twice': holds, 'conflict-refused': sometimes(54) },
       story: [
         ...seesFree,
         ...booked,
         ...ofEach((client) => ({
           when: { kind: 'end', node: client, type: 'compare_and_swap', why: 'fail' },
-          text: prose`\`unmatched_content\`: ${client} is refused, because the seat is no longer
-            free. The answer says whose it is.`,
+          text: prose`${client}’s swap is rejected with \`unmatched_content\` because the seat is no
+            longer free. The reply says who has it.`,
         })),
       ],
       otherwise: ONE_SAW,
     },
     {
       id: 'put-answer-lost',
-      title: 'an answer is lost',
-      ends: 'refused by itself',
+      title: 'a reply is lost',
+      ends: 'rejected by its own put',
       expect: { ...always, 'booked-twice': holds, 'refused-by-own-booking': sometimes(20) },
       story: [
         ...seesNoEntry,
@@ -149,15 +149,15 @@ export const lesson: Lesson = {
             after: { kind: 'fact', type: 'committed', data: { value: client } },
           },
           unless: hasSeat(client),
-          text: `${client} has booked the seat, and the answer that says so is lost.`,
+          text: `${client} has booked the seat, but the reply is lost.`,
         })),
         {
           when: { violated: 'refused-by-own-booking' },
-          text: prose`The client that had booked the seat books again, and is told that it is
-            taken. If the other one was told so, too, the seat stays empty.`,
+          text: prose`The client that booked the seat retries, and the store replies that it is
+            taken. If the other client got the same reply, the seat stays empty.`,
         },
       ],
-      otherwise: 'The client that booked the seat was told so this time.',
+      otherwise: 'In this run the client that booked the seat got its reply.',
     },
   ],
 };

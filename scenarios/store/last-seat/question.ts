@@ -1,4 +1,4 @@
-/** One seat, and two that may have seen it free. How many of them have it in the end? */
+/** Question: two clients may both see the seat as free. How many of them get it? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { beforeOrAfter, timeFrom } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
@@ -8,12 +8,12 @@ import { arrival, arrivals, laterOf, otherOf } from '../arrivals.ts';
 const BOOKINGS = ['update', 'put', 'compare_and_swap'];
 
 const soldTwice: HowOften = {
-  ask: 'In how many of 100 runs are both told that the seat is theirs?',
+  ask: 'In how many of 100 runs do both clients get a confirmation?',
   counts: [1],
   yes: 'sold the seat twice',
   no: 'did not sell the seat twice',
   by: {
-    title: 'When the other one’s `get` reached the server, from the first booking',
+    title: 'Arrival of the other client’s `get`, relative to the first booking',
     unit: 'ms',
   },
 };
@@ -29,11 +29,11 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'server' },
 
   ask: () => ({
-    text: prose`One seat is left, and A and B both want it. How many of them will be told that it is
-      theirs?`,
+    text: prose`One seat is left, and A and B both want it. How many of them will get a booking
+      confirmation?`,
     choices: [
       { text: 'one', because: 'There is only one seat.' },
-      { text: 'both', because: 'Both may look before one of them books.' },
+      { text: 'both', because: 'Both may read the seat before either books it.' },
       { text: 'neither', because: 'They may get in each other’s way.' },
     ],
   }),
@@ -42,7 +42,7 @@ export const question: Question = {
     const booked = run.first({ kind: 'fact', type: 'committed' });
     const first = arrival(run, 'A', ...BOOKINGS)?.at === booked?.at ? 'A' : 'B';
     const other = otherOf(first);
-    // It may have looked more than once, where answers are lost.
+    // The client may have read the seat more than once if replies are lost.
     const look = arrivals(run, other, 'get').at(-1) ?? null;
     const looked = beforeOrAfter(look, booked);
     const told = run.all({ kind: 'fact', type: 'holds' });
@@ -51,28 +51,28 @@ export const question: Question = {
     if (told.length === 0) {
       return {
         right: 2,
-        happened: 'Neither was told so: the seat stays empty.',
-        because: prose`${first} had booked it, and the answer was lost. When it booked again, it was
-          refused because of its own booking.`,
+        happened: 'Neither got a confirmation, so the seat stays empty.',
+        because: prose`${first} booked it, but the reply was lost. Its retry was rejected because of
+          its own booking.`,
         decides: run.first({ kind: 'lose', node: first, type: 'reply' }),
-        label: 'the answer is lost',
+        label: 'the reply is lost',
         shows,
         measure,
       };
     }
     const refused = run.all({ kind: 'end', node: other, why: 'fail' }).find(isBooking);
     const because = refused
-      ? `${other} had also seen a free seat, but its booking was refused.`
-      : `${other} looked ${looked} ${first} had booked, and saw that the seat was taken.`;
+      ? `${other} also saw a free seat, but its booking was rejected.`
+      : `${other} read the seat ${looked} ${first} booked it, and saw that it was taken.`;
     return {
       right: told.length === 2 ? 1 : 0,
-      happened: told.length === 2 ? 'Both were told so.' : 'One of them was told so.',
+      happened: told.length === 2 ? 'Both got a confirmation.' : 'One of them got a confirmation.',
       because:
         told.length === 2
-          ? `${other} had looked ${looked} ${first} booked, and relied on what it saw.`
+          ? `${other} read the seat ${looked} ${first} booked it, and relied on what it saw.`
           : because,
       decides: refused ?? look,
-      label: refused ? `${other} is refused` : `${other} looks ${looked} ${first} books`,
+      label: refused ? `${other} is rejected` : `${other} reads ${looked} ${first} books`,
       shows: laterOf(shows, refused ?? look),
       measure,
     };
@@ -80,8 +80,8 @@ export const question: Question = {
 
   often: (variant) => (variant === 'put-answer-lost' ? staysEmpty : soldTwice),
   next: {
-    ask: 'Which one message, moved, would leave the seat with one of them?',
-    answer: 'B’s `get`, 80 ms later. Then it finds that A has the seat.',
+    ask: 'Which single message could you delay so that only one client gets the seat?',
+    answer: 'B’s `get`, by 80 ms. B then sees that A has the seat.',
     change: { ...drop('B', 'server', 'get'), do: 'delay', by: ms(80) },
   },
 };

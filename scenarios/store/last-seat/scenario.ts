@@ -1,4 +1,4 @@
-/** One seat is left, and two want it; the variants are how they take it. */
+/** Last seat scenario. Two clients want one seat. Variants differ in how they book it. */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -23,7 +23,7 @@ import { question } from './question.ts';
 
 const SEAT = 'seat 14c';
 
-/** Where a seat is put, there is no entry for a free one. */
+/** In the `put` variants a free seat has no entry. */
 const WAYS: Readonly<Record<string, Pick<LookAndTake, 'how' | 'wanted'>>> = {
   'look-think-update': { how: 'update', wanted: 'free' },
   'put-per-seat': { how: 'put', wanted: null },
@@ -35,7 +35,9 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  /** Where answers are lost, that to A’s first booking is, or it arrives just before. */
+  /**
+   * In the lossy variant, the reply to A's first booking is lost or arrives just before the reset.
+   */
   smallest: (variant) => ({
     ...build(variant, { think: 0 }),
     script: isLossy(variant) ? [when(SECOND_ANSWER, RESET)] : [],

@@ -1,4 +1,4 @@
-/** Did my put happen? An answer that never came, and three things to do about it. */
+/** Lost replies. A client cannot tell whether its put happened, and has three ways to react. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { STORE_IS_LINEARIZABLE } from '../../../sim-core/protocols/store/claim-words.ts';
 import {
@@ -18,62 +18,64 @@ const always = {
 
 const gaveUp: Pattern = { kind: 'end', node: 'A', why: 'info' };
 
-/** What A sees of it is always the same: nothing. */
+/** Story steps for a lost request or reply. A cannot tell the two apart. */
 function silence(type: 'put' | 'update'): readonly Beat[] {
   return [
     {
       when: { kind: 'lose', node: 'server', type },
-      text: `The connection breaks while A’s \`${type}\` is on its way. The store never gets it.`,
+      text: `The connection breaks while A’s \`${type}\` is in flight. The store never receives it.`,
     },
     {
       when: { kind: 'lose', node: 'A', type: 'reply' },
-      text: prose`The connection breaks while the answer is on its way. The store has carried out
+      text: prose`The connection breaks while the reply is in flight. The store has already executed
         the call.`,
     },
     {
       when: gaveUp,
-      text: 'A stops waiting. It cannot tell whether the call was carried out.',
+      text: 'A times out. It cannot tell whether the call was executed.',
     },
   ];
 }
 
-const SPARED = 'No answer was lost this time, or it did no harm.';
+const SPARED = 'In this run no reply was lost, or the loss did no harm.';
 
 export const lesson: Lesson = {
   id: 'store/lost-reply',
-  title: 'No answer',
+  title: 'No reply',
   alsoCalled: ['two generals', 'lost acknowledgement', 'exactly once', 'idempotence'],
   theme: 'exactly-once',
-  question: 'A puts an entry, and no answer comes. Did the put happen?',
+  question: 'A puts an entry and gets no reply. Did the put happen?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Principles, L22; L122' },
   text: [
-    prose`A and B both want the \`car\`, and A’s connection breaks now and then. Then all that is
-      on its way is lost, and A is not told whether that was the request or the answer. A hears
-      the same silence either way, but in one case the car is already A’s. So a call can end in
-      three ways: *done*, *refused*, and *unknown*.`,
-    prose`The usual reaction is to send the call again. But a second \`put\` is refused because of
-      the first, and A gives up a car that is its own. A second \`update\` always succeeds, and is
-      no better: it undoes what B has written in between.`,
-    prose`What helps is a content that only A writes. After each silence A reads the entry, and
-      sees whether it is its own. The \`get\` must arrive after the \`put\`. On one connection it
-      does; with datagrams the \`put\` might still arrive after A has looked and found nothing.`,
+    prose`A and B both want the \`car\`, and A’s connection breaks now and then. Everything in
+      flight is then lost, and A cannot tell whether that was the request or the reply. Both cases
+      look the same to A, but in one of them the car is already A’s. A call therefore has three
+      possible outcomes: *succeeded*, *rejected* and *unknown*.`,
+    prose`The obvious reaction is to retry. But a second \`put\` is rejected because of the first,
+      and A gives up a car that it owns. A second \`update\` always succeeds, which is no better: it
+      undoes whatever B wrote in between.`,
+    prose`The fix is to write a value that only A uses. After each timeout A reads the entry and
+      checks whether the value is its own. The \`get\` must arrive after the \`put\`. A single
+      connection guarantees that. With datagrams, the \`put\` could still arrive after A has read
+      the entry and found nothing.`,
   ],
-  footnote: prose`The product waits a minute for an answer; here it is 100 ms, so that a run fits
-    the screen. Its clients may also get the error \`connection_reset\`, which tells them just as
-    little.`,
+  footnote: prose`The product’s timeout is one minute. Here it is 100 ms, so that a run fits on the
+    screen. The product’s clients may also get the error \`connection_reset\`, which leaves the
+    outcome just as unknown.`,
   advice: prose`When the client receives a reply from the server, the request is guaranteed to have
     been carried out by the server, as specified by the answer.`,
-  challenge: prose`Let the clients wait for only 10 ms. Now A can be wrong although nothing was
+  challenge: prose`Set the clients’ timeout to 10 ms. Now A can be wrong even though nothing was
     lost. Which of the three variants still works, and why?`,
   goal: {
     variant: 'token-and-get',
     by: { patience: [10, 10] },
     keeps: ['client-knows-in-the-end', 'retry-undoes-another'],
-    why: prose`This one works: A reads whose entry it is, and concludes nothing from silence.`,
+    why: prose`This variant works. A reads the entry to see who owns it, and infers nothing from a
+      timeout.`,
   },
   seed: 6,
   parameters: [
-    { name: 'patience', title: 'Clients wait for', unit: 'ms', least: 10, most: 1000, usual: 100 },
+    { name: 'patience', title: 'Client timeout', unit: 'ms', least: 10, most: 1000, usual: 100 },
     {
       name: 'breaks',
       title: 'A’s connection breaks once in',
@@ -96,7 +98,7 @@ export const lesson: Lesson = {
     {
       id: 'retry-put',
       title: 'put again',
-      ends: 'refused by itself',
+      ends: 'rejected by its own put',
       expect: {
         ...always,
         'told-exists-by-own-put': sometimes(15),
@@ -106,16 +108,16 @@ export const lesson: Lesson = {
         ...silence('put'),
         {
           when: { violated: 'told-exists-by-own-put' },
-          text: prose`A has put again, and is refused: \`alias_already_exists\`. It concludes that
-            another client has the car. But the car is A’s.`,
+          text: prose`A retries its \`put\`, which is rejected with \`alias_already_exists\`. A
+            concludes that another client has the car, but the car is A’s.`,
         },
       ],
       otherwise: SPARED,
     },
     {
       id: 'token-and-get',
-      title: 'look whose it is',
-      ends: 'knows',
+      title: 'read to check the owner',
+      ends: 'knows the outcome',
       expect: {
         ...always,
         'told-exists-by-own-put': holds,
@@ -126,15 +128,15 @@ export const lesson: Lesson = {
         ...silence('put'),
         {
           when: { kind: 'begin', node: 'A', type: 'get' },
-          text: 'A does not put again. It reads what is there.',
+          text: 'A reads the entry instead of retrying the `put`.',
         },
         {
           when: { kind: 'fact', node: 'A', type: 'believes', after: gaveUp },
-          text: 'Only A writes *roadster*. So the put was carried out, and the car is A’s.',
+          text: 'Only A writes *roadster*, so its put was executed and the car is A’s.',
         },
         {
           when: { kind: 'fact', node: 'A', type: 'noticed', after: gaveUp },
-          text: 'A *sedan*: B was first, and A knows it.',
+          text: 'A reads *sedan*, so it knows that B was first.',
         },
       ],
       otherwise: SPARED,
@@ -142,14 +144,14 @@ export const lesson: Lesson = {
     {
       id: 'retry-update',
       title: 'update again',
-      ends: 'undoes another’s work',
+      ends: 'undoes B’s write',
       expect: { ...always, 'retry-undoes-another': sometimes(16) },
       story: [
         ...silence('update'),
         {
           when: { violated: 'retry-undoes-another' },
-          text: prose`A’s \`update\` is carried out for the second time. B had changed the entry
-            in between. Its *sedan* is gone, and B is not told.`,
+          text: prose`A’s \`update\` is executed a second time. B changed the entry in between. Its
+            *sedan* is overwritten, and B is not notified.`,
         },
       ],
       otherwise: SPARED,

@@ -1,30 +1,39 @@
-/** A asked for the car, and hears nothing. Whose is it, and does A know? */
+/** Question: A asks for the car and gets no reply. Who owns it, and does A know? */
 import { beforeOrAfter, saidIn, type Played } from '../../../sim-core/run/played.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { arrival } from '../arrivals.ts';
 
 const HAPPENED = [
-  'A has the car, and knows it.',
-  'A has the car, and thinks that it is B’s.',
+  'A has the car and knows it.',
+  'A has the car but thinks that B has it.',
   'B has the car, and A knows it.',
-  'B has the car, and A thinks that it has it.',
+  'B has the car, but A thinks that A has it.',
 ];
 
 const ENDS_A_WAY: readonly EventKind[] = ['deliver', 'lose', 'linkDown'];
 
 export const question: Question = {
-  // The first call is on its way, and may be lost.
+  // Stops while the first request is in flight and may still be lost.
   stop: (run) => run.events.find(({ kind }) => ENDS_A_WAY.includes(kind)) ?? null,
 
   ask: () => ({
     text: prose`A and B both want the \`car\`, and A’s connection breaks now and then. How will it
       end for A?`,
     choices: [
-      { text: 'It has the car, and knows it.', because: 'In the end there is an answer.' },
-      { text: 'It has the car, and thinks that it is B’s.', because: 'It asks again: taken!' },
-      { text: 'B has the car, and A knows it.', because: 'The store tells the one that is late.' },
-      { text: 'B has the car, and A thinks that it has it.', because: 'No answer is no refusal.' },
+      { text: 'A has the car and knows it.', because: 'A reply arrives eventually.' },
+      {
+        text: 'A has the car but thinks that B has it.',
+        because: 'A retries and hears that the car is taken.',
+      },
+      {
+        text: 'B has the car, and A knows it.',
+        because: 'The store rejects whichever client is late.',
+      },
+      {
+        text: 'B has the car, but A thinks that A has it.',
+        because: 'A missing reply is not a rejection.',
+      },
     ],
   }),
 
@@ -42,43 +51,43 @@ export const question: Question = {
       because: whyIn(run, right),
       decides: isReplaced ? last : (lost ?? arrival(run, right === 2 ? 'B' : 'A')),
       label: isReplaced
-        ? 'B replaces it'
+        ? 'B overwrites it'
         : lost
-          ? `${lost.type === 'reply' ? 'the answer' : 'the call'} is lost`
+          ? `${lost.type === 'reply' ? 'the reply' : 'the request'} is lost`
           : `${right === 2 ? 'B' : 'A'} is first`,
       shows: isReplaced ? last : thought,
     };
   },
 
   often: {
-    ask: 'In how many of 100 runs is A wrong about whose car it is?',
+    ask: 'In how many of 100 runs is A wrong about who owns the car?',
     counts: [1, 3],
     yes: 'left A wrong about the car',
     no: 'left A right about the car',
   },
   next: {
-    ask: 'Whose claim is broken?',
-    answer: 'A’s own: that the car is B’s. The store never said anything untrue.',
+    ask: 'Who turns out to be wrong?',
+    answer: 'A, which concluded that the car is B’s. Every reply from the store was correct.',
   },
 };
 
 function whyIn(run: Played, right: number): string {
   const lost = run.first({ kind: 'lose' });
   const isAnswer = lost?.type === 'reply';
-  const again = run.variant === 'token-and-get' ? 'looked' : 'asked again';
+  const again = run.variant === 'token-and-get' ? 'read the entry' : 'retried';
   switch (right) {
     case 0:
-      if (!lost) return 'Its call was carried out, and the answer reached it.';
+      if (!lost) return 'Its call was executed, and the reply arrived.';
       return isAnswer
-        ? `Only the answer was lost. A ${again}, and now it knows.`
-        : `Its call was lost on the way. A ${again}, and the car was still free for it.`;
+        ? `Only the reply was lost. A ${again} and learned the outcome.`
+        : `Its request was lost. A ${again}, and the car was still free.`;
     case 1:
-      return 'Only the answer was lost. A asked again, and was refused because of its own `put`.';
+      return 'Only the reply was lost. A retried and was rejected because of its own `put`.';
     case 2:
       return lost && !isAnswer
-        ? 'A’s call was lost on the way, and B’s came before A asked again.'
-        : `B’s call came ${beforeOrAfter(arrival(run, 'B'), arrival(run, 'A'))} A’s.`;
+        ? 'A’s request was lost, and B’s arrived before A retried.'
+        : `B’s request arrived ${beforeOrAfter(arrival(run, 'B'), arrival(run, 'A'))} A’s.`;
     default:
-      return 'A was told ok. Then B’s `update` replaced its roadster, and A was not told.';
+      return 'A got ok. Then B’s `update` overwrote the roadster, and A was not notified.';
   }
 }

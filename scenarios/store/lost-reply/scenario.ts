@@ -1,4 +1,4 @@
-/** A wants an entry, and its connection breaks now and then; the variants are what it does then. */
+/** Lost reply scenario. A's connection breaks now and then. Variants differ in how A reacts. */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
@@ -28,7 +28,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  /** A’s connection breaks twice, at any moments; A gives up waiting when all else is quiet. */
+  /** A's connection breaks twice, at any point. A times out only when nothing else can happen. */
   smallest: (variant) => ({
     ...build(variant, { patience: 100 }),
     script: [1, 2].map(() => at(0, { type: 'reset', between: ['A', 'server'] })),

@@ -1,4 +1,4 @@
-/** Entries on the move: not found, put twice, or lost; and two ways in which they are not. */
+/** Data migration. Moving entries can be missed, put twice or lost. Two variants prevent this. */
 import {
   ACKNOWLEDGED_UPDATE_LOST,
   EVERYONE_IS_ANSWERED,
@@ -16,30 +16,29 @@ const carArrives = {
 
 const joins: Beat = {
   when: { kind: 'step', node: 'N3', enters: 'migrating' },
-  text: prose`N3 has its place in the ring. From now on \`car\` belongs to it, and clients that
-    look for \`car\` are sent here.`,
+  text: prose`N3 has joined the ring. It now owns \`car\`, and lookups of \`car\` lead to N3.`,
 };
 
 const copies: readonly Beat[] = [
   {
     when: { kind: 'step', node: 'N3', enters: 'copying' },
-    text: 'N3 fetches its entries before it joins. Until then N1 answers as before.',
+    text: 'N3 fetches its entries before it joins. Until then N1 keeps serving them.',
   },
   {
     when: { kind: 'fact', node: 'N1', type: 'committed', after: carArrives },
-    text: 'N3 has its copy of `car`, and now N1 carries out a write. The copy is out of date.',
+    text: 'N1 executes a write after N3 has copied `car`. N3’s copy is now stale.',
   },
 ];
 
 const waits: Beat = {
   when: { kind: 'deliver', type: 'reply', data: { error: 'try_again' } },
-  text: prose`\`try_again\`: N3 cannot know yet whether there is a \`car\`. The client asks again
-    a little later.`,
+  text: prose`N3 replies \`try_again\` because it cannot yet know whether \`car\` exists. The client
+    retries a little later.`,
 };
 
 const complete: Beat = {
   when: { kind: 'step', node: 'N3', enters: 'stable' },
-  text: 'N3 has all its entries, and answers like any other node.',
+  text: 'N3 has all its entries and serves requests like any other node.',
 };
 
 const good = {
@@ -57,27 +56,26 @@ export const lesson: Lesson = {
   question: 'An entry moves from one node to another. Where is it in between?',
   source: { document: 'wrpme manual, “Distribution” (2012)', where: 'Data migration' },
   text: [
-    prose`N3 joins a hive, and four entries belong to it from now on. All nodes and clients must
-      learn that, and N3 must *get* the entries. The two cannot happen at the same moment. So
-      which comes first?`,
-    prose`If N3 *joins first*, it is asked for entries that it does not have yet. It answers “not
-      found”. A client that is told so may \`put\` the entry, and succeed; then the original
-      arrives and replaces what was put. If N3 *copies first*, changes between the copy and the
-      joining are lost instead.`,
-    prose`There are two cures. N3 can join, and refuse to answer until it has all its entries. Or
-      it can copy first, join, and refuse only until it has what has changed since. Both are
-      right. They differ in how long clients have to wait.`,
+    prose`N3 joins a hive (wrpme’s term for a cluster) and becomes the owner of four entries. All
+      nodes and clients must learn about the new owner, and N3 must *fetch* the entries. These two
+      steps cannot happen at the same moment. Which should come first?`,
+    prose`If N3 *joins first*, it gets requests for entries that it does not have yet, and replies
+      “not found”. A client may then \`put\` the entry successfully, until the original arrives and
+      overwrites it. If N3 *copies first*, writes between the copy and the join are lost instead.`,
+    prose`There are two fixes. N3 can join and reject requests until it has all its entries. Or it
+      can copy first, join, and reject requests only until it has the changes made since the copy.
+      Both are correct. They differ in how long clients have to wait.`,
   ],
-  footnote: prose`The manual itself says that an entry is not found for a while, and adds that
-    this “cannot result in a data loss”. That a \`put\` or an \`update\` of such an entry is lost
-    is our conclusion from the steps that it gives. A later version of the manual has the data
-    copied before the node joins on one page, and after it on another. Copying first also leaves a
-    moment in which an entry that is new at N1 can be put once more at N3. Here that moment is so
-    short that it matters in hardly any run, and the lesson does not judge it.`,
-  advice: prose`A node will not remove an entry until the peer has fully acknowledged the migration. To
-    reduce the chance of unavailable data, add nodes when the traffic is at its lowest point.`,
-  challenge: prose`In “join, and say so”, let N1 die while its entries are on their way. What should
-    N3 say then, and for how long?`,
+  footnote: prose`The manual admits that an entry may not be found for a while, and adds that this
+    “cannot result in a data loss”. We inferred from the steps it describes that a \`put\` or
+    \`update\` of such an entry is lost. A later manual says on one page that data is copied before
+    the node joins, and on another that it is copied afterwards. Copying first also leaves a window
+    in which an entry that was just created on N1 can be put again on N3. Here that window is so
+    short that it affects hardly any run, and the lesson does not check it.`,
+  advice: prose`A node will not remove an entry until the peer has fully acknowledged the migration.
+    To reduce the chance of unavailable data, add nodes when the traffic is at its lowest point.`,
+  challenge: prose`In “join and reject”, crash N1 while its entries are in flight. What should N3
+    reply then, and for how long?`,
   goal: {
     variant: 'try-again',
     by: 'hand',
@@ -91,8 +89,8 @@ export const lesson: Lesson = {
         after: { kind: 'crash', node: 'N1' },
       },
     ],
-    why: prose`While N1 is down, N3 cannot get what is missing. It can only go on saying
-      \`try_again\` until N1 is back.`,
+    why: prose`While N1 is down, N3 cannot fetch the missing entries. It can only reply
+      \`try_again\` until N1 restarts.`,
   },
   seed: 32,
   parameters: [
@@ -123,26 +121,26 @@ export const lesson: Lesson = {
         joins,
         {
           when: { violated: 'present-entry-not-found' },
-          text: prose`N3 is the right node to ask, and it answers “not found”. \`car\` is still at
-            N1: the entries are sent one by one, and it is the last.`,
+          text: prose`N3 is the right node to ask, but it replies “not found”. \`car\` is still on
+            N1, because entries are sent one by one and \`car\` is the last.`,
         },
         {
           when: { violated: 'never-two-successful-puts' },
-          text: prose`B puts \`car\`, and succeeds, because N3 has no such entry yet. Now there
-            are two, on two nodes.`,
+          text: prose`B’s put of \`car\` succeeds because N3 does not have the entry yet. Two nodes
+            now each have a \`car\`.`,
         },
         {
           when: carArrives,
-          text: prose`The original \`car\` arrives at N3, and replaces what N3 has under this
-            name.`,
+          text: prose`The original \`car\` arrives at N3 and overwrites whatever N3 has under that
+            key.`,
         },
         {
           when: { violated: 'acknowledged-update-lost' },
-          text: prose`A client reads the old content. A newer one had been written and answered
-            with ok. It is lost.`,
+          text: prose`A client reads the old value. A newer write was acknowledged and has been
+            lost.`,
         },
       ],
-      otherwise: 'No client was told anything wrong about `car` this time.',
+      otherwise: 'No client got a wrong result for `car` in this run.',
     },
     {
       id: 'copy-then-join',
@@ -158,11 +156,11 @@ export const lesson: Lesson = {
         joins,
         {
           when: { violated: 'acknowledged-update-lost' },
-          text: prose`N3 answers with its old copy. N1 had the new content, and removed it when N3
-            said that it had \`car\`.`,
+          text: prose`N3 replies with its stale copy. N1 had the new value, but deleted it when N3
+            confirmed that it had \`car\`.`,
         },
       ],
-      otherwise: prose`This time no client wrote between the copy and the joining, or none read
+      otherwise: prose`In this run no client wrote between the copy and the join, or no client read
         the entry afterwards.`,
     },
     {
@@ -175,8 +173,8 @@ export const lesson: Lesson = {
         joins,
         {
           when: { kind: 'deliver', node: 'N1', type: 'migrate', nth: 2 },
-          text: prose`N3 tells N1 which versions it has. N1 sends only what has changed since, and
-            until then N3 refuses to answer.`,
+          text: prose`N3 sends N1 the versions that it has. N1 sends only the entries that have
+            changed since, and N3 rejects requests until they arrive.`,
         },
         waits,
         complete,
@@ -184,7 +182,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'try-again',
-      title: 'join, and say so',
+      title: 'join and reject',
       ends: 'a longer wait',
       expect: good,
       story: [joins, waits, complete],

@@ -1,25 +1,25 @@
-/** An entry is on its way to another node. What is a client told that puts it once more? */
+/** Question: a client puts an entry that is migrating to another node. What is the reply? */
 import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
-/** Why N3 knows of the car, whenever it is asked. */
+/** Explanations for the variants in which N3 always knows about the car. */
 const WAITS: Readonly<Record<string, string>> = {
-  'copy-then-join': 'N3 had got its entries before it joined.',
-  'copy-hand-over-join': 'N3 had got its entries before it joined.',
-  'try-again': 'N3 answered only when it had all its entries.',
+  'copy-then-join': 'N3 had fetched its entries before it joined.',
+  'copy-hand-over-join': 'N3 had fetched its entries before it joined.',
+  'try-again': 'N3 served requests only once it had all its entries.',
 };
 
 export const question: Question = {
   stop: { kind: 'begin', node: 'B', type: 'put' },
 
   ask: () => ({
-    text: prose`There is a \`car\` already, on N1. A new node, N3, is to have it from now on. B puts
-      another \`car\`. What will B be told?`,
+    text: prose`N1 already has a \`car\`, and a new node, N3, is taking it over. B puts another
+      \`car\`. What reply will B get?`,
     choices: [
-      { text: 'that there is one already', because: 'The store has it, on one node or the other.' },
+      { text: 'it already exists', because: 'The store has it, on one node or the other.' },
       { text: 'ok', because: 'The new node may not have it yet.' },
-      { text: 'that it cannot be done now', because: 'Nothing works while data moves.' },
+      { text: 'it cannot be done right now', because: 'Nothing works while data moves.' },
     ],
   }),
 
@@ -31,10 +31,12 @@ export const question: Question = {
     const car = firstCarAt(run, isOk);
     return {
       right: isOk ? 1 : saidIn(end, 'error') === 'alias_already_exists' ? 0 : 2,
-      happened: isOk ? 'B was told ok. Now there are two cars.' : 'B was told that there is one.',
+      happened: isOk
+        ? 'B got ok. Now there are two cars.'
+        : 'B’s put failed because the entry already exists.',
       because:
         put?.node !== 'N3'
-          ? 'N1 answered, and it still had the `car`.'
+          ? 'N1 handled the request, and it still had the `car`.'
           : isOk
             ? prose`B’s \`put\` reached N3 ${apart(put, car)} before the \`car\` did. N3 has to
               overwrite one of the two.`
@@ -47,19 +49,19 @@ export const question: Question = {
   },
 
   often: {
-    ask: 'In how many of 100 runs is B told ok?',
+    ask: 'In how many of 100 runs does B’s put succeed?',
     counts: [1],
-    yes: 'told B ok',
-    no: 'told B that there is one',
-    by: { title: 'When B’s `put` reached N3, from the arrival of the `car` there', unit: 'ms' },
+    yes: 'accepted B’s put',
+    no: 'rejected B’s put',
+    by: { title: 'Arrival of B’s `put` at N3, relative to the arrival of `car`', unit: 'ms' },
   },
   next: {
-    ask: 'Whose claim is broken?',
-    answer: 'B’s: it was told ok, and its car is overwritten. The store lost an entry.',
+    ask: 'Who turns out to be wrong?',
+    answer: 'B. Its put succeeded, but its car is overwritten. The store lost an entry.',
   },
 };
 
-/** When N3 had a car: the one that was there before, or one that A stored there meanwhile. */
+/** Returns the event that first gave N3 a car: the migrated entry, or an earlier update from A. */
 function firstCarAt(run: Played, isWithoutA: boolean): TraceEvent | null {
   const at = { kind: 'deliver', node: 'N3' } as const;
   const moved = run.first({ ...at, type: 'migrant', data: { alias: 'car' } });

@@ -1,6 +1,6 @@
 /**
- * A node joins a hive while A updates one of the entries that it is to have, and B puts it. The
- * variants differ in what the newcomer does first: join, or get its entries.
+ * Migration scenario. A node joins a hive while A updates and B puts one of the entries that it
+ * takes over. Variants differ in whether the new node joins or fetches its entries first.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
@@ -25,10 +25,10 @@ const MIGRATIONS: Readonly<Record<string, Migration>> = {
   'try-again': 'join, refuse, pull',
 };
 
-/** In the order in which they move. */
+/** Listed in migration order. */
 const contents = { bike: 'tandem', boat: 'canoe', bus: 'coach', car: 'roadster' };
 
-/** All entries are N1's, until N3 joins. */
+/** N1 owns all entries until N3 joins. */
 const ids = { N1: 5_000, N2: 15_000, N3: 65_000 };
 
 export const scenario: Scenario = {
@@ -46,7 +46,7 @@ function build(variant: string, parameters: Parameters): Built {
   const get = { after: within(0, 30), request: { type: 'get', alias: 'car' } } as const;
   const update = { type: 'update', alias: 'car', content: 'sedan' } as const;
   const put = { type: 'put', alias: 'car', content: 'coupe' } as const;
-  // No client should fail because it gave up too soon: that is another lesson.
+  // Many attempts, so that no client fails by giving up early. Another lesson covers that.
   const client = { nodes: ['N2'], attempts: 20, backoff: within(5, 10) };
   return {
     nodes: [
@@ -67,7 +67,7 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/** As it is, without the nodes' checks of each other. */
+/** The same cluster, without neighbour checks. */
 function smallest(variant: string): Smallest {
   return inStates(build(variant, {}), { endless: NO_SUSPICION, budgets: RESTS_ONCE });
 }

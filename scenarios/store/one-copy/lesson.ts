@@ -1,4 +1,4 @@
-/** What “durable” means when the node dies that has the entry. */
+/** Replication factor. Shows what “durable” means when the node that holds an entry crashes. */
 import {
   ACKNOWLEDGED_UPDATE_LOST,
   EVERYONE_IS_ANSWERED,
@@ -12,18 +12,18 @@ const second = { kind: 'crash', node: 'N2' } as const;
 
 const written: Beat = {
   when: { kind: 'end', node: 'A', type: 'update', why: 'ok' },
-  text: 'A’s update is answered: `car` is a *sedan*.',
+  text: 'A’s update is acknowledged. `car` is now a *sedan*.',
 };
 
 const gone: Beat = {
   when: { violated: 'present-entry-not-found' },
-  text: prose`\`alias_not_found\`. The ring has closed again, and this is the right node to ask,
-    but it has no copy of \`car\`.`,
+  text: prose`A gets \`alias_not_found\`. The ring has repaired itself and this is the right node to
+    ask, but it has no copy of \`car\`.`,
 };
 
 const still: Beat = {
   when: { kind: 'end', node: 'A', type: 'get', why: 'ok' },
-  text: 'A reads *sedan*. Two nodes are dead, and nothing is lost.',
+  text: 'A reads *sedan*. Two nodes have crashed, and nothing is lost.',
 };
 
 const safe = {
@@ -38,40 +38,39 @@ export const lesson: Lesson = {
   title: 'How many copies are enough?',
   alsoCalled: ['replication factor', 'data loss', 'redundancy'],
   theme: 'membership',
-  question: 'The store said ok, and the node dies. Is the entry still there?',
+  question: 'The store acknowledges a write, and then the node crashes. Is the entry still there?',
   source: {
     document: 'wrpme manual, “Concurrency” (2012) and “Distribution”',
     where: 'Guarantees, L33; Data replication',
   },
   text: [
-    prose`“All requests are durable”, says the manual, and refers to another page. There it says
-      what that means: an entry is on *one* node, and if that node dies, the entry cannot be
-      reached until the machine is repaired. The ring closes, and the next node takes over,
-      without the entry.`,
-    prose`With replicas the next node already has a copy, and answers with it. But now there is
-      one copy fewer. The ring makes a new one only when it has noticed the death and is stable
-      again. So two copies survive two deaths only if the deaths are *far enough apart in time*.`,
-    prose`Each copy makes writes slower: the answer comes only when all copies are there. If a
-      node with a replica has died and the ring has not noticed yet, the write waits. The
-      alternative would be to answer ok while the entry is on one node only.`,
+    prose`“All requests are durable”, says the manual, and refers to another page for the details.
+      An entry is stored on *one* node. If that node crashes, the entry is unavailable until the
+      machine is repaired. The ring closes the gap, and the next node takes over without the
+      entry.`,
+    prose`With replication, the next node already has a copy and serves it. But there is now one
+      copy fewer. The ring makes a new copy only after it has detected the crash and is stable
+      again. Two copies therefore survive two crashes only if the crashes are *far enough apart*.`,
+    prose`Each copy makes writes slower, because the reply waits until all copies are written. If a
+      replica has crashed and the ring has not detected it yet, the write waits. The alternative
+      would be to acknowledge a write that exists on only one node.`,
   ],
-  footnote: prose`Here a write is held back until the ring has found another node for the replica.
-    The manual says only that a call does not return before the entry is “fully replicated across
-    the appropriate nodes”. Disks are left out: a node that dies does not come back in this
-    lesson.`,
+  footnote: prose`Here a write waits until the ring has found another node for the replica. The
+    manual only says that a call does not return before the entry is “fully replicated across the
+    appropriate nodes”. This lesson does not model disks, and crashed nodes do not restart.`,
   advice: 'A replication factor of two is a good compromise between reliability and memory usage.',
-  challenge: prose`With two copies, how long after the first node may the second one die, if A is
-    always to find its car? What does the ring do in that time?`,
+  challenge: prose`With two copies, how far apart must the two crashes be for A to always find its
+    car? What does the ring do in that time?`,
   goal: {
     variant: 'two-copies',
     by: { gap: [260, 600] },
     keeps: ['present-entry-not-found'],
-    why: prose`A finds its car: between the two deaths the ring had time to make a second copy
-      again.`,
+    why: prose`A finds its car. The ring had enough time between the two crashes to make a new
+      second copy.`,
   },
   seed: 1,
   parameters: [
-    { name: 'gap', title: 'The next node dies after', unit: 'ms', least: 0, most: 600, usual: 200 },
+    { name: 'gap', title: 'Time between crashes', unit: 'ms', least: 0, most: 600, usual: 200 },
   ],
   picture: {
     messages: ['update', 'get', 'reply', 'replicate'],
@@ -90,20 +89,20 @@ export const lesson: Lesson = {
     {
       id: 'two-copies',
       title: 'two copies',
-      ends: 'lost, if both die soon',
+      ends: 'lost if both crash quickly',
       expect: { ...safe, 'present-entry-not-found': sometimes(45) },
       story: [
         written,
         {
           when: first,
-          text: 'N1 dies. `car` belonged to it; the only other copy is on N2, which comes next.',
+          text: 'N1 crashes. It owned `car`, and the only other copy is on its successor, N2.',
         },
         {
           when: { kind: 'deliver', node: 'N3', peer: 'N2', type: 'replicate', after: first },
-          text: prose`N2 has noticed the death, and has taken over. Only now does it copy \`car\`
-            to N3: there are two copies again.`,
+          text: prose`N2 has detected the crash and taken over. It now copies \`car\` to N3, so
+            there are two copies again.`,
         },
-        { when: second, text: 'N2 dies.' },
+        { when: second, text: 'N2 crashes.' },
         gone,
         still,
       ],
@@ -111,9 +110,9 @@ export const lesson: Lesson = {
     {
       id: 'one-copy',
       title: 'one copy',
-      ends: 'out of reach',
+      ends: 'unavailable',
       expect: { ...safe, 'present-entry-not-found': breaks },
-      story: [written, { when: first, text: 'N1 dies, and `car` was nowhere else.' }, gone],
+      story: [written, { when: first, text: 'N1 crashes, and no other node has `car`.' }, gone],
     },
     {
       id: 'four-copies',
@@ -123,11 +122,11 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'send', node: 'N1', peer: 'A', type: 'reply' },
-          text: 'All three other nodes have the new `car`. Now N1 can tell A ok.',
+          text: 'All three other nodes have the new `car`, so N1 can acknowledge A’s write.',
         },
         written,
-        { when: first, text: 'N1 dies.' },
-        { when: second, text: 'N2 dies as well. N3 and N4 still have `car`.' },
+        { when: first, text: 'N1 crashes.' },
+        { when: second, text: 'N2 also crashes. N3 and N4 still have `car`.' },
         still,
       ],
     },
@@ -139,20 +138,20 @@ export const lesson: Lesson = {
       story: [
         {
           when: second,
-          text: 'N2 dies: the node with the replica. The others have not noticed yet.',
+          text: 'N2, which has the replica, crashes. The other nodes have not noticed yet.',
         },
         {
           when: { kind: 'fact', node: 'N1', type: 'committed' },
-          text: prose`N1 has the update, and sends a copy to N2. N2 does not answer, and so A has
-            to wait.`,
+          text: prose`N1 applies the update and sends a copy to N2. N2 does not reply, so A has to
+            wait.`,
         },
         {
           when: { kind: 'deliver', node: 'N3', peer: 'N1', type: 'replicate', after: second },
-          text: 'N1 has given up on N2. N3 is next in the ring, and gets the copy.',
+          text: 'N1 has given up on N2. N3 is next in the ring and gets the copy.',
         },
         {
           when: { kind: 'end', node: 'A', type: 'update', why: 'ok' },
-          text: 'Now there are two copies, and A is told ok.',
+          text: 'There are two copies now, so A’s write is acknowledged.',
         },
       ],
     },

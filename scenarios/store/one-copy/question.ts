@@ -1,26 +1,26 @@
-/** Two nodes die, one after the other. Is the entry still there? */
+/** Question: two nodes crash in turn. Is the entry still there? */
 import { apart, saidIn } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const ALWAYS: Readonly<Record<string, string>> = {
-  'one-copy': 'It was on N1 alone.',
-  'four-copies': 'N3 and N4 had copies, too.',
+  'one-copy': 'Only N1 had it.',
+  'four-copies': 'N3 and N4 also had copies.',
 };
 
 const N1_DIES = { kind: 'crash', node: 'N1' } as const;
 
 export const question: Question = {
-  // In the last variant only the node with the copy dies.
+  // Omits the last variant, in which only the replica crashes.
   variants: ['two-copies', 'one-copy', 'four-copies'],
   stop: { kind: 'crash' },
 
   ask: ({ parameters }) => ({
-    text: prose`A has written *sedan* on N1, and was told ok. Now N1 dies, and
-      ${String(parameters['gap'] ?? 0)} ms later N2, the next one. What will A read afterwards?`,
+    text: prose`N1 has acknowledged A’s write of *sedan*. Now N1 crashes, and its successor N2
+      crashes ${String(parameters['gap'] ?? 0)} ms later. What will A read afterwards?`,
     choices: [
-      { text: '*sedan*', because: 'The store has said ok.' },
-      { text: 'nothing', because: 'All nodes that had it are dead.' },
-      { text: '*roadster*, as before', because: 'An old copy is still somewhere.' },
+      { text: '*sedan*', because: 'The store acknowledged the write.' },
+      { text: 'nothing', because: 'Every node that had it has crashed.' },
+      { text: '*roadster*, as before', because: 'An old copy still exists somewhere.' },
     ],
   }),
 
@@ -32,8 +32,8 @@ export const question: Question = {
     const look = run.last({ kind: 'end', node: 'A', type: 'get' });
     const found = saidIn(look, 'value');
     const last = copy
-      ? `N2 had made a new copy on N3, ${apart(copy, death)} before it died.`
-      : 'N2 had the only other copy, and died before N3 had one.';
+      ? `N2 made a new copy on N3 ${apart(copy, death)} before it crashed.`
+      : 'N2 had the only other copy, and crashed before N3 got one.';
     return {
       right: found === 'sedan' ? 0 : found === '' ? 1 : 2,
       happened: found === '' ? 'A found nothing.' : `A read *${found}*.`,

@@ -1,7 +1,7 @@
 /**
- * A updates an entry. Then its node dies, and a little later the next one: where a replica would be
- * if there is one. The variants differ in how many nodes have the entry; in the last one only the
- * node with the replica dies, just before the update.
+ * Replication scenario. A updates an entry. The entry's node then crashes, followed by its
+ * successor, which holds the first replica if there is one. Variants differ in the number of
+ * copies. In the last variant only the replica crashes, just before the update.
  */
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -23,11 +23,11 @@ import { question } from './question.ts';
 
 interface Way {
   readonly replication: number;
-  /** When A updates, and how long after the answer it reads. */
+  /** Delay before A's update. `reads` is the delay between the reply and A's read. */
   readonly writes: Range;
   readonly reads: (gap: number) => Range;
   readonly deaths: (gap: number) => readonly ScriptedFault[];
-  /** From the first death to the end, in milliseconds. */
+  /** Time from the first crash to the end of the run, in milliseconds. */
   readonly lasts: (gap: number) => number;
 }
 
@@ -55,15 +55,15 @@ const WAYS: Readonly<Record<string, Way>> = {
 
 const contents = { car: 'roadster' };
 
-/** `car` is at 63 993, and so N1’s; its replicas are on N2, on N3, on N4. */
+/** `car` has id 63,993, so N1 owns it. Its replicas go to N2, N3 and N4, in that order. */
 const ids = { N1: 10_000, N2: 25_000, N3: 40_000, N4: 55_000 };
 
 export const scenario: Scenario = {
   lesson,
   question,
   build,
-  whyNoSmallest: prose`It rests on a script and on time: two nodes die, and the others’ checks
-    notice the first before the second.`,
+  whyNoSmallest: prose`It depends on a fault script and on timing: two nodes crash, and the others
+    detect the first crash before the second.`,
 };
 
 function build(variant: string, parameters: Parameters): Built {

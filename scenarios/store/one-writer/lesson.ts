@@ -1,4 +1,4 @@
-/** Each client for its purpose: one producer for each entry, and the others consume. */
+/** Single-writer principle. Each entry has one producer, and other clients only read it. */
 import {
   LOST_SILENTLY,
   STORE_IS_LINEARIZABLE,
@@ -29,24 +29,24 @@ export const lesson: Lesson = {
   title: 'Whose entry is it?',
   alsoCalled: ['lost update', 'single-writer principle'],
   theme: 'conflicts',
-  question: 'A sets the price of tea, B the price of milk. What does the till read?',
+  question: 'A sets the price of tea, and B sets the price of milk. What does the till read?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Things to consider, L120' },
   text: [
-    prose`Both prices are in one entry. Each client reads the list, changes one price, and writes
-      the list back. A never changes milk and B never changes tea, and still one of the new prices
-      may be lost: the client that writes last writes the list that it has *read*, with the
-      other’s old price in it.`,
-    prose`The manual advises to give each client one purpose: some update content, and others only
-      consume it. So tea has an entry of its own and *one producer*, milk has another, and the
-      till reads both. A producer need not read before it writes, and it cannot overwrite another
+    prose`Both prices are stored in one entry. Each client reads the list, changes one price and
+      writes the list back. A never changes milk and B never changes tea, but one of the new prices
+      can still be lost. The last writer writes back the list that it *read*, which contains the
+      other client’s old price.`,
+    prose`The manual advises giving each client a single purpose: some update content, and others
+      only consume it. So tea and milk each get their own entry with *one producer*, and the till
+      reads both. A producer does not need to read before it writes, and it cannot overwrite another
       client’s change.`,
-    prose`A lost answer does no harm either. The producer writes again, and replaces its own price
-      by the same price.`,
+    prose`A lost reply is harmless too. The producer retries and overwrites its own price with the
+      same price.`,
   ],
-  advice: prose`It is more simple to design each client according to its purpose rather than one “fits
-    all” client.`,
-  challenge: prose`Suppose that tea gets a second producer, in case the first one dies. Which of
-    the three variants does that bring back, and what would the two producers have to agree on?`,
+  advice: prose`It is more simple to design each client according to its purpose rather than one
+    “fits all” client.`,
+  challenge: prose`Suppose that tea gets a second producer, in case the first one crashes. Which of
+    the three variants does that resemble, and what would the two producers have to agree on?`,
   goal: null,
   seed: 1,
   parameters: [
@@ -80,20 +80,20 @@ export const lesson: Lesson = {
       story: [
         ...ofEach((client) => ({
           when: { ...oldList, node: client },
-          text: `${client} reads the list, with both old prices, to change one of them.`,
+          text: `${client} reads the list, which has both old prices, in order to change one of them.`,
         })),
         {
           when: { violated: 'lost-silently' },
-          text: prose`The second list replaces the first. It has one new price, and the other one
-            is old again. The store says ok.`,
+          text: prose`The second list overwrites the first. It has one new price and reverts the
+            other. The write succeeds.`,
         },
         {
           when: { violated: 'every-change-arrives' },
-          text: 'The till reads the list, and one of the prices in it is old.',
+          text: 'The till reads the list, and one of the prices is old.',
         },
       ],
-      otherwise: prose`This time one client had written before the other read the list, and both new prices
-          are in it.`,
+      otherwise: prose`In this run one client wrote before the other read the list, so it has both
+        new prices.`,
     },
     {
       id: 'one-producer',
@@ -104,7 +104,7 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'committed' },
           text: prose`A producer writes its entry without reading it first. No other client writes
-            there.`,
+            that entry.`,
         },
         {
           when: { kind: 'end', node: 'till', nth: 2 },
@@ -114,22 +114,22 @@ export const lesson: Lesson = {
     },
     {
       id: 'answers-lost',
-      title: 'one producer, answers get lost',
-      ends: 'written twice, and no harm',
+      title: 'one producer, lost replies',
+      ends: 'written twice, harmlessly',
       expect: kept,
       story: [
         ...PRODUCERS.flatMap(([client, product]) => [
           {
             when: { kind: 'lose', node: client, type: 'reply' },
-            text: `The new price of ${product} is in the store, and the answer that says so is lost.`,
+            text: `The new price of ${product} is stored, but the reply is lost.`,
           } as const,
           {
             when: { kind: 'fact', type: 'committed', data: { key: product, version: 3 } },
-            text: `${client} writes the price of ${product} once more. What it replaces is its own.`,
+            text: `${client} writes the price of ${product} again. It only overwrites its own write.`,
           } as const,
         ]),
       ],
-      otherwise: 'No answer was lost this time.',
+      otherwise: 'No reply was lost in this run.',
     },
   ],
 };

@@ -1,4 +1,4 @@
-/** Each client changes a price of its own. Do both changes survive? */
+/** Question: each client changes a different price. Do both changes survive? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { beforeOrAfter, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
 import { drop, prose, type HowOften, type Question } from '../../vocabulary.ts';
@@ -19,8 +19,8 @@ export const question: Question = {
       little later. How many new prices will it find?`,
     choices: [
       { text: 'both', because: 'They change different things.' },
-      { text: 'one', because: 'One may write over what the other wrote.' },
-      { text: 'none', because: 'Two changes at once are refused.' },
+      { text: 'one', because: 'One client may overwrite the other’s change.' },
+      { text: 'none', because: 'Concurrent changes are rejected.' },
     ],
   }),
 
@@ -41,13 +41,13 @@ export const question: Question = {
           ? 'It found both new prices.'
           : `It found only one: *${prices.join('')}*.`,
       because: isOwn
-        ? 'Each price has an entry of its own, and only one client writes it.'
+        ? 'Each price has its own entry, and only one client writes it.'
         : prices.length === 2
-          ? `${other} read the list ${looked} ${writer}’s new one had arrived.`
-          : prose`${other} had read the list ${looked} ${writer}’s arrived, and wrote the old
-            price of ${writer === 'A' ? 'tea' : 'milk'} back.`,
+          ? `${other} read the list ${looked} ${writer}’s new list arrived.`
+          : prose`${other} read the list ${looked} ${writer}’s new list arrived, and wrote back the
+            old price of ${writer === 'A' ? 'tea' : 'milk'}.`,
       decides: look ?? first,
-      label: isOwn ? 'an entry of its own' : `${other} reads the list`,
+      label: isOwn ? 'a separate entry' : `${other} reads the list`,
       shows: read.at(-1) ?? null,
       measure: timeFrom(first, look),
     };
@@ -57,12 +57,12 @@ export const question: Question = {
     variant === 'everybody'
       ? {
           ...often,
-          by: { title: 'When the second client read the list, from the first write', unit: 'ms' },
+          by: { title: 'The second client’s read, relative to the first write', unit: 'ms' },
         }
       : often,
   next: {
-    ask: 'Which one message, moved, would save both prices?',
-    answer: 'A’s `get`, 10 ms later. Then it finds B’s new price in the list.',
+    ask: 'Which single message could you delay to keep both prices?',
+    answer: 'A’s `get`, by 10 ms. A then sees B’s new price in the list.',
     change: { ...drop('A', 'server', 'get'), do: 'delay', by: ms(10) },
   },
 };

@@ -1,4 +1,7 @@
-/** Two set a price each, and a till reads them; the variants are who writes which entry. */
+/**
+ * Single-writer scenario. Two clients each set a price, and a till reads both. Variants differ in
+ * which client writes which entry.
+ */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Part } from '../../../sim-core/kernel/part.ts';
@@ -19,10 +22,10 @@ import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 interface Way {
-  /** One list that all clients write, or an entry for each price. */
+  /** One list that all clients write, or one entry per price. */
   readonly entries: 'list' | 'each its own';
   readonly answersGetLost?: true;
-  /** What keeps the number of orders small, where all are tried. */
+  /** Restrictions that keep the minimal model's state space small. */
   readonly orders: Pick<Smallest, 'endless' | 'patient' | 'prompt'>;
 }
 
@@ -55,7 +58,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  /** Where answers are lost, A’s connection breaks twice, at any moments. */
+  /** In the lossy variant, A's connection breaks twice, at any point. */
   smallest: (variant) => ({
     ...build(variant, {}),
     script: wayOf(variant).answersGetLost ? [1, 2].map(() => at(0, BREAK)) : [],
@@ -74,7 +77,7 @@ function build(variant: string, parameters: Parameters): Built {
       ? amend({ alias: 'prices', from: OWN[alias], to, start, think })
       : insist({ alias, content: to, write: 'update', onSilence: 'write again', think: start });
   const contents = way.entries === 'list' ? LIST : OWN;
-  // The till looks when both lists are written: 110 ms and the time that a change takes.
+  // The till reads after both lists are written, which takes 110 ms plus the time for a change.
   const changed = way.entries === 'list' ? think + ms(110) : 0;
   const later = { low: Math.max(ms(130), changed), high: Math.max(ms(130), changed) };
   const looks = Object.keys(contents).map((alias, n) => ({

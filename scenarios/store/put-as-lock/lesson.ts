@@ -1,4 +1,4 @@
-/** An entry that is used as a lock: what a death, an expiry and a lost answer make of it. */
+/** An entry used as a lock, under crashes, expiry and lost replies. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   LOCK_NEVER_FREE,
@@ -17,7 +17,7 @@ const alone = {
 };
 
 const expires: Pattern = { kind: 'timerFired', node: 'server', type: 'expiry' };
-/** The lock is given back for the first time: its `put` made version 1, its removal makes 2. */
+/** The first release of the lock. The `put` created version 1, and the removal creates 2. */
 const removed: Pattern = {
   kind: 'fact',
   node: 'server',
@@ -37,64 +37,64 @@ function dies(client: string): Pattern {
 const taken = ofEach((client, other) => ({
   when: hasIt(client),
   unless: hasIt(other),
-  text: `${client}’s \`put\` succeeds. There was no such entry: ${client} has the lock.`,
+  text: `${client}’s \`put\` succeeds because the entry did not exist. ${client} holds the lock.`,
 }));
 
 const expired: readonly Beat[] = [
   ...taken,
   {
     when: expires,
-    text: prose`The entry expires, and the store removes it. It cannot know whether the owner is
-      dead or only slow.`,
+    text: prose`The entry expires and the store removes it. The store cannot know whether the owner
+      has crashed or is just slow.`,
   },
   ...ofEach((owner, other) => ({
     when: { ...hasIt(other), after: { ...expires, after: dies(owner) } },
-    text: `${owner} is dead, and ${other} gets the lock. That is what the expiry is for.`,
+    text: `${owner} has crashed, and ${other} gets the lock. This is the purpose of the expiry.`,
   })),
   {
     when: { violated: 'two-holders' },
-    text: prose`The first owner is still at work. Two clients have the lock now. Each was told ok,
-      and neither knows of the other.`,
+    text: prose`The first owner is still working, so two clients now hold the lock. Both puts
+      succeeded, and neither client knows about the other.`,
   },
 ];
 
-const IN_TIME = prose`No two clients had the lock at once this time: when the second one got it, the
-  first was done, or dead.`;
+const IN_TIME = prose`No two clients held the lock at once in this run. The first had finished or
+  crashed by the time the second got it.`;
 
 export const lesson: Lesson = {
   id: 'store/put-as-lock',
   title: 'An entry as a lock',
   alsoCalled: ['distributed lock', 'fencing token'],
   theme: 'waiting',
-  question: 'A client takes the lock with a put. Who frees it if that client does not?',
+  question: 'A client takes a lock with a put. Who releases it if that client does not?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Things to consider, L123' },
   text: [
-    prose`\`put\` fails if the entry is there, and so an entry can be a lock: a client whose
-      \`put\` succeeds has it, and removes the entry when its work is done. That works as long as
-      no client dies and no answer is lost.`,
-    prose`If the owner dies, the lock is never removed. An entry that expires cures that, but now
-      a *slow* owner loses the lock as well, and is not told. It goes on working while the next
-      owner works, too, and then removes the next owner’s lock. With \`remove_if\` it does not.
-      But two clients have already held the lock at once.`,
-    prose`Answers may also be lost. A client that puts again is refused because of its own lock;
-      one that removes again may remove a lock that another client has taken since. A new token
-      for each turn cures both: the client can read whose lock it is, and \`remove_if\` removes
-      only its own.`,
+    prose`\`put\` fails if the entry exists, so an entry can serve as a lock. The client whose
+      \`put\` succeeds holds the lock, and removes the entry when it has finished. This works as
+      long as no client crashes and no reply is lost.`,
+    prose`If the owner crashes, the lock is never released. An expiring entry fixes that, but now a
+      *slow* owner also loses the lock, without being notified. It keeps working alongside the next
+      owner, and then removes that owner’s lock. \`remove_if\` prevents the wrong removal, but two
+      clients have still held the lock at once.`,
+    prose`Replies can also be lost. A retried put is rejected because of the client’s own lock. A
+      retried remove may release a lock that another client has taken since. A new token for each
+      acquisition fixes both problems: the client can read who holds the lock, and \`remove_if\`
+      only removes its own.`,
   ],
-  footnote: prose`The manual is from 2012. \`remove_if\` came with version 1.0, entries that
-    expire with 1.1. Here an entry that was to expire stays if the server is restarted. The store
-    has no cure for a slow owner. The resource that the lock protects would have to refuse clients
-    whose token is older than one that it has already seen.`,
-  advice: prose`wrpme provides way to synchronize clients. For example, put fails if the entry already
-    exists and update always succeed.`,
-  challenge: prose`Let the lock last for 500 ms. Now there are never two owners. Which client has
-    to wait for that, and when?`,
+  footnote: prose`The manual is from 2012. \`remove_if\` was added in version 1.0, and expiry in
+    1.1. In this model an entry no longer expires after a server restart. The store cannot protect
+    against a slow owner. The protected resource would have to check fencing tokens, and reject any
+    token older than one it has already seen.`,
+  advice: prose`wrpme provides way to synchronize clients. For example, put fails if the entry
+    already exists and update always succeed.`,
+  challenge: prose`Set the lock’s expiry to 500 ms. Now there are never two owners. Which client has
+    to wait as a result, and when?`,
   goal: {
     variant: 'expiry-and-remove',
     by: { expiry: [500, 500] },
     keeps: ['two-holders'],
-    why: prose`There are never two owners. But if an owner dies, the next client waits until the
-      500 ms are over.`,
+    why: prose`There are never two owners. But if an owner crashes, the next client waits until the
+      500 ms have passed.`,
   },
   seed: 39,
   parameters: [
@@ -108,7 +108,7 @@ export const lesson: Lesson = {
     },
     {
       name: 'expiry',
-      title: 'A lock that expires lasts',
+      title: 'The lock expires after',
       unit: 'ms',
       least: 10,
       most: 500,
@@ -126,44 +126,44 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'owner-dies',
-      title: 'its owner dies',
-      ends: 'taken for ever',
+      title: 'its owner crashes',
+      ends: 'locked forever',
       expect: { ...alone, 'lock-never-free': sometimes(32) },
       story: [
         ...taken,
         ...ofEach((owner) => ({
           when: dies(owner),
           unless: removed,
-          text: prose`${owner} dies. The entry stays: for the store it is an entry like any
-            other.`,
+          text: prose`${owner} crashes. The entry remains, because the store treats it like any
+            other entry.`,
         })),
         ...ofEach((owner, other) => ({
           when: { kind: 'step', node: other, enters: 'gaveUp', after: dies(owner) },
           unless: removed,
-          text: prose`${other} has asked again and again, and gives up. No client is left that
-            would remove the entry.`,
+          text: prose`${other} gives up after many attempts. No client is left to remove the
+            entry.`,
         })),
       ],
-      otherwise: 'No client had to wait for the lock of a dead one this time.',
+      otherwise: 'In this run no client had to wait for a crashed client’s lock.',
     },
     {
       id: 'put-and-remove',
-      title: 'no client dies',
+      title: 'no client crashes',
       ends: 'one after the other',
       expect: { ...alone, 'lock-never-free': holds },
       story: [
         ...taken,
         {
           when: { kind: 'end', type: 'put', why: 'fail' },
-          text: '`alias_already_exists`: the other client had the lock. This one will ask again.',
+          text: 'The `put` fails with `alias_already_exists` because the other client holds the lock. This client will retry.',
         },
         {
           when: removed,
-          text: 'Its owner is done, and the lock is given back.',
+          text: 'The owner finishes and releases the lock.',
         },
         ...ofEach((client, other) => ({
           when: { ...hasIt(client), after: hasIt(other) },
-          text: `Now ${client} has it.`,
+          text: `Now ${client} holds the lock.`,
         })),
       ],
     },
@@ -181,31 +181,31 @@ export const lesson: Lesson = {
         ...expired,
         {
           when: { violated: 'removed-anothers-lock' },
-          text: prose`The first owner is done, and removes the lock. But now it is the other’s,
-            and a third client could take it.`,
+          text: prose`The first owner finishes and removes the lock, which now belongs to the other
+            client. A third client could take it.`,
         },
       ],
       otherwise: IN_TIME,
     },
     {
       id: 'expiry-and-remove-if',
-      title: 'it expires, and remove_if',
-      ends: 'two owners, still',
+      title: 'expiry and remove_if',
+      ends: 'still two owners',
       expect: { ...alone, 'two-holders': sometimes(30), 'lock-never-free': holds },
       story: [
         ...expired,
         ...ofEach((owner) => ({
           when: { kind: 'end', node: owner, type: 'remove_if', why: 'fail', after: expires },
-          text: prose`${owner} is done. \`remove_if\` does not find its token, and removes nothing.
-            Only now, after its work, does ${owner} learn that it had lost the lock.`,
+          text: prose`${owner} finishes. \`remove_if\` does not find its token and removes nothing.
+            ${owner} learns that it lost the lock only after doing its work.`,
         })),
       ],
       otherwise: IN_TIME,
     },
     {
       id: 'put-again',
-      title: 'an answer is lost',
-      ends: 'refused by itself',
+      title: 'a reply is lost',
+      ends: 'rejected by its own put',
       expect: {
         'refused-by-own-put': sometimes(31),
         'lock-never-free': sometimes(31),
@@ -216,37 +216,40 @@ export const lesson: Lesson = {
       story: [
         {
           when: answerLost,
-          text: 'An answer is lost. The client cannot know whether its call was carried out.',
+          text: 'A reply is lost. The client cannot know whether its call was executed.',
         },
         {
           when: { violated: 'refused-by-own-put' },
-          text: prose`A client that had no answer puts again, and is refused because of its own
-            lock. It does not know that it has one.`,
+          text: prose`A client that got no reply retries its put, and is rejected because of its own
+            lock. It does not know that it holds the lock.`,
         },
         {
           when: { violated: 'removed-anothers-lock' },
-          text: prose`A client that had no answer removes again. The first call had been carried
-            out, and now the lock is another’s.`,
+          text: prose`A client that got no reply retries its remove. The first remove had succeeded,
+            and the lock now belongs to the other client.`,
         },
-        { when: { violated: 'two-holders' }, text: 'So the next `put` succeeds: two owners.' },
+        {
+          when: { violated: 'two-holders' },
+          text: 'The next `put` therefore succeeds, and the lock has two owners.',
+        },
       ],
-      otherwise: 'No lost answer did any harm this time.',
+      otherwise: 'No lost reply did any harm in this run.',
     },
     {
       id: 'look-and-remove-if',
-      title: 'a token for each turn',
+      title: 'a token per acquisition',
       ends: 'one after the other',
       expect: { ...alone, 'refused-by-own-put': holds },
       story: [
         {
           when: answerLost,
-          text: 'An answer is lost. The client cannot know whether its call was carried out.',
+          text: 'A reply is lost. The client cannot know whether its call was executed.',
         },
         ...[1, 2].flatMap((turn) =>
           ofEach((client) => ({
             when: { kind: 'end', node: client, type: 'get', data: { value: `${client}${turn}` } },
-            text: prose`${client} reads the entry, and finds its own token for this turn: it has
-              the lock, and now it knows.`,
+            text: prose`${client} reads the entry and finds its current token, so it knows that it
+              holds the lock.`,
           })),
         ),
         ...ofEach((client) => ({
@@ -257,8 +260,8 @@ export const lesson: Lesson = {
             why: 'fail',
             after: { ...answerLost, node: client },
           },
-          text: prose`${client} had already given the lock back. Its second \`remove_if\` does not
-            remove another client’s lock.`,
+          text: prose`${client} had already released the lock. Its second \`remove_if\` does not
+            remove the other client’s lock.`,
         })),
       ],
     },

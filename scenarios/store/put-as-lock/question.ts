@@ -1,36 +1,36 @@
-/** One client has the lock. When does the other get it? */
+/** Question: one client holds the lock. When does the other get it? */
 import { apart, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { otherOf } from '../arrivals.ts';
 
 const neverFree: HowOften = {
-  ask: 'In how many of 100 runs does the other never get the lock?',
+  ask: 'In how many of 100 runs does the other client never get the lock?',
   counts: [3],
   yes: 'never freed the lock',
   no: 'freed the lock',
 };
 
 const bothHaveIt: HowOften = {
-  ask: 'In how many of 100 runs do both have the lock at once?',
+  ask: 'In how many of 100 runs do both clients hold the lock at once?',
   counts: [1],
   yes: 'had two owners at once',
   no: 'had one owner at a time',
 };
 
 export const question: Question = {
-  // Where answers are lost, a client may have the lock and not know it.
+  // Omits the lossy variants, where a client may hold the lock without knowing it.
   variants: ['owner-dies', 'put-and-remove', 'expiry-and-remove', 'expiry-and-remove-if'],
   stop: { kind: 'fact', type: 'holds' },
 
   ask(run) {
     const { owner, other } = clientsIn(run);
-    const mayDie = run.variant === 'put-and-remove' ? '' : `, and ${owner} may die`;
+    const mayDie = run.variant === 'put-and-remove' ? '' : `, and ${owner} may crash`;
     return {
-      text: `${owner} has the lock. ${other} wants it, too${mayDie}. When will ${other} get it?`,
+      text: `${owner} holds the lock. ${other} also wants it${mayDie}. When will ${other} get it?`,
       choices: [
-        { text: `when ${owner} gives it back`, because: 'That is what locks are for.' },
-        { text: `while ${owner} still has it`, because: 'No client can wait for ever.' },
-        { text: `when ${owner} is dead`, because: 'The dead need no lock.' },
+        { text: `when ${owner} releases it`, because: 'That is what locks are for.' },
+        { text: `while ${owner} still holds it`, because: 'No client can wait forever.' },
+        { text: `after ${owner} crashes`, because: 'A crashed client does not need a lock.' },
         { text: 'never', because: `Only ${owner} would remove the entry.` },
       ],
     };
@@ -48,20 +48,20 @@ export const question: Question = {
     return {
       right,
       happened: [
-        `When ${owner} had given it back.`,
-        `While ${owner} still had it.`,
-        `When ${owner} was dead.`,
-        `Never. ${other} asked again and again, and gave up.`,
+        `After ${owner} released it.`,
+        `While ${owner} still held it.`,
+        `After ${owner} crashed.`,
+        `Never. ${other} gave up after many attempts.`,
       ][right]!,
       because: [
-        `${owner} was done by then, and the next \`put\` of ${other} succeeded.`,
-        `The lock had expired, but ${owner} worked on. For ${apart(turn, goesOn)} both had it.`,
-        `${owner} died with the lock. Then it expired, and ${other} could take it.`,
-        prose`${owner} died with the lock. For the store it is an entry like any other, and no other
-          client removes it.`,
+        `${owner} had finished by then, so ${other}’s next \`put\` succeeded.`,
+        `The lock expired, but ${owner} kept working. Both held it for ${apart(turn, goesOn)}.`,
+        `${owner} crashed while holding the lock. The lock then expired, and ${other} took it.`,
+        prose`${owner} crashed while holding the lock. The store treats it like any other entry, and
+          no other client removes it.`,
       ][right]!,
       decides: death ?? release ?? expiry,
-      label: death ? `${owner} dies` : release ? `${owner} is done` : 'the lock expires',
+      label: death ? `${owner} crashes` : release ? `${owner} finishes` : 'the lock expires',
       shows: turn,
     };
   },
@@ -69,7 +69,7 @@ export const question: Question = {
   often: (variant) => ({ 'owner-dies': neverFree, 'put-and-remove': null })[variant] ?? bothHaveIt,
 };
 
-/** The first to have the lock, and the other one. */
+/** Returns the first client to hold the lock, and the other client. */
 function clientsIn(run: Played) {
   const owner = run.first({ kind: 'end', type: 'put', why: 'ok' })?.node ?? '';
   return { owner, other: otherOf(owner) };

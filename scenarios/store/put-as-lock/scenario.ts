@@ -1,4 +1,4 @@
-/** Two clients, and an entry that is their lock; the variants are what befalls them. */
+/** Lock scenario. Two clients use an entry as a lock. Variants differ in the faults injected. */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -20,7 +20,7 @@ import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 interface Way extends Pick<Locking, 'release' | 'onSilence'> {
-  /** What befalls them: the first who has the lock may die, or connections break. */
+  /** The injected fault: the first lock holder may crash, or connections may break. */
   readonly trouble: 'none' | 'a death' | 'breaks';
   readonly expires: boolean;
 }
@@ -41,7 +41,7 @@ const WAYS: Readonly<Record<string, Way>> = {
   },
 };
 
-/** How often each takes the lock, how often it asks in vain, and what befalls them. */
+/** Acquisitions per client, the limit on failed attempts, and the fault script. */
 interface Course extends Pick<Locking, 'turns' | 'tries'> {
   readonly script: readonly ScriptedFault[];
 }
@@ -77,8 +77,9 @@ function usual({ trouble, expires }: Way, expiry: number): Course {
 }
 
 /**
- * A may die at any moment while it has the lock; up to two answers to A are lost. Where the lock
- * expires no client dies: it is enough that work may take longer than the lock lasts.
+ * In the minimal model, A may crash at any point while it holds the lock, or up to two replies to A
+ * are lost. No client crashes in the expiry variants, because it is enough that the work can
+ * outlast the lock.
  */
 function smallest({ trouble, expires }: Way): Course {
   if (expires) return { turns: 1, tries: 2, script: [] };
@@ -91,23 +92,23 @@ function smallest({ trouble, expires }: Way): Course {
   return { turns: 2, tries: 2, script: [when(answer, breaks, { times: 2 })] };
 }
 
-/** What keeps the orders few; answers are prompt where it makes no difference to anybody else. */
+/** Reduces the state space. Replies are delivered eagerly where no other node is affected. */
 function leastChoice(variant: string): Pick<Smallest, 'patient' | 'prompt'> {
   const { trouble, expires } = WAYS[variant] ?? plain;
   const patient = ['program/again', 'store/timeout'];
   if (expires || trouble === 'none') return { patient, prompt: ['server>A', 'server>B'] };
   if (trouble === 'a death') return { patient, prompt: ['server>B'] };
-  // Work may last longer than anybody waits for an answer.
+  // The work may take longer than any client's timeout.
   return { patient: [...patient, 'program/work'], prompt: ['server>B'] };
 }
 
-/** @param expiry how long a lock lasts that expires, in milliseconds */
+/** @param expiry lifetime of an expiring lock, in milliseconds */
 type CourseOf = (way: Way, expiry: number) => Course;
 
-/** A client that was refused asks again after at least so many milliseconds. */
+/** Minimum delay before a rejected client retries, in milliseconds. */
 const SOONEST = 20;
 
-/** So many that a client is still asking when a lock of so many milliseconds has expired. */
+/** Returns enough attempts for a client to outlast a lock that expires after `expiry` ms. */
 function triesUntil(expiry: number): number {
   return Math.ceil(expiry / SOONEST) + 2;
 }

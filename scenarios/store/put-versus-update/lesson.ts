@@ -1,4 +1,4 @@
-/** Who owns "car"? The first lesson: the store is right, and A is wronged, in one run. */
+/** Put versus update, the first lesson. The store is correct, yet A silently loses its write. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   BOTH_READ_BACK,
@@ -14,31 +14,31 @@ import { holds, prose, sometimes, type Beat, type Lesson, type Variant } from '.
 
 type Write = 'put' | 'update' | 'compare_and_swap';
 
-/** Each client reads the other's value, after its own write was answered ok. */
+/** Story steps in which a client reads the other's value after its own write was acknowledged. */
 function wronged(a: Write, b: Write): readonly Beat[] {
   return [
     {
       when: { ...reads('A', 'sedan'), after: told('A', a, 'ok') },
-      text: prose`A reads *sedan*. It had been told ok for its *roadster*, and no answer ever said
-        that this is gone.`,
+      text: prose`A reads *sedan*. Its write of *roadster* succeeded, and no reply ever said that it
+        was overwritten.`,
     },
     {
       when: { ...reads('B', 'roadster'), after: told('B', b, 'ok') },
-      text: prose`B reads *roadster*. It had been told ok for its *sedan*, and no answer ever said
-        that this is gone.`,
+      text: prose`B reads *roadster*. Its write of *sedan* succeeded, and no reply ever said that it
+        was overwritten.`,
     },
   ];
 }
 
-/** A write that lands on the other's. */
+/** Story steps in which one client's write overwrites the other's. */
 const replaced: readonly Beat[] = [
   {
     when: { ...lands('sedan'), after: lands('roadster') },
-    text: 'B’s `update` is carried out. It replaces *roadster*, because *update always succeeds*.',
+    text: 'The server executes B’s `update`. It overwrites *roadster*, because *update always succeeds*.',
   },
   {
     when: { ...lands('roadster'), after: lands('sedan') },
-    text: 'A’s `update` is carried out. It replaces *sedan*, because *update always succeeds*.',
+    text: 'The server executes A’s `update`. It overwrites *sedan*, because *update always succeeds*.',
   },
 ];
 
@@ -54,7 +54,7 @@ function lands(value: string): Pattern {
   return { kind: 'fact', type: 'committed', data: { value } };
 }
 
-const NOT_SILENT = 'No client that was told ok read the other’s value this time.';
+const NOT_SILENT = 'In this run no client read the other’s value after a successful write.';
 
 const always = {
   'store-is-linearizable': holds,
@@ -68,17 +68,19 @@ interface Mixed {
   readonly title: string;
   readonly putter: string;
   readonly updater: string;
-  /** What the updater writes. */
+  /** The value that the updater writes. */
   readonly updated: string;
   readonly surprise: readonly Beat[];
 }
 
-/** One puts, the other updates: what the manual's rule of thumb forbids. */
+/**
+ * Creates a variant in which one client puts and the other updates, against the manual's advice.
+ */
 function mixed({ id, title, putter, updater, updated, surprise }: Mixed): Variant {
   return {
     id,
     title,
-    ends: 'silent or refused',
+    ends: 'silent or rejected',
     expect: {
       ...always,
       'silent-conflict': sometimes(40),
@@ -88,16 +90,16 @@ function mixed({ id, title, putter, updater, updated, surprise }: Mixed): Varian
     story: [
       {
         when: told(putter, 'put', 'ok'),
-        text: `${putter} is first: its \`put\` creates the entry, and the store says ok.`,
+        text: `${putter} is first. Its \`put\` creates the entry and succeeds.`,
       },
       {
         when: told(putter, 'put', 'fail'),
-        text: prose`The entry was there, so this \`put\` is refused: \`alias_already_exists\`.
-          This client knows that it came too late.`,
+        text: prose`The entry exists, so this \`put\` is rejected with \`alias_already_exists\`. The
+          client knows that it was too late.`,
       },
       {
         when: lands(updated),
-        text: `${updater}’s \`update\` is carried out, whether the entry was there or not.`,
+        text: `The server executes ${updater}’s \`update\`, whether or not the entry exists.`,
       },
       ...surprise,
     ],
@@ -110,25 +112,25 @@ export const lesson: Lesson = {
   title: 'Put versus update',
   alsoCalled: ['last write wins', 'race condition'],
   theme: 'conflicts',
-  question: 'Two clients name one entry, and both are told ok. Who owns it?',
+  question: 'Two clients write the same key, and both writes succeed. Who owns it?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Conflicts resolution, L42–76' },
   text: [
-    prose`A says that \`car\` is a *roadster*, B says that it is a *sedan*. Later each reads the
-      entry back.`,
-    prose`The store has done nothing wrong: some order of the calls, one after the other, explains
-      every answer. But for the client that reads the other’s value something went wrong, and it
-      was not told. **Both are true in the same run.**`,
-    prose`The call decides whether the client can know. \`update\` always succeeds, so a conflict
-      is *silent*. \`put\` fails if the entry is already there, and \`compare_and_swap\` if it
-      does not hold what the client expects: then a conflict is *refused*.`,
-    prose`The manual advises not to mix \`put\` and \`update\`. Mixing is no worse than \`update\`
-      alone: with the usual settings it has a silent conflict in 40 runs of a hundred, and
-      \`update\` alone in 81. But \`put\` protects a client only if *all* clients use it. Then
-      there is no silent conflict.`,
+    prose`A sets \`car\` to *roadster*, and B sets it to *sedan*. Later each client reads the entry
+      back.`,
+    prose`The store is correct, because some sequential order of the calls explains every reply. But
+      the client that reads the other’s value has lost its write without being notified. **Both are
+      true in the same run.**`,
+    prose`The choice of call determines whether the client finds out. \`update\` always succeeds, so
+      a conflict is *silent*. \`put\` fails if the entry exists, and \`compare_and_swap\` fails if
+      the entry does not hold the expected value, so the conflicting write is *rejected*.`,
+    prose`The manual advises against mixing \`put\` and \`update\`. Mixing is no worse than
+      \`update\` alone: with the default settings it causes a silent conflict in 40% of runs, and
+      \`update\` alone in 81%. But \`put\` protects a client only if *all* clients use it. Then
+      there are no silent conflicts.`,
   ],
-  footnote: prose`The manual’s own example is wrong in one place: after B’s \`put\` was refused it
-    has A read *sedan*. A reads *roadster*, as here; the manual was corrected sixteen days later.
-    It has the error \`unmatched_content\` only since 2016.`,
+  footnote: prose`The manual’s own example has a mistake: after B’s \`put\` is rejected, it has A
+    read *sedan*. A actually reads *roadster*, as it does here, and the manual was corrected sixteen
+    days later. The manual has included the error \`unmatched_content\` only since 2016.`,
   advice: 'Do not mix put and update calls.',
   challenge: prose`In “both put” no conflict is silent. Drop one message so that a client still
     cannot know whether it owns the car.`,
@@ -136,8 +138,8 @@ export const lesson: Lesson = {
     variant: 'both-put',
     by: 'hand',
     shows: [{ kind: 'end', type: 'put', why: 'info' }],
-    why: prose`A client was never answered. Its put may have been the first or not, so it cannot
-      know whether the car is its own.`,
+    why: prose`A client never got a reply. Its put may or may not have been first, so it cannot know
+      whether it owns the car.`,
   },
   seed: 19,
   parameters: [
@@ -167,7 +169,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', type: 'update', why: 'ok' },
-          text: 'A client is told ok, and from now on assumes that its own value is there.',
+          text: 'A client’s write succeeds, and the client now assumes that the entry holds its value.',
         },
         ...replaced,
         ...wronged('update', 'update'),
@@ -193,7 +195,7 @@ export const lesson: Lesson = {
     {
       id: 'both-put',
       title: 'both put',
-      ends: 'refused',
+      ends: 'rejected',
       expect: {
         ...always,
         'silent-conflict': holds,
@@ -203,18 +205,17 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', type: 'put', why: 'ok' },
-          text: prose`The first \`put\` creates the entry, and the store says ok: this client owns
-            the car.`,
+          text: prose`The first \`put\` creates the entry and succeeds. This client owns the car.`,
         },
         {
           when: { kind: 'end', type: 'put', why: 'fail' },
-          text: prose`A \`put\` is refused: \`alias_already_exists\`. This client knows that the
-            other was first.`,
+          text: prose`A \`put\` is rejected with \`alias_already_exists\`. This client knows that
+            the other was first.`,
         },
         {
           when: { kind: 'end', type: 'put', why: 'info' },
-          text: prose`A \`put\` has had no answer for a minute. This client cannot know whether it
-            was carried out.`,
+          text: prose`A \`put\` times out after a minute. The client cannot know whether it was
+            executed.`,
         },
         {
           when: { ...reads('A', 'roadster'), after: told('A', 'put', 'ok') },
@@ -222,14 +223,14 @@ export const lesson: Lesson = {
         },
         {
           when: { ...reads('A', 'sedan'), after: told('A', 'put', 'fail') },
-          text: 'A reads *sedan*. It was told that it came too late, so it expects that.',
+          text: 'A reads *sedan*. It expects that, because its `put` was rejected.',
         },
       ],
     },
     {
       id: 'compare-and-swap',
       title: 'compare-and-swap',
-      ends: 'refused',
+      ends: 'rejected',
       expect: {
         ...always,
         'silent-conflict': holds,
@@ -239,13 +240,13 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'ok' },
-          text: prose`The entry was *free*, as this client had expected, and now it is its own.
-            \`compare_and_swap\` needs the entry to exist: so *free* was put there before the run.`,
+          text: prose`The entry was *free*, as this client expected, so the client now owns it.
+            \`compare_and_swap\` needs an existing entry, so *free* was stored before the run.`,
         },
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
-          text: prose`The other client is refused: \`unmatched_content\`. The answer says what is
-            there instead.`,
+          text: prose`The other client’s swap is rejected with \`unmatched_content\`. The reply
+            contains the current value.`,
         },
         {
           when: { kind: 'end', type: 'get' },
@@ -256,7 +257,7 @@ export const lesson: Lesson = {
     {
       id: 'get-then-compare-and-swap',
       title: 'get, then swap',
-      ends: 'silent or refused',
+      ends: 'silent or rejected',
       expect: {
         ...always,
         'silent-conflict': sometimes(49),
@@ -266,12 +267,12 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: 'This client looks before it swaps, and sees what is there.',
+          text: 'This client reads the current value before it swaps.',
         },
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'ok', nth: 2 },
-          text: prose`The second swap succeeds as well: it replaced exactly what its client had
-            read, and that was the other client’s value.`,
+          text: prose`The second swap also succeeds. It replaced exactly the value that its client
+            had read, which was the other client’s value.`,
         },
         ...wronged('compare_and_swap', 'compare_and_swap'),
       ],

@@ -1,4 +1,4 @@
-/** Will the first to write find its own value? */
+/** Question: will the first writer read back its own value? */
 import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { laterOf } from '../arrivals.ts';
@@ -6,19 +6,19 @@ import { laterOf } from '../arrivals.ts';
 const WROTE: Readonly<Record<string, string>> = { A: 'roadster', B: 'sedan' };
 
 export const question: Question = {
-  // In the other variant the first to arrive only looks.
+  // Omits the variant in which the first request to arrive is a read.
   variants: ['both-update', 'a-put-b-update', 'a-update-b-put', 'both-put', 'compare-and-swap'],
   stop: { kind: 'deliver', node: 'server', nth: 2 },
 
   ask(run) {
     const { first, own, others } = writersIn(run);
     return {
-      text: `${first} has stored its *${own}*. What will it find when it looks at \`car\` later?`,
+      text: `${first} has stored *${own}*. What will it get when it reads \`car\` later?`,
       choices: [
         { text: `*${own}*`, because: 'What is stored stays stored.' },
-        { text: `*${others}*`, because: 'The last one to write wins.' },
-        { text: 'nothing', because: 'Two claims cancel each other out.' },
-        { text: 'an error', because: 'Two want the same entry.' },
+        { text: `*${others}*`, because: 'The last write wins.' },
+        { text: 'nothing', because: 'The two writes cancel each other out.' },
+        { text: 'an error', because: 'Two clients want the same entry.' },
       ],
     };
   },
@@ -34,37 +34,38 @@ export const question: Question = {
     const isOwn = found === own;
     return {
       right: isOwn ? 0 : found === others ? 1 : found === '' ? 2 : 3,
-      happened: isOwn ? `${first} found its own *${own}*.` : `${first} found *${found}*.`,
+      happened: isOwn ? `${first} read its own *${own}*.` : `${first} read *${found}*.`,
       because: refused
-        ? prose`${other} wanted to store *${others}*, and was refused: it knows that it came too
+        ? prose`${other} tried to store *${others}* and was rejected, so it knows that it was too
           late.`
         : isOwn
-          ? prose`${first} looked ${by} before ${other}’s \`${write?.type ?? ''}\` reached the
-            server. Later it would have found *${others}*.`
-          : prose`${other}’s \`${write?.type ?? ''}\` had reached the server ${by} before ${first}’s
-            \`get\`. Both had been told ok, and no answer told ${first}.`,
+          ? prose`${first} read the entry ${by} before ${other}’s \`${write?.type ?? ''}\` reached
+            the server. A later read would have returned *${others}*.`
+          : prose`${other}’s \`${write?.type ?? ''}\` reached the server ${by} before ${first}’s
+            \`get\`. Both writes succeeded, and ${first} was never told that its value was
+            overwritten.`,
       decides: write,
-      label: refused ? `${other} is refused` : `${isOwn ? first : other} was first, by ${by}`,
+      label: refused ? `${other} is rejected` : `${isOwn ? first : other} was first, by ${by}`,
       shows: laterOf(answer, write),
       measure: timeFrom(write, look),
     };
   },
 
   often: {
-    ask: 'In how many of 100 runs does the first to write find the other’s value?',
+    ask: 'In how many of 100 runs does the first writer read the other client’s value?',
     counts: [1],
-    yes: 'found the other’s value',
-    no: 'found its own value',
-    by: { title: 'When the `get` reached the server, from the other’s write', unit: 'ms' },
+    yes: 'read the other client’s value',
+    no: 'read its own value',
+    by: { title: 'Arrival of the read, relative to the other client’s write', unit: 'ms' },
   },
   next: {
-    ask: 'Whose claim is broken?',
-    answer: prose`That of the first to write: it was told ok, and read something else. The store
-      kept its word.`,
+    ask: 'Who turns out to be wrong?',
+    answer: prose`The first writer. Its write succeeded, but it read another value. The store kept
+      its guarantees.`,
   },
 };
 
-/** Whose write reached the server first, and what the two wrote. */
+/** Returns the clients in the order their writes reached the server, and the values they wrote. */
 function writersIn(run: Played) {
   const first = run.first({ kind: 'deliver', node: 'server' })?.peer ?? '';
   const other = first === 'A' ? 'B' : 'A';

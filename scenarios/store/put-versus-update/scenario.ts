@@ -1,4 +1,4 @@
-/** Two clients, one server, one entry; the variants differ in how each client writes. */
+/** Put versus update scenario. Two clients write one entry. Variants differ in the calls used. */
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   bothClientsReadBack,

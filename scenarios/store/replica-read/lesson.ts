@@ -1,24 +1,25 @@
-/** A replica that was away, and is read before it has heard what happened. */
+/** Stale reads. A restarted replica is read before it has caught up. */
 import { READS_THE_NEWEST } from '../../../sim-core/protocols/store/claim-words.ts';
 import { EVERYONE_IS_ANSWERED, FOUND } from '../../../sim-core/protocols/store/hive-claim-words.ts';
 import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabulary.ts';
 
 const away: readonly Beat[] = [
-  { when: { kind: 'crash', node: 'N2' }, text: 'N2 dies. It has the replica of `car`.' },
+  { when: { kind: 'crash', node: 'N2' }, text: 'N2, which has the replica of `car`, crashes.' },
   {
     when: { kind: 'end', node: 'A', type: 'update', why: 'ok' },
-    text: prose`The ring has closed without N2, and A’s update is on N1 and N3. A is told ok.`,
+    text: prose`The ring has repaired itself without N2. A’s update is stored on N1 and N3, and is
+      acknowledged.`,
   },
   {
     when: { kind: 'restart', node: 'N2' },
-    text: 'N2 is back. On its disk `car` is still a *roadster*.',
+    text: 'N2 restarts. On its disk, `car` is still a *roadster*.',
   },
 ];
 
 const told: Beat = {
   when: { kind: 'deliver', node: 'N2', type: 'replicate', data: { all: true } },
-  text: prose`N1 finds the ring stable again, and sends N2 the new \`car\`. From now on the
-    replica is up to date.`,
+  text: prose`N1 sees that the ring is stable again and sends N2 the new \`car\`. The replica is now
+    up to date.`,
 };
 
 export const lesson: Lesson = {
@@ -26,36 +27,36 @@ export const lesson: Lesson = {
   title: 'A replica that was away',
   alsoCalled: ['A replica from before', 'stale read', 'monotonic reads', 'eventual consistency'],
   theme: 'membership',
-  question: 'The update was acknowledged, and on two nodes. Why does B read the old content?',
+  question: 'The update was acknowledged and stored on two nodes. Why does B read the old value?',
   source: {
     document: 'wrpme manual, “Distribution” (2012), and that of quasardb 2.0 (2014)',
     where: 'Data replication',
   },
   text: [
-    prose`If an entry is on two nodes, both can answer reads. A write returns only when every
-      replica has it, so after that each of the two nodes has the newest content. That is true as
-      long as all nodes agree on *which two these are*.`,
-    prose`N2 was away for a quarter of a second. N3 took its place, as it should, and the update
-      went there. Then N2 comes back, takes its old place, and is at once one of the two nodes
-      with \`car\`. But its neighbours have not yet sent it what it missed.`,
-    prose`So a node comes back in two steps: first it is *in the ring*, and later it is *up to
-      date*. Its replicas may be read only after the second step. Until then N2 says that it is
-      the wrong node, and B has to ask once more.`,
+    prose`If an entry is stored on two nodes, both can serve reads. A write returns only when every
+      replica has it, so both nodes then have the newest value. This holds as long as all nodes
+      agree on *which two nodes these are*.`,
+    prose`N2 is down for a quarter of a second. N3 correctly replaces it and receives the update.
+      Then N2 restarts, returns to its old position, and immediately becomes one of the two nodes
+      for \`car\` again. But its neighbours have not yet sent it the writes that it missed.`,
+    prose`A node therefore recovers in two steps: first it is *in the ring*, and later it is *up to
+      date*. Its replicas must not be read before the second step. Until then N2 replies that it is
+      the wrong node, and B has to retry.`,
   ],
-  footnote: prose`The manual contradicts itself here, on one and the same page: a client may look
-    at a replica while data is migrated, and replicas are not read before the ring is stable
-    again. The two variants are the two statements. That a write is answered with “unavailable”
-    came with version 2.0.`,
-  advice: prose`When the original is unavailable due to data migration and the client sends a write request,
-    the cluster will respond with “unavailable” until the migration is complete.`,
-  challenge: prose`B reads *sedan*, and then the older *roadster*. Which single message would have
-    to be faster to prevent that?`,
+  footnote: prose`The manual contradicts itself on a single page. It says that a client may read a
+    replica during data migration, and also that replicas are not read until the ring is stable
+    again. Each variant follows one of these statements. The “unavailable” response to a write was
+    added in version 2.0.`,
+  advice: prose`When the original is unavailable due to data migration and the client sends a write
+    request, the cluster will respond with “unavailable” until the migration is complete.`,
+  challenge: prose`B reads *sedan* and then the older *roadster*. Which single message would have to
+    be faster to prevent that?`,
   goal: {
     variant: 'balanced',
     by: 'hand',
     keeps: ['reads-the-newest', 'found'],
-    why: prose`With one message at another moment, B no longer reads backwards. But that was luck:
-      no rule ensures it.`,
+    why: prose`With one message delivered at a different time, B’s reads no longer go backwards. But
+      no rule guarantees that timing.`,
   },
   seed: 47,
   parameters: [
@@ -73,7 +74,7 @@ export const lesson: Lesson = {
     {
       id: 'balanced',
       title: 'read any replica',
-      ends: 'sometimes old',
+      ends: 'sometimes stale',
       expect: {
         'reads-the-newest': sometimes(55),
         found: holds,
@@ -83,12 +84,12 @@ export const lesson: Lesson = {
         ...away,
         {
           when: { violated: 'reads-the-newest' },
-          text: prose`B asks N2 this time, and reads *roadster*. The update had been acknowledged
-            before B asked.`,
+          text: prose`This time B asks N2 and reads *roadster*. The update was acknowledged before
+            this read began.`,
         },
         told,
       ],
-      otherwise: 'This time B read nothing from N2 before N2 was up to date.',
+      otherwise: 'In this run B did not read from N2 until N2 was up to date.',
     },
     {
       id: 'after-restabilisation',
@@ -99,8 +100,8 @@ export const lesson: Lesson = {
         ...away,
         {
           when: { kind: 'deliver', node: 'B', type: 'reply', data: { error: 'wrong_peer' } },
-          text: prose`\`wrong_peer\`: N2 has a replica, but does not know yet whether it is up to
-            date. B asks N1 instead.`,
+          text: prose`N2 replies \`wrong_peer\`. It has a replica, but does not yet know whether it
+            is up to date. B asks N1 instead.`,
         },
         told,
       ],

@@ -1,4 +1,4 @@
-/** A node comes back with an old copy. What does a client read? */
+/** Question: a node restarts with a stale copy. What does a client read? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
@@ -7,12 +7,12 @@ export const question: Question = {
   stop: { kind: 'restart', node: 'N2' },
 
   ask: () => ({
-    text: prose`While N2 was away, A changed *roadster* to *sedan*, and was told ok. Now N2 is back
+    text: prose`While N2 was down, A successfully changed *roadster* to *sedan*. Now N2 restarts
       with its old copy, and B reads three times. What will B see?`,
     choices: [
       { text: 'always *sedan*', because: 'The change was made long ago.' },
       { text: '*roadster*, and later *sedan*', because: 'N2 has to catch up first.' },
-      { text: '*sedan*, and later *roadster*', because: 'Another node may answer each time.' },
+      { text: '*sedan*, and later *roadster*', because: 'A different node may serve each read.' },
     ],
   }),
 
@@ -36,10 +36,10 @@ export const question: Question = {
         right > 0
           ? `B asked N2 ${by} before the change reached it.`
           : asked && !isLate
-            ? 'N2 said that it was the wrong node, as long as it was not up to date.'
+            ? 'N2 replied that it was the wrong node until it was up to date.'
             : asked
               ? `B asked N2 only ${by} after the change had reached it.`
-              : 'B never asked N2: the other nodes answered.',
+              : 'B never asked N2. The other nodes served its reads.',
       decides: asked ?? told,
       label: asked ? `${by} ${isLate ? 'after' : 'before'} the change` : 'N2 is up to date',
       shows: right > 0 ? (reads[old] ?? null) : (reads.at(-1) ?? null),
@@ -48,15 +48,15 @@ export const question: Question = {
   },
 
   often: {
-    ask: 'In how many of 100 runs does B read the old one?',
+    ask: 'In how many of 100 runs does B read the stale value?',
     counts: [1, 2],
-    yes: 'showed B the old one',
-    no: 'showed B nothing old',
-    by: { title: 'When B first asked N2, from the arrival of the change there', unit: 'ms' },
+    yes: 'gave B the stale value',
+    no: 'gave B no stale value',
+    by: { title: 'B’s first request to N2, relative to the arrival of the change', unit: 'ms' },
   },
   next: {
-    ask: 'Which one message, moved, would show B nothing old?',
-    answer: 'Its last `get`, 10 ms later. By then N2 has the change.',
+    ask: 'Which single message could you delay so that B reads nothing stale?',
+    answer: 'B’s last `get`, by 10 ms. By then N2 has the change.',
     change: { ...drop('B', 'N2', 'get'), do: 'delay', by: ms(10) },
   },
 };

@@ -1,7 +1,7 @@
 /**
- * The node with the replica of an entry was away while A updated it. It comes back with what its
- * disk had, and B reads, from either node in turn. The variants differ in when a replica may be
- * read.
+ * Stale replica scenario. A updates an entry while its replica is down. The replica restarts with
+ * the value on its disk, and B reads from the two nodes in turn. Variants differ in when a replica
+ * may be read.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
@@ -27,7 +27,7 @@ const READS: Readonly<Record<string, ReadsReplicas>> = {
 
 const contents = { car: 'roadster' };
 
-/** `car` is at 63 993, and so N1’s; its replica is on N2. */
+/** `car` has id 63,993, so N1 owns it. Its replica is on N2. */
 const ids = { N1: 10_000, N2: 30_000, N3: 50_000 };
 
 const AWAY = ms(10);
@@ -41,8 +41,8 @@ export const scenario: Scenario = {
     change: { ...drop('B', 'N1', 'find_successor'), do: 'deliver', at: 280_308 },
   },
   build,
-  whyNoSmallest: prose`It rests on a script: a node is away until the others have given it up,
-    misses an update, and comes back.`,
+  whyNoSmallest: prose`It depends on a fault script: a node is down until the others give up on it,
+    misses an update, and restarts.`,
 };
 
 function build(variant: string, parameters: Parameters): Built {
@@ -74,7 +74,7 @@ function build(variant: string, parameters: Parameters): Built {
       found(['B']),
       everyoneIsAnswered({ A: 1, B: 3 }),
     ]),
-    // B's last read may begin two pauses after its first, and is to be answered.
+    // B's last read may start two pauses after its first, and needs time for its reply.
     ends: ms(Math.max(650, 530 + 2 * pause)),
   };
 }

@@ -1,4 +1,4 @@
-/** What an answer is worth when the power fails. */
+/** Durability. Shows whether an acknowledged write survives a power failure. */
 import {
   SESSIONS_ARE_KEPT,
   STORE_IS_LINEARIZABLE,
@@ -12,7 +12,7 @@ import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../v
 
 const toldOk: Beat = {
   when: { kind: 'end', type: 'put', why: 'ok' },
-  text: 'A client is told ok. As far as it knows, its entry is stored.',
+  text: 'A client gets ok. As far as it knows, its entry is stored.',
 };
 
 const refused = { kind: 'end', type: 'put', why: 'fail' } as const;
@@ -28,36 +28,37 @@ const kept = {
 
 export const lesson: Lesson = {
   id: 'store/reply-means-done',
-  title: 'The answer was ok',
+  title: 'The reply was ok',
   alsoCalled: ['linearizable', 'durability', 'fsync', 'write-back cache'],
   theme: 'exactly-once',
-  question: 'The store says ok, and the power fails. Is the entry there afterwards?',
+  question: 'The store acknowledges a write, and then the power fails. Is the entry still there?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Guarantees, L33–34' },
   text: [
-    prose`A puts \`car\`, B puts \`bike\`, and for ten milliseconds the power fails. Both come back
-      later and look. The manual says that requests are durable, and that once the server replies
-      the request has been fully carried out. Whether that is true depends on what the daemon does
-      first: answer, or wait for its disk.`,
-    prose`With its *write cache*, which is on by default, it answers first. Until the disk has
-      synced, the entry is in memory only. If only the daemon’s process dies, nothing is lost: the
-      operating system has what it was handed, and writes it. So a test that kills processes finds
-      nothing. **Pull the plug.**`,
-    prose`With \`--sync\` an answer waits for the disk, and ok means that the entry is on it. Calls
-      that got *no* answer are another matter: what they wrote may be there afterwards, or not. What
-      was refused, as with \`no_memory\`, never is.`,
-    prose`A full memory refuses nothing. The daemon *evicts* entries, and reads them from its disk
-      when they are asked for. With \`--transient\` there is no disk to read from: an evicted entry
-      is lost, though its client was told ok and no power has failed.`,
+    prose`A puts \`car\`, B puts \`bike\`, and the power fails for ten milliseconds. Later both
+      clients read their entries. The manual says that requests are durable, and that a request has
+      been fully executed once the server replies. That is only true if the daemon waits for its
+      disk before it replies.`,
+    prose`With the *write cache*, which is on by default, the daemon replies first. The entry exists
+      only in memory until the disk has synced. If only the daemon’s process crashes, nothing is
+      lost, because the operating system still writes the buffered data. A test that only kills
+      processes therefore finds nothing. **Pull the plug.**`,
+    prose`With \`--sync\` the reply waits for the disk, so ok means that the entry is on disk. A
+      call that got *no* reply is different: its write may or may not have survived. A rejected
+      write, such as one that fails with \`no_memory\`, never appears.`,
+    prose`When its memory is full, the daemon does not reject writes. It *evicts* entries and
+      reloads them from disk on demand. With \`--transient\` there is no disk, so an evicted entry
+      is lost even though its write was acknowledged and the power never failed.`,
   ],
-  footnote: prose`The manual has it both ways. Its page on persistence says that a put is fully
-    acknowledged by the disk’s layer when it has been processed; its page on the daemon, that data
-    may not be on the disk yet when a request ends. It does not say how an entry is refused that
-    needs more memory than there is; here the answer is \`no_memory\`. The product chooses by
-    statistics what it evicts; here it is what was not used for longest.`,
+  footnote: prose`The manual contradicts itself. Its page on persistence says that a processed put
+    has been fully acknowledged by the disk layer. Its page on the daemon says that data may not be
+    on disk yet when a request completes. It does not say how an entry larger than the memory is
+    rejected, so this model replies \`no_memory\`. The product uses statistics to choose what to
+    evict. This model evicts the least recently used entry.`,
   advice: prose`Should you need every write to be synced to disk, you can do so with the --sync
     option.`,
-  challenge: prose`Take \`--sync\`, and let the server crash by hand before A is answered. Find a
-    moment after which \`car\` is there, and one after which it is not. What could A do to be sure?`,
+  challenge: prose`Choose \`--sync\` and crash the server manually before A gets its reply. Find one
+    crash time after which \`car\` exists and one after which it does not. How could A find out
+    which happened?`,
   goal: {
     variant: 'sync',
     by: 'hand',
@@ -70,13 +71,13 @@ export const lesson: Lesson = {
         after: { kind: 'end', node: 'A', type: 'put', why: 'info' },
       },
     ],
-    why: prose`\`car\` is there, though A was never told. After another crash it is not, and A
-      hears just as little. To be sure it has to look.`,
+    why: prose`\`car\` exists, although A never got a reply. After a crash at another time it does
+      not exist, and A gets no reply either. A has to read the entry to find out.`,
   },
   seed: 14,
   parameters: [
     { name: 'think', title: 'Each starts within', unit: 'ms', least: 0, most: 1000, usual: 40 },
-    { name: 'sync', title: 'The disk needs', unit: 'ms', least: 1, most: 20, usual: 10 },
+    { name: 'sync', title: 'A disk sync takes', unit: 'ms', least: 1, most: 20, usual: 10 },
   ],
   picture: {
     holds: [
@@ -95,7 +96,7 @@ export const lesson: Lesson = {
     {
       id: 'write-cache',
       title: 'write cache',
-      ends: 'acknowledged, and gone',
+      ends: 'acknowledged but lost',
       expect: {
         'acknowledged-write-lost': sometimes(21),
         'answered-in-the-end': holds,
@@ -106,14 +107,14 @@ export const lesson: Lesson = {
         toldOk,
         {
           when: { kind: 'crash' },
-          text: 'The power fails. What the disk had not synced yet was nowhere else.',
+          text: 'The power fails. Data that was not yet synced to disk is lost.',
         },
         {
           when: { violated: 'acknowledged-write-lost' },
-          text: 'A client looks for its entry, and there is none. It had been told ok.',
+          text: 'A client reads its entry and does not find it, although the write was acknowledged.',
         },
       ],
-      otherwise: 'Nothing was lost this time: what had been answered was on the disk.',
+      otherwise: 'Nothing was lost in this run. Every acknowledged write was on disk.',
     },
     {
       id: 'sync',
@@ -123,75 +124,75 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'synced' },
-          text: 'The disk has an entry. Only now does its answer go out.',
+          text: 'An entry is synced to disk. The server sends the reply only now.',
         },
         {
           when: { kind: 'crash' },
-          text: 'The power fails. An entry that was answered with ok is on the disk.',
+          text: 'The power fails. Every acknowledged entry is on disk.',
         },
         {
           when: { kind: 'end', type: 'put', why: 'info' },
-          text: 'A client was never answered. Its entry may be there or not: it has to look.',
+          text: 'A client never got a reply. Its entry may or may not exist, so it has to read it.',
         },
       ],
     },
     {
       id: 'process-dies',
-      title: 'write cache, only the process dies',
+      title: 'write cache, process crash only',
       ends: 'all there',
       expect: kept,
       story: [
         toldOk,
         {
           when: { kind: 'crash' },
-          text: prose`The daemon is killed. The operating system goes on, and writes what it was
-            handed.`,
+          text: prose`The daemon is killed. The operating system keeps running and writes the
+            buffered data.`,
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: 'A client looks for its entry, and finds it. The same daemon, another accident.',
+          text: 'A client reads its entry and finds it. The daemon is the same, and only the failure differs.',
         },
       ],
     },
     {
       id: 'no-memory',
-      title: '--sync, and an entry that is too large',
-      ends: 'refused, and never there',
+      title: '--sync, entry too large',
+      ends: 'rejected, never stored',
       expect: { ...kept, 'refused-write-never-appears': holds },
       story: [
         {
           when: refused,
-          text: 'Refused: `no_memory`. The `car` needs more memory than the daemon has.',
+          text: 'The write is rejected with `no_memory`. The `car` needs more memory than the daemon has.',
         },
         {
           when: { kind: 'end', node: 'A', type: 'get', why: 'fail', after: refused },
-          text: 'A looks for its entry, and it is not there, as A was told.',
+          text: 'A reads its entry and does not find it, which matches the rejection.',
         },
       ],
-      otherwise: 'A was not told `no_memory` this time: the power failed too soon.',
+      otherwise: 'A did not get `no_memory` in this run, because the power failed too soon.',
     },
     {
       id: 'evicted',
-      title: '--sync, and memory for one entry',
-      ends: 'evicted, and still there',
+      title: '--sync, memory for one entry',
+      ends: 'evicted but still there',
       expect: kept,
       story: [
         {
           when: both,
-          text: prose`A second entry is written, and there is memory for one. What does not fit is
-            evicted: from now on it is on the disk only.`,
+          text: prose`A second entry is written, but only one fits in memory. The other is evicted
+            and now exists only on disk.`,
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok', after: both },
-          text: 'A client looks for its entry. Where it is not in memory, it is read from the disk.',
+          text: 'A client reads its entry. If it is not in memory, it is loaded from disk.',
         },
       ],
-      otherwise: 'There were never two entries this time.',
+      otherwise: 'There were never two entries in this run.',
     },
     {
       id: 'transient',
-      title: '--transient, and memory for one entry',
-      ends: 'evicted, and gone',
+      title: '--transient, memory for one entry',
+      ends: 'evicted and lost',
       expect: {
         'acknowledged-write-lost': breaks,
         'answered-in-the-end': holds,
@@ -202,12 +203,12 @@ export const lesson: Lesson = {
         toldOk,
         {
           when: both,
-          text: prose`The second entry is written, and there is memory for one. The first one is
-            evicted, and it is on no disk.`,
+          text: prose`The second entry is written, but only one fits in memory. The first is
+            evicted, and there is no disk to keep it.`,
         },
         {
           when: { violated: 'acknowledged-write-lost' },
-          text: 'A client looks for its entry, and there is none. The power never failed.',
+          text: 'A client reads its entry and does not find it, although the power never failed.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** The store has said ok, and then it fails. What was the ok worth? */
+/** Question: the store acknowledges a write and then fails. Does the write survive? */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
@@ -6,24 +6,25 @@ import { arrival } from '../arrivals.ts';
 
 const CLIENTS = ['A', 'B'];
 
-/** Why every entry is there that was answered with ok, whenever the power fails. */
+/** Explanations for the variants in which every acknowledged entry survives. */
 const SAFE: Readonly<Record<string, string>> = {
-  sync: 'An answer waits for the disk. What it says ok to is there.',
-  'process-dies': 'The operating system was not hit, and wrote what it had been handed.',
-  'no-memory': 'An answer waits for the disk, and a `car` that is too large is refused at once.',
-  evicted: 'An answer waits for the disk, and what is not in memory is read from there.',
+  sync: 'The reply waits for the disk, so every acknowledged write is durable.',
+  'process-dies': 'The operating system kept running and wrote the buffered data.',
+  'no-memory':
+    'The reply waits for the disk, and a `car` that is too large is rejected immediately.',
+  evicted: 'The reply waits for the disk, and evicted entries are reloaded from it.',
 };
 
 export const question: Question = {
-  // Without a disk nothing has to fail.
+  // Omits the variant without a disk, which loses data without any failure.
   variants: ['write-cache', 'sync', 'process-dies', 'no-memory', 'evicted'],
-  // In some runs the power fails before an entry has come.
+  // In some runs the power fails before any entry arrives.
   stop: (run) => run.events.find(({ kind }) => kind === 'deliver' || kind === 'crash') ?? null,
 
   ask: ({ variant }) => ({
-    text: prose`A and B each store an entry. Soon ${
-      variant === 'process-dies' ? 'the server’s process dies' : 'the power fails'
-    }, and is back in a moment. Will each client that is told ok find its entry afterwards?`,
+    text: prose`A and B each store an entry. Soon
+      ${variant === 'process-dies' ? 'the server’s process crashes' : 'the power fails'}, and the
+      server restarts. Will every client that got ok find its entry afterwards?`,
     choices: [
       { text: 'yes', because: 'Ok means that it is stored.' },
       { text: 'A will not', because: 'Its entry may be too new.' },
@@ -48,13 +49,13 @@ export const question: Question = {
       because: !isCached
         ? (SAFE[run.variant] ?? '')
         : losers.length > 0
-          ? prose`The last entry had come only ${before} before the failure, and ${disk}. The answer
-            had not waited for it.`
+          ? prose`The last entry arrived only ${before} before the failure, and ${disk}. The reply
+            did not wait for the disk.`
           : last
-            ? `The last entry had come ${before} before the failure, and ${disk}.`
-            : 'This time no client had been told ok when the power failed.',
+            ? `The last entry arrived ${before} before the failure, and ${disk}.`
+            : 'In this run no write had been acknowledged when the power failed.',
       decides: last ?? fails,
-      label: last ? `${before} before the failure` : 'no answer yet',
+      label: last ? `${before} before the failure` : 'no reply yet',
       shows: run.last({ kind: 'end', type: 'get', ...(losers[0] ? { node: losers[0] } : {}) }),
       measure: timeFrom(last, fails),
     };
@@ -63,16 +64,16 @@ export const question: Question = {
   often: (variant) =>
     variant === 'write-cache'
       ? {
-          ask: 'In how many of 100 runs is an entry gone that was answered with ok?',
+          ask: 'In how many of 100 runs is an acknowledged entry lost?',
           counts: [1, 2, 3],
           yes: 'lost an entry',
           no: 'lost no entry',
-          by: { title: 'How long before the failure the last such entry came', unit: 'ms' },
+          by: { title: 'Time from the last acknowledged entry to the failure', unit: 'ms' },
         }
       : null,
   next: {
-    ask: 'Whose claim is broken this time?',
-    answer: 'The store’s own: it said that the entry is stored, and it is not.',
+    ask: 'Who turns out to be wrong this time?',
+    answer: 'The store. It said that the entry was stored, and it was not.',
   },
 };
 
@@ -82,7 +83,7 @@ function hasLost(run: Played, client: string): boolean {
   return told !== null && found?.why === 'fail';
 }
 
-/** The last entry that came before the failure, of those that were answered with ok. */
+/** Returns the last acknowledged put that arrived before the failure. */
 function lastAnswered(run: Played, fails: TraceEvent | null): TraceEvent | null {
   const told = CLIENTS.filter((client) => {
     return run.first({ kind: 'end', node: client, type: 'put', why: 'ok' }) !== null;

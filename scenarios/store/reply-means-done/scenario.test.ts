@@ -1,9 +1,9 @@
-/** What the story says in the end is true of the run. */
+/** Tests that the story's closing text is true of the run. */
 import { expect, it } from 'vitest';
 import { run } from '../../../sim-core/run/run.ts';
 import { scenario as replyMeansDone } from './scenario.ts';
 
-it('says that there were never two entries where one was written, or none', () => {
+it('uses a closing text that fits runs with one write or none', () => {
   const { id, variants } = replyMeansDone.lesson;
   const written = [1, 2, 7].map((seed) => {
     const spec = { scenario: id, variant: 'evicted', parameters: {}, seed, interventions: [] };
@@ -17,8 +17,8 @@ it('says that there were never two entries where one was written, or none', () =
     });
     return writes;
   });
-  // The story has a step of its own for two.
+  // Runs with two writes have their own story step.
   expect(written).toEqual([0, 1, 2]);
   const evicted = variants.find((variant) => variant.id === 'evicted');
-  expect(evicted?.otherwise).toBe('There were never two entries this time.');
+  expect(evicted?.otherwise).toBe('There were never two entries in this run.');
 });

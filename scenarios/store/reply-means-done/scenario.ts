@@ -1,4 +1,6 @@
-/** Two clients put an entry each, the power fails for a moment, and they look at what is there. */
+/**
+ * Durability scenario. Two clients each put an entry, the power fails briefly, and they read back.
+ */
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
 import { at, when } from '../../../sim-core/kernel/script.ts';
@@ -17,13 +19,13 @@ import { question } from './question.ts';
 
 interface Daemon {
   readonly care: Care;
-  /** What fails: the whole machine, or nothing but the daemon's process. */
+  /** Kind of failure: the whole machine, only the daemon's process, or none. */
   readonly fails: 'power' | 'process' | 'nothing';
-  /** How often, where every order is tried: as often as that comes to an end. */
+  /** Number of crashes in the minimal model. It is as high as model checking can still finish. */
   readonly times: number;
 }
 
-/** `car` and its roadster need 11 bytes, `bike` and its tandem 10. */
+/** `car` with its roadster needs 11 bytes, and `bike` with its tandem needs 10. */
 const EITHER = 15;
 const BIKE = 10;
 
@@ -56,7 +58,7 @@ function build(variant: string, parameters: Parameters): Built {
     ],
     network: calmConnections,
     script: fails === 'nothing' ? [] : [at(ms(30), crash('server')), at(ms(40), restart('server'))],
-    // Of a process that dies the operating system has what it was handed, and writes it.
+    // After a process crash the operating system still writes the buffered data.
     ...(fails === 'power' ? { disks: { low: sync, high: sync } } : {}),
     claims: claimsOf(lesson, variant, [
       acknowledgedWriteLost(),
@@ -69,12 +71,13 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /**
- * A alone, and a daemon that may fail at any moment and is back at once. A request at that moment
- * is never answered, since no timeout ends: that all are answered is checked over seeds only.
+ * The minimal model has only A, and a daemon that may crash at any point and restarts immediately.
+ * Timeouts are disabled, so a request in flight during a crash never gets a reply. The liveness
+ * claim is therefore only sampled.
  */
 function smallest(variant: string): Smallest | null {
   const { care, times } = daemonOf(variant);
-  // A alone has nothing evicted, and nothing else is lost here.
+  // With only one client nothing is evicted, and this variant loses nothing otherwise.
   if (care.disk === 'transient') return null;
   const { claims, ...built } = build(variant, { sync: 1 });
   return {
@@ -97,7 +100,7 @@ function daemonOf(variant: string): Daemon {
   return daemon;
 }
 
-/** Puts its entry, and looks for it when the power is back, whatever it was told. */
+/** Creates a client that puts its entry and, whatever the reply, reads it after the restart. */
 function putting(
   name: string,
   think: Micros,

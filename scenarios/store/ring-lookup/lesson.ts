@@ -1,4 +1,4 @@
-/** Finding the node that has an entry, while nodes join: three strikes, and it is an error. */
+/** Ring lookup while nodes join. The client reports an error after three failed attempts. */
 import {
   EVERYONE_IS_ANSWERED,
   FOUND,
@@ -9,31 +9,31 @@ import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabular
 
 const looks: Beat = {
   when: { kind: 'deliver', node: 'A', type: 'successor' },
-  text: prose`A works out the id of \`car\`, and asks the one node that it knows which node comes
-    after that id. That node should have the entry.`,
+  text: prose`A computes the id of \`car\` and asks the only node it knows for the successor of that
+    id. The successor should have the entry.`,
 };
 
 const refusals: readonly Beat[] = [
   {
     when: { kind: 'deliver', node: 'A', type: 'reply', data: { error: 'wrong_peer' } },
-    text: prose`\`wrong_peer\`: while the request was on its way, a node has joined between \`car\`
-      and the node that had it. A looks again.`,
+    text: prose`A gets \`wrong_peer\`. While the request was in flight, a node joined between
+      \`car\` and its previous owner. A repeats the lookup.`,
   },
   {
     when: { kind: 'deliver', node: 'A', type: 'reply', data: { error: 'unstable_hive' } },
-    text: prose`\`unstable_hive\`: this node has not finished joining, and does not answer yet. A
-      looks again.`,
+    text: prose`A gets \`unstable_hive\`. This node is still joining and does not serve requests
+      yet. A repeats the lookup.`,
   },
   {
     when: { kind: 'deliver', node: 'A', type: 'reply', data: { error: 'try_again' } },
-    text: prose`\`try_again\`: this is the right node, but \`car\` has not arrived yet. It is still
-      on its way from the node that had it before.`,
+    text: prose`A gets \`try_again\`. This is the right node, but \`car\` is still in flight from
+      its previous owner.`,
   },
 ];
 
 const readsIt: Beat = {
   when: { kind: 'end', node: 'A', why: 'ok' },
-  text: 'A reads *roadster*: it has found the right node.',
+  text: 'A has found the right node and reads *roadster*.',
 };
 
 export const lesson: Lesson = {
@@ -41,27 +41,27 @@ export const lesson: Lesson = {
   title: 'The right node, or an error',
   alsoCalled: ['consistent hashing', 'Chord', 'distributed hash table', 'DHT'],
   theme: 'membership',
-  question: 'The entry is there, and all nodes are running. Why does the client get an error?',
+  question: 'The entry exists and all nodes are running. Why does the client get an error?',
   source: {
     document: 'wrpme manual, “Concurrency” (2012) and “Network protocol”',
     where: 'Principles, Client, L24',
   },
   text: [
-    prose`A *hive* has no master, and no list of which node has which entry. Nodes and entries
-      have places on one circle, and an entry belongs to the next node after it. So a client can
-      find any entry by asking any node: which node comes after this id?`,
-    prose`But the answer may already be out of date. When a node joins, it takes over a part of
-      the circle, and a request that was sent to the right node arrives at the wrong one. That
-      node says so, and the client looks again. If that happens *three times in a row*, the
+    prose`A *hive* (wrpme’s term for a cluster) has no master and no directory of entries. Nodes and
+      entries have ids on one ring, and an entry belongs to its successor, the next node after it. A
+      client can therefore find any entry by asking any node for the successor of the entry’s id.`,
+    prose`But the result may already be stale. A joining node takes over part of the ring, so a
+      request sent to the right node can arrive when it is the wrong one. That node rejects the
+      request, and the client repeats the lookup. After *three failures in a row*, the client
       library gives up.`,
-    prose`So if three nodes are added quickly, because the load is high, clients see errors for
-      entries that were there all the time. A fourth attempt at once would hardly help. A little
-      *time* between the attempts does.`,
+    prose`If three nodes are added quickly because the load is high, clients therefore get errors
+      for entries that existed all along. An immediate fourth attempt would hardly help. A short
+      *delay* between attempts does.`,
   ],
-  footnote: prose`Ids have 16 bits here, so that they can be read; the product’s have 256. Each
-    newcomer was given a place between \`car\` and its node: with random places it would take more of
-    them. The manual names the errors “unstable” and “wrong node”; \`wrong_peer\` (21) and
-    \`try_again\` (23) are what the C API calls them.`,
+  footnote: prose`Ids have 16 bits here to keep them readable. The product uses 256 bits. Each new
+    node is positioned between \`car\` and its owner. With random positions the error would take
+    more nodes. The manual calls the errors “unstable” and “wrong node”. The C API uses the names
+    \`wrong_peer\` (21) and \`try_again\` (23).`,
   advice: prose`Add nodes when the traffic is at its lowest point.`,
   challenge: prose`Let a new node join every 60 ms instead of every 20. The same nodes join, and A
     never gets an error. Find the gap at which errors begin.`,
@@ -69,8 +69,8 @@ export const lesson: Lesson = {
     variant: 'joins-in-a-row',
     by: { gap: [21, 59] },
     shows: [{ violated: 'three-strikes' }],
-    why: prose`At this gap the ring still changes at each of A’s attempts. With more time between
-      the new nodes, one of the attempts succeeds.`,
+    why: prose`At this gap the ring still changes during each of A’s attempts. With more time
+      between joins, one of the attempts succeeds.`,
   },
   seed: 4,
   parameters: [
@@ -96,11 +96,11 @@ export const lesson: Lesson = {
         ...refusals,
         {
           when: { violated: 'three-strikes' },
-          text: prose`After the third failure in a row the library gives up. A’s program gets an
-            error, though \`car\` was there all the time.`,
+          text: prose`The library gives up after the third failure in a row. A’s program gets an
+            error, although \`car\` existed all along.`,
         },
       ],
-      otherwise: 'This time A was sent away at most twice in a row, and found the entry.',
+      otherwise: 'In this run A was rejected at most twice in a row, and found the entry.',
     },
     {
       id: 'retry-with-backoff',
@@ -117,8 +117,8 @@ export const lesson: Lesson = {
         ...refusals,
         {
           when: { kind: 'step', node: 'A', enters: 'resting' },
-          text: prose`A waits for 10 to 30 ms before it looks again. That gives the ring time to
-            settle.`,
+          text: prose`A waits 10 to 30 ms before it repeats the lookup, which gives the ring time to
+            stabilise.`,
         },
         readsIt,
       ],

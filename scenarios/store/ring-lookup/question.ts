@@ -1,29 +1,29 @@
-/** The entry is there, and its node moves on. How often is a client sent away? */
+/** Question: an entry keeps changing owner. How often is the client's request rejected? */
 import { saidIn, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const HAPPENED = [
-  'Never: the first node had it.',
+  'Never. The first node had it.',
   'Once. Then it got its car.',
   'Twice. Then it got its car.',
   'Three times. Then it got an error.',
 ];
 
 export const question: Question = {
-  // In the last variant no node joins.
+  // Omits the last variant, in which no node joins.
   variants: ['joins-in-a-row', 'retry-with-backoff', 'one-join'],
   stop: { kind: 'begin', node: 'A' },
 
   ask: ({ variant }) => ({
-    text: prose`A looks for its \`car\`, which is there all the time. Meanwhile
+    text: prose`A reads \`car\`, which exists the whole time. Meanwhile
       ${variant === 'one-join' ? 'a new node joins' : 'three nodes join, one after the other'}. How
-      often will A ask in vain?`,
+      often will A’s request be rejected?`,
     choices: [
       { text: 'never', because: 'Any node can say where the car is.' },
       { text: 'once', because: 'Then it knows the new node.' },
       { text: 'twice', because: 'The car may have moved again by then.' },
-      { text: 'three times or more', because: 'Each new node may get in between.' },
+      { text: 'three times or more', because: 'Each new node may take over the car.' },
     ],
   }),
 
@@ -37,10 +37,10 @@ export const question: Question = {
       happened: HAPPENED[right] ?? '',
       because:
         right === 0
-          ? 'No node took the car over between A’s question and its `get`.'
+          ? 'No node took over the car between A’s lookup and its `get`.'
           : right === 3
-            ? prose`Each time the ring had changed while A’s \`get\` was on its way. After three
-              errors in a row the library gives up.`
+            ? prose`Each time, the ring changed while A’s \`get\` was in flight. The library gives
+              up after three errors in a row.`
             : `When A’s \`get\` arrived, ${refusals.map(whyRefused).join('. Then ')}.`,
       decides: last ?? end,
       label: last ? whyRefused(last) : 'the right node',
@@ -49,7 +49,7 @@ export const question: Question = {
   },
 
   often: {
-    ask: 'In how many of 100 runs is A sent away three times, and gets an error?',
+    ask: 'In how many of 100 runs is A rejected three times, so that it gets an error?',
     counts: [3],
     yes: 'ended in an error',
     no: 'found the car',
@@ -65,6 +65,6 @@ function refusalsIn(run: Played): readonly TraceEvent[] {
 function whyRefused(reply: TraceEvent): string {
   const node = reply.peer ?? '';
   const error = saidIn(reply, 'error');
-  if (error === 'wrong_peer') return `the car was no longer ${node}’s`;
+  if (error === 'wrong_peer') return `${node} no longer owned the car`;
   return error === 'try_again' ? `${node} did not have the car yet` : `${node} was still joining`;
 }

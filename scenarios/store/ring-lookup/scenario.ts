@@ -1,7 +1,7 @@
 /**
- * A client reads an entry of a hive while nodes join it. Each newcomer stands between the entry and
- * the node that had it: every join is about this entry. The variants differ in how many there are,
- * and in the client's patience.
+ * Ring lookup scenario. A client reads an entry while nodes join the hive. Each new node is
+ * positioned between the entry and its current owner, so every join moves the entry. Variants
+ * differ in the number of new nodes and in the client's retry policy.
  */
 import {
   everyoneIsAnswered,
@@ -34,7 +34,7 @@ const WAYS: Readonly<Record<string, Way>> = {
 
 const contents = { car: 'roadster' };
 
-/** `car` is at 63 993: first it belongs to N1, then to N3, to N4, to N5. */
+/** `car` has id 63,993. Its owner is N1 at first, then N3, N4 and N5. */
 const ids = { N1: 20_000, N2: 42_000, N3: 13_000, N4: 6_000, N5: 65_000 };
 
 export const scenario: Scenario = {
@@ -42,8 +42,8 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: prose`It rests on time: the ring has to settle while the client rests, or between
-    two of its tries.`,
+  whyNoSmallest: prose`It depends on timing: the ring has to stabilise during the client’s backoff
+    or between two attempts.`,
 };
 
 function build(variant: string, parameters: Parameters): Built {
@@ -79,7 +79,7 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/** One read, two newcomers at most, and no checks. How often a newcomer is in its way is time. */
+/** One read, at most two new nodes and no neighbour checks. `three-strikes` depends on timing. */
 function smallest(variant: string): Smallest {
   const timeouts = { ...RESTS_ONCE.timeouts, 'program/pause': 1, 'N5/ring/join': 0 };
   const but = variant === 'stable' ? [] : ['three-strikes'];

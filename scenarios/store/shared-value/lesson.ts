@@ -1,4 +1,4 @@
-/** "stock3": the same run as *both update*, read with another claim. */
+/** A shared value, "stock3". The run of *both update* is checked against a different claim. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   BOTH_READ_BACK,
@@ -13,7 +13,7 @@ import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabular
 const story: readonly Beat[] = [
   {
     when: { kind: 'end', type: 'update', why: 'ok' },
-    text: 'A client has written the price of `stock3` that it knows, and is told ok.',
+    text: 'A client writes its price for `stock3`, and the write succeeds.',
   },
   {
     when: { ...lands('504.5'), after: lands('503.5') },
@@ -29,7 +29,7 @@ function lands(value: string): Pattern {
   return { kind: 'fact', type: 'committed', data: { value } };
 }
 
-/** A client reads what the other wrote, after its own write was answered. */
+/** Matches a client reading the other's value after its own write was acknowledged. */
 function readsOther(node: string, value: string): Pattern {
   const own: Pattern = { kind: 'end', node, type: 'update', why: 'ok' };
   return { kind: 'end', node, type: 'get', data: { value }, after: own };
@@ -45,7 +45,7 @@ export const lesson: Lesson = {
   text: [
     prose`A and B both \`update\` the price of \`stock3\`, and each reads it later. With the same
       seed, every message is the same as in *both update* of “Put versus update”.`,
-    prose`The run alone does not say whether this is a conflict. A client that expects its *own*
+    prose`The run alone does not show whether this is a conflict. A client that expects its *own*
       price back gets the wrong one. A client that wants the *newest* price always gets the right
       one. **It is a conflict only if a client expects its own price.**`,
   ],
@@ -76,7 +76,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'mine',
-      title: 'read as “mine”',
+      title: 'expects its own price',
       ends: 'silent conflict',
       expect: {
         'silent-conflict': sometimes(81),
@@ -89,20 +89,20 @@ export const lesson: Lesson = {
         ...story,
         {
           when: readsOther('A', '504.5'),
-          text: prose`A reads 504.5, though it was told ok for 503.5. If it expected its own
+          text: prose`A reads 504.5, although its write of 503.5 succeeded. If A expected its own
             price, this is a conflict.`,
         },
         {
           when: readsOther('B', '503.5'),
-          text: prose`B reads 503.5, though it was told ok for 504.5. If it expected its own
+          text: prose`B reads 503.5, although its write of 504.5 succeeded. If B expected its own
             price, this is a conflict.`,
         },
       ],
-      otherwise: 'No client that was told ok read another’s price this time.',
+      otherwise: 'In this run no client read the other’s price after a successful write.',
     },
     {
       id: 'newest',
-      title: 'read as “the newest”',
+      title: 'expects the newest price',
       ends: 'as expected',
       expect: {
         'reads-the-newest': holds,
@@ -115,7 +115,7 @@ export const lesson: Lesson = {
         ...story,
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: 'A client reads the newest price, its own or the other’s. That is what it wanted.',
+          text: 'A client reads the newest price, whichever client wrote it. That is what it wanted.',
         },
       ],
     },

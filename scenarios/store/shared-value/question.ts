@@ -1,4 +1,4 @@
-/** The run of “Put versus update” again. Which client gets what it did not want? */
+/** Question: in the run of “Put versus update”, which client gets a value that it did not want? */
 import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
@@ -11,15 +11,15 @@ export const question: Question = {
 
   ask(run) {
     const { first, other } = writersIn(run);
-    const wanted = run.variant === 'mine' ? 'the price that it set itself' : 'the newest price';
+    const wanted = run.variant === 'mine' ? 'its own price' : 'the newest price';
     return {
-      text: prose`A and B each set a price, and look at it later. Each wants to find ${wanted}.
-        Which of them will be disappointed?`,
+      text: prose`A and B each set a price and read it later. Each wants to get ${wanted}. Which of
+        them will be disappointed?`,
       choices: [
-        { text: 'neither', because: 'The store does what both of them say.' },
-        { text: `${first}, the first to write`, because: 'Its price may be replaced.' },
-        { text: `${other}, the last to write`, because: 'Its price may come too late.' },
-        { text: 'both', because: 'There are two prices, and only one entry.' },
+        { text: 'neither', because: 'The store executes both writes.' },
+        { text: `${first}, the first writer`, because: 'Its price may be overwritten.' },
+        { text: `${other}, the last writer`, because: 'Its price may arrive too late.' },
+        { text: 'both', because: 'There are two prices and only one entry.' },
       ],
     };
   },
@@ -35,8 +35,8 @@ export const question: Question = {
     const right = lost[0] ? (lost[1] ? 3 : 1) : lost[1] ? 2 : 0;
     const moral =
       right > 0
-        ? `That is a conflict only because ${first} wanted its own.`
-        : 'That is no conflict.';
+        ? `This is a conflict only because ${first} wanted its own price.`
+        : 'This is not a conflict.';
     return {
       right,
       happened: [
@@ -46,9 +46,9 @@ export const question: Question = {
         'Both were disappointed.',
       ][right]!,
       because: isReplaced
-        ? prose`${other}’s \`update\` had come ${by} before ${first}’s \`get\`. So ${first} found
-          the newest price, *${saidIn(answer, 'value')}*. ${moral}`
-        : `${first} looked ${by} before ${other}’s price replaced its own.`,
+        ? prose`${other}’s \`update\` arrived ${by} before ${first}’s \`get\`, so ${first} read the
+          newest price, *${saidIn(answer, 'value')}*. ${moral}`
+        : `${first} read the entry ${by} before ${other}’s price overwrote its own.`,
       decides: write,
       label: `${isReplaced ? other : first} was first, by ${by}`,
       shows: laterOf(answer, write),
@@ -62,18 +62,18 @@ export const question: Question = {
     yes: 'disappointed a client',
     no: 'disappointed neither',
     by: {
-      title: 'When the first one’s `get` reached the server, from the other’s write',
+      title: 'Arrival of the first writer’s `get`, relative to the other write',
       unit: 'ms',
     },
   },
   next: {
-    ask: 'Which one message, moved, would leave neither disappointed?',
-    answer: 'B’s `update`, 3 ms later. Then A finds its own price.',
+    ask: 'Which single message could you delay so that neither is disappointed?',
+    answer: 'B’s `update`, by 3 ms. A then reads its own price.',
     change: { ...drop('B', 'server', 'update'), do: 'delay', by: ms(3) },
   },
 };
 
-/** Whose price reached the server first. */
+/** Returns the clients in the order their writes reached the server. */
 function writersIn(run: Played) {
   const first = run.first({ kind: 'deliver', node: 'server' })?.peer ?? '';
   return { first, other: otherOf(first) };

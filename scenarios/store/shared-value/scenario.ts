@@ -1,4 +1,4 @@
-/** The run of *both update*, with prices: both variants are one run, judged by different claims. */
+/** Shared value scenario: *both update* with prices. The variants differ only in their claims. */
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   bothClientsReadBack,

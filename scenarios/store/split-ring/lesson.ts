@@ -1,4 +1,4 @@
-/** One ring becomes two, and both give away one lock. */
+/** Split brain. A partition splits the ring in two, and both halves grant the same lock. */
 import {
   CONFLICT_REFUSED,
   ONE_SUCCESSFUL_PUT,
@@ -15,41 +15,41 @@ const fallen = { kind: 'heal' } as const;
 
 const wall: Beat = {
   when: walled,
-  text: prose`A wall cuts the network in two. On one side are N1, N2 and client A, on the other N3
-    and client B. \`lock\` belongs to N3.`,
+  text: prose`The network partitions. N1, N2 and client A are on one side, and N3 and client B are
+    on the other. N3 owns \`lock\`.`,
 };
 
-const falls: Beat = { when: fallen, text: 'The wall falls.' };
+const falls: Beat = { when: fallen, text: 'The partition heals.' };
 
 export const lesson: Lesson = {
   id: 'store/split-ring',
-  title: 'A wall through the ring',
+  title: 'A partitioned ring',
   alsoCalled: ['Two rings, one lock', 'split brain', 'network partition', 'quorum'],
   theme: 'membership',
-  question: 'The network is cut in two, and both parts go on working. Who has the lock?',
+  question: 'The network partitions, and both sides keep working. Who holds the lock?',
   source: { document: 'wrpme manual, “Distribution” (2012)', where: 'Fault tolerance' },
   text: [
-    prose`A ring repairs itself: a node that does not answer is left out, and its neighbour takes
-      over its part of the circle. That is right if the node has *died*. But a node behind a wall
-      does not answer either, and to that node the others seem dead. So there are two rings, and
-      both answer.`,
-    prose`Both clients put \`lock\`, and both are told ok, because neither ring had such an entry.
-      When the wall falls, the two rings become one again, because each node remembers the nodes
-      that it has lost. Then there is only one \`lock\`, and the client whose entry was
-      overwritten still thinks it holds the lock.`,
-    prose`The cure is to carry out a write only if *more than half* of all nodes agree, counting
-      the missing ones. Then at most one part of the ring can go on. The other has to refuse, and
-      that cannot be avoided.`,
+    prose`A ring repairs itself. A node that does not respond is dropped, and its neighbour takes
+      over its range. That is correct if the node has *crashed*. But a partitioned node does not
+      respond either, and from its side the other nodes appear to have crashed. The result is two
+      rings that both serve requests.`,
+    prose`Both clients put \`lock\`, and both succeed because neither ring has that entry. When the
+      partition heals, the two rings merge, because each node remembers the nodes that it lost. Only
+      one \`lock\` remains, and the client whose entry was overwritten still thinks that it holds
+      the lock.`,
+    prose`The fix is to execute a write only if a *majority* of all nodes agrees, with unreachable
+      nodes included in the total. At most one side of the partition can then make progress. The
+      other side has to reject writes, and that is unavoidable.`,
   ],
   footnote: prose`The manual says that the hive may “sacrifice availability for consistency”, but
-    only while data is moved. It does not say what becomes of two originals of one entry: here the
-    one that is moved takes the place of the other. “More than half” is ours: the product had
-    nothing of the kind. Only writes ask for a majority here: until a node notices that it is cut
-    off, it answers a \`get\` by itself.`,
-  advice: prose`It is paramount to make sure that rings are not disjoint, that is, that all nodes will
-    eventually join the same large ring.`,
-  challenge: prose`In “more than half”, let a wall stand between all three nodes. Who can still put the
-    lock, and what are the clients told?`,
+    only during data migration. It does not say what happens when an entry has two originals. Here
+    the migrated one overwrites the other. The “majority” variant is our addition, and the product
+    had nothing like it. Only writes need a majority here. A node serves a \`get\` locally until it
+    notices that it is cut off.`,
+  advice: prose`It is paramount to make sure that rings are not disjoint, that is, that all nodes
+    will eventually join the same large ring.`,
+  challenge: prose`In “majority”, partition all three nodes from each other. Who can still put the
+    lock, and what replies do the clients get?`,
   goal: {
     variant: 'quorum',
     by: 'hand',
@@ -57,12 +57,12 @@ export const lesson: Lesson = {
       { kind: 'partition', nth: 2 },
       { kind: 'end', type: 'put', why: 'ok', after: { kind: 'heal' } },
     ],
-    why: prose`While the walls stood, no client could put the lock: no node reached more than half
-      of the ring. The first put succeeded after they had fallen.`,
+    why: prose`No client could put the lock during the partition, because no node could reach a
+      majority of the ring. The first put succeeded after it healed.`,
   },
   seed: 2,
   parameters: [
-    { name: 'wall', title: 'The wall stands', unit: 'ms', least: 50, most: 1000, usual: 400 },
+    { name: 'wall', title: 'The partition lasts', unit: 'ms', least: 50, most: 1000, usual: 400 },
   ],
   picture: {
     messages: ['put', 'get', 'reply', 'migrant'],
@@ -73,7 +73,7 @@ export const lesson: Lesson = {
   pairs: [
     {
       name: 'sooner-without-a-majority',
-      sentence: 'Where each part goes on, a put is answered sooner.',
+      sentence: 'When both sides continue, a put gets its reply sooner.',
       measure: 'wait-for-put',
       less: 'rejoin',
       than: 'quorum',
@@ -83,7 +83,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'rejoin',
-      title: 'each part goes on',
+      title: 'both sides continue',
       ends: 'two owners',
       expect: {
         'one-successful-put-per-alias': sometimes(55),
@@ -95,31 +95,31 @@ export const lesson: Lesson = {
         wall,
         {
           when: { kind: 'end', node: 'B', type: 'put', why: 'ok', after: walled },
-          text: 'B puts `lock`, and is told ok: the entry belongs to N3.',
+          text: 'B’s put of `lock` succeeds on N3, which owns the entry.',
         },
         {
           when: { kind: 'end', node: 'A', type: 'put', why: 'ok', after: walled },
           unless: fallen,
-          text: prose`A puts \`lock\`, and is told ok: N1 and N2 have given up on N3, and its part of
-            the circle belongs to N1 now.`,
+          text: prose`A’s put of \`lock\` succeeds. N1 and N2 have given up on N3, and N1 has taken
+            over its range.`,
         },
         falls,
         {
           when: { kind: 'deliver', type: 'migrant', node: 'N3', after: fallen },
-          text: prose`The two rings have become one. N1 sends N3 the entries that belong to N3,
-            and N3’s own \`lock\` is overwritten.`,
+          text: prose`The two rings have merged. N1 sends N3 the entries in N3’s range, which
+            overwrites N3’s own \`lock\`.`,
         },
         {
           when: { violated: 'acknowledged-put-overwritten' },
-          text: 'Two clients have been told that the lock is theirs.',
+          text: 'Two clients have been granted the lock.',
         },
       ],
-      otherwise: prose`Only one client got the lock this time. The other one’s put reached the
-        same ring, and was refused.`,
+      otherwise: prose`Only one client got the lock in this run. The other client’s put reached the
+        same ring and was rejected.`,
     },
     {
       id: 'quorum',
-      title: 'more than half',
+      title: 'majority',
       ends: 'one owner',
       expect: {
         'one-successful-put-per-alias': holds,
@@ -131,17 +131,17 @@ export const lesson: Lesson = {
         wall,
         {
           when: { kind: 'deliver', node: 'B', type: 'reply', data: { error: 'unstable_hive' } },
-          text: prose`N3 is alone, one of three nodes. It refuses, and B asks again and again
-            while the wall stands.`,
+          text: prose`N3 is only one of three nodes, so it rejects the put. B keeps retrying while
+            the partition lasts.`,
         },
         {
           when: { kind: 'end', node: 'A', type: 'put', why: 'ok', after: walled },
-          text: 'N1 asks N2, and N2 agrees. That is two of three: the lock is A’s.',
+          text: 'N1 asks N2, which agrees. Two of three is a majority, so A gets the lock.',
         },
         falls,
         {
           when: { kind: 'end', node: 'B', type: 'put', why: 'fail', after: fallen },
-          text: 'Now B is told that it came too late: `alias_already_exists`.',
+          text: 'B’s put is now rejected with `alias_already_exists`.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** The longest wall that a visitor can choose: clients wait for as long as it stands. */
+/** Tests that clients outlast the longest partition that a user can choose. */
 import { expect, it } from 'vitest';
 import { run } from '../../../sim-core/run/run.ts';
 import { scenario as splitRing } from './scenario.ts';
@@ -6,7 +6,7 @@ import { scenario as splitRing } from './scenario.ts';
 it.each([
   ['rejoin', [59, 69]],
   ['quorum', [13, 16, 25, 59]],
-])('both puts are answered where the wall stands for a second: %s', (variant, seeds) => {
+])('both puts get a reply when the partition lasts a second: %s', (variant, seeds) => {
   const { id, parameters = [] } = splitRing.lesson;
   const wall = parameters.find(({ name }) => name === 'wall')?.most ?? 0;
   const answers = seeds.map((seed) => {

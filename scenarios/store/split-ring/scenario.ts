@@ -1,6 +1,7 @@
 /**
- * A wall leaves a hive in two halves, with a client in each, and both clients put one lock. Then it
- * falls. The variants differ in how many nodes must have a write.
+ * Split ring scenario. A partition splits a hive in two, with one client on each side. Both clients
+ * put the same lock, and then the partition heals. Variants differ in how many nodes must have a
+ * write.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
@@ -24,12 +25,12 @@ import { question } from './question.ts';
 
 const BY_MAJORITY: Readonly<Record<string, boolean>> = { rejoin: false, quorum: true };
 
-/** `lock` is at 57 400: N3 has it, and in a ring without N3 it would be N1. */
+/** `lock` has id 57,400, so N3 owns it. In a ring without N3, N1 would own it. */
 const ids = { N1: 10_000, N2: 30_000, N3: 60_000 };
 
 const WALL = ms(100);
 
-/** How long it usually stands, in milliseconds. */
+/** Default duration of the partition, in milliseconds. */
 const USUAL = 400;
 
 export const scenario: Scenario = {
@@ -38,15 +39,15 @@ export const scenario: Scenario = {
   solution: { seed: 1, change: { do: 'fault', at: 0, fault: partition(['N1'], ['N2'], ['N3']) } },
   build,
   smallest,
-  whyNoSmallest: prose`It takes a wall that falls again and two rings that become one: that has too
-    many states.`,
+  whyNoSmallest: prose`It needs a partition that heals and two rings that merge, which has too many
+    states.`,
 };
 
 function build(variant: string, parameters: Parameters): Built {
   const byMajority = lookUp(BY_MAJORITY, variant);
   const stands = parameters['wall'] ?? USUAL;
   const falls = WALL + ms(stands);
-  // A put that the wall has caught is answered once it has fallen, so clients wait longer, too.
+  // A put caught by the partition gets its reply after the heal, so timeouts grow with it.
   const longer = Math.max(0, stands - USUAL);
   const hive = {
     founders: ['N1', 'N2', 'N3'],
@@ -62,7 +63,7 @@ function build(variant: string, parameters: Parameters): Built {
       { after: within(0, 500), request: put },
       { after: within(400, 400), request: get },
     ]);
-    // It waits until the wall has fallen, if need be, and asks as often.
+    // Enough time and attempts to outlast the partition.
     const patience = { timeout: ms(1000 + longer), attempts: 30, backoff: within(20, 40) };
     return hiveClient(name, program, { nodes: [node], ...patience });
   };
@@ -85,9 +86,7 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/**
- * The wall stands from the start and never falls. Each node checks twice; each client puts once.
- */
+/** A permanent partition from the start. Each node checks twice, and each client puts once. */
 function smallest(variant: string): Smallest {
   const wall = ['N1', 'N2'].flatMap((name) => [`${name}>N3`, `N3>${name}`]);
   return inStates(build(variant, {}), {

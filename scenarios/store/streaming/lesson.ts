@@ -1,4 +1,4 @@
-/** A large entry, read piece by piece: the exception to the store's guarantees. */
+/** Streaming a large entry in chunks, an exception to the store's guarantees. */
 import {
   EXACTLY_ONCE,
   SESSIONS_ARE_KEPT,
@@ -30,47 +30,48 @@ const interrupted: readonly Beat[] = [
   },
   {
     when: { kind: 'fact', type: 'committed' },
-    text: 'B replaces the film by another cut. No lock prevents that.',
+    text: 'B replaces the film with another cut. No lock prevents that.',
   },
 ];
 
-const unchanged = 'This time the film did not change between two scenes that A read.';
+const unchanged = 'In this run the film did not change between two of A’s reads.';
 
 export const lesson: Lesson = {
   id: 'store/streaming',
   title: 'A film that changes while it plays',
   alsoCalled: ['torn read', 'resumed download', 'optimistic concurrency'],
   theme: 'conflicts',
-  question: 'A is watching a film when another cut takes its place. What does A see?',
+  question: 'A is watching a film when it is replaced by another cut. What does A see?',
   source: {
     document: 'wrpme manual, “Concurrency” (2012)',
     where: 'Guarantees, L37: the notable exception; “Streaming”, Conflicts',
   },
   text: [
-    prose`A film is too large to fetch whole, and A would like to show it while it comes. So the
-      store has *streams*, one of its few exceptions to the guarantees: a stream does not lock its
-      entry, because a client that forgot to close one would lock out all others. So B can replace
-      the film by another cut while A is watching.`,
-    prose`The next call then says \`conflict\`, and that stream is over. The manual’s advice is to
-      open another one, and to set its offset to the previous position if need be. A does so. It
-      misses no scene and sees none twice, but it has seen **the beginning of one film and the end
-      of another**. That is what the error had warned of.`,
-    prose`Whether A may go on where it was depends on the entry. In a log that only grows, it may.
-      For a film it has two choices: to *stop*, or to *start over* and see some scenes again.`,
+    prose`A film is too large to fetch at once, and A wants to play it as it arrives. For this the
+      store has *streams*, one of the few exceptions to its guarantees. A stream does not lock its
+      entry, because a client that forgot to close one would block all others. B can therefore
+      replace the film with another cut while A is watching.`,
+    prose`A’s next read then fails with \`conflict\`, which ends the stream. The manual advises
+      opening a new stream and, if necessary, setting its offset to the previous position. A does
+      that. It skips no scene and repeats none, but it sees **the beginning of one film and the end
+      of another**. The error was a warning about exactly this.`,
+    prose`Whether A can safely resume depends on the entry. For an append-only log it can. For a
+      film it has two choices: *stop*, or *start over* and see some scenes again.`,
   ],
-  footnote: prose`The manual’s stream tracker has a token, and does not say what it is; here it is
-    the entry’s version. Its buffers have 1 KiB to 10 MiB, where ours has room for one scene.`,
+  footnote: prose`The manual’s stream tracker has a token, which the manual does not explain. Here
+    the token is the entry’s version. The product’s buffers hold 1 KiB to 10 MiB. Ours holds one
+    scene.`,
   advice: prose`The client must therefore close its streaming handle and reopen a new one to resume
     streaming.`,
-  challenge: prose`Let the scenes last longer, until A hardly ever sees the film without an
-    interruption. What could A ask the new stream before it goes on where it was, and for how long
-    would the answer be true?`,
+  challenge: prose`Make the scenes longer, until A hardly ever sees the film without an
+    interruption. What could A ask the new stream before it resumes, and how long would the reply
+    stay true?`,
   goal: {
     variant: 'starts-over',
     by: { scene: [50, 200] },
     shows: [{ violated: 'mixed-content-would-be-seen' }],
-    why: prose`Another cut came while A was watching. A can ask the new stream for the film’s
-      version, but the film may change again after the answer.`,
+    why: prose`The film was replaced while A was watching. A can ask the new stream for the film’s
+      version, but the film may change again after the reply.`,
   },
   seed: 3,
   parameters: [
@@ -91,7 +92,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'goes-on',
-      title: 'go on where it was',
+      title: 'resume',
       ends: 'two films mixed',
       expect: {
         ...always,
@@ -103,12 +104,12 @@ export const lesson: Lesson = {
         ...interrupted,
         {
           when: conflict,
-          text: '`conflict`. A opens another stream, and sets it to the scene that it was waiting for.',
+          text: 'A gets `conflict`. It opens a new stream and seeks to the scene that it was waiting for.',
         },
         {
           when: { violated: 'mixed-content-accepted' },
-          text: prose`A has come to the end, and thinks that it has seen the film. It saw the
-            beginning of one cut and the end of another.`,
+          text: prose`A reaches the end and thinks that it has seen the film. It saw the beginning
+            of one cut and the end of another.`,
         },
       ],
       otherwise: unchanged,
@@ -116,7 +117,7 @@ export const lesson: Lesson = {
     {
       id: 'stops',
       title: 'stop',
-      ends: 'refused',
+      ends: 'rejected',
       expect: {
         ...always,
         'mixed-content-accepted': holds,
@@ -126,8 +127,8 @@ export const lesson: Lesson = {
         ...interrupted,
         {
           when: conflict,
-          text: prose`\`conflict\`. A closes the stream. It knows that it has seen only a part of
-            the film.`,
+          text: prose`A gets \`conflict\` and closes the stream. It knows that it has seen only part
+            of the film.`,
         },
       ],
       otherwise: unchanged,
@@ -135,7 +136,7 @@ export const lesson: Lesson = {
     {
       id: 'starts-over',
       title: 'start over',
-      ends: 'whole, some scenes twice',
+      ends: 'complete, with repeats',
       expect: {
         ...always,
         'mixed-content-accepted': holds,
@@ -146,12 +147,11 @@ export const lesson: Lesson = {
         ...interrupted,
         {
           when: conflict,
-          text: '`conflict`. A forgets what it has seen, and starts again at the beginning.',
+          text: 'A gets `conflict`. It discards what it has read and starts from the beginning.',
         },
         {
           when: { kind: 'fact', type: 'believes', after: conflict },
-          text: prose`A has seen one cut from beginning to end, and before that the beginning of
-            another.`,
+          text: prose`A has seen one complete cut, after the beginning of another.`,
         },
       ],
       otherwise: unchanged,

@@ -1,4 +1,4 @@
-/** Another cut replaces a film while it plays. What has been seen in the end? */
+/** Question: a film is replaced while it plays. What does the client end up seeing? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { earlierOf, saidIn } from '../../../sim-core/run/played.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
@@ -8,28 +8,28 @@ const HAPPENED = [
   'A has seen the old film.',
   'A has seen the new film.',
   'A has seen some scenes of each.',
-  'A has seen no film to the end.',
+  'A has seen neither film to the end.',
 ];
 
-/** How A goes on when it is told that the film has changed. */
+/** A's reaction to a conflict, by variant. */
 const THEN: Readonly<Record<string, string>> = {
-  'goes-on': 'A was told `conflict`, and went on where it was, in the new one.',
-  stops: 'A was told `conflict`, and stopped.',
-  'starts-over': 'A was told `conflict`, and started again with the new one.',
+  'goes-on': 'A got `conflict` and resumed at the same position in the new cut.',
+  stops: 'A got `conflict` and stopped.',
+  'starts-over': 'A got `conflict` and started over with the new cut.',
 };
 
 export const question: Question = {
-  // In some runs B comes first.
+  // In some runs B's update comes first.
   stop: (run) => earlierOf(run.first({ kind: 'begin', node: 'A' }), arrival(run, 'B', 'update')),
 
   ask: () => ({
-    text: prose`A is about to watch a film, which comes scene by scene. At any moment B may put
-      another cut of it in the store. What will A have seen in the end?`,
+    text: prose`A is about to stream a film, scene by scene. B may replace it with another cut at
+      any moment. What will A have seen in the end?`,
     choices: [
-      { text: 'the old film', because: 'It had begun before B came.' },
-      { text: 'the new film', because: 'The store has only the newest.' },
-      { text: 'some scenes of each', because: 'The scenes come one by one.' },
-      { text: 'no film to the end', because: 'The one that it watched is gone.' },
+      { text: 'the old film', because: 'A started before B’s update.' },
+      { text: 'the new film', because: 'The store keeps only the newest value.' },
+      { text: 'some scenes of each', because: 'The scenes arrive one by one.' },
+      { text: 'neither film to the end', because: 'The film that A was watching is gone.' },
     ],
   }),
 
@@ -48,8 +48,9 @@ export const question: Question = {
       right,
       happened: HAPPENED[right] ?? '',
       because: isTold
-        ? `The new cut came ${WHEN[scenes] ?? ''}. ${THEN[run.variant] ?? ''}`
-        : `The new cut came ${right === 0 ? 'after the last scene' : 'before A opened the film'}.`,
+        ? `The new cut arrived ${WHEN[scenes] ?? ''}. ${THEN[run.variant] ?? ''}`
+        : 'The new cut arrived ' +
+          `${right === 0 ? 'after the last scene' : 'before A opened the film'}.`,
       decides: cut,
       label: 'another cut',
       shows: laterOf(seen ?? run.last({ kind: 'end', node: 'A' }), cut),
@@ -58,22 +59,22 @@ export const question: Question = {
   },
 
   often: (variant) => ({
-    ask: 'In how many of 100 runs does A see neither of the two films as it was made?',
+    ask: 'In how many of 100 runs does A see neither film intact?',
     counts: [2, 3],
-    yes: 'showed no film as it was made',
-    no: 'showed a film as it was made',
+    yes: 'showed no film intact',
+    no: 'showed a film intact',
     ...(variant === 'starts-over'
       ? {}
-      : { by: { title: 'How many scenes A had asked for when the new cut came', unit: 'times' } }),
+      : { by: { title: 'Scenes that A had requested when the new cut arrived', unit: 'times' } }),
   }),
   next: {
-    ask: 'Which one message, moved, would show A the old film?',
-    answer: 'B’s `update`, 30 ms later. By then A has all three scenes.',
+    ask: 'Which single message could you delay so that A sees the old film?',
+    answer: 'B’s `update`, by 30 ms. By then A has all three scenes.',
     change: { ...drop('B', 'server', 'update'), do: 'delay', by: ms(30) },
   },
 };
 
-/** By how many scenes A had asked for. */
+/** Indexed by the number of scenes that A had requested. */
 const WHEN = [
   'before the first scene',
   'after the first scene',

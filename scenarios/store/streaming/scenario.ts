@@ -1,4 +1,4 @@
-/** A player streams a film; while it does, another client may replace it with another cut. */
+/** Streaming scenario. One client streams a film while another replaces it with a different cut. */
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   callsAreExactlyOnce,
@@ -31,7 +31,7 @@ const PLAYERS: Readonly<Record<string, AfterConflict>> = {
   'starts-over': 'starts over',
 };
 
-/** Three scenes of eleven characters each; a call brings one. */
+/** Three scenes of eleven characters each. Each call returns one scene. */
 const film = 'They meet. They kiss. They stay. ';
 const otherCut = 'They hide. They flee. They weep. ';
 const SCENE = 11;

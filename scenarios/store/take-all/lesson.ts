@@ -1,4 +1,4 @@
-/** A mailbox that is emptied while another client writes. */
+/** Atomic exchange. One client empties a mailbox while others write to it. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { STORE_IS_LINEARIZABLE } from '../../../sim-core/protocols/store/claim-words.ts';
 import {
@@ -16,8 +16,8 @@ const lost: Pattern = { kind: 'lose', node: 'A', type: 'reply' };
 
 const posted: Beat = {
   when: { kind: 'fact', type: 'believes' },
-  text: prose`The writer of a letter is told ok. It added the letter with \`compare_and_swap\`, which
-    cannot overwrite another letter.`,
+  text: prose`A sender’s write succeeds. It added its letter with \`compare_and_swap\`, which cannot
+    overwrite another letter.`,
 };
 
 export const lesson: Lesson = {
@@ -25,22 +25,22 @@ export const lesson: Lesson = {
   title: 'A mailbox',
   alsoCalled: ['lost update', 'read-modify-write', 'atomic exchange'],
   theme: 'conflicts',
-  question: 'A takes the letters out and empties the box. What if another letter comes just then?',
+  question: 'A takes the letters and empties the box. What if another letter arrives just then?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Conflicts resolution, L88' },
   text: [
-    prose`An entry is A’s mailbox. B and C add their letters to what is in it. A gets the letters,
-      reads them, and empties the box with an \`update\`. A letter that comes while A reads is
-      thrown away unread.`,
-    prose`\`get_update\` and \`get_remove\` read the letters and empty the box in one call, so no
-      letter can come in between. But if the answer is lost, the letters are out of the box and
-      never reach A: it cannot read them a second time.`,
-    prose`So A reads first with \`get\`, and then empties the box with \`remove_if\`, which
-      succeeds only if the box still holds what A has read. Both calls can be repeated safely. If
-      a letter has come in between, A reads again.`,
+    prose`An entry serves as A’s mailbox, and B and C append their letters to it. A fetches the
+      letters, reads them, and empties the box with an \`update\`. A letter that arrives while A is
+      reading is thrown away unread.`,
+    prose`\`get_update\` and \`get_remove\` return the letters and empty the box in one call, so no
+      letter can arrive in between. But if the reply is lost, the letters have left the box and
+      never reach A, which cannot fetch them again.`,
+    prose`The fix is to read with \`get\` first and then empty the box with \`remove_if\`, which
+      succeeds only if the box still holds what A read. Both calls are safe to retry. If a letter
+      has arrived in between, A reads again.`,
   ],
-  footnote: `\`get_remove\` and \`remove_if\` came with version 1.0, in 2013. ${UNMATCHED_CONTENT}`,
+  footnote: `\`get_remove\` and \`remove_if\` were added in version 1.0, in 2013. ${UNMATCHED_CONTENT}`,
   advice: 'get_update atomically gets the previous value of an entry and updates it to a new one.',
-  challenge: prose`In “look, then remove_if” no letter is lost. Can A read one twice? Delay or
+  challenge: prose`In “get, then remove_if” no letter is lost. Can A read a letter twice? Delay or
     drop any message.`,
   goal: {
     variant: 'get-and-remove-if',
@@ -54,7 +54,7 @@ export const lesson: Lesson = {
         after: { kind: 'end', node: 'A', type: 'remove_if', why: 'info' },
       },
     ],
-    why: prose`A was not told whether the box was emptied, and reads again. It may find letters
+    why: prose`A does not know whether the box was emptied, so it reads again. It may get letters
       that it has already read.`,
   },
   seed: 6,
@@ -71,14 +71,14 @@ export const lesson: Lesson = {
       expect: { ...always, 'letter-lost': sometimes(54) },
       story: [
         posted,
-        { when: looks, text: 'A has what is in the box, and reads it.' },
+        { when: looks, text: 'A has fetched the letters and is reading them.' },
         {
           when: { violated: 'letter-lost' },
-          text: prose`A empties the box. A letter had come since A read, and now it is lost. Both
-            its writer and A were told ok.`,
+          text: prose`A empties the box. A letter that arrived after A’s read is lost, although both
+            the sender and A got ok.`,
         },
       ],
-      otherwise: 'No letter came while A was reading this time.',
+      otherwise: 'In this run no letter arrived while A was reading.',
     },
     {
       id: 'get-update',
@@ -102,32 +102,32 @@ export const lesson: Lesson = {
         posted,
         {
           when: { kind: 'end', node: 'A', type: 'get_remove', why: 'ok' },
-          text: 'A has the letters, and the entry is gone. The next letter makes a new one.',
+          text: 'A has the letters, and the entry is removed. The next letter creates it again.',
         },
       ],
     },
     {
       id: 'get-remove-answer-lost',
-      title: 'get_remove, an answer is lost',
+      title: 'get_remove, a reply is lost',
       ends: 'the letters are lost',
       expect: { ...always, 'letter-lost': sometimes(20) },
       story: [
         posted,
         {
           when: lost,
-          text: prose`The letters were out of the box and on their way to A when the connection
+          text: prose`The letters had left the box and were in flight to A when the connection
             broke. They are lost.`,
         },
         {
           when: { kind: 'begin', node: 'A', type: 'get_remove', after: lost },
-          text: 'A had no answer, and asks again. It gets only what has come since.',
+          text: 'A got no reply and retries. It only gets letters that have arrived since.',
         },
       ],
-      otherwise: 'The answer with the letters arrived this time.',
+      otherwise: 'In this run the reply with the letters arrived.',
     },
     {
       id: 'get-and-remove-if',
-      title: 'look, then remove_if',
+      title: 'get, then remove_if',
       ends: 'all are read',
       expect: safe,
       story: [
@@ -135,8 +135,8 @@ export const lesson: Lesson = {
         { when: looks, text: 'A gets a copy. The letters stay in the box while A reads them.' },
         {
           when: lost,
-          text: prose`An answer is lost. That does no harm: A can ask again, and the letters were
-            not taken out.`,
+          text: prose`A reply is lost. That is harmless, because A can retry and no unread letter
+            was removed.`,
         },
         {
           when: {
@@ -146,11 +146,11 @@ export const lesson: Lesson = {
             why: 'fail',
             data: { error: 'unmatched_content' },
           },
-          text: '`unmatched_content`: a letter has come since A read. A reads again.',
+          text: 'A gets `unmatched_content` because a letter has arrived since its read. A reads again.',
         },
         {
           when: { kind: 'end', node: 'A', type: 'remove_if', why: 'ok' },
-          text: 'The box still held only what A had read, and is emptied.',
+          text: 'The box held only the letters that A had read, so it is emptied.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** A mailbox is emptied while letters come. Is one of them lost? */
+/** Question: a mailbox is emptied while letters arrive. Is any letter lost? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { beforeOrAfter, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
@@ -12,28 +12,27 @@ const often: HowOften = {
   no: 'lost no letter',
 };
 
-/** There is one of D already. */
+/** D's letter is in the box from the start. */
 const WRITERS = ['B', 'C', 'D'];
 
-/** Why none is lost, where the calls themselves see to it. */
+/** Explanations for the variants in which the calls themselves prevent a loss. */
 const SAFE: Readonly<Record<string, string>> = {
-  'get-update': 'A took the letters and emptied the box in one call: none could come in between.',
-  'get-remove': 'A took the letters and the box in one call: none could come in between.',
-  'get-remove-answer-lost':
-    'They were out of the box with one call, and this time A got the answer.',
-  'get-and-remove-if': 'The box is emptied only if it still holds just what A has read.',
+  'get-update': 'A took the letters and emptied the box in one call, so none came in between.',
+  'get-remove': 'A took the letters and removed the box in one call, so none came in between.',
+  'get-remove-answer-lost': 'One call took the letters out, and in this run A got the reply.',
+  'get-and-remove-if': 'The box is emptied only if it still holds exactly what A read.',
 };
 
 export const question: Question = {
   stop: { kind: 'begin', node: 'A' },
 
   ask: () => ({
-    text: prose`A is about to read its letters and to empty the mailbox. B and C put in a letter
-      each, at any time. How many letters will be lost?`,
+    text: prose`A is about to read its letters and empty the mailbox. B and C each add a letter at a
+      random time. How many letters will be lost?`,
     choices: [
       { text: 'none', because: 'Every call is atomic.' },
-      { text: 'one', because: 'It may come just when A is reading.' },
-      { text: 'more than one', because: 'All that is in the box goes at once.' },
+      { text: 'one', because: 'A letter may arrive while A is reading.' },
+      { text: 'more than one', because: 'Everything in the box is removed at once.' },
     ],
   }),
 
@@ -41,17 +40,18 @@ export const question: Question = {
     const lost = lostLetters(run);
     const emptied = arrival(run, 'A', 'update', 'get_update', 'get_remove', 'remove_if');
     const right = Math.min(lost.length, 2);
-    const happened = right === 0 ? 'No letter was lost.' : `Lost: what ${listed(lost)} wrote.`;
+    const happened =
+      right === 0 ? 'No letter was lost.' : `Everything that ${listed(lost)} wrote was lost.`;
     if (run.variant !== 'get-and-update') {
       const broken = right > 0 ? run.first({ kind: 'lose', node: 'A', type: 'reply' }) : null;
       return {
         right,
         happened,
         because: broken
-          ? 'A’s call had taken them out of the box, and then its answer was lost.'
+          ? 'A’s call took them out of the box, and then the reply was lost.'
           : (SAFE[run.variant] ?? ''),
         decides: broken ?? emptied,
-        label: broken ? 'the answer is lost' : 'A empties the box',
+        label: broken ? 'the reply is lost' : 'A empties the box',
         shows: broken ?? emptied,
       };
     }
@@ -62,9 +62,9 @@ export const question: Question = {
       happened,
       because:
         right === 0
-          ? 'No letter came between A’s `get` and its `update`.'
-          : prose`A letter had come after A’s \`get\`, and ${came} its \`update\`. Its writer was
-            told ok.`,
+          ? 'No letter arrived between A’s `get` and its `update`.'
+          : prose`A letter arrived after A’s \`get\` and ${came} its \`update\`. Its sender got
+            ok.`,
       decides: next ?? emptied,
       label: next ? `a letter, ${came} A’s update` : 'A empties the box',
       shows: laterOf(emptied, next),
@@ -74,17 +74,20 @@ export const question: Question = {
 
   often: (variant) =>
     variant === 'get-and-update'
-      ? { ...often, by: { title: 'When the next letter came, from A’s `update`', unit: 'ms' } }
+      ? {
+          ...often,
+          by: { title: 'Arrival of the next letter, relative to A’s `update`', unit: 'ms' },
+        }
       : often,
   next: {
-    ask: 'Which one message, moved, would save the letter?',
-    answer: prose`C’s \`compare_and_swap\`, 2 ms later. It is refused, because the box has been
-      emptied, and C puts its letter in again.`,
+    ask: 'Which single message could you delay to save the letter?',
+    answer: prose`C’s \`compare_and_swap\`, by 2 ms. It is then rejected because the box has been
+      emptied, and C adds its letter again.`,
     change: { ...drop('C', 'server', 'compare_and_swap'), do: 'delay', by: ms(2) },
   },
 };
 
-/** The first letter that came after A had looked. */
+/** Returns the first letter that arrived after A's read. */
 function nextLetter(run: Played): TraceEvent | null {
   const looked = run.first({ kind: 'deliver', node: 'server', peer: 'A', type: 'get' });
   const posted = run.all({ kind: 'fact', type: 'committed' });
@@ -95,7 +98,7 @@ function nextLetter(run: Played): TraceEvent | null {
   );
 }
 
-/** Whose letters A never got, and that are not in the box either. */
+/** Returns the senders whose letters A never received and that are not in the box either. */
 function lostLetters(run: Played): readonly string[] {
   const got = run.all({ kind: 'end', node: 'A', why: 'ok' });
   const left = run.last({ kind: 'fact', type: 'committed' });

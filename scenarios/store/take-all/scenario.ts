@@ -1,4 +1,4 @@
-/** A empties its mailbox while B and C write; the variants are how it does that. */
+/** Mailbox scenario. A empties its mailbox while B and C write. Variants differ in A's calls. */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -19,7 +19,7 @@ import { question } from './question.ts';
 
 interface Way {
   readonly how: Emptying;
-  /** Whether answers to A are lost now and then. */
+  /** True if some replies to A are lost. */
   readonly lossy?: boolean;
 }
 
@@ -31,7 +31,7 @@ const WAYS: Readonly<Record<string, Way>> = {
   'get-and-remove-if': { how: 'get, remove_if', lossy: true },
 };
 
-/** In the smallest configuration the first answer to A is lost, or arrives just before. */
+/** In the minimal model, the first reply to A is lost or arrives just before the reset. */
 const FIRST_ANSWER: Pattern = { kind: 'send', node: 'server', peer: 'A' };
 const RESET: Fault = { type: 'reset', between: ['A', 'server'] };
 
@@ -49,12 +49,12 @@ export const scenario: Scenario = {
   }),
 };
 
-/** Where A makes one call only, two others write: else there would be hardly an order to choose. */
+/** Variants in which A makes one call get two writers, or there would be few interleavings. */
 function isOneCall(variant: string): boolean {
   return variant === 'get-update' || variant === 'get-remove';
 }
 
-/** Whose answers are prompt: it makes no difference to anybody else, and the orders are few. */
+/** Returns the links to deliver eagerly. They affect no other node, and this shrinks the search. */
 function leastChoice(variant: string): readonly string[] {
   if (isOneCall(variant)) return ['server>A', 'server>B', 'server>C'];
   return variant === 'get-and-remove-if' ? ['server>B'] : [];

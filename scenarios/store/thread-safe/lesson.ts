@@ -1,4 +1,4 @@
-/** What “thread safe” promises: that calls do not disturb each other, and nothing about two calls. */
+/** Thread safety. Single calls do not interfere, but a sequence of calls is not protected. */
 import {
   CONFLICT_REFUSED,
   EXACTLY_ONCE,
@@ -21,7 +21,7 @@ const reads10 = { kind: 'end', node: 'A', type: 'get', data: { value: '10' } } a
 
 const locked: Beat = {
   when: { kind: 'fact', node: 'A', type: 'holds' },
-  text: 'A thread of A has the mutex. The other thread has to wait until both calls are over.',
+  text: 'One of A’s threads holds the mutex. The other has to wait until both calls have returned.',
 };
 
 export const lesson: Lesson = {
@@ -30,31 +30,31 @@ export const lesson: Lesson = {
   alsoCalled: ['race condition', 'critical section', 'atomicity'],
   theme: 'conflicts',
   question:
-    'The API is thread safe. Two threads share a handle and add one each. Is the sum right?',
+    'The API is thread safe. Two threads share a handle and each add one. Is the sum right?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Client, L20' },
   text: [
-    prose`A web server counts its visitors in an entry that holds 10. Its two threads share one
-      handle, as the manual advises: it is opened once and kept. Each thread reads the counter, adds
-      one, and writes it back.`,
-    prose`“All API are thread safe” is true here. The threads may call at the same time, each gets the
-      answer to its own call, and each call is atomic. But *thread safe* is said of one call. Between
-      a thread’s \`get\` and its \`update\` the other thread can make calls of its own.`,
-    prose`A *mutex* around the two calls keeps the other thread out, and the sum is right, until the
-      program is started on a second machine. **A mutex ends where its process ends; the entry does
-      not.** With \`compare_and_swap\` the store itself checks that the entry has not changed, for every
-      process.`,
+    prose`A web server counts page views in an entry that holds 10. Its two threads share one
+      handle, which is opened once and kept open, as the manual advises. Each thread reads the
+      counter, adds one and writes it back.`,
+    prose`“All API are thread safe” is true here. The threads can call concurrently, each gets the
+      reply to its own call, and each call is atomic. But *thread safe* applies to a single call.
+      The other thread can make its own calls between one thread’s \`get\` and \`update\`.`,
+    prose`A *mutex* around the two calls keeps the other thread out, and the sum is right until the
+      program also runs on a second machine. **A mutex only works within one process, but the entry
+      is shared between processes.** With \`compare_and_swap\` the store itself checks, for every
+      process, that the entry has not changed.`,
   ],
-  footnote: prose`The manual does not say how a shared handle keeps calls apart. Here it opens a
-    handle of its own for each call, so that no call waits for another.`,
+  footnote: prose`The manual does not say how a shared handle separates concurrent calls. Here it
+    opens a separate handle for each call, so no call waits for another.`,
   advice: 'All API are thread safe. All calls are synchronous unless otherwise noted.',
-  challenge: prose`Take the mutex with two processes, and find a run in which the sum is right. Would
-    a test on your own machine have found the mistake?`,
+  challenge: prose`Choose the mutex with two processes, and find a run in which the sum is right.
+    Would a test on your own machine have found the bug?`,
   goal: {
     variant: 'second-process',
     by: 'seed',
     keeps: ['increment-lost'],
-    why: prose`No two threads happened to read the same number. Nothing in the program makes sure of
-      it.`,
+    why: prose`No two threads happened to read the same number. Nothing in the program guarantees
+      that.`,
   },
   seed: 8,
   parameters: [
@@ -75,29 +75,29 @@ export const lesson: Lesson = {
       ends: 'one is lost',
       expect: { ...sound, 'increment-lost': sometimes(33) },
       story: [
-        { when: reads10, text: 'A thread reads 10, and works out 11.' },
+        { when: reads10, text: 'A thread reads 10 and computes 11.' },
         {
           when: { ...reads10, nth: 2 },
-          text: 'The other thread reads 10 over the same handle. It works out 11, too.',
+          text: 'The other thread reads 10 through the same handle and also computes 11.',
         },
         {
           when: { violated: 'increment-lost' },
-          text: prose`11 is written a second time, and the store says ok. Two visitors were counted as
-            one.`,
+          text: prose`11 is written a second time, and the write succeeds. Two page views were
+            counted as one.`,
         },
       ],
-      otherwise: 'This time one thread had written before the other one read.',
+      otherwise: 'In this run one thread wrote before the other one read.',
     },
     {
       id: 'mutex',
       title: 'with a mutex',
-      ends: 'right, in one process',
+      ends: 'correct in one process',
       expect: sound,
       story: [
         locked,
         {
           when: { kind: 'fact', type: 'committed', data: { value: '12' } },
-          text: 'Both have counted: 12.',
+          text: 'Both threads have incremented, and the counter is 12.',
         },
       ],
     },
@@ -110,31 +110,31 @@ export const lesson: Lesson = {
         locked,
         {
           when: { kind: 'fact', node: 'B', type: 'holds' },
-          text: 'A thread of B has a mutex as well: that of its own process. A’s is another one.',
+          text: 'One of B’s threads also holds a mutex, but it is B’s own. A has a different mutex.',
         },
         {
           when: { violated: 'increment-lost' },
-          text: 'Two processes have added one to the same number, each with its mutex locked.',
+          text: 'Two processes have added one to the same number, each while holding its own mutex.',
         },
       ],
-      otherwise: 'This time no two threads had read the same number.',
+      otherwise: 'In this run no two threads read the same number.',
     },
     {
       id: 'compare-and-swap',
       title: 'compare_and_swap, in two processes',
-      ends: 'refused, and right',
+      ends: 'rejected, then correct',
       expect: { ...sound, 'conflict-refused': sometimes(6) },
       story: [
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
-          text: 'Refused: the counter has changed since this thread read it. It tries again.',
+          text: 'The swap is rejected because the counter changed after this thread read it. It retries.',
         },
         {
           when: { kind: 'fact', type: 'committed', data: { value: '14' } },
-          text: 'All four threads have counted: 14. No mutex was needed.',
+          text: 'All four threads have incremented, and the counter is 14. No mutex was needed.',
         },
       ],
-      otherwise: 'No swap was refused this time.',
+      otherwise: 'No swap was rejected in this run.',
     },
   ],
 };

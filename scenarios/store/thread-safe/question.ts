@@ -1,25 +1,25 @@
-/** What “thread safe” keeps apart: one call from another, and not two calls from two others. */
+/** Question: thread safety isolates single calls. Does it also isolate a read and a write? */
 import { beforeOrAfter, timeFrom } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
-/** What is said where the next thread read 10 as well. */
+/** Explanations for runs in which the next thread also read 10. */
 const TOO: Readonly<Record<string, string>> = {
-  'two-calls': prose`The handle keeps single calls apart. It does not keep a thread out between
-    another one’s \`get\` and \`update\`.`,
-  'second-process': 'It is in the other process, and that has a mutex of its own.',
-  'compare-and-swap': 'That does no harm: its swap is refused, and it tries again.',
+  'two-calls': prose`The handle isolates single calls. It does not stop a thread from running
+    between another thread’s \`get\` and \`update\`.`,
+  'second-process': 'It runs in the other process, which has its own mutex.',
+  'compare-and-swap': 'That is harmless, because its swap is rejected and it retries.',
 };
 
 export const question: Question = {
   stop: { kind: 'deliver', node: 'server' },
 
   ask: () => ({
-    text: prose`All calls are thread safe. One thread is about to read 10, and will add one. What
-      will the next thread read?`,
+    text: prose`All calls are thread safe. One thread is about to read 10 and add one. What will the
+      next thread read?`,
     choices: [
-      { text: '*11*', because: 'Thread safe means one thread after the other.' },
+      { text: '*11*', because: 'Thread safe means one thread at a time.' },
       { text: '*10*', because: 'Each call is safe, but there are two of them.' },
-      { text: 'nothing: it gets an error', because: 'The first thread is not done yet.' },
+      { text: 'nothing: it gets an error', because: 'The first thread has not finished yet.' },
     ],
   }),
 
@@ -35,10 +35,10 @@ export const question: Question = {
       right: isOld ? 1 : 0,
       happened: `The next thread read *${value}*${isOld ? ', too' : ''}.`,
       because: isOld
-        ? `Its \`get\` came ${by}. ${TOO[run.variant] ?? ''}`
+        ? `Its \`get\` arrived ${by}. ${TOO[run.variant] ?? ''}`
         : hasMutex && look?.peer === reader?.peer
           ? 'It had to wait for the mutex until the first thread had read and written.'
-          : `Its \`get\` came ${by}. That was luck: nothing made it wait.`,
+          : `Its \`get\` arrived ${by}. That was chance, because nothing made it wait.`,
       decides: look,
       label: by,
       shows: run.first({ kind: 'end', type: 'get', data: { value }, nth: isOld ? 2 : 1 }),
@@ -47,10 +47,10 @@ export const question: Question = {
   },
 
   often: {
-    ask: 'In how many of 100 runs does the next thread read 10, too?',
+    ask: 'In how many of 100 runs does the next thread also read 10?',
     counts: [1],
     yes: 'had two threads that read 10',
     no: 'had only one thread that read 10',
-    by: { title: 'When the second `get` reached the server, from the first 11', unit: 'ms' },
+    by: { title: 'Arrival of the second `get`, relative to the first write of 11', unit: 'ms' },
   },
 };

@@ -1,4 +1,6 @@
-/** Threads that share a handle add one each to a counter that holds 10. */
+/**
+ * Thread safety scenario. Threads that share a handle each increment a counter that starts at 10.
+ */
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import {
   callsAreExactlyOnce,
@@ -22,7 +24,7 @@ import { question } from './question.ts';
 interface Way {
   readonly how: Increment;
   readonly mutex: boolean;
-  /** Processes that run the program, on a machine each. */
+  /** Processes that run the program, each on its own machine. */
   readonly processes: readonly string[];
 }
 
@@ -41,14 +43,14 @@ function build(variant: string, { think = 0 }: Parameters): Built {
   return built(variant, ['T1', 'T2'], ms(think));
 }
 
-/** Of two processes a thread each: more have too many orders. */
+/** With two processes, each has only one thread. More threads give too many interleavings. */
 function smallest(variant: string): Smallest {
   const { mutex, processes } = wayOf(variant);
   const isAlone = processes.length === 1;
   return {
     ...built(variant, isAlone ? ['T1', 'T2'] : ['T1'], 0),
     endless: ['handle/timeout'],
-    // Where threads share a mutex, the order in which they ask for it makes a difference.
+    // When threads share a mutex, the order in which they request it matters.
     ...(isAlone && mutex ? {} : { prompt: ['call A', 'call B'] }),
   };
 }

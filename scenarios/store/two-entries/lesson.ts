@@ -1,4 +1,4 @@
-/** Two entries that belong together, read while they are written. */
+/** Torn reads. Two related entries are read while they are being written. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { STORE_IS_LINEARIZABLE } from '../../../sim-core/protocols/store/claim-words.ts';
 import {
@@ -21,8 +21,8 @@ function lands(key: string, value: string): Pattern {
 
 const halfWay: Beat = {
   when: lands('car', 'roadster'),
-  text: prose`A’s first \`update\` is carried out: the car is a *roadster*. The motorbike is still
-    a *tourer*.`,
+  text: prose`The server executes A’s first \`update\`. The car is now a *roadster*, but the
+    motorbike is still a *tourer*.`,
 };
 
 export const lesson: Lesson = {
@@ -30,34 +30,34 @@ export const lesson: Lesson = {
   title: 'Two entries that must match',
   alsoCalled: ['A torn pair', 'torn read', 'read skew', 'seqlock'],
   theme: 'conflicts',
-  question: 'A changes two entries that belong together. Can B read only half of the change?',
+  question: 'A changes two related entries. Can B see only half of the change?',
   source: {
     document: 'wrpme manual, “Concurrency” (2012)',
     where: 'Updating multiple entries at a time, L97–109',
   },
   text: [
-    prose`The car and the motorbike must match. A changes both to *roadster*, in two calls, and B
-      reads both, in two calls. Every call is atomic, but the pair is not. Between A’s two calls
-      one half is new and the other one old, and B may read them just then.`,
-    prose`A and B can agree on a cure without the store. One cure seems right and is wrong: A
-      writes a *version* last, and B trusts what it read if the version was the same before and
-      after. The store can carry out these seven calls in 35 orders. In 5 of them the version does
-      not change, and B still reads two halves that do not match.`,
-    prose`Two of the cures make B read again, two need more calls from A, and one makes B wait. So
-      the manual asks: why have two entries at all?`,
+    prose`The car and the motorbike must match. A changes both to *roadster* in two calls, and B
+      reads both in two calls. Every call is atomic, but the pair is not. Between A’s two calls one
+      half is new and the other is old, and B may read them at that moment.`,
+    prose`A and B can agree on a fix without help from the store. One fix looks right but is wrong:
+      A writes a *version* last, and B trusts its reads if the version is the same before and after
+      them. The store can execute these seven calls in 35 orders. In 5 of them the version does not
+      change, yet B reads two halves that do not match.`,
+    prose`Two of the fixes make B read again, two need extra calls from A, and one makes B wait. The
+      manual therefore asks why you would have two entries at all.`,
   ],
-  footnote: prose`The product’s later batches would not help: each call in a batch is atomic, the
-    batch is not. Its transactions, since version 2.0, would.`,
+  footnote: prose`The product’s later batches would not help, because each call in a batch is atomic
+    but the batch is not. Its transactions, added in version 2.0, would.`,
   advice: prose`If you always need to update several entries and have them consistent, why have
     several entries?`,
-  challenge: prose`Let A write the pair three times. Then one more cure fails. Which one, and what
+  challenge: prose`Let A write the pair three times. One more fix then fails. Which one, and what
     would A have to wait for?`,
   goal: {
     variant: 'once-told-so',
     by: { rounds: [3, 3] },
     shows: [{ violated: 'torn-pair-accepted' }],
-    why: prose`A had told B that one pair was complete, and was already writing the next one. A
-      would have to wait until B has read.`,
+    why: prose`A notified B that one pair was complete and had already started writing the next. A
+      would have to wait until B has finished reading.`,
   },
   seed: 195,
   parameters: [
@@ -82,11 +82,11 @@ export const lesson: Lesson = {
         halfWay,
         {
           when: { violated: 'torn-pair-accepted' },
-          text: prose`B takes an old half and a new one for a pair. Each answer was right when it
-            was given, but A never wrote the two together.`,
+          text: prose`B accepts an old half and a new half as a pair. Each reply was correct when it
+            was sent, but A never wrote these two values together.`,
         },
       ],
-      otherwise: 'This time B read two halves that match.',
+      otherwise: 'In this run B read two matching halves.',
     },
     {
       id: 'until-they-match',
@@ -97,35 +97,35 @@ export const lesson: Lesson = {
         halfWay,
         {
           when: doubts,
-          text: prose`The two do not match. B can see that, because it knows what a pair looks
-            like. It will read again a little later.`,
+          text: prose`The two halves do not match. B can detect that, because it knows what a valid
+            pair looks like. It will read again a little later.`,
         },
         { when: { ...believes, after: doubts }, text: 'Now they match.' },
       ],
-      otherwise: 'They matched at the first reading this time.',
+      otherwise: 'In this run they matched on the first read.',
     },
     {
       id: 'version-last',
       title: 'a version, written last',
-      ends: 'silent, now and then',
+      ends: 'silent, but rare',
       expect: { ...always, 'torn-pair-accepted': sometimes(5), 'mismatch-noticed': sometimes(23) },
       story: [
         {
           when: { kind: 'end', node: 'B', type: 'get', data: { value: '0' } },
-          text: 'B looks at the version first: 0.',
+          text: 'B first reads the version, which is 0.',
         },
         halfWay,
         {
           when: { violated: 'torn-pair-accepted' },
-          text: prose`The version was 0 before and after, so B trusts what it read in between. But
-            A writes the version last, and has not written it yet.`,
+          text: prose`The version was 0 before and after, so B trusts what it read in between. But A
+            writes the version last and has not written it yet.`,
         },
         {
           when: doubts,
-          text: 'The version has changed. B does not trust what it has read, and reads again.',
+          text: 'The version has changed, so B discards what it read and reads again.',
         },
       ],
-      otherwise: prose`This time B read two halves that match, or saw that the version had
+      otherwise: prose`In this run B read two matching halves, or saw that the version had
         changed.`,
     },
     {
@@ -136,39 +136,39 @@ export const lesson: Lesson = {
       story: [
         {
           when: lands('version', '1'),
-          text: 'First A makes the version odd. That means that it is writing.',
+          text: 'A first makes the version odd, to signal that a write is in progress.',
         },
         {
           when: doubts,
-          text: prose`The version is odd, or has changed. B does not trust what it has read, and
-            starts again.`,
+          text: prose`The version is odd or has changed, so B discards what it read and starts
+            again.`,
         },
-        { when: lands('version', '2'), text: 'The version is even again: A is done.' },
+        { when: lands('version', '2'), text: 'The version is even again. A has finished.' },
         {
           when: believes,
-          text: 'The version was even, and the same before and after: A did not write in between.',
+          text: 'The version was even and unchanged, so A did not write in between.',
         },
       ],
     },
     {
       id: 'aliases-then-pointer',
-      title: 'new aliases, then a pointer',
+      title: 'new keys, then a pointer',
       ends: 'the old pair or the new one',
       expect: whole,
       story: [
         {
           when: lands('car 1', 'roadster'),
           text: prose`A puts the new halves into new entries, which B does not read yet. The old
-            ones stay as they are.`,
+            entries are unchanged.`,
         },
         {
           when: lands('newest', '1'),
-          text: 'A single call, which is atomic, makes this pair the newest.',
+          text: 'A single atomic call makes this pair the newest.',
         },
         {
           when: believes,
-          text: prose`B first read which pair is the newest, and then its two halves. These never
-            change, so it does not matter when B reads them.`,
+          text: prose`B first read which pair is the newest, and then its two halves. The halves
+            never change, so it does not matter when B reads them.`,
         },
       ],
     },
@@ -180,26 +180,26 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'committed' },
-          text: 'Both halves are in one entry, and change in one call.',
+          text: 'Both halves are in one entry and change in one call.',
         },
         { when: believes, text: 'B reads both in one call. It cannot read only one half.' },
       ],
     },
     {
       id: 'once-told-so',
-      title: 'B waits until A tells it',
+      title: 'B waits for a notification',
       ends: 'the new pair',
       expect: whole,
       story: [
         halfWay,
         {
           when: { kind: 'send', node: 'A', type: 'updated' },
-          text: 'Both of A’s calls were answered. Now A tells B, with a message of its own.',
+          text: 'Both of A’s writes were acknowledged. A now sends B a direct message.',
         },
         {
           when: believes,
-          text: prose`B reads only now, and both halves are new. That works as long as A does not
-            begin the next change while B is reading.`,
+          text: prose`Only now does B read, and both halves are new. This works as long as A does
+            not start the next change while B is reading.`,
         },
       ],
     },

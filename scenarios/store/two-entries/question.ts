@@ -1,4 +1,4 @@
-/** Two entries change one after the other, and are read one after the other. */
+/** Question: two entries are written in turn and read in turn. Which pair does the reader get? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { saidIn, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
@@ -6,29 +6,29 @@ import { drop, prose, type HowOften, type Question } from '../../vocabulary.ts';
 import { arrivals, laterOf } from '../arrivals.ts';
 
 const often: HowOften = {
-  ask: 'In how many of 100 runs does B take an old half and a new one for a pair?',
+  ask: 'In how many of 100 runs does B accept an old half and a new half as a pair?',
   counts: [2],
   yes: 'mixed an old half and a new one',
-  no: 'had two that match',
+  no: 'gave B a matching pair',
 };
 
-/** Why B gets two that match, whenever it reads. */
+/** Explanations for the variants in which B always gets a matching pair. */
 const SAFE: Readonly<Record<string, string>> = {
-  'aliases-then-pointer': 'B first reads which pair is the newest, and no pair is ever changed.',
-  'one-entry': 'Both are in one entry: one call changes them, and one call reads them.',
-  'once-told-so': 'B waits until A tells it that both are done.',
+  'aliases-then-pointer': 'B first reads which pair is the newest, and a pair never changes.',
+  'one-entry': 'Both halves are in one entry, so one call changes them and one call reads them.',
+  'once-told-so': 'B waits until A notifies it that both are written.',
 };
 
-/** What made B read again. */
+/** Reasons why B read again, by variant. */
 const AGAIN: Readonly<Record<string, string>> = {
-  'until-they-match': 'The first two did not match. So B read again.',
-  'version-last': 'The version had changed while B was reading. So it read again.',
-  'version-before-and-after': 'The version showed that A was at work. So B read again.',
+  'until-they-match': 'The first two values did not match, so B read again.',
+  'version-last': 'The version changed while B was reading, so B read again.',
+  'version-before-and-after': 'The version showed a write in progress, so B read again.',
 };
 
 const TORN: Readonly<Record<string, string>> = {
-  'once-told-so': 'A had told B that a pair was complete, and was already writing the next one.',
-  'version-last': prose`The version was the same before and after. But A writes it last, and had not
+  'once-told-so': 'A notified B that a pair was complete, and was already writing the next.',
+  'version-last': prose`The version was the same before and after. But A writes it last and had not
     written it yet.`,
 };
 
@@ -36,12 +36,12 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'server' },
 
   ask: () => ({
-    text: prose`A car and a motorbike must match. A turns both from *tourer* to *roadster*, and B
-      reads both. What will B take for a pair?`,
+    text: prose`A car and a motorbike must match. A changes both from *tourer* to *roadster*, and B
+      reads both. Which pair will B accept?`,
     choices: [
       { text: 'the new pair', because: 'A has changed both by then.' },
-      { text: 'the old pair', because: 'B looks before A has begun.' },
-      { text: 'an old half and a new one', because: 'B may look in between.' },
+      { text: 'the old pair', because: 'B reads before A starts.' },
+      { text: 'an old half and a new one', because: 'B may read between the two writes.' },
     ],
   }),
 
@@ -55,14 +55,14 @@ export const question: Question = {
     const isAround = run.variant === 'naive' && isTorn && car === 'tourer';
     const change = SAFE[run.variant] ? null : isAround ? second : first;
     const [inner, outer] = isAround ? ['A', 'B'] : ['B', 'A'];
-    const between = prose`Both calls of ${inner} came between the two of ${outer}. A never wrote
-      these two together.`;
-    const inTurn = `It read each of them ${right === 0 ? 'after' : 'before'} A had changed it.`;
+    const between = prose`Both of ${inner}’s calls arrived between ${outer}’s two calls. A never
+      wrote these two values together.`;
+    const inTurn = `It read each of them ${right === 0 ? 'after' : 'before'} A changed it.`;
     return {
       right,
       happened: isTorn
-        ? `B took a *${car}* and a *${motorbike}* for a pair.`
-        : `B found two ${car}s, and they match.`,
+        ? `B accepted a *${car}* and a *${motorbike}* as a pair.`
+        : `B read two ${car}s, which match.`,
       because: isTorn
         ? (TORN[run.variant] ?? between)
         : (SAFE[run.variant] ?? (doubt ? (AGAIN[run.variant] ?? '') : inTurn)),
@@ -81,12 +81,12 @@ export const question: Question = {
     variant === 'naive'
       ? {
           ...often,
-          by: { title: 'How far two calls of one lie within the two of the other', unit: 'ms' },
+          by: { title: 'Margin by which one client’s calls lie between the other’s', unit: 'ms' },
         }
       : often,
   next: {
-    ask: 'Which one message, moved, would give B two that match?',
-    answer: 'A’s first `update`, 3 ms later. Then B reads two tourers.',
+    ask: 'Which single message could you delay so that B reads a matching pair?',
+    answer: 'A’s first `update`, by 3 ms. B then reads two tourers.',
     change: { ...drop('A', 'server', 'update'), do: 'delay', by: ms(3) },
   },
 };
@@ -97,7 +97,8 @@ function halvesIn(belief: TraceEvent | null): readonly string[] {
 }
 
 /**
- * By how much both calls of one client came between those of the other; below 0 if they did not.
+ * Returns the margin by which both calls of one client arrived between the other client's two
+ * calls. It is negative if they did not.
  *
  *     A ──●───────────●──
  *     B ────●──●─────────    the smaller of the two gaps

@@ -1,4 +1,6 @@
-/** A writes two entries that belong together, B reads both; the variants are what they agree on. */
+/**
+ * Torn read scenario. A writes two related entries and B reads both. Each variant is a protocol.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import { tell, word } from '../../../sim-core/protocols/program/index.ts';
 import { storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
@@ -28,7 +30,7 @@ const WAYS: Readonly<Record<string, pairs.PairWay>> = {
   'once-told-so': pairs.onceToldSo,
 };
 
-/** What both halves are: at first, and after each round. */
+/** The value of both halves, initially and after each round. */
 const CONTENTS = ['tourer', 'roadster', 'racer', 'cruiser'] as const;
 
 export const scenario: Scenario = {
@@ -43,10 +45,10 @@ export const scenario: Scenario = {
   }),
 };
 
-/** The reader makes two calls, and there is so little to choose that its answers may be late. */
+/** Variants whose reader makes only two calls. They are small enough to allow delayed replies. */
 const TWO_CALLS: readonly string[] = ['naive', 'until-they-match', 'once-told-so'];
 
-/** Where one reader leaves hardly an order to choose, there are two. */
+/** Adds a second reader where one reader would give too few interleavings. */
 function readersOfSmallest(variant: string): readonly string[] {
   return variant === 'one-entry' || variant === 'once-told-so' ? ['B', 'C'] : ['B'];
 }
@@ -61,11 +63,11 @@ function build(variant: string, parameters: Parameters, readers: readonly string
     ...way.writes(content, n + 1).map(invoke),
     ...(way.told ? [tell(readers)] : []),
   ]);
-  // What has no answer may not have been written: until it is, nothing that follows may be.
+  // A write without a reply may not have happened, so it is retried before the next write.
   const manner = { think, onSilence: 'call again' } as const;
   const writer = [oneByOne(calls, manner), ...(way.told ? [word()] : [])];
   const times = { think, again: ms(20) };
-  // A reader that asks until the halves match would ask for a minute, if the writer waited so long.
+  // With the default timeout, a reader waiting for matching halves could poll for a minute.
   const patience = ms(200);
   return {
     nodes: [

@@ -1,4 +1,4 @@
-/** The calls that are not atomic, and one that is. */
+/** Multi-entry calls. Two of them are not atomic, and a swap of a single entry is. */
 import {
   EVERYONE_IS_ANSWERED,
   HALF_DONE,
@@ -8,8 +8,8 @@ import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabular
 
 const half: Beat = {
   when: { violated: 'half-done' },
-  text: prose`B has already found one entry changed, and now finds another one unchanged. It sees a
-    fleet in two colours, which A never asked for.`,
+  text: prose`B has already seen one entry changed, and now sees another unchanged. It sees a fleet
+    in two colours, which A never asked for.`,
 };
 
 export const lesson: Lesson = {
@@ -21,25 +21,25 @@ export const lesson: Lesson = {
     'All requests are atomic, unless otherwise noted. Where is it noted, and what does it cost?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Guarantees, L30' },
   text: [
-    prose`A changes a whole fleet with *one call*. It gets one answer, and the answer is ok. The
-      call looks just like those that are atomic. The difference is one line in another part of the
-      manual: “this call is not atomic”.`,
-    prose`An entry is on one node, and a node can change it in one step. Several entries are on
-      several nodes, and no single step changes all of them. So \`remove_all\` goes round the ring,
-      and leaves out a node that cannot be reached; a batch is one operation after the other. In
-      between, other clients can read.`,
-    prose`What is atomic is *one entry*. If the whole fleet has to change at once, then the fleet
-      must be one entry, and \`compare_and_swap\` writes all of it or nothing. What has to be
-      consistent has to be kept together.`,
+    prose`A changes a whole fleet with *one call* and gets one reply: ok. The call looks just like
+      the atomic ones. The only difference is one line in another part of the manual: “this call is
+      not atomic”.`,
+    prose`An entry is stored on one node, which can change it in one step. Several entries are
+      stored on several nodes, and no single step changes them all. \`remove_all\` travels round the
+      ring and skips any unreachable node. A batch executes its operations one at a time. Other
+      clients can read in between.`,
+    prose`The unit of atomicity is *one entry*. If the whole fleet has to change at once, it must be
+      a single entry, and \`compare_and_swap\` then writes all of it or nothing. Data that must be
+      consistent has to be stored together.`,
   ],
-  footnote: prose`Batches came with version 1.1, a year later. The manual does not say in which
-    order their operations are carried out; here it is that of the list. Of \`remove_all\` it says
-    both: that it returns when the whole cluster has carried it out, and that it returns ok if only
-    some of the nodes could be told.`,
+  footnote: prose`Batches were added a year later, in version 1.1. The manual does not specify the
+    order of their operations. Here they run in list order. The manual says both that \`remove_all\`
+    returns when the whole cluster has executed it, and that it returns ok if only some nodes could
+    be reached.`,
   advice:
     'If you always need to update several entries and have them consistent, why have several entries?',
-  challenge: prose`In “remove all”, A was told ok, and \`bike\` is still there. Suppose that A asks
-    again. What can it learn from the answer?`,
+  challenge: prose`In “remove all”, A gets ok although \`bike\` is still there. Suppose that A calls
+    it again. What can A learn from the reply?`,
   goal: null,
   seed: 3,
   parameters: [
@@ -67,29 +67,29 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'crash', node: 'N3' },
-          text: prose`N3 is restarted. It will be back in a moment, with everything that is on its
+          text: prose`N3 goes down for a restart. It will be back shortly, with everything on its
             disk.`,
         },
         {
           when: { kind: 'end', node: 'A', type: 'remove_all', why: 'ok' },
-          text: '`remove_all`: ok. Every node that could be reached has removed its entries.',
+          text: '`remove_all` returns ok. Every reachable node has removed its entries.',
         },
         {
           when: { kind: 'restart', node: 'N3' },
-          text: 'N3 is back, with the entries that it had when it stopped.',
+          text: 'N3 restarts with the entries that it had when it stopped.',
         },
         {
           when: { violated: 'ok-and-not-done' },
-          text: prose`B finds the \`bike\`. The call never reached N3, and A was told ok. No other call
+          text: prose`B finds the \`bike\`. The call never reached N3, yet A got ok. No other call
             will remove this entry.`,
         },
       ],
-      otherwise: 'This time N3 was running when the call came, and removed its entries too.',
+      otherwise: 'In this run N3 was up when the call arrived, and removed its entries too.',
     },
     {
       id: 'batch',
       title: 'a batch',
-      ends: 'half of it seen',
+      ends: 'seen half done',
       expect: {
         'half-done': sometimes(60),
         'ok-and-not-done': holds,
@@ -107,10 +107,10 @@ export const lesson: Lesson = {
         half,
         {
           when: { kind: 'end', node: 'A', type: 'run_batch' },
-          text: 'Now all are blue, and A is told.',
+          text: 'All four are blue now, and A gets its reply.',
         },
       ],
-      otherwise: 'This time B found no red entry after it had found a blue one.',
+      otherwise: 'In this run B read no red entry after it had read a blue one.',
     },
     {
       id: 'one-entry',
@@ -120,11 +120,11 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'committed', data: { key: 'fleet' } },
-          text: 'One entry, on one node, in one step: the fleet is blue.',
+          text: 'The fleet turns blue in one step, because it is one entry on one node.',
         },
         {
           when: { kind: 'end', node: 'B', type: 'get', data: { value: 'all blue' } },
-          text: 'B finds all of it blue. It could have found all of it red, and nothing else.',
+          text: 'B sees an all-blue fleet. The only other possible result was all red.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** One call changes many entries. Is that one change? */
+/** Question: one call changes many entries. Is the change atomic? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { apart } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
@@ -6,16 +6,16 @@ import { drop, prose, type Question } from '../../vocabulary.ts';
 import { laterOf } from '../arrivals.ts';
 
 const ASKED: Readonly<Record<string, string>> = {
-  'remove-all': prose`A removes all entries with one call, \`remove_all\`. Will B ever find one that
-    is gone, and then one that is still there?`,
-  batch: prose`A paints the fleet blue with one call, a batch. Will B ever find a vehicle that is
-    blue, and then one that is still red?`,
-  'one-entry': prose`The fleet is one entry, and A paints it blue with one call. Will B ever find a
+  'remove-all': prose`A removes all entries with one call, \`remove_all\`. Will B ever find one
+    entry gone and then another still there?`,
+  batch: prose`A paints the fleet blue with one call, a batch. Will B ever see a blue vehicle and
+    then one that is still red?`,
+  'one-entry': prose`The fleet is one entry, and A paints it blue with one call. Will B ever see a
     fleet that is only half blue?`,
 };
 
 export const question: Question = {
-  // Where a node is down when A begins, that has not been seen yet.
+  // Stops at the crash if that comes before A's call, so that the crash is not shown yet.
   stop: (run) => {
     const isFirst = ({ kind, node }: TraceEvent) => {
       return kind === 'crash' || (kind === 'begin' && node === 'A');
@@ -27,8 +27,8 @@ export const question: Question = {
     text: ASKED[variant] ?? '',
     choices: [
       { text: 'no', because: 'One call is one change.' },
-      { text: 'yes, for a moment', because: 'It takes time until all is done.' },
-      { text: 'yes, and it stays so', because: 'The call may not reach every node.' },
+      { text: 'yes, for a moment', because: 'The change takes time to complete.' },
+      { text: 'yes, permanently', because: 'The call may not reach every node.' },
     ],
   }),
 
@@ -41,9 +41,9 @@ export const question: Question = {
     if (isLeft) {
       return {
         right: 2,
-        happened: 'Yes, and it stays so: the `bike` is still there.',
-        because: prose`N3 was down when the call came round, and came back with its \`bike\`. A had
-          been told ok.`,
+        happened: 'Yes, permanently. The `bike` is still there.',
+        because: prose`N3 was down when the call went round the ring, and restarted with its
+          \`bike\`. A got ok anyway.`,
         decides: run.first({ kind: 'crash' }),
         label: 'N3 is down',
         shows: run.last({ kind: 'end', node: 'B', data: { value: 'red' } }),
@@ -53,8 +53,8 @@ export const question: Question = {
       return {
         right: 1,
         happened: 'Yes, for a moment: a blue `car` and a red `bike`.',
-        because: prose`A batch is one operation after the other. This one came to the \`bike\` only
-          ${apart(old, changed)} after B had looked.`,
+        because: prose`A batch executes one operation at a time. It reached the \`bike\`
+          ${apart(old, changed)} after B’s read.`,
         decides: run.first({ kind: 'fact', type: 'committed' }),
         label: 'only the car is blue',
         shows: old,
@@ -66,7 +66,7 @@ export const question: Question = {
       happened: 'No, it did not.',
       because: WHY_NOT[run.variant] ?? '',
       decides: done,
-      label: 'all is done',
+      label: 'the call is complete',
       shows: laterOf(run.last({ kind: 'end', node: 'B' }), done),
     };
   },
@@ -75,14 +75,14 @@ export const question: Question = {
     variant === 'one-entry'
       ? null
       : {
-          ask: 'In how many of 100 runs does B find only a part of it done?',
+          ask: 'In how many of 100 runs does B see a partial change?',
           counts: [1, 2],
-          yes: 'was seen half done',
-          no: 'was not seen half done',
+          yes: 'showed a partial change',
+          no: 'showed no partial change',
         },
   next: {
-    ask: 'Which one message, moved, would have removed the `bike`, too?',
-    answer: 'A’s `remove_all`, 20 ms later. It reaches N3 when that is running again.',
+    ask: 'Which single message could you delay so that the `bike` is removed too?',
+    answer: 'A’s `remove_all`, by 20 ms. It then reaches N3 after the restart.',
     change: { ...drop('A', 'N1', 'remove_all'), do: 'delay', by: ms(20) },
   },
 };
@@ -90,7 +90,7 @@ export const question: Question = {
 const BLUE_CAR = { kind: 'end', node: 'B', data: { value: 'blue' } } as const;
 
 const WHY_NOT: Readonly<Record<string, string>> = {
-  'remove-all': 'This time N3 was running when the call came round.',
-  batch: 'This time B did not look between the first change and the last.',
-  'one-entry': 'One entry is on one node, and changes in one step.',
+  'remove-all': 'In this run N3 was up when the call went round the ring.',
+  batch: 'In this run B did not read between the first change and the last.',
+  'one-entry': 'A single entry is on one node and changes in one step.',
 };

@@ -1,6 +1,6 @@
 /**
- * A changes several entries by one call, while B looks at the first and the last of them in turn.
- * The variants differ in the call.
+ * Multi-entry scenario. A changes several entries with one call while B alternately reads the first
+ * and the last of them. Variants differ in the call.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -25,7 +25,7 @@ interface Way {
   readonly script: readonly ScriptedFault[];
 }
 
-/** `car` is N1’s, at 63 993, and `bike` N3’s, at 36 202. */
+/** N1 owns `car` (id 63,993), and N3 owns `bike` (id 36,202). */
 const ids = { N1: 10_000, N2: 30_000, N3: 50_000 };
 const fleet = { car: 'red', bus: 'red', boat: 'red', bike: 'red' };
 const ends = ['car', 'bike'];
@@ -35,7 +35,7 @@ const WAYS: Readonly<Record<string, Way>> = {
     call: { type: 'remove_all' },
     contents: fleet,
     looksAt: ends,
-    // A node is started anew while all entries are removed.
+    // N3 restarts while the entries are being removed.
     script: [at(ms(40), crash('N3')), at(ms(80), restart('N3'))],
   },
   batch: {
@@ -84,7 +84,7 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/** B looks twice, and the nodes do not check each other: so none may die, as in `remove-all`. */
+/** B reads twice. Neighbour checks are off, so `remove-all` with its crash has no minimal model. */
 function smallest(variant: string): Smallest | null {
   if (variant === 'remove-all') return null;
   const budgets = { timeouts: { ...RESTS_ONCE.timeouts, 'B/program/pause': 2 } };

@@ -1,4 +1,4 @@
-/** How old is the price you act on? */
+/** Update delay. A price is already old by the time a client acts on it. */
 import {
   CONFLICT_REFUSED,
   STORE_IS_LINEARIZABLE,
@@ -16,48 +16,47 @@ const always = { 'everybody-is-answered': holds, 'store-is-linearizable': holds 
 
 const looksAt: Beat = {
   when: { kind: 'fact', type: 'read' },
-  text: 'The store reads the price for A. From now on A’s price gets older.',
+  text: 'The store reads the price for A. From this moment A’s copy starts to age.',
 };
 
 const boughtAtAnOldPrice: Beat = {
   when: { violated: 'acted-on-an-old-price' },
-  text: prose`A buys at the price that it saw, though B has changed it since. The store says ok:
-    \`update\` always succeeds. Neither client is told.`,
+  text: prose`A buys at the price that it saw, although B has since changed it. The write is
+    accepted because \`update\` always succeeds. Neither client is notified.`,
 };
 
-const STILL_THE_PRICE = 'This time the price had not changed since A read it.';
+const STILL_THE_PRICE = 'In this run the price had not changed since A read it.';
 
 export const lesson: Lesson = {
   id: 'store/update-delay',
   title: 'How old is that price?',
   alsoCalled: ['stale cache', 'TOCTOU', 'polling'],
   theme: 'conflicts',
-  question: 'A has seen 501, and buys. Is 501 still the price?',
+  question: 'A has seen 501 and buys. Is 501 still the price?',
   source: { document: 'wrpme manual, “Concurrency” (2012)', where: 'Things to consider, L121' },
   text: [
-    prose`B writes one price after the other into \`offer\`. A reads it every 50 ms, decides at
-      some moment, and buys at the price that it knows. The manual says that there is always an
-      update delay. Here it can be measured: how *old* is the price when it is used?`,
-    prose`Polling five times as often makes the price newer, and more than doubles the number of
-      reads. Reading once more just before buying makes it newer still, and takes only one more
-      read. But the answer has to reach A, and the order has to reach the store. **So the price
-      that you act on is always at least one round trip old.**`,
-    prose`\`compare_and_swap\` does not make A faster. It lets the store compare the price at the
-      moment of buying, and refuse if it has changed. Automatic trading needs both speed and
-      refusals; for a reservation, refusals are enough.`,
+    prose`B writes a series of prices to \`offer\`. A polls it every 50 ms, decides at some point,
+      and buys at the last price that it saw. The manual says that there is always an update delay.
+      Here you can measure it: how *old* is the price when it is used?`,
+    prose`Polling five times as often makes the price fresher, and more than doubles the number of
+      reads. Reading again just before buying makes it fresher still, and costs only one extra read.
+      But the reply has to reach A, and the order has to reach the store. **The price that you act
+      on is always at least one round trip old.**`,
+    prose`\`compare_and_swap\` does not make A faster. It lets the store check the price at the
+      moment of purchase, and reject the order if the price has changed. Automated trading needs
+      both speed and this check. For a reservation, the check is enough.`,
   ],
   footnote: UNMATCHED_CONTENT,
   advice: prose`The question is, what delay can your business case tolerate? For example a high
     frequency trading automaton and a reservation system have different requirements.`,
-  challenge: prose`Let new prices come much more slowly, within a second each. How often does A
-    buy at an old price now? Would your tests find it, and would you still use
-    \`compare_and_swap\`?`,
+  challenge: prose`Make new prices come much more slowly, up to a second apart. How often does A buy
+    at a stale price now? Would your tests find it, and would you still use \`compare_and_swap\`?`,
   goal: {
     variant: 'poll',
     by: { gap: [1000, 1000] },
     shows: [{ violated: 'acted-on-an-old-price' }],
-    why: prose`A still bought at an old price. That is rare now, and a few runs of a test would
-      not find it.`,
+    why: prose`A still bought at a stale price. That is rare now, and a few test runs would not find
+      it.`,
   },
   seed: 1,
   parameters: [
@@ -82,7 +81,7 @@ export const lesson: Lesson = {
     },
     {
       name: 'younger-by-another-look',
-      sentence: 'A client that reads once more before buying gets a newer price.',
+      sentence: 'A client that reads again before buying gets a newer price.',
       measure: 'age-at-use',
       less: 'read-again',
       than: 'poll',
@@ -90,7 +89,7 @@ export const lesson: Lesson = {
     },
     {
       name: 'fewer-looks',
-      sentence: 'Reading once more takes fewer reads than polling faster.',
+      sentence: 'Reading again takes fewer reads than polling faster.',
       measure: 'looks',
       less: 'read-again',
       than: 'poll-faster',
@@ -98,7 +97,7 @@ export const lesson: Lesson = {
     },
     {
       name: 'no-age-at-all',
-      sentence: 'The price that the store itself compares is newer than any answer.',
+      sentence: 'The price that the store itself compares is newer than any reply.',
       measure: 'age-at-use',
       less: 'compare-and-swap',
       than: 'read-again',
@@ -123,7 +122,7 @@ export const lesson: Lesson = {
         looksAt,
         {
           when: { kind: 'begin', type: 'get', nth: 3 },
-          text: 'A reads again and again, and mostly gets the price that it already knows.',
+          text: 'A polls repeatedly, and mostly gets the price that it already knows.',
         },
         boughtAtAnOldPrice,
       ],
@@ -131,14 +130,14 @@ export const lesson: Lesson = {
     },
     {
       id: 'read-again',
-      title: 'look again before buying',
-      ends: 'silent, still less often',
+      title: 'read again before buying',
+      ends: 'silent, even less often',
       expect: { ...always, 'acted-on-an-old-price': sometimes(17) },
       story: [
         looksAt,
         {
           when: { kind: 'step', node: 'A', enters: 'checking' },
-          text: 'A has decided, and reads the price once more. Then it buys at once.',
+          text: 'A decides to buy and reads the price again. Then it buys immediately.',
         },
         boughtAtAnOldPrice,
       ],
@@ -147,20 +146,20 @@ export const lesson: Lesson = {
     {
       id: 'compare-and-swap',
       title: 'compare_and_swap on what it saw',
-      ends: 'refused, then right',
+      ends: 'rejected, then correct',
       expect: { ...always, 'acted-on-an-old-price': holds, 'conflict-refused': sometimes(54) },
       story: [
         looksAt,
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
-          text: '`unmatched_content`: that is no longer the price. The answer says what it is now.',
+          text: 'A gets `unmatched_content` because the price has changed. The reply has the new price.',
         },
         {
           when: { kind: 'end', type: 'compare_and_swap', why: 'ok' },
           text: 'A has bought at the current price.',
         },
       ],
-      otherwise: 'This time the price had not changed since A read it, and A was not refused.',
+      otherwise: 'In this run the price had not changed since A read it, so A was not rejected.',
     },
   ],
 };

@@ -1,4 +1,4 @@
-/** A buys at a price that it has seen. Is it still the price? */
+/** Question: A buys at a price that it read earlier. Is that price still current? */
 import { ms } from '../../../sim-core/base/time.ts';
 import { apart, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
 import { drop, prose, type Question } from '../../vocabulary.ts';
@@ -8,12 +8,12 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'server' },
 
   ask: () => ({
-    text: prose`A looks at the price now and then, and will buy at the one that it saw last.
-      Meanwhile B changes it. Will A buy at the current price?`,
+    text: prose`A polls the price and will buy at the last one that it saw. Meanwhile B changes it.
+      Will A buy at the current price?`,
     choices: [
-      { text: 'yes', because: 'It has only just looked.' },
-      { text: 'no, and it is not told', because: 'The store cannot know what A has seen.' },
-      { text: 'not at first: it is refused', because: 'The store checks every order.' },
+      { text: 'yes', because: 'It has only just read it.' },
+      { text: 'no, and it is not notified', because: 'The store cannot know what A has seen.' },
+      { text: 'not at first: it is rejected', because: 'The store checks every order.' },
     ],
   }),
 
@@ -25,17 +25,17 @@ export const question: Question = {
     const isOld = (change?.index ?? 0) > (look?.index ?? 0);
     const isRefused = isOld && order?.type === 'compare_and_swap';
     const price = saidIn(change, 'content');
-    const came = `${price} had come ${apart(change, order)} before A’s order.`;
+    const came = `${price} arrived ${apart(change, order)} before A’s order.`;
     return {
       right: isRefused ? 2 : isOld ? 1 : 0,
       happened: isRefused
-        ? 'Not at first: A was refused.'
+        ? 'Not at first. A’s order was rejected.'
         : `${isOld ? 'No' : 'Yes'}: A bought at *${priceIn(saidIn(order, 'content'))}*.`,
       because: isRefused
-        ? `${came} The store compared, refused A, and told it the new price.`
+        ? `${came} The store compared the prices, rejected the order and returned the new price.`
         : isOld
-          ? `${came} The store said ok, and A does not know.`
-          : 'No new price came between A’s last look and its order.',
+          ? `${came} The store accepted the order, and A does not know about the change.`
+          : 'No new price arrived between A’s last read and its order.',
       decides: isOld ? change : order,
       label: isOld ? `now the price is ${price}` : 'still the same price',
       shows: run.first({ kind: 'end', node: 'A', type: order?.type ?? '' }),
@@ -44,20 +44,20 @@ export const question: Question = {
   },
 
   often: {
-    ask: 'In how many of 100 runs has the price changed when A’s order comes?',
+    ask: 'In how many of 100 runs has the price changed when A’s order arrives?',
     counts: [1, 2],
-    yes: 'had another price by then',
+    yes: 'had a new price by then',
     no: 'still had the same price',
-    by: { title: 'When the last change came, from A’s last look', unit: 'ms' },
+    by: { title: 'Arrival of the last change, relative to A’s last read', unit: 'ms' },
   },
   next: {
-    ask: 'Which one message, moved, would make 502 the current price?',
-    answer: 'B’s 503, 20 ms later. Then A’s order comes first.',
+    ask: 'Which single message could you delay so that 502 is still the current price?',
+    answer: 'B’s write of 503, by 20 ms. A’s order then arrives first.',
     change: { ...drop('B', 'server', 'update'), n: 1, do: 'delay', by: ms(20) },
   },
 };
 
-/** An order says `sold at 502`. */
+/** Extracts the price from an order such as `sold at 502`. */
 function priceIn(order: string): string {
   return order.split(' ').at(-1) ?? '';
 }

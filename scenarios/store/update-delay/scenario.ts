@@ -1,4 +1,4 @@
-/** B offers one price after the other; A watches, and buys at the price that it knows. */
+/** Update delay scenario. B writes a series of prices. A polls and buys at the last one it saw. */
 import { ms } from '../../../sim-core/base/time.ts';
 import { conflictRefused, storeIsLinearizable } from '../../../sim-core/protocols/store/claims.ts';
 import {
@@ -25,7 +25,7 @@ const WAYS: Readonly<Record<string, Pick<Purchase, 'how' | 'poll'>>> = {
 const FIRST = { offer: '501' };
 const OTHERS = ['502', '503', '504', '505'];
 
-/** As many as it takes to act on an old price, where every order is tried. */
+/** The minimal model's prices: just enough for A to act on a stale one. */
 const FEW = OTHERS.slice(0, 2);
 
 export const scenario: Scenario = {

@@ -1,6 +1,6 @@
 /**
- * What a client does, as a table of its states: it waits, asks its client library for something,
- * and goes on with the answer. The table becomes a chart like any other.
+ * Client programs as state tables. A program waits, calls its client library and continues with the
+ * result. The table is compiled to an ordinary state machine.
  *
  *     states: {
  *       thinking: waits('think', 'reading'),
@@ -9,8 +9,8 @@
  *       over: {},
  *     }
  *
- * A program that needs more than this (several states at a time, answers to other nodes) writes its
- * chart in full.
+ * A program that needs more (parallel states, replies to other nodes) defines its state machine
+ * directly.
  */
 import type { AnyStateMachine } from 'xstate';
 import { begin, call, chartOf, end, fact, setTimer, update, when } from '../../kernel/chart.ts';
@@ -25,57 +25,59 @@ interface Typed {
 }
 
 export interface Program<Memory extends object, Input extends Typed> {
-  /** What it knows at the start; an instance knows what it was opened with, too. */
+  /** Initial context. An instance also gets the fields that it was opened with. */
   readonly memory: Memory;
-  /** The state in which it begins. */
+  /** The initial state. */
   readonly begins: string;
   readonly states: { readonly [name: string]: ProgramState<Memory, Input> };
-  /** How long each wait is, by the name that the states give it. */
+  /** Duration of each timer, by the name that the states use. */
   readonly timers: Readonly<Record<string, TimerRange>>;
-  /** Timers that run from the start, whatever state it is in: each is an input by its name. */
+  /**
+   * Timers that start with the program and run in every state. Each fires as an input of its name.
+   */
   readonly runs?: readonly string[];
-  /** What it does about an input in whatever state, where the state itself says nothing. */
+  /** Transitions for any state that does not handle the input itself. */
   readonly always?: On<Memory, Input>;
 }
 
 export interface ProgramState<Memory, Input extends Typed> {
-  /** What it asks of the other parts of its node on the way in, in this order. */
+  /** Calls to other parts of the node, made in this order on entry. */
   readonly asks?: Asking<Memory> | readonly Asking<Memory>[];
-  /** By timer: where it goes when the time is over. */
+  /** Transitions to take when a timer fires, by timer name. */
   readonly waits?: Readonly<Record<string, Targets<Memory, Typed>>>;
   readonly on?: On<Memory, Input>;
-  /** A call that blocks: its thread takes nothing but what `on` has. */
+  /** Marks a blocking call. The thread accepts only the inputs listed in `on`. */
   readonly blocks?: true;
 }
 
 export type Asking<Memory> = (memory: Memory) => PartCall;
 
-/** By the input's type. */
+/** Transitions by input type. */
 type On<Memory, Input extends Typed> = {
   readonly [Type in Input['type']]?: Targets<Memory, Extract<Input, { readonly type: Type }>>;
 };
 
-/** The first whose `if` says yes is taken. */
+/** The first transition whose `if` is true is taken. */
 type Targets<Memory, Input> = Target<Memory, Input> | readonly Target<Memory, Input>[];
 
-/** The next state by name, or a path to it. */
+/** The name of the next state, or a full transition. */
 export type Target<Memory, Input> = string | Path<Memory, Input>;
 
 export interface Path<Memory, Input> {
   readonly if?: (memory: Memory, input: Input) => boolean;
-  /** What it states, knowing what it knew before. */
+  /** Facts to record, computed from the context before `learns` updates it. */
   readonly states?: (memory: Memory, input: Input) => Fact | readonly Fact[];
   readonly learns?: (memory: Memory, input: Input) => Partial<Memory>;
-  /** Of its own operations, where no client library has them: the one that ends, and begins. */
+  /** Operations to end and to begin, for a program whose client library does not record them. */
   readonly ends?: (memory: Memory, input: Input) => End;
   readonly begins?: (memory: Memory, input: Input) => Begin;
-  /** What it asks for on the way, with what it has learned. */
+  /** Calls to make during the transition, computed from the updated context. */
   readonly asks?: (memory: Memory, input: Input) => PartCall | readonly PartCall[];
-  /** Left out: it stays, and does not come in anew. */
+  /** The target state. If omitted, the program stays in its state without re-entering it. */
   readonly go?: string;
 }
 
-/** A part called `program` that does this. Throws if a way leads to no state. */
+/** Compiles a program to a part named `program`. Throws if a transition has an unknown target. */
 export function programPart<Memory extends object, Input extends Typed>({
   memory,
   begins,
@@ -85,7 +87,7 @@ export function programPart<Memory extends object, Input extends Typed>({
   always = {},
 }: Program<Memory, Input>): Part {
   const { createMachine } = chartOf<Record<string, unknown>, Input>()(...Object.keys(timers));
-  // XState reads a chart's type off its literal, and a table has none.
+  // XState infers a machine's type from its literal, and a compiled table has no literal.
   const machine = (createMachine as unknown as (chart: object) => AnyStateMachine)({
     id: 'program',
     context: ({ input }: { readonly input: PartInput }) => ({ ...memory, ...input.opened }),
@@ -97,12 +99,12 @@ export function programPart<Memory extends object, Input extends Typed>({
   return definePart({ name: 'program', machine, timers, durable: [] });
 }
 
-/** A state in which nothing happens until the time is over. */
+/** A state that waits for a timer. */
 export function waits(timer: string, go: string) {
   return { waits: { [timer]: go } };
 }
 
-/** A state that asks, and goes on with the result. */
+/** A state that makes a call and continues with the result. */
 export function asks<Memory, Result>(
   asking: Asking<Memory>,
   ...ways: readonly Target<Memory, Result>[]
@@ -126,12 +128,12 @@ function isIn(on: object) {
   return (_memory: unknown, { type }: Typed) => Object.hasOwn(on, type);
 }
 
-/** A way to the state that it is in comes in anew, and so asks and waits again. */
+/** A self-transition re-enters the state, so its calls and timers start again. */
 function comesIn<Memory, Input>(ways: Targets<Memory, Input>) {
   return pathsOf(ways).map((path) => ('target' in path ? { ...path, reenter: true } : path));
 }
 
-/** To XState a state within the chart begins with a dot, seen from the chart. */
+/** XState requires a leading dot when a root transition targets a child state. */
 function fromAnywhere<Memory, Input>(ways: Targets<Memory, Input>) {
   return pathsOf(ways).map((path) =>
     'target' in path ? { ...path, target: `.${path.target}` } : path,
@@ -158,8 +160,8 @@ function taken<Memory, Input>(path: Path<Memory, Input>) {
 }
 
 /**
- * A function that was written where it is used is called after its place in the table, by the
- * language. That is no name by which a reader could find it: it has none.
+ * Removes the name of an inline function. JavaScript names it after its property in the table, and
+ * a reader could not find the function by that name.
  */
 function byItsName<Memory, Input, Out>(
   rule: (memory: Memory, input: Input) => Out,
@@ -176,7 +178,7 @@ function byName<T, Made>(table: Readonly<Record<string, T>>, make: (one: T) => M
   return Object.fromEntries(Object.entries(table).map(([name, one]) => [name, make(one)]));
 }
 
-/** Each type has ways for its own inputs; a chart asks only those of the type that came. */
+/** Maps transitions by input type. The cast is safe because only the matching type's are run. */
 function byType<Memory, Input extends Typed, Made>(
   on: On<Memory, Input>,
   make: (ways: Targets<Memory, Input>) => Made,

@@ -51,7 +51,7 @@ const partInput = {
 };
 
 describe('a program', () => {
-  it('waits, then asks', () => {
+  it('waits and then makes its call', () => {
     const started = stepper.start(machine, partInput);
     expect(read(started.state)).toEqual(['thinking', { most: 0 }]);
     const timer = started.effects.find(({ type }) => type === 'setTimer');
@@ -60,7 +60,7 @@ describe('a program', () => {
     expect(asked.effects.at(-1)).toMatchObject({ type: 'call', params: ask({ most: 0 }) });
   });
 
-  it('takes the first way that it may, and asks anew with what it has learned', () => {
+  it('takes the first enabled transition and calls again with the updated context', () => {
     const { state, effects } = stepper.step(machine, asking(), { type: 'result', found: 7 });
     expect(read(state)).toEqual(['asking', { most: 7 }]);
     expect(effects).toMatchObject([
@@ -71,12 +71,12 @@ describe('a program', () => {
     expect(read(last.state)).toEqual(['content', { most: 7 }]);
   });
 
-  it('does in any state what it always does', () => {
+  it('takes its `always` transitions in any state', () => {
     const { state } = stepper.step(machine, asking(), { type: 'stop' });
     expect(read(state)[0]).toBe('content');
   });
 
-  it('has timers that run whatever state it is in', () => {
+  it('has timers that run in every state', () => {
     const timers = { ...greedy.timers, stop: { low: 0, high: 9 } };
     const hurried = programPart({ ...greedy, timers, runs: ['stop'] });
     const { effects, state } = stepper.start(hurried.machine, partInput);
@@ -87,7 +87,7 @@ describe('a program', () => {
     expect(read(stopped.state)[0]).toBe('content');
   });
 
-  it('blocks its thread in a state that says so, but for what ends the wait', () => {
+  it('accepts only the awaited inputs in a blocking state', () => {
     const awaiting = { on: { result: 'content' }, blocks: true } as const;
     const blocking = programPart({
       ...greedy,
@@ -101,7 +101,7 @@ describe('a program', () => {
     expect(isBlocking(after)).toBe(false);
   });
 
-  it('is refused if a way leads nowhere', () => {
+  it('throws if a transition has an unknown target', () => {
     const lost = { ...greedy, states: { ...greedy.states, thinking: waits('think', 'home') } };
     expect(() => programPart(lost)).toThrow(/home/);
   });

@@ -1,7 +1,7 @@
 /**
- * A message from client to client, beside the system that both use: "I am done". A part of its own,
- * because a program speaks to its own node only. The other's program gets it as the input
- * `updated`.
+ * Direct client-to-client notification ("I am done") that bypasses the system under test. It is a
+ * separate part because a program can only call its own node. The recipient's program gets the
+ * input `updated`.
  */
 import { address } from '../../base/names.ts';
 import { call, chartOf, send } from '../../kernel/chart.ts';
@@ -15,9 +15,9 @@ interface Tell {
 }
 
 /**
- * What a program asks for; the answer is a `result`, once the message is sent.
+ * Creates the call that notifies other clients. A `result` follows once the message is sent.
  *
- * @param what the fields of the others' `updated`
+ * @param what payload of the `updated` message
  */
 export function tell(who: readonly string[], what?: Payload): PartCall {
   return { part: 'word', type: 'tell', payload: { who, ...(what && { what }) } };

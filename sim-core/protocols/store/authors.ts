@@ -1,4 +1,4 @@
-/** The client that wrote what an entry holds now, as the store states it. */
+/** The write that produced an entry's current value, according to the store's facts. */
 import type { Json } from '../../base/json.ts';
 import { asData, byKey } from '../../checkers/kept.ts';
 import { stated } from '../../checkers/stated.ts';
@@ -13,7 +13,9 @@ export interface LastWrite {
 export class Authors {
   private readonly authors = new Map<string, LastWrite>();
 
-  /** Returns what the event replaced: null if there was nothing, undefined if it wrote nothing. */
+  /**
+   * Returns the overwritten write, null if there was none, or undefined if the event is no commit.
+   */
   see(event: TraceEvent): LastWrite | null | undefined {
     const committed = stated(event, 'committed');
     if (!committed) return undefined;
@@ -34,7 +36,7 @@ export class Authors {
   }
 }
 
-/** `A#3` is a request of A; what the store did by itself has none, and no client. */
+/** Returns `A` for request `A#3`. The store's own actions have no request and no client. */
 export function clientOf(request: string): string {
   return request.slice(0, Math.max(0, request.lastIndexOf('#')));
 }

@@ -1,6 +1,6 @@
 /**
- * `run_batch` in the client library: one operation after the other, each on its own node. "Each
- * operation is ACID, the batch is not"; what is malformed is `skipped`.
+ * `run_batch` in the client library. Operations run one at a time, each on its own node. "Each
+ * operation is ACID, the batch is not". A malformed operation is `skipped`.
  */
 import type { Json } from '../../base/json.ts';
 import type { Begin, End, PartCall } from '../../kernel/effects.ts';
@@ -34,7 +34,7 @@ export function takeUp({ sent }: Finder, { operations }: RunBatch): Partial<Find
   return { ...upToNext(operations, []), sent: sent + 1, failures: 0 };
 }
 
-/** The operation that has just been answered was not the last. */
+/** True if the operation that just completed was not the last. */
 export function hasMore({ batch }: Finder): boolean {
   return batch !== null && batch.rest.some((operation) => !isMalformed(operation));
 }
@@ -43,7 +43,7 @@ export function goOn(finder: Finder, reply: Reply): Partial<Finder> {
   return next(finder, reply);
 }
 
-/** No answer is one, too: the next operation may well be for another node. */
+/** Records a timeout as the result and continues, since the next node may be reachable. */
 export function goOnWithout(finder: Finder): Partial<Finder> {
   return next(finder, NO_ANSWER);
 }
@@ -72,7 +72,7 @@ export function operation(_finder: Finder, { operations }: RunBatch): Begin {
   return { operation: 'run_batch', key: '', args: { operations: args } };
 }
 
-/** The batch as such does not fail: its results tell the outcome of each operation. */
+/** The batch itself never fails. Its results give the outcome of each operation. */
 export function answeredAll(finder: Finder, reply: Answerable<Reply>): End {
   if (finder.batch === null) return answered(finder, reply);
   return { outcome: 'ok', value: resultsOf(finder, reply) };
@@ -83,7 +83,7 @@ export function resultOfAll(finder: Finder, reply: Answerable<Reply>): PartCall 
   return batchResult(resultsOf(finder, reply));
 }
 
-/** The last one had no answer. */
+/** Ends a batch whose last operation timed out. */
 export function endWithout(finder: Finder): End {
   return { outcome: 'ok', value: resultsOf(finder, NO_ANSWER) };
 }

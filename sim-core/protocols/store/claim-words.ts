@@ -1,6 +1,6 @@
 /**
- * The words of the claims about an entry store and its clients: what a catalogue shows of them. How
- * they are judged is in `claims.ts` and `update-claims.ts`.
+ * Descriptions of the claims about an entry store and its clients, as shown in the catalogue. The
+ * checks are in `claims.ts` and `update-claims.ts`.
  */
 import type { ClaimWords } from '../../checkers/claim.ts';
 import type { MeasureWords } from '../../checkers/measure.ts';
@@ -10,14 +10,14 @@ const MANUAL = 'wrpme manual, Concurrency';
 export const STORE_IS_LINEARIZABLE: ClaimWords = {
   name: 'store-is-linearizable',
   kind: 'always',
-  sentence: 'Some order of all calls, one after the other, explains every answer.',
+  sentence: 'Some sequential order of all calls explains every reply.',
   source: `${MANUAL}, Guarantees: requests are atomic, consistent and isolated`,
 };
 
 export const EXACTLY_ONCE: ClaimWords = {
   name: 'exactly-once',
   kind: 'always',
-  sentence: 'Each call is carried out once: none is lost, and none is done twice.',
+  sentence: 'Each call is executed exactly once. None is lost and none is repeated.',
   source: 'Birrell and Nelson, Implementing Remote Procedure Calls (1984), section 1.2',
 };
 
@@ -25,21 +25,21 @@ export const SESSIONS_ARE_KEPT: ClaimWords = {
   name: 'sessions-are-kept',
   kind: 'always',
   sentence:
-    'Each client reads its own writes, never reads backwards, and its writes keep its order.',
+    'Each client reads its own writes, its reads never go back, and its writes stay in order.',
   source: 'Terry et al., Session Guarantees for Weakly Consistent Replicated Data (1994)',
 };
 
 export const ONE_SUCCESSFUL_PUT: ClaimWords = {
   name: 'one-successful-put-per-alias',
   kind: 'always',
-  sentence: 'Of all puts of an alias, only one succeeds until the entry is removed.',
+  sentence: 'Only one put of a key succeeds until the entry is removed.',
   source: `${MANUAL}: put fails if the entry already exists`,
 };
 
 export const SILENT_CONFLICT: ClaimWords = {
   name: 'silent-conflict',
   kind: 'never',
-  sentence: 'A client was told ok, and later reads another value without being told why.',
+  sentence: 'A client’s write succeeds, and it later reads another value without being notified.',
   source: `${MANUAL}: from the point of view of the client, something wrong happened`,
   conflict: { is: 'silent', when: 'violated' },
 };
@@ -47,7 +47,7 @@ export const SILENT_CONFLICT: ClaimWords = {
 export const CONFLICT_REFUSED: ClaimWords = {
   name: 'conflict-refused',
   kind: 'eventually',
-  sentence: 'A call is refused because another client was first.',
+  sentence: 'A call is rejected because another client was first.',
   source: `${MANUAL}: the API lets clients avoid or at the very least detect conflicts`,
   conflict: { is: 'refused', when: 'holds' },
 };
@@ -55,7 +55,7 @@ export const CONFLICT_REFUSED: ClaimWords = {
 export const OVERWRITES_ONLY_WHAT_IT_SAW: ClaimWords = {
   name: 'overwrites-only-what-it-saw',
   kind: 'always',
-  sentence: 'A compare_and_swap that succeeds replaces the content it compared with.',
+  sentence: 'A successful compare_and_swap replaces the value that it compared with.',
   source: `${MANUAL}: compare_and_swap updates the value if it matches`,
 };
 
@@ -69,21 +69,21 @@ export const READS_THE_NEWEST: ClaimWords = {
 export const BOTH_READ_BACK: ClaimWords = {
   name: 'both-clients-read-back',
   kind: 'eventually',
-  sentence: 'Every client reads the entry after its write was answered.',
-  source: 'so that no claim holds because nothing happened',
+  sentence: 'Every client reads the entry after its write gets a reply.',
+  source: 'ensures that the other claims do not hold vacuously',
 };
 
 export const UPDATE_LOST: ClaimWords = {
   name: 'update-lost',
   kind: 'never',
-  sentence: 'A write replaces a value that is newer than what its writer has read.',
+  sentence: 'A write overwrites a value that is newer than the one its writer read.',
   source: `${MANUAL}, L88: get_update and compare_and_swap, for more complex scenarios`,
 };
 
 export const LOST_SILENTLY: ClaimWords = {
   name: 'lost-silently',
   kind: 'never',
-  sentence: 'An update is lost, and no client can know it from its answers.',
+  sentence: 'An update is lost, and no client can detect that from its replies.',
   source: `${MANUAL}, L122: the problem is operating without realizing that there was a conflict`,
   conflict: { is: 'silent', when: 'violated' },
 };
@@ -91,7 +91,7 @@ export const LOST_SILENTLY: ClaimWords = {
 export const EVERY_LOSS_IS_NOTICED: ClaimWords = {
   name: 'every-loss-is-noticed',
   kind: 'always',
-  sentence: 'A client that overwrites an update which it had not read gets that value back.',
+  sentence: 'A client that overwrites an update it has not read gets that value back.',
   source: `${MANUAL}, L88: get_update atomically gets the previous value of an entry`,
   conflict: { is: 'noticed', when: 'holds' },
 };
@@ -99,25 +99,25 @@ export const EVERY_LOSS_IS_NOTICED: ClaimWords = {
 export const EVERYBODY_COUNTS: ClaimWords = {
   name: 'everybody-counts',
   kind: 'eventually',
-  sentence: 'Every client is told that its increment was written.',
-  source: 'so that no claim holds because nothing happened',
+  sentence: 'Every client’s increment is acknowledged.',
+  source: 'ensures that the other claims do not hold vacuously',
 };
 
 export const CAS_LOOP_ENDS: ClaimWords = {
   name: 'cas-loop-ends',
   kind: 'eventually',
-  sentence: 'Every client writes its increment in the end, even if it has to try several times.',
-  source: 'lost update and its cure, compare_and_swap in a loop',
+  sentence: 'Every client eventually writes its increment, even if it has to retry.',
+  source: 'lost update and its fix, compare_and_swap in a loop',
 };
 
 export const ATTEMPTS: MeasureWords = {
   name: 'attempts',
-  title: 'How often a client tried to write',
+  title: 'Write attempts',
   unit: 'attempt',
 };
 
 export const WAIT_FOR_PUT: MeasureWords = {
   name: 'wait-for-put',
-  title: 'Longest wait for the answer to a put',
+  title: 'Longest wait for the reply to a put',
   unit: 'µs',
 };

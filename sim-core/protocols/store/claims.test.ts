@@ -1,4 +1,4 @@
-/** Every claim, held and violated, on histories made by hand: the outcome and the exact witness. */
+/** Tests each claim's outcome and exact witness on handwritten histories. */
 import { describe, expect, it } from 'vitest';
 import type { Claim } from '../../checkers/claim.ts';
 import {
@@ -25,7 +25,7 @@ const clients = ['A', 'B'];
 const putsRoadster = [calls('A#1', 'put', 'car', { content: 'roadster' }), ends('A#1')];
 const updatesSedan = [calls('B#1', 'update', 'car', { content: 'sedan' }), ends('B#1')];
 
-/** Both read 10; A writes 11, then B writes 11 as well. */
+/** Both clients read 10. A writes 11, and then B also writes 11. */
 const lostUpdate = [
   reads('A#1', 'counter', 1), // 0
   reads('B#1', 'counter', 1), // 1
@@ -38,7 +38,7 @@ const counted = ['A', 'B'].flatMap((client) => [
   ends(`${client}#1`),
 ]);
 
-/** An update that is answered, and a get after it. */
+/** An acknowledged update followed by a get. */
 function writesAndReads(client: string): readonly Said[] {
   return [
     calls(`${client}#1`, 'update', 'car', { content: client }),
@@ -56,7 +56,7 @@ type Row = [
   witness?: number[],
 ];
 
-describe('it holds that', () => {
+describe('a claim holds when', () => {
   it.each<Row>([
     ['the store is linearizable', linearizable(), [...putsRoadster, ...updatesSedan], 2, [1, 3]],
     [
@@ -73,7 +73,7 @@ describe('it holds that', () => {
       [1, 3, 5],
     ],
     [
-      'an unknown call took effect or not',
+      'a call with an unknown outcome may have taken effect',
       linearizable(),
       [
         calls('A#1', 'put', 'car', { content: 'roadster' }),
@@ -87,19 +87,19 @@ describe('it holds that', () => {
       [0, 3, 5],
     ],
     [
-      'one put was ok',
+      'only one put succeeded',
       oneSuccessfulPutPerAlias(),
       [...putsRoadster, calls('B#1', 'put', 'car'), ends('B#1', '!alias_already_exists')],
       2,
     ],
     [
-      'two puts were ok, the entry being removed in between',
+      'two puts succeeded with a removal in between',
       oneSuccessfulPutPerAlias(),
       [
         calls('A#1', 'put', 'car', { content: 'roadster' }),
         commits('A#1', 'car=roadster', 1),
         commits('B#0', 'car=', 2),
-        ends('A#1'), // The answer comes when the entry is already gone: no belief is wrong.
+        ends('A#1'), // The reply arrives after the entry is removed, so no belief is wrong.
         calls('B#1', 'put', 'car'),
         commits('B#1', 'car=sedan', 3),
         ends('B#1'),
@@ -107,7 +107,7 @@ describe('it holds that', () => {
       2,
     ],
     [
-      'who was told is not wronged',
+      'a client was notified of the overwrite',
       silentConflict(),
       [
         believes('A', 'car', 'roadster'),
@@ -118,13 +118,13 @@ describe('it holds that', () => {
       0,
     ],
     [
-      'who reads its own is not wronged',
+      'a client reads its own value',
       silentConflict(),
       [believes('A', 'car', 'roadster'), calls('A#1', 'get', 'car'), ends('A#1', 'roadster')],
       1,
     ],
     [
-      'a call was refused',
+      'a call was rejected',
       conflictRefused(),
       [...updatesSedan, calls('A#1', 'put', 'car'), ends('A#1', '!alias_already_exists')],
       1,
@@ -140,7 +140,7 @@ describe('it holds that', () => {
       1,
     ],
     [
-      'a get under way may miss what lands meanwhile',
+      'a get misses a concurrent write',
       readsTheNewest(),
       [
         calls('A#1', 'get', 'car'),
@@ -170,13 +170,13 @@ describe('it holds that', () => {
       2,
     ],
     [
-      'a blind write loses no update it had read',
+      'a blind write overwrites a value',
       updateLost(),
       [commits('A#1', 'car=a', 1), commits('B#1', 'car=b', 2)],
       2,
     ],
     [
-      'what was lost was noticed',
+      'a lost update was noticed',
       lostSilently(),
       [...lostUpdate, notices('B', 'counter', '11')],
       2,
@@ -188,7 +188,7 @@ describe('it holds that', () => {
       1,
       [4],
     ],
-    ['everybody counts', everybodyCounts(clients), counted, 2, [1, 3]],
+    ['every client increments', everybodyCounts(clients), counted, 2, [1, 3]],
     ['every loop ends', casLoopEnds(clients), counted, 2, [1, 3]],
   ])('%s', (...row) => {
     const [, claim, story, premises, witness = []] = row;
@@ -196,12 +196,12 @@ describe('it holds that', () => {
   });
 });
 
-it('an attempt counts, whatever the answer', () => {
+it('counts an attempt whatever its reply', () => {
   const refused = [calls('A#2', 'compare_and_swap', 'counter'), ends('A#2', '!unmatched_content')];
   expect(measured(attempts(), [...counted, ...refused, calls('B#2', 'get', 'counter')])).toBe(3);
 });
 
-describe('it is violated that', () => {
+describe('a violation is found for the claim that', () => {
   it.each<Row>([
     [
       'the store is linearizable',
@@ -222,7 +222,7 @@ describe('it is violated that', () => {
       [3],
     ],
     [
-      'one put is ok',
+      'only one put succeeds',
       oneSuccessfulPutPerAlias(),
       [...putsRoadster, calls('B#1', 'put', 'car'), ends('B#1')],
       2,
@@ -240,7 +240,7 @@ describe('it is violated that', () => {
       1,
       [0, 1, 3],
     ],
-    ['a call is refused', conflictRefused(), [...putsRoadster, ...updatesSedan], 0, []],
+    ['a call is rejected', conflictRefused(), [...putsRoadster, ...updatesSedan], 0, []],
     [
       'a swap replaces what it saw',
       overwritesOnlyWhatItSaw(),
@@ -279,13 +279,13 @@ describe('it is violated that', () => {
     ],
     ['every loss is noticed', everyLossIsNoticed(), lostUpdate, 1, [1, 2, 3]],
     [
-      'a notice about another entry is no notice',
+      'a loss is noticed, if the notice is about another entry',
       everyLossIsNoticed(),
       [...lostUpdate, notices('B', 'stock3', '11')],
       1,
       [1, 2, 3],
     ],
-    ['everybody counts', everybodyCounts(clients), counted.slice(0, 2), 1, [1]],
+    ['every client increments', everybodyCounts(clients), counted.slice(0, 2), 1, [1]],
     [
       'every loop ends',
       casLoopEnds(clients),
@@ -295,7 +295,7 @@ describe('it is violated that', () => {
     ],
   ])('%s', (...row) => {
     const [, claim, story, premises, witness = []] = row;
-    // What did not happen is seen at the end.
+    // If something never happened, the witness is the last event.
     const seen = witness.length > 0 ? witness : [story.length - 1];
     expect(judged(claim, story)).toMatchObject({
       outcome: 'violated',
@@ -305,13 +305,13 @@ describe('it is violated that', () => {
   });
 });
 
-describe('it is unknown', () => {
+describe('the outcome is unknown', () => {
   it.each([
     conflictRefused(),
     bothClientsReadBack(clients),
     everybodyCounts(clients),
     casLoopEnds(clients),
-  ])('whether $name may still come, when a run was cut off', (claim) => {
+  ])('for $name when the run was cut off', (claim) => {
     expect(judged(claim, [], true).outcome).toBe('unknown');
     expect(judged(claim, [], false).outcome).toBe('violated');
   });
@@ -325,11 +325,11 @@ describe('a claim', () => {
     readsTheNewest(),
     updateLost(),
     lostSilently(),
-  ])('that holds because nothing happened says so: $name', (claim) => {
+  ])('reports that it holds vacuously: $name', (claim) => {
     expect(judged(claim, [])).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 
-  it('that holds because there was no answer says so', () => {
+  it('reports that it holds because no call got a reply', () => {
     const asked = [calls('A#1', 'get', 'car'), ends('A#1', '?')];
     expect(judged(linearizable(), asked)).toMatchObject({
       outcome: 'holds',
@@ -337,7 +337,7 @@ describe('a claim', () => {
     });
   });
 
-  it('judges every run afresh', () => {
+  it('keeps no state between runs', () => {
     const claim = silentConflict();
     judged(claim, [believes('A', 'car', 'roadster')]);
     const story = [calls('A#1', 'get', 'car'), ends('A#1', 'sedan')];

@@ -1,6 +1,6 @@
 /**
- * Claims about an entry store and its clients. Those of the conflicts come from the wrpme manual,
- * "Concurrency": "the problem is operating without realizing that there was a conflict".
+ * Claims about an entry store and its clients. The claims about conflicts come from the wrpme
+ * manual, "Concurrency": "the problem is operating without realizing that there was a conflict".
  */
 import { exactlyOnce } from '../../checkers/exactly-once.ts';
 import { holds, violated, type Claim, type Judgement, type Monitor } from '../../checkers/claim.ts';
@@ -28,22 +28,22 @@ import {
   WAIT_FOR_PUT,
 } from './claim-words.ts';
 
-/** @param contents what the entries held before the first call */
+/** @param contents initial values of the entries */
 export function storeIsLinearizable(contents: Readonly<Record<string, string>>): Claim {
   return linearizable(STORE_IS_LINEARIZABLE, anyModel(entryStore), { initial: contents });
 }
 
-/** There is one server: a request that it carries out again was done twice. */
+/** There is only one server, so any repeated execution of a request is a duplicate. */
 export function callsAreExactlyOnce(): Claim {
   return exactlyOnce(EXACTLY_ONCE, 'anywhere');
 }
 
-/** Versions are counted for each alias. */
+/** Versions are counted per alias. */
 export function sessionsAreKept(): Claim {
   return sessionGuarantees(SESSIONS_ARE_KEPT);
 }
 
-/** An alias lives anew after each removal: puts are compared within one life, by their commits. */
+/** Each removal starts a new lifetime of the alias. Puts are compared within one, by commit. */
 export function oneSuccessfulPutPerAlias(): Claim {
   return {
     ...ONE_SUCCESSFUL_PUT,
@@ -83,18 +83,20 @@ export function oneSuccessfulPutPerAlias(): Claim {
 }
 
 function putsSentence(puts: number): string {
-  return puts === 0 ? 'There was no put.' : `${count(puts, 'put')}, at most one ok for each alias.`;
+  return puts === 0
+    ? 'There was no put.'
+    : `${count(puts, 'put')}, at most one successful per key.`;
 }
 
 function twoPuts(first: HistoryOperation, second: HistoryOperation, puts: number): Judgement {
   const both = `${first.node} and ${second.node}`;
-  const sentence = `${both} were both told that their put of ${first.key} succeeded.`;
+  const sentence = `${both} both put ${first.key} successfully.`;
   return violated(sentence, [first.ended, second.ended], puts);
 }
 
 /**
- * Beliefs are facts of the clients: from an ok on, a client takes its value to be there, until an
- * answer tells it otherwise. A read that contradicts a standing belief is a silent conflict.
+ * Clients record their beliefs as facts. After an ok, a client believes that its value is stored
+ * until a reply says otherwise. A read that contradicts a current belief is a silent conflict.
  */
 export function silentConflict(): Claim {
   return {
@@ -130,8 +132,8 @@ export function silentConflict(): Claim {
 
 function readBack(reads: number): string {
   return reads === 0
-    ? 'No client that was told ok read the entry again.'
-    : `${count(reads, 'time')} a client read back, and found what it believed.`;
+    ? 'No client read the entry after a successful write.'
+    : `${count(reads, 'read')} returned the value that the client expected.`;
 }
 
 function contradicted(
@@ -141,8 +143,8 @@ function contradicted(
 ): Judgement {
   const { node, key, value } = read;
   const [seen, own] = [String(value), String(belief.value)];
-  const surprise = `${node} read ${seen} after its own ${own} had been answered ok`;
-  const sentence = `${surprise}; it was not told that ${key} was overwritten.`;
+  const surprise = `${node} read ${seen} after its own write of ${own} succeeded`;
+  const sentence = `${surprise}. It was never told that ${key} was overwritten.`;
   const between = overwritten === undefined ? [] : [overwritten];
   const witness = [belief.event, ...between, read.ended].sort((a, b) => a - b);
   return violated(sentence, witness);
@@ -170,10 +172,10 @@ function gatherBeliefs() {
 export function conflictRefused(): Claim {
   const shown = onOperationEnd(({ error, node, name, key, ended }) =>
     error === 'alias_already_exists' || error === 'unmatched_content'
-      ? holds(`${node}'s ${name} of ${key} was refused: ${error}.`, 1, [ended])
+      ? holds(`${node}'s ${name} of ${key} was rejected: ${error}.`, 1, [ended])
       : null,
   );
-  return eventually(CONFLICT_REFUSED, shown, 'No call was refused.');
+  return eventually(CONFLICT_REFUSED, shown, 'No call was rejected.');
 }
 
 export function overwritesOnlyWhatItSaw(): Claim {
@@ -192,21 +194,18 @@ export function overwritesOnlyWhatItSaw(): Claim {
           const { node, args, value } = swap;
           if (args['comparand'] === value) return;
           const [replaced, compared] = [String(value), String(args['comparand'])];
-          const sentence = `${node} overwrote ${replaced}, and had compared with ${compared}.`;
+          const sentence = `${node} overwrote ${replaced} but had compared with ${compared}.`;
           broken ??= violated(sentence, [swap.ended]);
         },
         kept: () => keptUntil(broken, history),
         verdict: () =>
-          broken ?? holds(`${count(swaps, 'swap')} succeeded, each on what it saw.`, swaps),
+          broken ?? holds(`${count(swaps, 'swap')} succeeded, each on its expected value.`, swaps),
       };
     },
   };
 }
 
-/**
- * Versions come from the server's facts: which client read which, and which had been acknowledged
- * before.
- */
+/** Uses the server's facts to compare the version read with the newest one acknowledged earlier. */
 export function readsTheNewest(): Claim {
   return {
     ...READS_THE_NEWEST,
@@ -217,10 +216,10 @@ export function readsTheNewest(): Claim {
 
 class NewestMonitor implements Monitor {
   private readonly history = gatherHistory();
-  /** By request: the version that it wrote, or read. */
+  /** The version that each request wrote or read. */
   private readonly wrote = new Map<string, number>();
   private readonly read = new Map<string, number>();
-  /** By key: the newest acknowledged version. By request: what that was when it began. */
+  /** The newest acknowledged version by key, and its value when each request began. */
   private readonly newest = new Map<string, number>();
   private readonly floors = new Map<string, number>();
   private reads = 0;
@@ -254,7 +253,7 @@ class NewestMonitor implements Monitor {
     this.reads++;
     const version = this.read.get(request) ?? 0;
     if (version >= (this.floors.get(request) ?? 0)) return;
-    const sentence = `${node} read ${String(value)}, though a newer ${key} had been acknowledged.`;
+    const sentence = `${node} read ${String(value)} after a newer ${key} had been acknowledged.`;
     this.broken ??= violated(sentence, [ended]);
   }
 }
@@ -263,7 +262,7 @@ export function waitForPut(): Measure {
   return longestWait(WAIT_FOR_PUT, ({ type }) => type === 'put');
 }
 
-/** @param clients the nodes that must have written, and read after that was answered */
+/** @param clients the nodes that must write and, after the reply, read */
 export function bothClientsReadBack(clients: readonly string[]): Claim {
   return eachEventually(BOTH_READ_BACK, clients, () => {
     const wrote = new Set<string>();
@@ -274,27 +273,27 @@ export function bothClientsReadBack(clients: readonly string[]): Claim {
         return name === 'get' && outcome === 'ok' && wrote.has(node);
       },
       kept: () => wrote,
-      fine: () => 'Every client read back.',
+      fine: () => 'Every client read the entry after its write.',
       otherwise: (who) =>
         `${who} could not read back ${who.includes(' ') ? 'their' : 'its'} own write.`,
     };
   });
 }
 
-// What several claims need.
+// Helpers shared by several claims.
 
 export function isFact(event: TraceEvent, name: string): boolean {
   return event.kind === 'fact' && event.type === name;
 }
 
-/** A field of what an event said, as text; '' if it has none. */
+/** Returns a field of the event's data as a string, or '' if it is missing. */
 export function fieldOf({ data }: TraceEvent, field: string): string {
   if (typeof data !== 'object' || data === null) return '';
   const value = (data as { readonly [field: string]: Json })[field];
   return value === undefined || value === null ? '' : String(value);
 }
 
-/** The value that a fact is about; null where an entry was removed. */
+/** Returns a fact's value, or null if the entry was removed. */
 export function valueOf({ data }: TraceEvent): Json {
   return (data as { readonly value?: Json }).value ?? null;
 }

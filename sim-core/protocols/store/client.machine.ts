@@ -1,6 +1,7 @@
 /**
- * The client library. One request at a time; an answer is matched by its request id, and one that
- * comes after the time-out is ignored: the program was told that the outcome is unknown.
+ * The client library. It sends one request at a time and matches the reply by request id. A reply
+ * that arrives after the timeout is ignored, because the program has already been notified that the
+ * outcome is unknown.
  *
  *          invoke / begin, send               reply [of this request] / end, result
  *   idle -----------------------> waiting ----------------------------------------> idle
@@ -22,15 +23,15 @@ import {
 
 export type Library = {
   readonly self: string;
-  /** Requests sent so far: the next one's number. */
+  /** Number of requests sent so far, used to number the next one. */
   readonly sent: number;
   /** The current request. */
   readonly request: StoreRequest | null;
-  /** Where threads share a handle: the one that waits for the answer. */
+  /** The thread that waits for the reply, if threads share a handle. */
   readonly caller?: string;
 };
 
-/** "No reply in one minute: drop the request" (manual, "Protocol"); it can be set. */
+/** Default timeout. "No reply in one minute: drop the request" (manual, "Protocol"). */
 export const TIMEOUT = seconds(60);
 
 type Input = ProgramCall | Answerable<Reply>;
@@ -77,7 +78,7 @@ export function clientChart(server: string) {
   });
 }
 
-/** A handle that was opened for the third call of its node does it under that number. */
+/** A handle opened for its node's third call gives that call request number 3. */
 function sentBefore({ key }: PartInput): number {
   return key === '' ? 0 : Number(key) - 1;
 }
@@ -99,7 +100,7 @@ export function putDown(): Partial<Library> {
   return { request: null };
 }
 
-/** `A#3`: the third request of A. */
+/** Returns the current request's id. `A#3` is A's third request. */
 export function requestId({ self, sent }: Library): string {
   return `${self}#${sent}`;
 }
@@ -121,7 +122,7 @@ export function result(library: Library, { error, content, opened }: Answerable<
   return { part: whoAsked(library), type: 'result', payload: opened ? { ...told, opened } : told };
 }
 
-/** A stream stands between its program and the library. */
+/** Returns the part that gets the result. Stream results go through the `stream` part. */
 function whoAsked({ request, caller }: Library): string {
   if (caller !== undefined) return caller;
   return request?.type === 'open_stream' || request?.type === 'get_stream' ? 'stream' : 'program';

@@ -1,16 +1,16 @@
-/** The words of what is claimed and measured of clients that act on what they saw a while ago. */
+/** Descriptions of the claims and measures about clients that act on stale reads. */
 import type { ClaimWords } from '../../checkers/claim.ts';
 import type { MeasureWords } from '../../checkers/measure.ts';
 
 export const ACTED_ON_AN_OLD_PRICE: ClaimWords = {
   name: 'acted-on-an-old-price',
   kind: 'never',
-  sentence: 'A client buys at a price that has changed since, and is told ok.',
+  sentence: 'A client buys at a price that has since changed, and the purchase succeeds.',
   source: 'wrpme manual, Concurrency, L121: there is always an update delay',
   conflict: { is: 'silent', when: 'violated' },
 };
 
-/** From the moment when the store read it out to the moment when the store acts on it. */
+/** Time from the store reading the price to the store acting on it. */
 export const AGE_AT_USE: MeasureWords = {
   name: 'age-at-use',
   title: 'Age of the price when it is used',
@@ -19,6 +19,6 @@ export const AGE_AT_USE: MeasureWords = {
 
 export const LOOKS: MeasureWords = {
   name: 'looks',
-  title: 'How often the price was asked for',
+  title: 'Reads of the price',
   unit: 'look',
 };

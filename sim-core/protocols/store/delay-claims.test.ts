@@ -1,4 +1,4 @@
-/** How old what a client acts on is, on histories made by hand. */
+/** Tests the stale-read claim and measures on handwritten histories. */
 import { describe, expect, it } from 'vitest';
 import { at } from '../../base/time.ts';
 import { judged, measured, type Said } from '../../testing/told.ts';
@@ -9,24 +9,24 @@ const sees = reads('A#1', 'offer', 1);
 const another = commits('B#1', 'offer=502', 2);
 
 describe('a client that buys', () => {
-  it('acts on an old price if another one has come since it looked', () => {
+  it('acts on a stale price if the price changed after its read', () => {
     const story = [sees, another, commits('A#2', 'offer=sold at 501', 3)];
     expect(judged(actedOnAnOldPrice(), story)).toEqual({
       outcome: 'violated',
-      sentence: 'A bought at an old price: another one had come since it looked.',
+      sentence: 'A bought at a stale price: the price changed after it was read.',
       witness: [0, 1, 2],
       premises: 2,
     });
   });
 
-  it('does not if it was the last, and if the store has compared', () => {
+  it('is not stale if it bought before the change, or if the store compared', () => {
     const last = [sees, commits('A#2', 'offer=sold at 501', 2), commits('B#1', 'offer=502', 3)];
     expect(judged(actedOnAnOldPrice(), last).outcome).toBe('holds');
     const refused = [sees, another, reads('A#2', 'offer', 2), commits('A#3', 'offer=sold', 3)];
     expect(judged(actedOnAnOldPrice(), refused).outcome).toBe('holds');
   });
 
-  it('does not if the price is back', () => {
+  it('is not stale if the price has returned to the same value', () => {
     const [first, again] = [commits('B#1', 'offer=502', 2), commits('B#3', 'offer=502', 4)];
     const between = [reads('A#1', 'offer', 2), commits('B#2', 'offer=503', 3)];
     const story = [first, ...between, again, commits('A#2', 'offer=sold at 502', 5)];
@@ -35,20 +35,20 @@ describe('a client that buys', () => {
 });
 
 describe('the age of a price', () => {
-  it('is what has passed at the server since it was read out', () => {
+  it('is the time at the server since the price was read', () => {
     expect(ageOf([sees, another, commits('A#2', 'offer=sold at 501', 3)])).toBe(2000);
     const again = [sees, another, reads('A#2', 'offer', 2), commits('A#3', 'offer=sold', 3)];
     expect(ageOf(again)).toBe(1000);
   });
 
-  it('is of the buyer’s own reading, and none if it bought nothing', () => {
+  it('uses the buyer’s own read, and is null if it bought nothing', () => {
     const others = [sees, reads('B#1', 'offer', 1), commits('A#2', 'offer=sold at 501', 2)];
     expect(ageOf(others)).toBe(2000);
     expect(ageOf([sees, another])).toBeNull();
   });
 });
 
-it('counts every look when it begins', () => {
+it('counts every read when it begins', () => {
   const story = [calls('A#1', 'get', 'offer'), calls('B#1', 'update', 'offer'), sees];
   expect(measured(looks(), story)).toBe(1);
 });

@@ -1,4 +1,4 @@
-/** What is claimed and measured of clients that act on what they saw a while ago. */
+/** Claims and measures about clients that act on stale reads. */
 import { count } from '../../base/numbers-in-words.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { howMany, type Measure } from '../../checkers/measure.ts';
@@ -8,20 +8,20 @@ import { ACTED_ON_AN_OLD_PRICE, AGE_AT_USE, LOOKS } from './delay-claim-words.ts
 import { aboutLosses } from './update-claims.ts';
 
 /**
- * A client that buys at an old price replaces a newer one, which it has not seen. Where the same
- * price is back, it is the price.
+ * A purchase at a stale price overwrites a newer price that the buyer has not read. It does not
+ * count if the price has returned to the same value.
  */
 export function actedOnAnOldPrice(): Claim {
   return aboutLosses(ACTED_ON_AN_OLD_PRICE, ({ losses, writes }) => {
     const first = losses.find(({ cameBack }) => !cameBack);
-    if (!first) return holds(`${count(writes, 'write')}, none on an old price.`, writes);
-    const since = 'another one had come since it looked';
-    const sentence = `${first.writer} bought at an old price: ${since}.`;
+    if (!first) return holds(`${count(writes, 'write')}, none at a stale price.`, writes);
+    const since = 'the price changed after it was read';
+    const sentence = `${first.writer} bought at a stale price: ${since}.`;
     return violated(sentence, first.witness, writes);
   });
 }
 
-/** @param buyer the client: of its last write, the age of what it had read before */
+/** @param buyer the client whose last write is timed from its preceding read */
 export function ageAtUse(buyer: string): Measure {
   return {
     ...AGE_AT_USE,

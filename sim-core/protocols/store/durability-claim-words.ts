@@ -1,4 +1,4 @@
-/** The words of the claims about what an answer is worth when the power fails. */
+/** Descriptions of the durability claims. */
 import type { ClaimWords } from '../../checkers/claim.ts';
 
 const MANUAL = 'wrpme manual, Concurrency, Guarantees';
@@ -6,20 +6,20 @@ const MANUAL = 'wrpme manual, Concurrency, Guarantees';
 export const ACKNOWLEDGED_WRITE_LOST: ClaimWords = {
   name: 'acknowledged-write-lost',
   kind: 'never',
-  sentence: 'A write is answered with ok, and later the store knows nothing of it.',
+  sentence: 'A write is acknowledged, and the store later loses it.',
   source: `${MANUAL}: once the server replies, the request has been fully carried on`,
 };
 
 export const REFUSED_WRITE_NEVER_APPEARS: ClaimWords = {
   name: 'refused-write-never-appears',
   kind: 'always',
-  sentence: 'What was refused for want of memory is never read.',
+  sentence: 'A write that was rejected for lack of memory is never read.',
   source: `${MANUAL}: all requests are atomic`,
 };
 
 export const ANSWERED_IN_THE_END: ClaimWords = {
   name: 'answered-in-the-end',
   kind: 'eventually',
-  sentence: 'Every client asks for its entry later, and is answered.',
-  source: 'so that no claim holds because nothing happened',
+  sentence: 'Every client later reads its entry and gets a reply.',
+  source: 'ensures that the other claims do not hold vacuously',
 };

@@ -1,4 +1,4 @@
-/** What an answer is worth, on histories made by hand. */
+/** Tests the durability claims on handwritten histories. */
 import { describe, expect, it } from 'vitest';
 import { event, judged, type Said } from '../../testing/told.ts';
 import {
@@ -23,7 +23,7 @@ describe('an acknowledged write', () => {
     const story = [...putsCar, crashes, calls('B#1', 'get', 'car'), reads('B#1', 'car', 0)];
     expect(judged(lost, story)).toEqual({
       outcome: 'violated',
-      sentence: "A's put of car was answered with ok, and server has forgotten it.",
+      sentence: "A's put of car was acknowledged, but server has lost it.",
       witness: [2, 3, 5],
       premises: 1,
     });
@@ -36,20 +36,20 @@ describe('an acknowledged write', () => {
     expect(judged(lost, [...putsCar, crashes, ...next]).outcome).toBe('holds');
   });
 
-  it('is no loss to a call that was underway before the answer', () => {
+  it('may be missed by a call that began before the acknowledgement', () => {
     const [asks, writes, answered] = putsCar;
     const story = [calls('B#1', 'get', 'car'), asks, writes, answered, reads('B#1', 'car', 0)];
     expect(judged(lost, story as Said[]).outcome).toBe('holds');
   });
 
-  it('was never acknowledged if its client was not told', () => {
+  it('does not include a write whose client got no reply', () => {
     const [asks, writes] = putsCar;
     const unknown = [asks, writes, ends('A#1', '?'), crashes] as Said[];
     const story = [...unknown, calls('A#2', 'get', 'car'), reads('A#2', 'car', 0)];
     expect(judged(lost, story)).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 
-  it('may be followed by others in any order of their answers', () => {
+  it('is compared by version, whatever the order of the replies', () => {
     const both = [
       calls('A#1', 'update', 'car'),
       calls('B#1', 'update', 'car'),
@@ -63,7 +63,7 @@ describe('an acknowledged write', () => {
   });
 });
 
-describe('a refused write', () => {
+describe('a rejected write', () => {
   const never = refusedWriteNeverAppears();
   const refused = [
     calls('A#1', 'put', 'car', { content: 'roadster' }),
@@ -71,20 +71,20 @@ describe('a refused write', () => {
   ];
   const read = [calls('B#1', 'get', 'car'), ends('B#1', 'roadster')];
 
-  it('is not there', () => {
+  it('satisfies the claim if it is not found', () => {
     const story = [...refused, calls('B#1', 'get', 'car'), ends('B#1', '!alias_not_found')];
     expect(judged(never, story)).toMatchObject({ outcome: 'holds', premises: 1 });
   });
 
-  it('is read by no client', () => {
+  it('violates the claim if a client reads it', () => {
     expect(judged(never, [...refused, ...read])).toMatchObject({
       outcome: 'violated',
-      sentence: 'A was told no_memory for its put of car, and B reads it.',
+      sentence: 'A got no_memory for its put of car, but B read the value.',
       witness: [1, 3],
     });
   });
 
-  it('may be what another client wrote, or may have written', () => {
+  it('may have the same value as another client’s possible write', () => {
     const other = calls('C#1', 'put', 'car', { content: 'roadster' });
     expect(judged(never, [...refused, other, ends('C#1'), ...read]).outcome).toBe('holds');
     expect(judged(never, [...refused, other, ends('C#1', '?'), ...read]).outcome).toBe('holds');
@@ -93,10 +93,10 @@ describe('a refused write', () => {
   });
 });
 
-it('is an answer to be told that there is nothing', () => {
+it('counts “not found” as a reply', () => {
   const claim = answeredInTheEnd(['A']);
   const asks = calls('A#1', 'get', 'car');
   expect(judged(claim, [asks, ends('A#1', '!alias_not_found')]).outcome).toBe('holds');
   expect(judged(claim, [asks, ends('A#1', '?')]).outcome).toBe('violated');
-  expect(judged(claim, putsCar).sentence).toBe('A was never told what is there.');
+  expect(judged(claim, putsCar).sentence).toBe('A never got a reply to a read.');
 });

@@ -1,4 +1,4 @@
-/** Claims about what an answer is worth: what was said to be done is there, what was not is not. */
+/** Durability claims. Acknowledged writes survive, and rejected writes never appear. */
 import type { Json } from '../../base/json.ts';
 import { aboutHistory } from '../../checkers/about-history.ts';
 import { holds, violated, type Claim, type Judgement, type Monitor } from '../../checkers/claim.ts';
@@ -15,8 +15,7 @@ import {
 } from './durability-claim-words.ts';
 
 /**
- * Versions are counted for each alias: a store that goes back to an older one has forgotten what
- * came after it.
+ * Versions are counted per alias. A store that returns to an older version has lost later writes.
  */
 export function acknowledgedWriteLost(): Claim {
   return {
@@ -33,9 +32,9 @@ interface Acknowledged {
 
 class LostMonitor implements Monitor {
   private readonly history = gatherHistory();
-  /** By request: the version that it made. */
+  /** The version that each request wrote. */
   private readonly made = new Map<string, number>();
-  /** By alias: the newest write that was answered. By request: what that was when it began. */
+  /** The newest acknowledged write by alias, and its value when each request began. */
   private readonly newest = new Map<string, Acknowledged>();
   private readonly floors = new Map<string, Acknowledged>();
   private crash = -1;
@@ -63,8 +62,8 @@ class LostMonitor implements Monitor {
   }
 
   verdict(): Judgement {
-    const kept = `${count(this.writes, 'write')} answered with ok, none forgotten.`;
-    const sentence = this.writes === 0 ? 'No write was answered with ok.' : kept;
+    const kept = `${count(this.writes, 'write')} acknowledged, none lost.`;
+    const sentence = this.writes === 0 ? 'No write was acknowledged.' : kept;
     return this.broken ?? holds(sentence, this.writes);
   }
 
@@ -74,31 +73,31 @@ class LostMonitor implements Monitor {
     if ((this.newest.get(key)?.version ?? 0) < done.version) this.newest.set(key, done);
   }
 
-  /** A write builds on the version before its own. */
+  /** A write is based on the version before its own. */
   private compare(event: TraceEvent): void {
     const floor = this.floors.get(event.request);
     const found = isFact(event, 'read') ? versionOf(event) : versionOf(event) - 1;
     if (!floor || floor.version <= found) return;
     const { node, name, key, ended } = floor.write;
-    const answered = `${node}'s ${name} of ${key} was answered with ok`;
-    const sentence = `${answered}, and ${event.node} has forgotten it.`;
+    const answered = `${node}'s ${name} of ${key} was acknowledged`;
+    const sentence = `${answered}, but ${event.node} has lost it.`;
     const crashed = this.crash > ended ? [this.crash] : [];
     this.broken ??= violated(sentence, [ended, ...crashed, event.index], this.writes);
   }
 }
 
-/** As clients see it: none reads a content that was only ever refused. */
+/** Checked from the clients' view. No client reads a value that only rejected writes contained. */
 export function refusedWriteNeverAppears(): Claim {
   return aboutHistory(REFUSED_WRITE_NEVER_APPEARS, (operations) => {
     const refused = operations.filter(({ error }) => error === 'no_memory');
     for (const write of refused) {
       const read = operations.find((one) => returns(one, write));
       if (!read || operations.some((one) => mayHaveWritten(one, write))) continue;
-      const told = `${write.node} was told no_memory for its ${write.name} of ${write.key}`;
-      return violated(`${told}, and ${read.node} reads it.`, [write.ended, read.ended]);
+      const told = `${write.node} got no_memory for its ${write.name} of ${write.key}`;
+      return violated(`${told}, but ${read.node} read the value.`, [write.ended, read.ended]);
     }
-    const sentence = `${count(refused.length, 'write')} refused, and never seen again.`;
-    return holds(refused.length === 0 ? 'No write was refused.' : sentence, refused.length);
+    const sentence = `${count(refused.length, 'write')} rejected and never read.`;
+    return holds(refused.length === 0 ? 'No write was rejected.' : sentence, refused.length);
   });
 }
 
@@ -110,11 +109,11 @@ function mayHaveWritten(one: HistoryOperation, { key, args }: HistoryOperation):
   return one.outcome !== 'fail' && one.key === key && one.args['content'] === args['content'];
 }
 
-/** @param clients the nodes that must have been answered when they asked for their entry */
+/** @param clients the nodes that must get a reply when they read their entry */
 export function answeredInTheEnd(clients: readonly string[]): Claim {
   return eachEventually(ANSWERED_IN_THE_END, clients, () => ({
     shows: ({ name, outcome }) => name === 'get' && outcome !== 'info',
-    fine: () => 'Every client was answered.',
-    otherwise: (who) => `${who} was never told what is there.`,
+    fine: () => 'Every client got a reply.',
+    otherwise: (who) => `${who} never got a reply to a read.`,
   }));
 }

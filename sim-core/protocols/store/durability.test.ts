@@ -1,4 +1,6 @@
-/** What a daemon does for an answer, and in which order; what is left of it after a crash. */
+/**
+ * Tests the order of a daemon's persist and reply effects, eviction, and recovery after a crash.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../base/json.ts';
 import { readState, standardStepper, type ChartState, type Input } from '../../kernel/stepper.ts';
@@ -12,27 +14,37 @@ const get = { type: 'get', alias: 'car', request: 'A#2' };
 
 describe('a daemon', () => {
   it.each<[string, Care, readonly string[], readonly string[]]>([
-    ['asks the disk each time', {}, ['fact', 'persist', 'reply'], ['fact', 'persist', 'reply']],
     [
-      'with --sync: disk, answer',
+      'persists on every call by default',
+      {},
+      ['fact', 'persist', 'reply'],
+      ['fact', 'persist', 'reply'],
+    ],
+    [
+      'with --sync persists, then replies',
       { disk: 'sync' },
       ['fact', 'persist', 'reply'],
       ['fact', 'reply'],
     ],
     [
-      'with its write cache: answer, disk',
+      'with a write cache replies, then persists',
       { disk: 'write cache' },
       ['fact', 'reply', 'persist'],
       ['fact', 'reply'],
     ],
-    ['without persistence: answer', { disk: 'transient' }, ['fact', 'reply'], ['fact', 'reply']],
+    [
+      'without persistence only replies',
+      { disk: 'transient' },
+      ['fact', 'reply'],
+      ['fact', 'reply'],
+    ],
   ])('%s', (_, care, ofWrite, ofRead) => {
     const daemon = started(care);
     expect(daemon.does(put)).toEqual(ofWrite);
     expect(daemon.does(get)).toEqual(ofRead);
   });
 
-  it('begins with what it is loaded with, and after a crash with what its disk has', () => {
+  it('starts with its initial contents, and restarts with the contents of its disk', () => {
     const disk = { entries: { car: { content: 'sedan', version: 4 } }, versions: { car: 4 } };
     expect(started({}).entries()).toEqual({ bike: { content: 'tandem', version: 1 } });
     expect(started({}, {}).entries()).toEqual({ bike: { content: 'tandem', version: 1 } });
@@ -41,11 +53,11 @@ describe('a daemon', () => {
 });
 
 describe('a daemon with little memory', () => {
-  // bike and tandem are 10 bytes, car and roadster 11.
+  // `bike` with its tandem needs 10 bytes, and `car` with its roadster needs 11.
   const getBike = { ...get, alias: 'bike' };
   const ok = { error: null, content: null };
 
-  it('takes every write, and finds on its disk what it has evicted', () => {
+  it('accepts every write and reloads evicted entries from disk', () => {
     const daemon = started({ room: 20 });
     expect(daemon.answers(getBike)).toEqual({ error: null, content: 'tandem' });
     expect(daemon.answers(put)).toEqual(ok);
@@ -54,7 +66,7 @@ describe('a daemon with little memory', () => {
     expect(daemon.resident()).toEqual(['bike']);
   });
 
-  it('evicts nothing while all fits, and then what was not used for longest', () => {
+  it('evicts the least recently used entry, and only when memory is full', () => {
     const daemon = started({ room: 21 });
     daemon.answers(put);
     daemon.answers(getBike);
@@ -63,14 +75,14 @@ describe('a daemon with little memory', () => {
     expect(daemon.resident()).toEqual(['bike', 'van']);
   });
 
-  it('refuses only an entry that does not fit by itself', () => {
+  it('rejects only an entry that is larger than its whole memory', () => {
     const daemon = started({ room: 10 });
     expect(daemon.answers(put)).toEqual({ error: 'no_memory', content: null });
     expect(daemon.answers(get)).toEqual({ error: 'alias_not_found', content: null });
     expect(daemon.answers({ ...put, content: 'minivan' })).toEqual(ok);
   });
 
-  it('without persistence loses what it evicts', () => {
+  it('loses evicted entries without persistence', () => {
     const daemon = started({ room: 20, disk: 'transient' });
     daemon.answers(getBike);
     expect(daemon.answers(put)).toEqual(ok);
@@ -79,7 +91,7 @@ describe('a daemon with little memory', () => {
   });
 });
 
-/** A daemon that holds a tandem, or what its disk has. */
+/** Starts a daemon that holds a tandem, or the restored contents of its disk. */
 function started(care: Care, restored: Readonly<Record<string, Json>> | null = null) {
   const machine = serverChart({ bike: 'tandem' }, care);
   const self = { node: 'server', part: 'store' };

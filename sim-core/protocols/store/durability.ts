@@ -1,46 +1,47 @@
 /**
- * When a call is answered, and what the disk has by then.
+ * Durability modes, which differ in the order of the disk sync and the reply.
  *
- *     --sync         write ......... sync, answer      what was answered survives a power failure
- *     write cache    write, answer ......... sync      it may not
- *     --transient    write, answer                     nothing does
+ *     --sync         write ......... sync, reply       acknowledged writes survive a power failure
+ *     write cache    write, reply .......... sync      they may be lost
+ *     --transient    write, reply                      nothing survives
  *
- * The manual says the first two. "Persistence": when a put or update has been processed, the
- * persistence layer has fully acknowledged it. The daemon's own page: "when an user requests ends,
- * the data may or may not be persisted on the disk yet", unless it was started with `--sync`.
+ * The manual describes the first two. "Persistence" says that the persistence layer has fully
+ * acknowledged a put or update once it has been processed. The daemon's page says "when an user
+ * requests ends, the data may or may not be persisted on the disk yet", unless the daemon was
+ * started with `--sync`.
  *
  * A daemon with little memory evicts entries. "Since entries are persisted to disk as they are
- * added, an eviction cannot result in the entry being inaccessible": it is "paged in" when it is
- * asked for. In transient mode "evicted entries will be lost" ("Persistence").
+ * added, an eviction cannot result in the entry being inaccessible": the entry is "paged in" on
+ * demand. In transient mode "evicted entries will be lost" ("Persistence").
  */
 import { compareNames } from '../../base/names.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import type { Answerable, StoreRequest } from './messages.ts';
 import { changes, outcome, without, type Server } from './rules.ts';
 
-/** How much care a daemon takes of what it is given. */
+/** A daemon's storage options. */
 export interface Care {
   /**
-   * Left out: everything is on the disk before its answer goes out, and a read asks for that as
-   * well, which costs nothing.
+   * If omitted, every call is persisted before its reply. That includes reads, for which it costs
+   * nothing.
    */
   readonly disk?: 'sync' | 'write cache' | 'transient';
   /**
-   * For how many bytes of aliases and contents it has memory: `--limiter-max-bytes`. An entry that
-   * needs more by itself is refused: "you need to ensure you have enough free memory to allocate it
-   * at least once" (C API).
+   * Memory for aliases and contents, in bytes (`--limiter-max-bytes`). A single entry that needs
+   * more is rejected: "you need to ensure you have enough free memory to allocate it at least once"
+   * (C API).
    */
   readonly room?: number;
-  /** Whether entries last only as long as their put says. */
+  /** True if a put can give its entry a lifetime. */
   readonly expiry?: boolean;
 }
 
-/** A read asks nothing of the disk. */
+/** True for calls that need no disk write. */
 export function changesNothing(server: Server, request: Answerable<StoreRequest>): boolean {
   return !changes(server, request);
 }
 
-/** Whether an entry needs more memory than there is, though all others are evicted. */
+/** Creates a guard that is true if the entry would not fit even after evicting all others. */
 export function isTooLargeFor(room: number) {
   function isTooLarge(server: Server, request: Answerable<StoreRequest>): boolean {
     const { becomes } = outcome(server, request);
@@ -50,9 +51,8 @@ export function isTooLargeFor(room: number) {
 }
 
 /**
- * The entry of the current call is in memory, and others are evicted until there is room. The
- * product chooses them by "statistics and probability"; ours takes those that have not been used
- * for longest.
+ * Creates a rule that keeps the current call's entry in memory and evicts others until it fits. The
+ * product chooses them by "statistics and probability". This model evicts the least recently used.
  */
 export function evictFrom({ room = Infinity, disk }: Care) {
   function evict(server: Server, { alias }: StoreRequest): Partial<Server> {
@@ -76,7 +76,7 @@ function bytesOf(entries: Server['entries'], aliases: readonly string[]): number
   return sizes.reduce((sum, size) => sum + size, 0);
 }
 
-/** It was tried, and nothing came of it. */
+/** Records that the request was executed, although it had no effect. */
 export function tried(_server: Server, { request }: Answerable<StoreRequest>): Fact {
   return { fact: 'executed', request };
 }

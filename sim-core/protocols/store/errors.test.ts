@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { ERRORS } from './errors.ts';
 
-it('gives errors the numbers that the documentation has', () => {
+it('gives errors the same numbers as the documentation', () => {
   const text = readFileSync(new URL('../../../docs/wrpme.md', import.meta.url), 'utf8');
   const rows = [...text.matchAll(/^\| `(\w+)` +\| (\d+) /gm)];
   const documented = Object.fromEntries(rows.map(([, name, number]) => [name, Number(number)]));
@@ -10,6 +10,6 @@ it('gives errors the numbers that the documentation has', () => {
   expect(ERRORS).toMatchObject(documented);
 });
 
-it('numbers them without a gap', () => {
+it('numbers errors without gaps', () => {
   expect(Object.values(ERRORS)).toEqual(Object.values(ERRORS).map((_, place) => place));
 });

@@ -1,6 +1,6 @@
 /**
- * Every error of the C API from 0.7 to 1.x, by its name less the prefix (`wrpme_e_`, later
- * `qdb_e_`), with its number. Most are of no use in a simulation; `docs/wrpme.md` says which are.
+ * Error codes of the C API from 0.7 to 1.x, by name without the prefix (`wrpme_e_`, later
+ * `qdb_e_`). Most do not occur in a simulation. `docs/wrpme.md` lists those that do.
  */
 export const ERRORS = {
   ok: 0,
@@ -21,11 +21,11 @@ export const ERRORS = {
   connection_reset: 15,
   unexpected_reply: 16,
   not_implemented: 17,
-  /** A node that joins, or looks for a neighbour. Since 2.0 `unstable_cluster`. */
+  /** The node is joining or looking for a neighbour. Called `unstable_cluster` since 2.0. */
   unstable_hive: 18,
   protocol_error: 19,
   outdated_topology: 20,
-  /** "Wrong node": the entry belongs to another one. */
+  /** "Wrong node". The entry belongs to another node. */
   wrong_peer: 21,
   invalid_version: 22,
   try_again: 23,
@@ -35,7 +35,7 @@ export const ERRORS = {
   not_connected: 27,
   invalid_handle: 28,
   reserved_alias: 29,
-  /** A swap whose comparand is not there. The manual names this error only since 2016. */
+  /** The entry does not match the comparand. The manual has included this error only since 2016. */
   unmatched_content: 30,
   invalid_iterator: 31,
   prefix_too_short: 32,

@@ -1,4 +1,4 @@
-/** Entries that last as long as their put says, on the daemon's chart. */
+/** Tests entry expiry on the daemon's state machine. */
 import { describe, expect, it } from 'vitest';
 import { readState, standardStepper } from '../../kernel/stepper.ts';
 import { EXPIRY } from './expiry.ts';
@@ -9,22 +9,22 @@ const put = (content: string, expires?: number): StoreRequest => {
   return { type: 'put', alias: 'lock', content, ...(expires ? { expires } : {}) };
 };
 
-describe('an entry that is to expire', () => {
-  it('has a timer of its own, as long as its put says', () => {
+describe('an expiring entry', () => {
+  it('has its own timer, with the lifetime given in its put', () => {
     const { timers, context } = after(put('A', 50));
     expect(timers).toEqual(['setTimer lock']);
     expect(EXPIRY).toBeTypeOf('function');
     expect((EXPIRY as (context: object) => object)(context)).toEqual({ low: 50, high: 50 });
   });
 
-  it('is gone when its time is over, and its version goes on counting', () => {
+  it('is removed when its timer fires, which increments its version', () => {
     const { context, facts } = after(put('A', 50), { type: 'expiry', key: 'lock' });
     expect(context).toMatchObject({ entries: {}, versions: { lock: 2 } });
     const gone = { fact: 'committed', store: 'S', key: 'lock', version: 2, value: null };
     expect(facts).toEqual([gone]);
   });
 
-  it('stays for good once it is changed by a call that says nothing of it', () => {
+  it('loses its timer when a call without a lifetime changes it', () => {
     const update: StoreRequest = { type: 'update', alias: 'lock', content: 'B' };
     expect(after(put('A', 50), update).timers).toEqual(['clearTimer lock']);
     expect(after(put('A', 50), { type: 'remove', alias: 'lock' }).timers).toEqual([
@@ -32,19 +32,19 @@ describe('an entry that is to expire', () => {
     ]);
   });
 
-  it('is not given more time by a put that is refused, nor by a read', () => {
+  it('is not extended by a rejected put or by a read', () => {
     expect(after(put('A', 50), put('B', 90)).timers).toEqual([]);
     expect(after(put('A', 50), { type: 'get', alias: 'lock' }).timers).toEqual([]);
   });
 });
 
-it('an entry that is put without a time stays', () => {
+it('an entry that is put without a lifetime does not expire', () => {
   expect(after(put('A')).timers).toEqual(['clearTimer lock']);
 });
 
 type Input = StoreRequest | { readonly type: 'expiry'; readonly key: string };
 
-/** What the last of these inputs did. */
+/** Applies the inputs and returns the effects of the last one. */
 function after(...inputs: readonly Input[]) {
   const stepper = standardStepper();
   const machine = serverChart({}, { expiry: true });

@@ -1,8 +1,8 @@
 /**
- * Entries that do not stay. Since version 1.1 a write may say how long its entry is to last. Any
- * later change makes the entry stay for good, unless it says so again. Ours takes it from a `put`.
+ * Entry expiry. Since version 1.1 a write can give its entry a lifetime. A later change makes the
+ * entry permanent unless it sets a lifetime again. This model accepts a lifetime only on `put`.
  *
- * An entry that has expired is gone as if it had been removed, and no client is told.
+ * An expired entry is treated as removed, and no client is notified.
  */
 import { clearTimer, fact, persist, setTimer, update, when } from '../../kernel/chart.ts';
 import type { KeyedTimer } from '../../kernel/effects.ts';
@@ -11,12 +11,12 @@ import type { TimerRange } from '../../kernel/part.ts';
 import type { Answerable, StoreRequest } from './messages.ts';
 import { changes, versionOf, type Server } from './rules.ts';
 
-/** The daemon keeps a timer for each alias: as long as the current put says. */
+/** The daemon has one timer per alias. The current put sets its duration. */
 export const EXPIRY: TimerRange = ({ lasts }) => ({ low: Number(lasts), high: Number(lasts) });
 
 type Expired = { readonly type: 'expiry'; readonly key: string };
 
-/** The last way is the one that writes. It becomes three: to last so long, for good, no change. */
+/** Splits the last transition, which writes, into three: expiring, permanent and no change. */
 export function expiring<Way extends { readonly actions: readonly unknown[] }>(
   calls: readonly Way[],
 ) {
@@ -28,7 +28,7 @@ export function expiring<Way extends { readonly actions: readonly unknown[] }>(
   });
 }
 
-/** When the time of an entry is over. */
+/** Transition for an entry's expiry timer. */
 export const expires = { expiry: { actions: [fact(gone), update(forget), persist()] } };
 
 function isToExpire(server: Server, request: Answerable<StoreRequest>): boolean {

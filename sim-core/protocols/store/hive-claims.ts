@@ -1,6 +1,6 @@
 /**
- * Claims about a hive: what clients may expect of a store whose entries are on the move. They are
- * judged by what clients asked and were told, and by nothing that only a node can know.
+ * Claims about a hive, a store whose entries migrate between nodes. They are checked against the
+ * clients' requests and replies only, never against a node's internal state.
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -41,16 +41,16 @@ import {
 } from './hive-claim-words.ts';
 import type { Contents } from './rules.ts';
 
-/** Errors with which a hive says that a call was not carried out. */
+/** Errors that mean the hive did not execute the call. */
 const NOT_DONE = ['unstable_hive', 'wrong_peer', 'try_again'];
 
-/** A call that fails with an error of the ring tells nothing of the entry; all others must fit. */
+/** A ring error says nothing about the entry. All other calls must be linearizable. */
 export function rightNodeOrError(contents: Contents): Claim {
   const model = anyModel(entryStore);
   const words = { ...RIGHT_NODE_OR_ERROR, historyModel: { model: model.name, initial: contents } };
   const judge = (operations: readonly HistoryOperation[]) => {
     const several = operations.find(isOfSeveral);
-    if (several) return unknown(`${several.name} is not atomic, and fits into no order of calls.`);
+    if (several) return unknown(`${several.name} is not atomic, so it fits no sequential order.`);
     return judgeHistory(model, operations, { initial: contents });
   };
   const memory = linearizableMemory(model, { initial: contents });
@@ -60,7 +60,7 @@ export function rightNodeOrError(contents: Contents): Claim {
   });
 }
 
-/** Once a call of several entries has begun, nothing is known any more. */
+/** Makes the verdict unknown once a multi-entry call has begun. */
 function unlessOfSeveral(monitor: Monitor): Monitor {
   let isKnown = true;
   return {
@@ -74,48 +74,48 @@ function unlessOfSeveral(monitor: Monitor): Monitor {
 }
 
 export function threeStrikes(contents: Contents): Claim {
-  const words = { fine: 'none failed while its entry was there', none: NONE_THERE };
+  const words = { fine: 'none failed while its entry existed', none: NONE_THERE };
   return ofEachCall(THREE_STRIKES, words, (call, before) => {
     if (!writeBefore(call, before, contents)) return null;
     if (!NOT_DONE.includes(call.error)) return 'fine';
     const failed = `${call.node}'s ${call.name} of ${call.key} failed: ${call.error}`;
-    return { sentence: `${failed}. The entry was there all the time.`, witness: [] };
+    return { sentence: `${failed}. The entry existed the whole time.`, witness: [] };
   });
 }
 
 export function presentEntryNotFound(contents: Contents): Claim {
-  const words = { fine: 'what was there was found', none: NONE_THERE };
+  const words = { fine: 'every existing entry was found', none: NONE_THERE };
   return ofEachCall(PRESENT_ENTRY_NOT_FOUND, words, (call, before) => {
     const there = writeBefore(call, before, contents);
     if (!there) return null;
     if (call.error !== 'alias_not_found') return 'fine';
-    const told = `${call.node} was told that there is no ${call.key}`;
-    const sentence = `${told}. It held ${there.value}, and it had not been removed.`;
+    const told = `${call.node} got “not found” for ${call.key}`;
+    const sentence = `${told}, which held ${there.value} and had not been removed.`;
     return { sentence, witness: eventsOf(there) };
   });
 }
 
 export function neverTwoSuccessfulPuts(contents: Contents): Claim {
   const words = {
-    fine: 'no entry was put while it was there',
-    none: 'No client put an entry that was there.',
+    fine: 'no put of an existing entry succeeded',
+    none: 'No client put an existing entry.',
   };
   return ofEachCall(NEVER_TWO_SUCCESSFUL_PUTS, words, (call, before) => {
     const there = call.name === 'put' && writeBefore(call, before, contents);
     if (!there) return null;
     if (call.outcome !== 'ok') return 'fine';
-    const sentence = `${call.node}'s put of ${call.key} succeeded, though it held ${there.value}.`;
+    const sentence = `${call.node}'s put of ${call.key} succeeded, but it already held ${there.value}.`;
     return { sentence, witness: eventsOf(there) };
   });
 }
 
 /**
- * Contents are told apart by their values. One that was written several times, as by a client that
- * restarts, is newer than what was written before the last of these.
+ * Writes are identified by their values. A value that was written several times, for example by a
+ * restarted client, counts as being as new as its last write.
  */
 export function acknowledgedUpdateLost(contents: Contents): Claim {
   const words = {
-    fine: 'nothing was read that had been written over',
+    fine: 'no overwritten value was read',
     none: 'No client read an entry after it had been written.',
   };
   return ofEachCall(ACKNOWLEDGED_UPDATE_LOST, words, (call, before) => {
@@ -127,15 +127,15 @@ export function acknowledgedUpdateLost(contents: Contents): Claim {
     const newer = done.find(({ begun }) => read.every((one) => one.ended < begun));
     if (read.length === 0 || !newer) return 'fine';
     const got = `${call.node} read ${String(call.value)}`;
-    const sentence = `${got}, though ${newer.value} had been written after it, and answered ok.`;
+    const sentence = `${got}, but a later write of ${newer.value} had been acknowledged.`;
     return { sentence, witness: eventsOf(newer) };
   });
 }
 
-/** For entries that are only ever put. */
+/** Only valid for entries that are written by `put` alone. */
 export function acknowledgedPutOverwritten(): Claim {
   const words = {
-    fine: 'what had been put was still there',
+    fine: 'every value that was put was still there',
     none: 'No client read an entry after it had been put.',
   };
   return ofEachCall(ACKNOWLEDGED_PUT_OVERWRITTEN, words, (call, before) => {
@@ -146,20 +146,20 @@ export function acknowledgedPutOverwritten(): Claim {
     if (puts.length === 0) return null;
     const gone = puts.find(({ args }) => args['content'] !== call.value);
     if (!gone) return 'fine';
-    const put = `${gone.node} was told that its put of ${String(gone.args['content'])} succeeded`;
-    const sentence = `${put}. ${call.node} reads ${String(call.value)}, and no call removed it.`;
+    const put = `${gone.node}'s put of ${String(gone.args['content'])} succeeded`;
+    const sentence = `${put} and was never removed, but ${call.node} read ${String(call.value)}.`;
     return { sentence, witness: [gone.ended] };
   });
 }
 
 /**
- * Where one call is to change all entries: a client that has read a changed one must find no old
- * one.
+ * For a call that changes all entries. Once a changed entry has been read, no read may return an
+ * old value.
  */
 export function halfDone(contents: Contents): Claim {
   const words = {
-    fine: 'after a changed entry no old one was read',
-    none: 'No client read an entry after it had found one changed.',
+    fine: 'no old value was read after a changed one',
+    none: 'No client read an entry after seeing a changed one.',
   };
   return ofEachCall(HALF_DONE, words, (call, before) => {
     const changed = before.find((other) => {
@@ -167,17 +167,17 @@ export function halfDone(contents: Contents): Claim {
     });
     if (!isRead(call) || !changed) return null;
     if (!isAsBefore(call, contents)) return 'fine';
-    const other = `${changed.node} had found ${changed.key} changed`;
-    const sentence = `${call.node} reads ${String(call.value)}, as before. ${other}.`;
+    const other = `${changed.node} saw ${changed.key} changed`;
+    const sentence = `${call.node} read the old value ${String(call.value)} after ${other}.`;
     return { sentence, witness: [changed.ended] };
   });
 }
 
-/** @param name the call that was to change all of them */
+/** @param name the call that should change all entries */
 export function okAndNotDone(contents: Contents, name: string): Claim {
   const words = {
-    fine: 'what had been answered ok was done',
-    none: `No client read an entry after an ok to ${name}.`,
+    fine: 'every acknowledged change was visible',
+    none: `No client read an entry after ${name} returned ok.`,
   };
   return ofEachCall(OK_AND_NOT_DONE, words, (call, before) => {
     const done = before.find((other) => {
@@ -185,13 +185,13 @@ export function okAndNotDone(contents: Contents, name: string): Claim {
     });
     if (!isRead(call) || !done) return null;
     if (!isAsBefore(call, contents)) return 'fine';
-    const told = `${done.node}'s ${name} had been answered ok`;
-    const sentence = `${call.node} reads ${call.key}: ${String(call.value)}, as before. ${told}.`;
+    const told = `${done.node}'s ${name} returned ok`;
+    const sentence = `${call.node} read the old ${call.key}, ${String(call.value)}, after ${told}.`;
     return { sentence, witness: [done.ended] };
   });
 }
 
-/** The answer to a batch has a result for each of its operations, and some may be errors. */
+/** A batch's reply has one result per operation, and some of them may be errors. */
 function isOkAsAWhole({ outcome, value }: HistoryOperation): boolean {
   const results = Array.isArray(value) ? (value as readonly { readonly error?: Json }[]) : [];
   return outcome === 'ok' && results.every(({ error = null }) => error === null);
@@ -225,11 +225,12 @@ export function writesDoNotWait(): Claim {
           writes++;
           const took = event.at - asked.at;
           if (took <= SOON) return;
-          const what = event.why === 'info' ? 'had no answer' : 'was answered';
+          const what = event.why === 'info' ? 'had no reply' : 'got its reply';
           const sentence = `${event.node}'s ${event.type} ${what} after ${timeWords(took)}.`;
           broken ??= violated(sentence, [asked.index, event.index]);
         },
-        verdict: () => broken ?? holds(`${count(writes, 'write')}, each answered soon.`, writes),
+        verdict: () =>
+          broken ?? holds(`${count(writes, 'write')}, each with a prompt reply.`, writes),
       };
     },
   };
@@ -242,7 +243,7 @@ export function aPutSucceeds(): Claim {
   return eventually(A_PUT_SUCCEEDS, shown, 'No put succeeded.');
 }
 
-/** @param clients the clients that must read the entry in the end */
+/** @param clients the clients that must eventually read the entry */
 export function found(clients: readonly NodeId[]): Claim {
   return eachEventually(FOUND, clients, () => ({
     shows: ({ name, outcome }) => name === 'get' && outcome === 'ok',
@@ -251,7 +252,7 @@ export function found(clients: readonly NodeId[]): Claim {
   }));
 }
 
-/** @param calls how many each client makes */
+/** @param calls number of calls that each client makes */
 export function everyoneIsAnswered(calls: Readonly<Record<NodeId, number>>): Claim {
   return eachEventually(EVERYONE_IS_ANSWERED, Object.keys(calls), () => {
     const answered = new Map<NodeId, number>();
@@ -261,30 +262,32 @@ export function everyoneIsAnswered(calls: Readonly<Record<NodeId, number>>): Cla
         return answered.get(node) === calls[node];
       },
       kept: () => answered,
-      fine: () => 'Every call of every client was answered.',
-      otherwise: (who) => `Not every call of ${who} was answered.`,
+      fine: () => 'Every call of every client got a reply.',
+      otherwise: (who) => `Not every call of ${who} got a reply.`,
     };
   });
 }
 
-// Judging call by call.
+// A violation found by a per-call check.
 
 interface Breach {
   readonly sentence: string;
-  /** Events besides the end of the call itself. */
+  /** Witness events other than the end of the call. */
   readonly witness: readonly number[];
 }
 
 interface Outcomes {
-  /** If nothing is wrong with any call that it is about, after "4 calls: ". */
+  /** Verdict text if every relevant call passes. It follows a prefix such as "4 calls: ". */
   readonly fine: string;
-  /** If it is about none of the calls. */
+  /** Verdict text if no call is relevant. */
   readonly none: string;
 }
 
-const NONE_THERE = 'No call asked for an entry that was there.';
+const NONE_THERE = 'No call accessed an existing entry.';
 
-/** Of a call that has just ended, knowing all that began before; null if it is of no concern. */
+/**
+ * Checks a call that just ended against all that began earlier. Returns null if it is irrelevant.
+ */
 type CallJudge = (
   call: HistoryOperation,
   before: readonly HistoryOperation[],
@@ -323,7 +326,9 @@ interface Written {
   readonly ended: number;
 }
 
-/** A write that had been answered before the call began, if the entry is never removed. */
+/**
+ * Returns the last write that ended before the call began, unless the entry may have been removed.
+ */
 function writeBefore(
   call: HistoryOperation,
   history: readonly HistoryOperation[],
@@ -333,7 +338,7 @@ function writeBefore(
   return writesOf(call.key, history, contents).findLast(({ ended }) => ended < call.begun);
 }
 
-/** It may have been: a call that asks for it may have come too late. */
+/** True if any call may have removed the entry, including a removal that arrived too late. */
 function isRemoved(alias: string, history: readonly HistoryOperation[]): boolean {
   return history.some((call) => {
     const isMeant = call.key === alias && REMOVALS.includes(call.name);
@@ -343,12 +348,12 @@ function isRemoved(alias: string, history: readonly HistoryOperation[]): boolean
 
 const REMOVALS = ['remove', 'remove_if', 'get_remove'];
 
-/** `remove_all`, or a batch, which may do anything. */
+/** True for `remove_all` and for a batch, which can change any entry. */
 function isOfSeveral({ name }: Pick<HistoryOperation, 'name'>): boolean {
   return name === 'remove_all' || name === 'run_batch';
 }
 
-/** What was written to an entry, and what it held at first. */
+/** Returns an entry's initial value followed by its writes. */
 function writesOf(
   alias: string,
   history: readonly HistoryOperation[],

@@ -13,5 +13,5 @@ export const EVERY_LETTER_IS_POSTED: ClaimWords = {
   name: 'every-letter-is-posted',
   kind: 'eventually',
   sentence: 'Every writer is told that its letter is in the mailbox.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'ensures that the other claims do not hold vacuously',
 };

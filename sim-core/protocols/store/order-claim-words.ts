@@ -23,7 +23,7 @@ export const EVERYBODY_LOOKS: ClaimWords = {
   name: 'everybody-looks',
   kind: 'eventually',
   sentence: 'Every client has all its writes answered, and then reads the entry.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'ensures that the other claims do not hold vacuously',
 };
 
 /** From the first call to the last answer. */

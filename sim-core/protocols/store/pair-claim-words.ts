@@ -24,7 +24,7 @@ export const READER_GETS_A_PAIR: ClaimWords = {
   name: 'reader-gets-a-pair',
   kind: 'eventually',
   sentence: 'Every reader has a pair in the end, a right one or a wrong one.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'ensures that the other claims do not hold vacuously',
 };
 
 export const READINGS: MeasureWords = {

@@ -35,5 +35,5 @@ export const EVERYBODY_HEARS: ClaimWords = {
   name: 'everybody-is-answered',
   kind: 'eventually',
   sentence: 'Every client is answered in the end, even if it has to ask several times.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'ensures that the other claims do not hold vacuously',
 };

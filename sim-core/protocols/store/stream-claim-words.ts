@@ -38,5 +38,5 @@ export const STREAM_ENDS: ClaimWords = {
   name: 'stream-ends',
   kind: 'eventually',
   sentence: 'Every stream comes to its end, or its client is told why it does not.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'ensures that the other claims do not hold vacuously',
 };

@@ -16,5 +16,5 @@ export const EVERY_THREAD_ADDS_ONE: ClaimWords = {
   name: 'every-thread-adds-one',
   kind: 'eventually',
   sentence: 'Every thread of every process has an increment answered with ok.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'ensures that the other claims do not hold vacuously',
 };
