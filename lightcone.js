@@ -1,21 +1,21 @@
 #!/usr/bin/env node
 /**
- * The command of the terminal: `npx lightcone` where the package is installed, here `node lightcone`
- * or `npm run lightcone`. In plain JavaScript, because help and version should not wait for what
- * reads TypeScript.
+ * Launcher for the CLI: `npx lightcone` in a project, and `node lightcone` or `npm run lightcone`
+ * in a checkout. It is plain JavaScript, so that help and version do not wait for the TypeScript
+ * loader.
  */
 import { existsSync, fstatSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { toldAtOnce } from './cli/help.js';
 
-/** Something of ours is broken: none of a command's own exit codes. */
+/** Exit code for an internal error. No command uses it for a result. */
 const BROKEN = 70;
 
-/** A package has no sources. It comes built. */
+/** The package has only the build, and no sources. */
 const SOURCE = new URL('cli/main.ts', import.meta.url);
 const BUILT = new URL('lib/command.js', import.meta.url);
 
-const NO_PACKAGES = 'Lightcone’s packages are not here yet: “npm ci” installs them.';
+const NO_PACKAGES = 'Lightcone’s dependencies are not installed. Run “npm ci”.';
 const NOT_BUILT = `Lightcone was installed without being built.
 A git URL provides only the sources. Bun does not build them, and --ignore-scripts skips the build.
 Install the packed file instead, which needs no build:
@@ -63,9 +63,9 @@ function isDependency() {
   return import.meta.url.includes('/node_modules/');
 }
 
-/** @param {string} sentence */
-function breakOff(sentence) {
-  process.stderr.write(`${sentence}\n`);
+/** @param {string} message */
+function breakOff(message) {
+  process.stderr.write(`${message}\n`);
   process.exitCode = BROKEN;
 }
 

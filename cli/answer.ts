@@ -1,20 +1,20 @@
-/** What a command says: for the next program in the pipe, for the person, and for the shell. */
+/** The result of a command: standard output, error messages and exit code. */
 export interface Answer {
-  /** On standard output; '' for nothing. */
+  /** Text for standard output; '' for none. */
   readonly out: string;
-  /** Sentences, on standard error. */
+  /** Messages for standard error. */
   readonly errors: readonly string[];
   readonly exit: Exit;
 }
 
-/** 0: as it should be. 1: found to be otherwise. 2: bad input, cut off, undecided. */
+/** 0: success. 1: a check failed. 2: invalid input, a run that was cut off, or no verdict. */
 export type Exit = 0 | 1 | 2;
 
 export function answer(out: string, exit: Exit = 0): Answer {
   return { out, errors: [], exit };
 }
 
-/** @param sentence for the user who typed what was wrong */
+/** Rejects invalid input with an error message and exit code 2. */
 export function refusal(sentence: string): Answer {
   return { out: '', errors: [sentence], exit: 2 };
 }

@@ -1,21 +1,21 @@
-/** What was typed after a command's name, or a sentence about it. */
+/** Command-line argument parsing. */
 import { parseArgs } from 'node:util';
-import { nearest } from '../sim-core/base/nearest.ts';
+import { suggest } from '../sim-core/base/nearest.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
 import { ok, wrong, type Result } from '../sim-core/base/result.ts';
 
-/** The options that a command takes, without their dashes. */
+/** The options that a command accepts, without their dashes. */
 export interface Options {
-  /** There or not: `--json`. */
+  /** Options without a value: `--json`. */
   readonly switches: readonly string[];
-  /** Followed by something: `--seed 7`. */
+  /** Options with one value: `--seed 7`. */
   readonly values: readonly string[];
-  /** Likewise, as often as one likes: `--param a=1 --param b=2`. */
+  /** Repeatable options: `--param a=1 --param b=2`. */
   readonly lists?: readonly string[];
 }
 
 export interface Arguments {
-  /** Everything that is not an option. */
+  /** Positional arguments. */
   readonly names: readonly string[];
   readonly switches: ReadonlySet<string>;
   readonly values: ReadonlyMap<string, string>;
@@ -39,19 +39,19 @@ export function readArguments(args: readonly string[], options: Options): Result
       lists.set(token.name, [...(lists.get(token.name) ?? []), token.value ?? '']);
       continue;
     }
-    if (values.has(token.name)) return wrong(`${token.rawName} is there twice.`);
+    if (values.has(token.name)) return wrong(`${token.rawName} is given twice.`);
     if (token.value === undefined) switches.add(token.name);
     else values.set(token.name, token.value);
   }
   return ok({ names, switches, values, lists });
 }
 
-/** The number that was typed; what is not one stays as it is, for the sentence that refuses it. */
+/** Parses an integer. Returns other text unchanged, so that an error message can quote it. */
 export function asNumber(text: string | undefined): string | number | undefined {
   return text !== undefined && /^-?\d{1,16}$/.test(text) ? Number(text) : text;
 }
 
-/** The whole number from 1 to `most` that follows an option, or the usual one. */
+/** Reads an option's value as an integer from 1 to `max`, or returns the default. */
 export function countOf(
   { values }: Arguments,
   option: string,
@@ -76,19 +76,18 @@ function tokensOf(args: readonly string[], { switches, values, lists = [] }: Opt
     ...[...values, ...lists].map((name) => [name, { type: 'string' as const }] as const),
   ];
   const options = Object.fromEntries(types);
-  // Not strict: its refusals are exceptions in its own words.
+  // Strict mode would throw errors with Node's own wording.
   return parseArgs({ args: [...args], options, strict: false, tokens: true }).tokens;
 }
 
 function problemWith({ name, rawName, value }: OptionToken, options: Options): string | null {
   const followed = [...options.values, ...(options.lists ?? [])];
   if (options.switches.includes(name)) {
-    return value === undefined ? null : `${rawName} is a switch and takes no value.`;
+    return value === undefined ? null : `${rawName} takes no value.`;
   }
   if (followed.includes(name)) {
-    return value === undefined ? `${rawName} should be followed by a value.` : null;
+    return value === undefined ? `${rawName} needs a value.` : null;
   }
-  const near = nearest(name, [...options.switches, ...followed]);
-  const hint = near === null ? 'See “lightcone help”.' : `Did you mean --${near}?`;
-  return `There is no option ${rawName} here. ${hint}`;
+  const known = [...options.switches, ...followed].map((option) => `--${option}`);
+  return `Unknown option ${rawName}. ${suggest(rawName, known)}`;
 }

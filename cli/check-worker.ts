@@ -1,4 +1,4 @@
-/** One core's share of a check: a job in, its tally out. */
+/** Worker thread of `check`. It receives jobs and posts their tallies. */
 import { parentPort } from 'node:worker_threads';
 import { assert } from '../sim-core/base/assert.ts';
 import { tallyRuns, type Tally } from '../sim-core/explore/tally.ts';
@@ -7,7 +7,7 @@ import { guardFamily } from './family-guard.ts';
 import { familyFolder, scenariosLike } from './library.ts';
 
 const port = parentPort;
-assert(port !== null, 'a worker has somebody to report to');
+assert(port !== null, 'a worker has a parent port');
 
 port.on('message', (job: Job) => {
   const tally = familyFolder() === undefined ? runJob(job) : guardFamily(() => runJob(job));
@@ -16,6 +16,6 @@ port.on('message', (job: Job) => {
 
 async function runJob({ scenario: id, seeds, ...lot }: Job): Promise<Tally> {
   const scenario = (await scenariosLike(id)).find(({ lesson }) => lesson.id === id);
-  assert(scenario !== undefined, `a job is about a scenario: ${id}`);
+  assert(scenario !== undefined, `a job names a known lesson: ${id}`);
   return tallyRuns(scenario, lot, seeds);
 }

@@ -1,17 +1,14 @@
-/**
- * `lightcone check [ids…] [--variant v]`: what the scenarios say of their claims, checked over many
- * seeds.
- */
+/** `lightcone check [ids…] [--variant v]`: checks each claim's expectation over many seeds. */
 import { assert } from '../sim-core/base/assert.ts';
 import { ok, wrong, type Result } from '../sim-core/base/result.ts';
 import { lessonRows, lotsOf } from '../sim-core/explore/lesson-rows.ts';
 import type { CheckRow } from '../sim-core/run/check-row.ts';
 import { NO_RUNS, type Tally } from '../sim-core/explore/tally.ts';
 import { sumOf, writtenTally, type WrittenTally } from '../sim-core/explore/written-tally.ts';
-import { footingLimits, footingWords, type Footing } from '../sim-core/run/footing.ts';
+import { footingLimits, type Footing } from '../sim-core/run/footing.ts';
 import { CHECKED_SEEDS, withFootings } from '../sim-core/run/footings.ts';
 import type { Lesson } from '../sim-core/run/lesson.ts';
-import { listed, resolveSpec } from '../sim-core/run/resolve.ts';
+import { resolveSpec } from '../sim-core/run/resolve.ts';
 import { isNamed, namedLessons } from '../sim-core/run/named-lessons.ts';
 import { parseSpec } from '../sim-core/run/schema.ts';
 import type { RunSpec } from '../sim-core/run/spec.ts';
@@ -19,6 +16,7 @@ import { answer, json, refusal, type Answer } from './answer.ts';
 import { countOf, readArguments, type Arguments } from './arguments.ts';
 import { choiceTable } from './choice-table.ts';
 import { jobsOf, tallyJobs, type ScenarioLot } from './cores.ts';
+import { describeVerdict } from './describe-verdict.ts';
 import { scenariosLike } from './library.ts';
 import { isOwn, LESSONS_CHANGED, SHARD_OPTIONS, shardAnswer, shardingOf } from './shard-file.ts';
 import { unknownWords, type Work } from './shard-file.ts';
@@ -27,7 +25,7 @@ import { aligned, indented, type Ink, type Terminal } from './terminal.ts';
 const MOST_SEEDS = 1_000_000;
 const MOST_CORES = 256;
 
-/** @param granted how many cores it may use, unless --cores says otherwise */
+/** @param availableCores the default for --cores */
 export async function check(
   args: readonly string[],
   lessons: readonly Lesson[],
@@ -66,13 +64,13 @@ export async function check(
   return shardAnswer(sharding.value, work);
 }
 
-/** A shard has a tally of each lot: of those of its seeds that were dealt to it. */
+/** A shard reports one tally per batch, covering the seeds that were assigned to it. */
 export type CheckWork = Work<
   { readonly lessons: readonly ScenarioLot[]; readonly seeds: number },
   readonly WrittenTally[]
 >;
 
-/** What one machine would have answered. */
+/** Merges the results of all shards into the result that a single machine would print. */
 export async function mergedCheck(
   { asked, found }: { asked: CheckWork['asked']; found: readonly CheckWork['found'][] },
   isJson: boolean,
@@ -104,7 +102,7 @@ function lotsIn(chosen: readonly Chosen[]): readonly ScenarioLot[] {
   });
 }
 
-/** @param tallies of each lot, by its place */
+/** @param tallies one per batch, in the same order */
 async function rowsOf(
   chosen: readonly Chosen[],
   tallies: readonly Tally[],
@@ -112,7 +110,7 @@ async function rowsOf(
   const lots = lotsIn(chosen).map((lot, place) => ({ ...lot, tally: tallies[place] ?? NO_RUNS }));
   const each = chosen.map(async ({ lesson: { id } }) => {
     const scenario = (await scenariosLike(id)).find(({ lesson }) => lesson.id === id);
-    assert(scenario !== undefined, 'a lesson that was checked has a scenario');
+    assert(scenario !== undefined, 'every checked lesson has a scenario');
     const own = lots.filter((lot) => lot.scenario === id);
     return withFootings(lessonRows(scenario.lesson, own), scenario);
   });
@@ -135,8 +133,8 @@ interface Chosen {
 }
 
 /**
- * Every variant, or the named one, of the scenarios that were named, or of all of them. The name of
- * a family stands for all of its scenarios, or for those that have the variant.
+ * Selects the named lessons, or all lessons, with the named variant or all variants. A family name
+ * selects those of its lessons that have the variant.
  */
 function chosenOf(
   { names, values }: Arguments,
@@ -144,7 +142,7 @@ function chosenOf(
 ): Result<readonly Chosen[]> {
   const named = values.get('variant');
   if (named !== undefined && names.length === 0) {
-    return wrong(`Which scenario’s variant? There are ${listed(lessons.map(({ id }) => id))}.`);
+    return wrong('--variant needs a lesson or a family. Run “lightcone list” to see all.');
   }
   const chosen = namedLessons(names, lessons);
   if (!chosen.ok) return chosen;
@@ -165,16 +163,15 @@ function chosenOf(
   );
 }
 
-/** The scenario's first run in a variant; a wrong variant is refused as everywhere else. */
+/** Resolves the lesson's default run in a variant, with the same errors as other commands. */
 function specOf(lesson: Lesson, variant: string): Result<RunSpec> {
   const spec = parseSpec({ scenario: lesson.id, variant });
   return spec.ok ? resolveSpec(spec.value, lesson) : spec;
 }
 
 /**
- * A heading per variant, and under it a row per claim; all rows share their columns. Claims that
- * were not exercised share one. Under them, the limits of what the *nevers* stand on. Then the
- * tables of those lessons that have one.
+ * Formats one section per variant, with a row per claim and a note on coverage. All sections use
+ * the same column widths. Claims that were not exercised share one row. Outcome tables come last.
  */
 function asText(rows: readonly CheckRow[], lessons: readonly Lesson[], terminal: Terminal): string {
   const { ink, width } = terminal;
@@ -184,9 +181,9 @@ function asText(rows: readonly CheckRow[], lessons: readonly Lesson[], terminal:
     const told = own.filter((row) => !isUntested(row));
     const others = own.filter(isUntested).map(({ claim }) => claim);
     return [
-      ...told.map((row) => [heading, mark(row, ink), row.claim, expectWords(row), row.sentence]),
+      ...told.map((row) => [heading, mark(row, ink), row.claim, describeRow(row, lessons)]),
       ...(others.length > 0
-        ? [[heading, ink.unsure('–'), NOT_EXERCISED, '', others.join(', ')]]
+        ? [[heading, ink.unsure('–'), NOT_EXERCISED, others.join(', ')]]
         : []),
     ];
   });
@@ -207,25 +204,30 @@ function asText(rows: readonly CheckRow[], lessons: readonly Lesson[], terminal:
 
 const NOT_EXERCISED = 'not exercised';
 
-/** "holds in all 188 states (on record)" */
-function expectWords({ expect, footing }: CheckRow): string {
-  if (!footing) return expect;
-  return `${expect} ${footingWords(footing)}${footing.on === 'seeds' ? '' : ' (on record)'}`;
+/** Starts with the verdict if the claim held, and adds the result of this command's seeds. */
+function describeRow(row: CheckRow, lessons: readonly Lesson[]): string {
+  const { claims = [] } = lessons.find(({ id }) => id === row.scenario) ?? {};
+  const kind = claims.find(({ name }) => name === row.claim)?.kind;
+  if (!row.ok || row.expect !== 'holds' || kind === undefined) return row.sentence;
+  const coverage = row.footing ?? { on: 'seeds', seeds: row.runs, why: '' };
+  const verdict = describeVerdict(kind, coverage);
+  const saysAll = coverage.on === 'seeds' && row.tested === row.runs && row.unknown === 0;
+  return saysAll ? verdict : `${verdict}. ${row.sentence}`;
 }
 
-/** A stored search is never shown without this note: `check` runs seeds, and does not search. */
+/** A stored result is never shown without this note, because `check` only runs seeds. */
 function describeRecord(rows: readonly CheckRow[]): string[] {
   const row = rows.find(({ footing }) => footing !== undefined && footing.on !== 'seeds');
   if (!row) return [];
   return [
-    'On record: only the seeds ran now. An earlier search stored the state counts, and the ' +
-      'code may have changed since.',
-    `Search the current code: lightcone explore ${row.scenario} --variant ${row.variant}`,
-    `Refresh the record in a checkout: npm run update -- ${row.scenario}`,
+    'Stored: only the seeds ran now. The model-checking results come from an earlier search, ' +
+      'and the code may have changed since.',
+    `Model-check the current code: lightcone explore ${row.scenario} --variant ${row.variant}`,
+    `Update the stored results in a checkout: npm run update -- ${row.scenario}`,
   ];
 }
 
-/** What is to be said beside these words, once for all claims of a variant that share it. */
+/** Lists the limits of each kind of coverage once, however many claims of the variant share it. */
 function limitsOf(rows: readonly CheckRow[]): string[] {
   const notes = new Map<string, { readonly footing: Footing; readonly claims: string[] }>();
   for (const { claim, footing } of rows) {
@@ -235,8 +237,8 @@ function limitsOf(rows: readonly CheckRow[]): string[] {
     note.claims.push(claim);
   }
   return [...notes].map(([limits, { footing, claims }]) => {
-    if (footing.on !== 'seeds') return `States are those of the smallest configuration. ${limits}`;
-    return `On seeds alone${notes.size > 1 ? ` (${claims.join(', ')})` : ''}. ${limits}`;
+    if (footing.on !== 'seeds') return `Model checking used the minimal model. ${limits}`;
+    return `Sampled only${notes.size > 1 ? ` (${claims.join(', ')})` : ''}. ${limits}`;
   });
 }
 
@@ -244,7 +246,7 @@ function headingOf({ scenario, variant }: CheckRow): string {
   return `${scenario}, ${variant}`;
 }
 
-/** Whether what it is about happened in no run. One that fails its variant is told in full. */
+/** True if no run exercised the claim. A claim that fails its variant keeps its own row. */
 function isUntested({ ok, tested }: CheckRow): boolean {
   return ok && tested === 0;
 }

@@ -1,13 +1,13 @@
 /**
- * A lesson's table as text: a row for each choice of its parameter, a column for each variant, and
- * in how many runs the claim was violated.
+ * A lesson's outcome table as text. Each row is a choice of the parameter, each column is a
+ * variant, and each cell is the rate at which the claim was violated.
  */
 import { percent } from '../sim-core/explore/expectations.ts';
 import type { CheckRow } from '../sim-core/run/check-row.ts';
 import type { Lesson } from '../sim-core/run/lesson.ts';
 import { indented, table, type Terminal } from './terminal.ts';
 
-/** @param rows of this lesson and of others; none with a table: '' */
+/** Returns '' if the lesson has no outcome table. `rows` may include other lessons. */
 export function choiceTable(
   { id, outcomes }: Lesson,
   rows: readonly CheckRow[],
@@ -20,7 +20,7 @@ export function choiceTable(
   const lines = choices.map(({ value, choice }, place) => [
     String(value),
     ...columns.map((column) => shareOf(column.choices?.[place])),
-    // Last, since it may take more than one line.
+    // The name goes last because it may wrap.
     choice,
   ]);
   const cells = [[...head.map(ink.soft), ''], ...lines];

@@ -1,4 +1,4 @@
-/** A lesson with a choice among its parameters, from a terminal: a reader is told its name. */
+/** Choice parameters in the terminal: the input is a number, and the output shows its name. */
 import { expect, it } from 'vitest';
 import { withChoices as scenario } from '../scenarios/testing/with-choices.ts';
 import { lessonRows, lotsOf } from '../sim-core/explore/lesson-rows.ts';
@@ -11,9 +11,9 @@ const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal = { ink, width: 100, progress: () => undefined };
 const { lesson } = scenario;
 
-it('is listed with what its numbers stand for', () => {
+it('list shows the name of each choice', () => {
   const { out } = list([], [lesson], terminal);
-  expect(out).toContain('--think   Each starts within: 0 to 1000 ms, usually 60\n');
+  expect(out).toContain('--think   Each starts within: 0 to 1000 ms, default 60');
   expect(out).toContain('--start   The clients start: 0 (together), 1 (as usual), 2 (far apart)\n');
   const [told] = JSON.parse(list(['--json'], [lesson], terminal).out);
   expect(told.parameters).toEqual([
@@ -29,7 +29,7 @@ it('is listed with what its numbers stand for', () => {
   ]);
 });
 
-it('is a number in what is typed and in a link, and its name in what is told', () => {
+it('a choice is a number in flags and links, and a name in the output', () => {
   const { out } = run([lesson.id, '--start', '2'], [scenario], terminal);
   expect(out).toMatch(/ --start +far apart\n/);
   expect(out).toContain('&start=2&');
@@ -40,7 +40,7 @@ it('is a number in what is typed and in a link, and its name in what is told', (
   ]);
 });
 
-it('has a table after a check, and a lesson without one has none', () => {
+it('check prints an outcome table only for a lesson that has one', () => {
   const tallied = lotsOf(lesson, ['get-and-update', 'compare-and-swap']).map((lot) => {
     return { ...lot, tally: tallyRuns(scenario, lot, { first: 1, last: 8 }) };
   });

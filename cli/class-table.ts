@@ -1,4 +1,4 @@
-/** A class as a table: a sign for each answer, and what a teacher wants to talk about. */
+/** The class table: a symbol for each answer, followed by the answers worth discussing. */
 import { count } from '../sim-core/base/numbers-in-words.ts';
 import { printable } from '../sim-core/base/quoted.ts';
 import type { Marked } from '../sim-core/teaching/mark.ts';
@@ -28,7 +28,7 @@ export function classTable(graded: Class, terminal: Terminal): string {
   ].join('\n\n');
 }
 
-/** The sum of what is right, out of all that can be: without what only a person can judge. */
+/** Counts right answers and possible points, excluding answers that a person has to mark. */
 export function sumOf({ marks }: GradedStudent) {
   const right = marks.filter((marked) => marked?.mark === 'right').length;
   return { right, of: marks.filter((marked) => marked?.mark !== 'unread').length };
@@ -57,7 +57,7 @@ function signOf(marked: Marked | null): Sign {
 
 const LONGEST_NAME = 28;
 
-/** As many columns as fit, then the rest below, with the names again. */
+/** Formats the marks in blocks of as many columns as fit. Each block repeats the names. */
 function marksOf({ asked, students }: Class, { ink, width }: Terminal): readonly string[] {
   const names = labelStudents(students);
   const sums = students.map((student) => {
@@ -79,7 +79,7 @@ function marksOf({ asked, students }: Class, { ink, width }: Terminal): readonly
       });
       return [names[place] ?? '', sums[place] ?? '', signs.join('')];
     });
-    // The last column of a table is a text, whose blanks are for breaking it.
+    // `table` wraps its last column at spaces, so the marks use non-breaking spaces.
     const heads = ['', 'right', ink.soft(numbers.join(''))];
     return table([heads, ...rows].map(asCells), Infinity).replaceAll(HARD, ' ');
   });
@@ -109,7 +109,7 @@ function commonestOf({ commonest }: Class, { width }: Terminal): readonly string
   if (commonest.length === 0) return [];
   const rows = commonest.map(({ marked, students, sure }) => {
     const who = `${count(students, 'student')}${sure > 0 ? `, ${sure} sure` : ''}`;
-    const instead = marked.right === '' ? '' : `, and not “${marked.right}”`;
+    const instead = marked.right === '' ? '' : `, instead of “${marked.right}”`;
     const words = `“${marked.said}”${instead}: ${marked.ask}`;
     return [who, printable(plain(words)), marked.link ?? ''];
   });
@@ -117,10 +117,10 @@ function commonestOf({ commonest }: Class, { width }: Terminal): readonly string
     const row = table([[who, words]], width - 2);
     return link === '' ? row : `${row}\n${indented(link, who.length + 2)}`;
   });
-  return [`The commonest wrong answers:\n${indented(told.join('\n'), 2)}`];
+  return [`Most common wrong answers:\n${indented(told.join('\n'), 2)}`];
 }
 
-/** Answers in the students' own words, under each question. */
+/** Formats the free-text answers to each question. */
 function textsOf({ asked, students }: Class, { width }: Terminal): readonly string[] {
   const names = labelStudents(students);
   return asked.flatMap((_, place) => {
@@ -131,17 +131,19 @@ function textsOf({ asked, students }: Class, { width }: Terminal): readonly stri
     });
     const first = texts[0]?.marked;
     if (!first) return [];
-    const model = first.right === '' ? [] : [['', `A good answer says: ${first.right}`]];
+    const model = first.right === '' ? [] : [['', `Model answer: ${first.right}`]];
     const rows = [...model, ...texts.map(({ marked, name }) => [name, marked.said])];
     const told = table(
       rows.map((row) => row.map((cell) => printable(cell.replaceAll(/\s+/g, ' ')))),
       width - 2,
     );
-    return [`To be read, ${place + 1}: ${printable(first.ask)}\n${indented(told, 2)}`];
+    return [
+      `Free-text answers to question ${place + 1}: ${printable(first.ask)}\n${indented(told, 2)}`,
+    ];
   });
 }
 
-/** Without the signs for identifiers and values. */
+/** Removes the markup for identifiers and values. */
 function plain(text: string): string {
   return text.replaceAll(/[`*]/g, '');
 }

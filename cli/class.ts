@@ -1,4 +1,4 @@
-/** A class: what was asked, what each student answered, and which wrong answers are common. */
+/** Class grading: the questions, each student's answers, and the most common wrong answers. */
 import { canonical } from '../sim-core/base/json.ts';
 import { compareNames } from '../sim-core/base/names.ts';
 import type { Result } from '../sim-core/base/result.ts';
@@ -13,55 +13,55 @@ import { describeOwner, nameKey } from './grade/owner.ts';
 import { groupByStudent, sortByTime, type Group } from './grade/students.ts';
 import type { Submission } from './handed-in.ts';
 
-/** What there is to ask about. */
+/** The lessons and challenges that a course can use. */
 export interface Catalogue {
   readonly lessons: readonly Lesson[];
   readonly challenges: readonly ChallengeCard[];
 }
 
-/** Something that was asked: a column of the table. */
+/** One question, which is a column of the class table. */
 export interface Asked {
-  /** A lesson or a challenge as the catalogue names it, or a pack's question. */
+  /** The id of a lesson, a challenge, or a pack's own question. */
   readonly id: string;
-  /** Of a lesson; null: whichever was answered, the first before others. */
+  /** The lesson's variant. Null accepts any variant and prefers the first. */
   readonly variant: string | null;
   readonly title: string;
-  /** What a student answered to it. */
+  /** Finds a student's answer to this question. */
   readonly answerIn: (answers: readonly GivenAnswer[]) => GivenAnswer | null;
 }
 
 export interface Student {
   /** The typed name, or else the one from the row or the folder; null if there is neither. */
   readonly name: string | null;
-  /** The name in the table, which no other student has. A course platform's name goes first. */
+  /** The unique name shown in the table. A course platform's name takes precedence. */
   readonly called: string;
   readonly typedName: string | null;
   readonly id: string | null;
   readonly email: string | null;
   readonly files: readonly string[];
-  /** The engines, other than this one, that made any of the answers that count. */
+  /** Engine versions, other than the current one, that produced any of the counted answers. */
   readonly otherEngines: readonly number[];
   readonly submissions: Group;
   readonly answers: readonly GivenAnswer[];
 }
 
 export interface GradedStudent extends Student {
-  /** One for each thing that was asked; null: not answered. */
+  /** One mark per question; null if the student did not answer. */
   readonly marks: readonly (Marked | null)[];
 }
 
-/** One wrong answer, and how many gave it. */
+/** A wrong answer and the number of students who gave it. */
 export interface Misconception {
   readonly asked: Asked;
   readonly marked: Marked;
   readonly students: number;
-  /** So many of them were sure. */
+  /** Number of those students who said that they were sure. */
   readonly sure: number;
 }
 
 /**
- * A student may use two devices, or hand in once a week. If two hand-ins answer the same question,
- * the newer one counts.
+ * A student may use two devices, or submit once a week. If two submissions answer the same
+ * question, the newer one counts.
  */
 export function studentsOf(handed: readonly Submission[]): readonly Student[] {
   const students = groupByStudent(handed)
@@ -99,7 +99,7 @@ function mergeSubmissions(group: Group): Student {
   const newest = new Map<string, { readonly answer: GivenAnswer; readonly engine: number }>();
   for (const { answers, engine = ENGINE_FORMAT } of submissions) {
     for (const answer of answers) {
-      // Taken out first, so that the newest is the last.
+      // Deleting first moves the newest answer to the end of the map.
       newest.delete(toRun(answer));
       newest.set(toRun(answer), { answer, engine });
     }
@@ -124,13 +124,15 @@ function mergeSubmissions(group: Group): Student {
   };
 }
 
-/** As a class list has them, 9 before 10; those without a name at the end. */
+/** Sorts like a class list: 9 before 10, and students without a name last. */
 function byNames(a: Student, b: Student): number {
   if (a.name === null || b.name === null) return Number(a.name === null) - Number(b.name === null);
   return a.called.localeCompare(b.called, 'en', { numeric: true, sensitivity: 'base' });
 }
 
-/** What a pack asks, in its order; without one, what was answered, in the catalogue's. */
+/**
+ * Lists a pack's questions in order. Without a pack, lists the answered ones in catalogue order.
+ */
 export function askedOf(
   pack: Pack | null,
   students: readonly Student[],
@@ -139,7 +141,7 @@ export function askedOf(
   return pack ? askedIn(pack, students, catalogue) : answeredBy(students, catalogue);
 }
 
-/** Parts of a course that none has begun are left out, such as the weeks to come. */
+/** Omits the sections of a course that no student has started, such as future weeks. */
 function askedIn(pack: Pack, students: readonly Student[], catalogue: Catalogue): readonly Asked[] {
   let part = 0;
   const all = pack.steps.flatMap((step) => {
@@ -159,7 +161,7 @@ function askedBy(pack: Pack, step: Step, { lessons, challenges }: Catalogue): As
     return askedOnce(id, challenges.find((one) => one.id === id)?.title ?? id);
   }
   const lesson = 'lesson' in step && lessons.find(({ id }) => id === step.lesson);
-  // What is coming cannot have been answered.
+  // A lesson that does not exist yet has no answers.
   if (!lesson) return null;
   const isAlone = pack.steps.every((one) => one === step || !isAbout(one, lesson));
   const luck = isAlone || step.seed === undefined ? '' : `, seed ${step.seed}`;
@@ -207,7 +209,7 @@ function answeredBy(
 
 export type Mark = (answer: GivenAnswer) => Promise<Result<Marked>>;
 
-/** @param complain told why an answer cannot be marked */
+/** @param warn receives the reason why an answer cannot be marked */
 export async function gradeStudent(
   student: Student,
   asked: readonly Asked[],
@@ -255,7 +257,7 @@ function idOf(answer: GivenAnswer): string {
   return 'challenge' in answer ? answer.challenge : answer.question;
 }
 
-/** One run of a lesson: a course may ask of several. */
+/** Identifies one run of a lesson, because a course may ask about several. */
 function toRun(answer: GivenAnswer): string {
   if (!('lesson' in answer)) return idOf(answer);
   const { lesson, variant, seed, parameters } = answer;

@@ -1,4 +1,4 @@
-/** The real command, as a process: each command, and each kind of bad input. */
+/** End-to-end tests of every command and every kind of invalid input, in a real process. */
 import { execFile, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,21 +22,21 @@ const root = fileURLToPath(new URL('..', import.meta.url));
 const launcher = join(root, 'lightcone.js');
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-command-'));
 
-/** As it is in a package: from its sources it takes five times as long to start. */
+/** Builds the command as in the package. Starting from the sources takes five times as long. */
 const script = join(folder, 'command.js');
 
 beforeAll(async () => {
   await build({
     configFile: join(root, 'scripts/library.ts'),
     logLevel: 'error',
-    // There are no packages beside it here.
+    // The temporary folder has no node_modules.
     ssr: { noExternal: true },
     build: { outDir: folder, emptyOutDir: true },
   });
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** From a directory that has nothing to do with the project. */
+/** Runs the command from a directory outside the project. */
 function lightcone(...args: string[]): Promise<Said> {
   return new Promise((resolve) => {
     execFile(process.execPath, [script, ...args], { cwd: tmpdir() }, (failure, out, error) => {
@@ -45,7 +45,7 @@ function lightcone(...args: string[]): Promise<Said> {
   });
 }
 
-/** With this on standard input. */
+/** Runs the command with `input` on standard input. */
 function fed(input: string, ...args: string[]): Promise<Said> {
   return new Promise((resolve) => {
     const child = execFile(process.execPath, [script, ...args], (failure, out, error) => {
@@ -71,7 +71,7 @@ function linkWith(intervention: Intervention): string {
 }
 
 describe.concurrent('lightcone', () => {
-  test('list --json, by npm', async () => {
+  test('list --json works through npm', async () => {
     const args = ['run', '-s', 'lightcone', '--', 'list', '--json'];
     const out = await new Promise<string>((resolve, reject) => {
       execFile('npm', args, { cwd: root }, (failure, out) =>
@@ -89,7 +89,7 @@ describe.concurrent('lightcone', () => {
     expect(JSON.parse(out)).toEqual(entries);
   });
 
-  test('run, and replay of its link: the same run', async () => {
+  test('replaying the link that run prints gives the same run', async () => {
     const ran = await lightcone('run', id, '--seed', '9', '--think', '10', '--json');
     const run = JSON.parse(ran.out);
     expect({ ...ran, out: '' }).toEqual({ exit: 0, out: '', error: '' });
@@ -118,7 +118,7 @@ describe.concurrent('lightcone', () => {
     });
   });
 
-  test('run, for people and line by line', async () => {
+  test('run prints a summary, or a transcript with --transcript', async () => {
     const [text, lines] = await Promise.all([
       lightcone('run', id, '--variant', 'compare-and-swap'),
       lightcone('run', id, '--variant', 'compare-and-swap', '--transcript'),
@@ -132,7 +132,7 @@ describe.concurrent('lightcone', () => {
     expect([text.exit, lines.exit]).toEqual([0, 0]);
   });
 
-  test('replay says which has changed', async () => {
+  test('replay reports whether the lesson or the engine has changed', async () => {
     const link = `#/${id}?seed=7&fp=0123456789abcdef`;
     const [scenario, engine] = await Promise.all([
       lightcone('replay', `${link}&v=${ENGINE_FORMAT}`),
@@ -144,7 +144,7 @@ describe.concurrent('lightcone', () => {
     expect(engine.error).toMatch(/the engine has changed since \(format 999 then, \d+ now\)\.\n$/);
   });
 
-  test('replay with an intervention, found or not', async () => {
+  test('replay reports an intervention that does not apply', async () => {
     const [found, lost] = await Promise.all([
       lightcone('replay', linkWith(drop)),
       lightcone('replay', linkWith({ ...drop, n: 99 })),
@@ -166,27 +166,28 @@ describe.concurrent('lightcone', () => {
       lightcone('diff', link, `#/${id}?seed=8`, '--json'),
     ]);
     expect({ ...same, out: '' }).toEqual({ exit: 0, out: '', error: '' });
-    expect(same.out).toMatch(/^The same run, to the last bit: [0-9a-f]{16}\.\n$/);
+    expect(same.out).toMatch(/^The runs are identical: [0-9a-f]{16}\.\n$/);
     expect(dropped).toMatchObject({ exit: 1, error: '' });
     expect(dropped.out).toMatch(
-      /^In the first run, at \S+ ms, server receives get 1 from A .*In the second, at \S+ ms, /,
+      /^First difference\. In the first run, at \S+ ms, server receives get 1 from A .*In the second, at \S+ ms, /,
     );
-    const { same: equal, first, second } = JSON.parse(json.out);
+    const { same: equal, sentence, first, second } = JSON.parse(json.out);
+    expect(sentence).toMatch(/A sets its think timer to \S+ ms in the first run and \S+ ms in/);
     expect([json.exit, equal]).toEqual([1, false]);
     expect(first.event).not.toEqual(second.event);
     expect(first.link).toContain(`seed=7&fp=${first.fingerprint}`);
     expect(second.link).toContain(`seed=8&fp=${second.fingerprint}`);
   });
 
-  test('diff says so if nodes make something else of the same messages', async () => {
+  test('diff reports different verdicts for the same messages', async () => {
     const links = ['own-clocks', 'a-new-session'].map((variant) => {
       return `#/raft/expired-session?seed=2&variant=${variant}`;
     });
     const { out } = await lightcone('diff', ...links);
-    expect(out).toMatch(/^The same messages and timers: \w+\. .*: same-log-other-state\.\n$/);
+    expect(out).toMatch(/^The runs have the same messages and timers: \w+\. .*: same-log-other-state\.\n$/);
   });
 
-  test('diff says of a link what is no longer so', async () => {
+  test('diff warns about an outdated link', async () => {
     const lost = await lightcone('diff', `#/${id}?seed=7`, linkWith({ ...drop, n: 99 }));
     expect(lost.exit).toBe(0);
     expect(lost.error).toBe(
@@ -197,7 +198,7 @@ describe.concurrent('lightcone', () => {
     expect(old.error).toMatch(/^In the first link: The run differs from the one in the link/);
   });
 
-  test('check, on one core or on two, gives the same rows', async () => {
+  test('check gives the same rows on one core and on two', async () => {
     const args = ['check', id, 'store/shared-value', '--seeds', '30', '--json'];
     const [one, two] = await Promise.all([
       lightcone(...args, '--cores', '1'),
@@ -224,7 +225,7 @@ describe.concurrent('lightcone', () => {
     expect([...scenarios]).toEqual(['store/shared-value', id]);
   });
 
-  test('check, of claims about something that never happens', async () => {
+  test('check reports claims that were not exercised', async () => {
     const args = ['check', 'kvs/commit-merge', '--variant', 'no-merge', '--seeds', '2'];
     const { exit, out } = await lightcone(...args);
     expect(exit).toBe(0);
@@ -232,20 +233,20 @@ describe.concurrent('lightcone', () => {
     expect(out).toMatch(/\n\d+ of \d+ expectations are met; the others were not exercised\.\n$/);
   });
 
-  test('check, for people', async () => {
+  test('check prints a row per claim and a summary', async () => {
     const { exit, out, error } = await lightcone('check', id, '--seeds', '5');
     expect({ exit, error }).toEqual({ exit: 0, error: '' });
     expect(out).toMatch(
-      /^store\/counter, get-and-update\n {2}✓ {2}update-lost {12}sometimes {27}\S/,
+      /^store\/counter, get-and-update\n {2}✓ {2}update-lost {12}Violated in \d of 5 runs/,
     );
     expect(out).toMatch(
-      / update-lost {12}holds in all \d\d states \(on record\) {2}Held in all 5 runs/,
+      / update-lost {12}never happens \(model-checked, \d\d states, stored\)\. Held in all 5/,
     );
-    expect(out).toMatch(/ States are those of the smallest configuration\. Budgets: no crash,/);
+    expect(out).toMatch(/ Model checking used the minimal model\. Budgets: no crash,/);
     expect(out).toMatch(/\nAll \d+ expectations are met\.\n$/);
   });
 
-  test('check of one variant gives the rows that it has among all', async () => {
+  test('check --variant gives the same rows as a check of all variants', async () => {
     const args = ['check', id, '--seeds', '5', '--json'];
     const [all, one] = await Promise.all([
       lightcone(...args),
@@ -258,7 +259,7 @@ describe.concurrent('lightcone', () => {
     expect(JSON.parse(one.out)).toEqual(wanted);
   });
 
-  test('judge takes what run --history prints', async () => {
+  test('judge accepts the output of run --history', async () => {
     const swap = ['run', 'store/put-versus-update', '--variant', 'compare-and-swap', '--history'];
     const { out: history } = await lightcone(...swap);
     const judge = ['judge', '--json', '-'];
@@ -271,7 +272,7 @@ describe.concurrent('lightcone', () => {
     expect(JSON.parse(none.out)).toMatchObject([{ file: '-', verdict: 'not linearizable' }]);
   });
 
-  test('survives a reader who stops reading', async () => {
+  test('exits cleanly if the reader closes the pipe', async () => {
     const exit = await new Promise((resolve) => {
       const child = spawn(process.execPath, [launcher, 'list', '--json'], { cwd: tmpdir() });
       let error = '';
@@ -283,8 +284,8 @@ describe.concurrent('lightcone', () => {
   });
 
   test.each([
-    ['command', ['chek'], 'There is no command “chek”. Did you mean “check”?'],
-    ['option', ['list', '--jsn'], 'There is no option --jsn here. Did you mean --json?'],
+    ['command', ['chek'], 'Unknown command “chek”. Did you mean check,'],
+    ['option', ['list', '--jsn'], 'Unknown option --jsn. Did you mean --json?'],
     ['scenario', ['run', 'store/countr'], 'Did you mean store/counter?'],
     [
       'variant',
@@ -296,10 +297,10 @@ describe.concurrent('lightcone', () => {
     ['malformed link', ['replay', '#/store/counter?x=1.zzzz'], 'damaged or cut off'],
     ['newer link', ['replay', '#/store/counter?x=7.zzzz'], 'made by a newer Lightcone'],
     ['oversized link', ['replay', `#/a?${'b=1&'.repeat(3000)}`], 'characters long'],
-    ['history', ['judge', 'nowhere.json'], 'In nowhere.json: There is no such file.'],
+    ['history', ['judge', 'nowhere.json'], 'In nowhere.json: The file does not exist.'],
     ['model', ['judge', '--model', 'regster', '-'], 'Did you mean register?'],
     ['node', ['replay', linkWith({ ...drop, to: 'S9' })], 'names “S9”; the nodes are A, server'],
-  ])('a bad %s is refused with a sentence', async (_, args, sentence) => {
+  ])('an invalid %s is rejected with an error message', async (_, args, sentence) => {
     expect(await refused(...args)).toContain(sentence);
   });
 });

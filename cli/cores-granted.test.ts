@@ -1,4 +1,4 @@
-/** Files as containers have them, and the cores that are left to a process in one. */
+/** CPU and memory limits, read from cgroup files like those in containers. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { coresGranted, countWorkersInMemory, quotaIn } from './cores-granted.ts';
 
@@ -6,7 +6,7 @@ type Files = Readonly<Record<string, string>>;
 
 const ROOT = '/sys/fs/cgroup';
 
-/** Docker and Kubernetes with control groups of version 1: the group is mounted as the root. */
+/** Docker and Kubernetes with cgroup version 1, where the group is mounted as the root. */
 function before(quota: string, period = '100000'): Files {
   return {
     '/proc/self/cgroup': '12:cpuset:/docker/4f1c\n4:cpu,cpuacct:/docker/4f1c\n1:name=systemd:/\n',
@@ -21,7 +21,7 @@ test.each<readonly [string, number, Files]>([
   ['half a core', 1, { '/proc/self/cgroup': '0::/\n', [`${ROOT}/cpu.max`]: '50000 100000\n' }],
   ['no quota', Infinity, { '/proc/self/cgroup': '0::/\n', [`${ROOT}/cpu.max`]: 'max 100000\n' }],
   [
-    'a group with less around it',
+    'a parent group with a lower quota',
     3,
     {
       '/proc/self/cgroup': '0::/kubepods.slice/pod7.slice/c1.scope\n',
@@ -34,12 +34,12 @@ test.each<readonly [string, number, Files]>([
   ['version 1, another period', 2, before('25000', '10000')],
   ['version 1, no quota', Infinity, before('-1')],
   ['version 1, not mounted', Infinity, { '/proc/self/cgroup': '4:cpu:/\n' }],
-  ['another system', Infinity, {}],
+  ['a system without cgroups', Infinity, {}],
 ])('%s', (_, cores, files) => {
   expect(quotaIn((path) => files[path] ?? null)).toBe(cores);
 });
 
-test('here, too, there is at least one', () => {
+test('at least one core is available on this machine', () => {
   expect(coresGranted()).toBeGreaterThanOrEqual(1);
 });
 

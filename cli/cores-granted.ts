@@ -30,8 +30,8 @@ export function countWorkersInMemory(read: Read): number {
 }
 
 /**
- * The whole cores that the quotas of this process's control groups leave it, rounded down as libuv
- * does, but at least one; `Infinity` without a quota. A group has no more than those around it.
+ * Returns the cores that this process's cgroup quotas allow, rounded down as in libuv but at least
+ * one, or `Infinity` without a quota. The quotas of a group's ancestors also apply.
  *
  *     /proc/self/cgroup     0::/job/step                 4:cpu,cpuacct:/job/step
  *     /sys/fs/cgroup        job/step/cpu.max             cpu/job/step/cpu.cfs_quota_us, …_period_us
@@ -43,7 +43,7 @@ export function quotaIn(read: Read): number {
   const quotas = listGroups(read, 'cpu').map(({ folder, version }) =>
     version === 2 ? rationed(read, folder) : rationedBefore(read, folder),
   );
-  // Without a quota there is “max” or -1, and what is not there says nothing.
+  // Without a quota the file says “max” or -1. A missing file is ignored.
   const cores = quotas.filter((quota) => quota > 0).map(Math.floor);
   return Math.max(1, Math.min(...cores));
 }
@@ -74,13 +74,13 @@ function rationed(read: Read, folder: string): number {
   return Number(quota) / Number(period);
 }
 
-/** In version 1 of control groups. */
+/** Reads the quota under cgroup version 1. */
 function rationedBefore(read: Read, folder: string): number {
   const [quota, period] = ['quota', 'period'].map((what) => read(`${folder}/cpu.cfs_${what}_us`));
   return Number(quota) / Number(period);
 }
 
-/** `/job/step`, `/job` and the root: in a container the group itself may be mounted as the root. */
+/** Lists `/job/step`, `/job` and the root. A container may mount its own group as the root. */
 function withThoseAround(group: string): string[] {
   const names = group.split('/').filter((name) => name !== '');
   return [...names, ''].map((_, length) =>

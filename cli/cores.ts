@@ -1,6 +1,6 @@
 /**
- * Many runs on many cores. The work is cut into jobs in the same way whatever the number of cores;
- * a free worker takes the next one, and the tallies are added in the order of the seeds.
+ * Worker pool for `check`. The runs are split into the same jobs for any number of cores. An idle
+ * worker takes the next job, and the tallies are added in seed order.
  */
 import { extname } from 'node:path';
 import { Worker } from 'node:worker_threads';
@@ -8,14 +8,14 @@ import { assert } from '../sim-core/base/assert.ts';
 import type { Lot } from '../sim-core/explore/lesson-rows.ts';
 import { addTallies, NO_RUNS, type SeedRange, type Tally } from '../sim-core/explore/tally.ts';
 
-/** Runs of one scenario that differ in nothing but their seeds. */
+/** A batch: runs of one lesson that differ only in their seeds. */
 export interface ScenarioLot extends Lot {
   readonly scenario: string;
 }
 
-/** A range of seeds of one lot. */
+/** A range of seeds from one batch. */
 export interface Job extends ScenarioLot {
-  /** The lot's place among those that are checked. */
+  /** Index of the batch. */
   readonly place: number;
   readonly seeds: SeedRange;
 }
@@ -38,7 +38,7 @@ export function jobsOf(lots: readonly ScenarioLot[], seeds: number): Job[] {
   });
 }
 
-/** The tally of each lot, by its place. */
+/** Runs the jobs and returns one tally per batch. */
 export async function tallyJobs(
   jobs: readonly Job[],
   cores: number,
@@ -60,7 +60,7 @@ export async function tallyJobs(
   return sums(jobs, done);
 }
 
-/** One worker, from its first job to the end of the queue. Rejects if it breaks down. */
+/** Runs jobs on one worker until the queue is empty. Rejects if the worker fails. */
 function workThrough(
   queue: Iterator<[number, Job]>,
   onDone: (index: number, tally: Tally) => void,
@@ -87,9 +87,8 @@ function workThrough(
 }
 
 /**
- * Threads of Node 20 do not inherit the loader that reads TypeScript, so in the checkout each is
- * started by two lines that register it. Everything is named in full: it does not matter where the
- * command is run.
+ * In Node 20, worker threads do not inherit the TypeScript loader, so a checkout starts each worker
+ * with a script that registers it. The URLs are absolute, so any working directory will do.
  */
 function startWorker(): Worker {
   const type = extname(import.meta.url);
@@ -104,7 +103,7 @@ function sums(jobs: readonly Job[], done: readonly Tally[]): Tally[] {
   const tallies: Tally[] = [];
   jobs.forEach(({ place, seeds }, index) => {
     const tally = done[index];
-    assert(tally !== undefined && tally.runs === runsOf(seeds), 'every job was done');
+    assert(tally !== undefined && tally.runs === runsOf(seeds), 'every job has finished');
     tallies[place] = addTallies(tallies[place] ?? NO_RUNS, tally);
   });
   return tallies;

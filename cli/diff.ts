@@ -1,5 +1,7 @@
-/** `lightcone diff <link> <link>`: whether two links lead to the same run, and where not. */
+/** `lightcone diff <link> <link>`: compares two runs and describes their first difference. */
 import { assert } from '../sim-core/base/assert.ts';
+import { isObject } from '../sim-core/base/fields.ts';
+import { timeWords } from '../sim-core/base/time.ts';
 import { ok, wrong, type Result } from '../sim-core/base/result.ts';
 import { explainCorrection } from '../sim-core/run/explain-correction.ts';
 import { writeLink } from '../sim-core/run/link.ts';
@@ -25,7 +27,7 @@ export function diffLinks(args: readonly string[], scenarios: readonly Scenario[
   if (!read.ok) return refusal(read.error);
   const [one, other, ...more] = read.value.names;
   if (one === undefined || other === undefined || more.length > 0) {
-    return refusal('Two links, each in quotes: a shell keeps # and & for itself.');
+    return refusal('diff needs two links. Quote each, because the shell interprets # and &.');
   }
   const first = follow(one, scenarios);
   if (!first.ok) return refusal(`In the first link: ${first.error}`);
@@ -34,11 +36,11 @@ export function diffLinks(args: readonly string[], scenarios: readonly Scenario[
   return compare(first.value, second.value, read.value.switches.has('json'));
 }
 
-/** A link's run, recorded. */
+/** The recorded run of a link. */
 interface Followed {
   readonly result: RunResult;
   readonly trace: Trace;
-  /** What a person should know of it besides: it is no longer what the link says. */
+  /** Warnings that the run no longer matches the link. */
   readonly complaints: readonly string[];
 }
 
@@ -63,16 +65,16 @@ function follow(text: string, scenarios: readonly Scenario[]): Result<Followed> 
   return ok({ result, trace: openTrace(result.trace), complaints });
 }
 
-/** Runs that cannot be told apart by their events have drawn different numbers all the same. */
+/** Runs with the same events but different fingerprints drew different random numbers. */
 function compare(first: Followed, second: Followed, asJson: boolean): Answer {
   const difference = firstDifference(first.trace, second.trace);
   const [one, other] = [first.result.fingerprint, second.result.fingerprint];
   const same = one === other;
   const sentence = difference
-    ? differenceSentence(difference, ['the first run', 'the second'])
+    ? describeFirstDifference(difference)
     : same
       ? sameWords(first.result, second.result)
-      : `The same events, after other draws: ${one}, ${other}.`;
+      : `The runs have the same events but different random draws: ${one}, ${other}.`;
   return {
     out: asJson ? json({ same, sentence, ...sidesOf(first, second, difference) }) : sentence,
     errors: [
@@ -83,14 +85,36 @@ function compare(first: Followed, second: Followed, asJson: boolean): Answer {
   };
 }
 
-/** What a node keeps to itself is not in the fingerprint, and a claim may be about it. */
+function describeFirstDifference(difference: Difference): string {
+  const { a, b } = difference;
+  const [one, other] = [readTimerLength(a), readTimerLength(b)];
+  const isSameTimer = a && b && a.at === b.at && a.node === b.node && a.type === b.type;
+  if (!isSameTimer || one === null || other === null || one === other) {
+    return `First difference. ${differenceSentence(difference, ['the first run', 'the second'])}`;
+  }
+  const timer = `at ${timeWords(a.at)}, ${a.node} sets its ${a.type} timer`;
+  const lengths = `${timeWords(one)} in the first run and ${timeWords(other)} in the second`;
+  return `First difference: ${timer} to ${lengths}.`;
+}
+
+/** Returns null unless the event sets a timer. */
+function readTimerLength(event: TraceEvent | null): number | null {
+  if (event?.kind !== 'timerSet' || !isObject(event.data)) return null;
+  const length = event.data['length'];
+  return typeof length === 'number' ? length : null;
+}
+
+/** The fingerprint excludes a node's internal state, so the verdicts can still differ. */
 function sameWords({ fingerprint, verdicts }: RunResult, second: RunResult): string {
   const other = verdicts.filter(({ claim, outcome }) => {
     return second.verdicts.some((one) => one.claim === claim && one.outcome !== outcome);
   });
-  if (other.length === 0) return `The same run, to the last bit: ${fingerprint}.`;
+  if (other.length === 0) return `The runs are identical: ${fingerprint}.`;
   const claims = other.map(({ claim }) => claim).join(', ');
-  return `The same messages and timers: ${fingerprint}. But they are judged otherwise: ${claims}.`;
+  return (
+    `The runs have the same messages and timers: ${fingerprint}. Their verdicts differ: ` +
+    `${claims}.`
+  );
 }
 
 function sidesOf(first: Followed, second: Followed, difference: Difference | null) {

@@ -1,6 +1,6 @@
 /**
- * The commands that README and docs show, typed as they stand there, in a folder like that of the
- * repository: with its files, and with the examples of the page under the names it gives them.
+ * Executes the commands in the README and the docs verbatim. They run in a copy of the repository's
+ * layout, with each page's JSON examples saved under the names that the page uses.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -13,18 +13,18 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { replayLink } from './replay.ts';
 
-/** What is not typed here, and why. */
+/** Commands that this test skips, and why. */
 const ELSEWHERE: Readonly<Record<string, string>> = {
-  'npm ci && npm start': 'e2e/anywhere.test.ts does it',
-  'npm ci && npm test': 'it is being done',
+  'npm ci && npm start': 'e2e/anywhere.test.ts runs it',
+  'npm ci && npm test': 'it runs the test suite itself',
 };
 
-/** What exits with 1, as the text around it says; all else with 0. */
+/** Commands that are documented to exit with 1. All others exit with 0. */
 const FINDS_OTHERWISE = [
   'node lightcone diff "#/store/counter?seed=7" "#/store/counter?seed=8"',
   'node lightcone judge history.json docs/stale-read.json',
   'node lightcone explore raft/forgotten-vote',
-  // The example of that page is not linearizable.
+  // The example in docs/history-format.md is not linearizable.
   'node lightcone judge history.json',
   'node lightcone judge --model cas-register --json one.json two.json',
   'some-other-program | node lightcone judge -',
@@ -48,12 +48,12 @@ describe.each(pages.filter(({ commands }) => commands.length > 0))('$name', (pag
   const typed = page.commands.filter((command) => !(command in ELSEWHERE));
 
   test('has commands that mean the same in bash, PowerShell and cmd', () => {
-    // Quotes that only some know, comments, what joins commands, variables, a bare --.
+    // Rejects non-portable quotes, comments, command chaining, variables and a bare --.
     expect(typed.filter((line) => /['`$%^\\]|&&|(?:^|\s)(?:#|--(?=\s))/.test(line))).toEqual([]);
   });
 
-  // In their order: some read what those before them wrote.
-  test('has commands that do what it says', async () => {
+  // The commands run in order, because some read files that earlier ones wrote.
+  test('has commands that exit as documented', async () => {
     writeExamples(page.text);
     const exits: (readonly [command: string, exit: number])[] = [];
     for (const command of typed) exits.push([command, await exitOf(command)]);
@@ -63,7 +63,7 @@ describe.each(pages.filter(({ commands }) => commands.length > 0))('$name', (pag
   });
 });
 
-test('every link in them leads to a run', () => {
+test('every documented link replays', () => {
   const links = pages.flatMap(
     ({ text }) => text.match(/#\/(?:explore\/)?[a-z]+\/[a-z][\w?=&.-]+/g) ?? [],
   );
@@ -101,7 +101,7 @@ function writeExamples(text: string): void {
 
 const HISTORIES = ['history.json', 'one.json', 'two.json'];
 
-/** By the shell that this system has. */
+/** Runs the command in the system's shell. */
 async function exitOf(command: string): Promise<number> {
   const path = `${folder}${delimiter}${process.env['PATH']}`;
   const env = { ...process.env, PATH: path };

@@ -12,16 +12,18 @@ const asJson = (line: string) => JSON.parse(typed(`${line} --json`).out);
 
 const BOTH_PUT = 'store/put-versus-update --variant both-put --claim silent-conflict';
 
-/** As a lesson is before it has been given a smallest configuration. */
+/** The lessons without their minimal models. */
 const WITHOUT = SCENARIOS.map(({ smallest: _, ...scenario }) => scenario);
 
-describe('three answers, and none for another', () => {
-  test('all states, counted, with their budgets', () => {
+describe('each result states its coverage', () => {
+  test('model checking reports the state count and the budgets', () => {
     const { reach, states, widths } = asJson(BOTH_PUT);
     expect(reach).toBe('all');
     expect(widths.reduce((sum, width) => sum + width)).toBe(states);
     const { out, exit } = typed(BOTH_PUT);
-    expect(out).toMatch(new RegExp(`✓ never +silent-conflict +in all ${states} states`));
+    expect(out).toMatch(
+      new RegExp(`✓ +silent-conflict +never happens \\(model-checked, ${states} states\\)`),
+    );
     expect(out).toMatch(/budgets +no crash, no loss/);
     expect(exit).toBe(0);
     const crashing = asJson(`${BOTH_PUT} --crashes 1`);
@@ -29,25 +31,25 @@ describe('three answers, and none for another', () => {
     expect(crashing.states).toBeGreaterThan(states);
   });
 
-  test('all runs up to a depth', () => {
+  test('a depth-bounded search reports its depth', () => {
     const { out, exit } = typed('store/put-versus-update --depth 7 --claim silent-conflict');
-    expect(out).toMatch(/… not +silent-conflict +within 7 steps/);
-    expect(out).not.toMatch(/never +silent|in all/);
+    expect(out).toMatch(/… +silent-conflict +not found up to depth 7/);
+    expect(out).not.toMatch(/never happens|model-checked/);
     expect(exit).toBe(0);
   });
 
-  test('so many seeds, and what they have seen', () => {
+  test('sampling reports the seeds and the states that they visited', () => {
     const { out, exit } = typed(`${BOTH_PUT} --seeds 20`);
-    expect(out).toMatch(/≈ not +silent-conflict +in 20 seeds$/m);
-    expect(out).toMatch(/20 runs of its smallest configuration went through \d+ of the \d+ states/);
+    expect(out).toMatch(/≈ +silent-conflict +never happened \(sampled, 20 seeds\)$/m);
+    expect(out).toMatch(/20 runs of the minimal model visited \d+ of the \d+ states/);
     expect(exit).toBe(0);
     expect(typed('store/put-versus-update --seeds 20').exit).toBe(1);
   });
 
-  test('at the end of its memory, how far it came and what would help', () => {
+  test('a search that runs out of memory reports its depth and gives advice', () => {
     const { out, exit } = typed('raft/election --depth 99 --memory 2', WITHOUT);
-    expect(out).toMatch(/with all runs of up to \d+ steps.*2 MB were not enough[^]*--seeds/);
-    expect(out).not.toContain('in all');
+    expect(out).toMatch(/in all runs of up to \d+ steps.*memory limit of 2 MB[^]*--seeds/);
+    expect(out).not.toContain('model-checked');
     expect(exit).toBe(2);
   });
 });
@@ -66,39 +68,39 @@ test.each([
   expect(replayed.verdicts).toContainEqual({ claim, outcome: 'violated', sentence, witness });
 });
 
-test('what says little is told with the answer', () => {
+test('a claim whose premise never occurs is reported as not exercised', () => {
   const idle = 'kvs/two-caches --claim append-stream-is-a-prefix';
-  expect(typed(idle).out).toMatch(/– not exercised .* Its premise never occurs in these states/);
+  expect(typed(idle).out).toMatch(/– .* not exercised\. .*premise never occurs/);
   expect(typed(`${idle} --seeds 3`).out).toMatch(/not exercised.*occurred in no run/);
 });
 
-test('a model has a size, and nodes that are alike', () => {
+test('a model has a size and symmetric nodes', () => {
   expect(typed('models').out).toContain('models/two-phase');
   expect(asJson('models/two-phase --size 4 --no-symmetry').states).toBe(1568);
   expect(asJson('models/two-phase --size 4')).toMatchObject({ states: 166, isSymmetric: true });
 });
 
-test('a time-out that is named keeps the other budgets', () => {
+test('a budget for one timer keeps the other budgets', () => {
   const { budgets } = asJson('models/election --timeouts S1/raft/electionTimeout=0');
   expect(budgets.timeouts).toEqual({ 'raft/electionTimeout': 1, 'S1/raft/electionTimeout': 0 });
 });
 
 test.each([
-  ['--json', 'What should be explored?'],
+  ['--json', 'Name a lesson to explore'],
   ['store/countr', 'Did you mean'],
-  ['models/two-phas', 'Did you mean models/two-phase?'],
-  ['store/counter --variant x', 'has no variant'],
-  ['store/counter --claim x', 'There is no claim'],
+  ['models/two-phas', 'Did you mean models/two-phase,'],
+  ['store/counter --variant x', 'Unknown variant “x” of store/counter. Did you mean'],
+  ['store/counter --claim x', 'Unknown claim “x”. Did you mean'],
   ['store/counter --crashes many', '--crashes should be a whole number from 0 to 100'],
-  ['store/counter --timeouts a/b=1', 'No timer'],
-  ['models/election --timeouts S9/raft/electionTimeout=1', 'No timer'],
-  ['store/counter --size 3', 'has one size'],
-  ['store/counter --seeds 5 --depth 3', '--depth is about states'],
-  ['models/paxos --seeds 5', 'A model has states'],
-])('%s is refused in a sentence', (line, sentence) => {
+  ['store/counter --timeouts a/b=1', 'Unknown or disabled timer'],
+  ['models/election --timeouts S9/raft/electionTimeout=1', 'Unknown or disabled timer'],
+  ['store/counter --size 3', 'has a fixed size'],
+  ['store/counter --seeds 5 --depth 3', '--depth cannot be combined with --seeds'],
+  ['models/paxos --seeds 5', '--seeds needs a lesson'],
+])('%s is rejected with an error message', (line, sentence) => {
   expect(typed(line)).toEqual({ out: '', errors: [expect.stringContaining(sentence)], exit: 2 });
 });
 
-test('a lesson without a smallest configuration says what can be asked of it', () => {
-  expect(typed('store/counter', WITHOUT).errors[0]).toMatch(/no smallest.*--depth.*--seeds/);
+test('a lesson without a minimal model suggests --depth and --seeds', () => {
+  expect(typed('store/counter', WITHOUT).errors[0]).toMatch(/no minimal model.*--depth.*--seeds/);
 });

@@ -1,4 +1,4 @@
-/** `lightcone explore <id>`: all states, all runs up to a depth, or so many seeds. */
+/** `lightcone explore <id>`: exhaustive model checking, depth-bounded search, or sampling. */
 import { MODELS } from '../scenarios/models/all.ts';
 import { count, grouped } from '../sim-core/base/numbers-in-words.ts';
 import { mergedReport, partOf, type SearchPart } from '../sim-core/explore/states/parts.ts';
@@ -35,13 +35,13 @@ export function explore(
   const telling = { asked: asked.value, subject, isJson, terminal };
   if (read.value.values.has('seeds')) return bySeeds(read.value, telling);
   if (!subject.isSmallest && options.depth === undefined) {
-    const ways = 'Ask for all runs up to a --depth, or for so many --seeds.';
+    const ways = 'Use --depth for a bounded search, or --seeds for sampling.';
     const reasons = subject.scenario ? Object.values(notOnStates(subject.scenario, variant)) : [];
-    const why = [...new Set(reasons)].filter((one) => !one.includes('no smallest configuration.'));
-    return refusal([`${id}, ${variant}, has no smallest configuration.`, ...why, ways].join(' '));
+    const why = [...new Set(reasons)].filter((one) => !one.includes('no minimal model.'));
+    return refusal([`${id}, ${variant}, has no minimal model.`, ...why, ways].join(' '));
   }
   if (read.value.values.has('shard') && options.depth === undefined) {
-    return refusal('Only a search to a --depth can be shared out: name one, such as --depth 20.');
+    return refusal('Only a depth-bounded search can be sharded. Add a depth, such as --depth 20.');
   }
   const sharding = shardingOf(read.value);
   if (!sharding.ok) return refusal(sharding.error);
@@ -55,7 +55,7 @@ export function explore(
 
 export type ExploreWork = Work<Asked, SearchPart>;
 
-/** What one machine would have answered. */
+/** Merges the results of all shards into the result that a single machine would print. */
 export function mergedExplore(
   { asked, found }: { asked: Asked; found: readonly SearchPart[] },
   isJson: boolean,
@@ -70,12 +70,12 @@ export function mergedExplore(
   return statesAnswer(mergedReport(found), { asked, subject, isJson, terminal });
 }
 
-/** States between two words of progress. */
+/** Number of states between two progress updates. */
 const AT_ONCE = 20_000;
 
 function searched(config: Smallest, options: SearchOptions, terminal: Terminal): StateSearch {
   const began = performance.now();
-  // To a depth it goes all the way, as every shard does.
+  // A depth-bounded search continues after a violation, as every shard does.
   const search = searchStates(config, { ...options, endsAtViolation: options.depth === undefined });
   while (search.advance(AT_ONCE)) {
     terminal.progress(progressWords(search.report(), performance.now() - began));
@@ -86,7 +86,7 @@ function searched(config: Smallest, options: SearchOptions, terminal: Terminal):
 
 function progressWords({ states, depth, bytes, expected }: SearchReport, milliseconds: number) {
   const far = `${grouped(states)} states, depth ${depth}, ${Math.ceil(bytes / MEGABYTE)} MB`;
-  if (expected === null) return `${far}; no end in sight yet`;
+  if (expected === null) return `${far}; no time estimate yet`;
   const seconds = Math.ceil(((expected - states) / states) * (milliseconds / 1000));
   return `${far}; about ${count(seconds, 'second')} left`;
 }
@@ -94,9 +94,10 @@ function progressWords({ states, depth, bytes, expected }: SearchReport, millise
 function bySeeds({ values, lists, switches }: Arguments, telling: Telling): Answer {
   const typed = [...values.keys(), ...lists.keys(), ...switches];
   const other = typed.find((option) => !['seeds', 'variant', 'claim', 'json'].includes(option));
-  if (other !== undefined) return refusal(`--${other} is about states, and not for --seeds.`);
+  if (other !== undefined) return refusal(`--${other} cannot be combined with --seeds.`);
   const { scenario } = telling.subject;
-  if (scenario === null) return refusal('A model has states, and no lesson to run with seeds.');
+  if (scenario === null)
+    return refusal('--seeds needs a lesson. A standalone model can only be model-checked.');
   return seedsAnswer(scenario, Number(values.get('seeds')), telling);
 }
 

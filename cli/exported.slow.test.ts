@@ -1,4 +1,4 @@
-/** A run's operations, as `--history` prints them, are judged as the run itself was. */
+/** The history that `--history` prints gets the same verdict as the run itself. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
@@ -22,7 +22,7 @@ import type { Terminal } from './terminal.ts';
 
 const STORES = SCENARIOS.filter(({ lesson }) => lesson.id.startsWith('store/'));
 
-/** What may be done to a call, or its answer, between a client and a server that are there. */
+/** Generates a drop or a duplicate of a request or reply between a client and a server. */
 function hand(nodes: readonly NodeSpec[]): fc.Arbitrary<Intervention> {
   const named = (clients: boolean) =>
     nodes.filter(({ group }) => (group === 'clients') === clients).map(({ name }) => name);
@@ -40,7 +40,7 @@ function hand(nodes: readonly NodeSpec[]): fc.Arbitrary<Intervention> {
     });
 }
 
-test('a run of a store has the verdict of its own claim', () => {
+test("an exported store history gets the verdict of the run's own claim", () => {
   for (const ofVariant of specs(STORES))
     fc.assert(
       fc.property(ofVariant, ({ scenario, spec }) => {
@@ -60,7 +60,7 @@ test('a run of a store has the verdict of its own claim', () => {
     );
 });
 
-test('a run in which a copy came late is wrong in its file, too', () => {
+test('a run with a late duplicate is not linearizable after export either', () => {
   const copied = { from: 'A', to: 'server', type: 'update', n: 0 };
   const spec: RunSpec = {
     scenario: 'store/put-versus-update',
@@ -79,8 +79,8 @@ test('a run in which a copy came late is wrong in its file, too', () => {
   );
 });
 
-test('nothing of a run’s operations is lost on the way', () => {
-  // Of a client with several handles each is a process of its own, with numbers of its own.
+test('exporting a history preserves every operation', () => {
+  // Each handle of a client is exported as a separate process with its own numbering.
   for (const ofVariant of specs(STORES, hasOneHandle))
     fc.assert(
       fc.property(ofVariant, ({ scenario, spec }) => {
@@ -98,7 +98,7 @@ test('nothing of a run’s operations is lost on the way', () => {
     );
 });
 
-test('of a run whose operations no model has, it is said which', () => {
+test('a history that no model supports is rejected, naming the operation', () => {
   const spec = { scenario: 'raft/duplicate-command', variant: 'session', parameters: {}, seed: 1 };
   const text = exported({ ...spec, interventions: [] });
   expect(text).toContain('"operation":"acquire"');
@@ -110,7 +110,7 @@ test('of a run whose operations no model has, it is said which', () => {
   });
 });
 
-test('is printed by run as by replay', () => {
+test('run and replay print the same history', () => {
   const printed = run(['store/counter', '--seed', '7', '--history'], SCENARIOS, terminal).out;
   const link = '#/store/counter?seed=7';
   expect(replayLink([link, '--history'], SCENARIOS, terminal).out).toBe(printed);
@@ -130,17 +130,17 @@ function exported(spec: RunSpec): string {
   return replayLink([link, '--history'], SCENARIOS, terminal).out;
 }
 
-/** An operation without the numbers of its events, which are others in a file. */
+/** Serialises an operation without its event indexes, which differ in a file. */
 function told({ node, process, name, key, args, outcome, value, error }: HistoryOperation): string {
   const { alias: _alias, ...others } = args;
   return canonical({ node, process, name, key, args: others, outcome, value, error });
 }
 
 /**
- * Of variants that are judged by a model: of the others not every call has one. With messages
- * dropped and doubled, so that not everything is ok.
+ * Only variants that are checked against a model are used, because other variants have calls that
+ * no model supports. Messages are dropped and duplicated, so that some calls fail.
  */
-/** An arbitrary of specs for each variant. */
+/** Returns a run spec generator for each variant. */
 function specs(
   scenarios: readonly Scenario[],
   isMeant: (nodes: readonly NodeSpec[]) => boolean = () => true,

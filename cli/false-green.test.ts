@@ -23,14 +23,17 @@ const FIX = 'store/counter --variant compare-and-swap';
 describe('a claim that was not exercised', () => {
   const IDLE = 'append-stream-is-a-prefix';
 
-  test.each(['', ' --seeds 2'])('is marked in explore%s, which exits with 2 if asked', (how) => {
-    const all = call(explore, `kvs/two-caches --variant ${caches.lesson.variants[1].id}${how}`);
-    expect(all.out).toMatch(new RegExp(`– not exercised +${IDLE} `));
-    expect(all.exit).toBe(0);
-    const asked = call(explore, `kvs/two-caches --claim ${IDLE}${how} --json`);
-    expect(JSON.parse(asked.out).claims).toMatchObject([{ claim: IDLE, exercised: false }]);
-    expect(asked).toMatchObject({ exit: 2, errors: [`${IDLE} was not exercised.`] });
-  });
+  test.each(['', ' --seeds 2'])(
+    'is marked in explore%s, which exits with 2 if it was requested',
+    (how) => {
+      const all = call(explore, `kvs/two-caches --variant ${caches.lesson.variants[1].id}${how}`);
+      expect(all.out).toMatch(new RegExp(`– +${IDLE} +not exercised `));
+      expect(all.exit).toBe(0);
+      const asked = call(explore, `kvs/two-caches --claim ${IDLE}${how} --json`);
+      expect(JSON.parse(asked.out).claims).toMatchObject([{ claim: IDLE, exercised: false }]);
+      expect(asked).toMatchObject({ exit: 2, errors: [`${IDLE} was not exercised.`] });
+    },
+  );
 
   test('makes explore exit with 2 if no claim was exercised', () => {
     const { out, exit, errors } = call(explore, `${FIX} --depth 0`);
@@ -60,14 +63,14 @@ describe('a claim that was not exercised', () => {
 describe('an observation', () => {
   test.each(['', ' --seeds 10', ' --claim conflict-refused'])('does not fail explore%s', (how) => {
     const { out, exit } = call(explore, FIX + how);
-    expect(out).toMatch(/○ observation +conflict-refused +does not happen in /);
+    expect(out).toMatch(/○ +conflict-refused +observation: does not happen in /);
     expect(out).not.toContain('✕');
     expect(exit).toBe(0);
     const claim = asJson(explore, FIX + how).claims.find(named('conflict-refused'));
     expect(claim.observation).toBe(true);
   });
 
-  test('is no failure of a run, and nothing to shrink', () => {
+  test('does not fail a run, and cannot be shrunk', () => {
     expect(call(run, `${FIX} --seed 3`).out).toMatch(/○ not observed +conflict-refused/);
     expect(call(shrink, '#/store/counter?variant=compare-and-swap&seed=3').exit).toBe(1);
   });
@@ -86,11 +89,11 @@ describe('an observation', () => {
   });
 });
 
-test('check says that a search is on record, and how to repeat it', async () => {
+test('check says that a result is stored, and how to repeat the search', async () => {
   const checked = (line) => check(line.split(' '), [counter.lesson], terminal, 1);
   const { out } = await checked(`${FIX} --seeds 2`);
-  expect(out).toMatch(/update-lost +holds in all \d+ states \(on record\)/);
-  expect(out).not.toMatch(/states(?! \(on record\)) {2}/);
+  expect(out).toMatch(/update-lost +never happens \(model-checked, \d+ states, stored\)/);
+  expect(out).not.toMatch(/model-checked, [\d,]+ states(?!, stored\))/);
   expect(out).toContain(`lightcone explore ${FIX}`);
   expect(out).toContain('npm run update -- store/counter');
   const rows = JSON.parse((await checked(`${FIX} --seeds 2 --json`)).out);

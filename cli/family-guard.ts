@@ -1,7 +1,7 @@
 /**
- * A guard against outside families that read a real clock or a random number. Lint keeps such calls
- * out of the built-in families. The stack tells who is calling: the innermost frame that is not in
- * a package belongs either to the command, which may use clocks, or to the simulation.
+ * Guard against outside families that read a real clock or a random number. Lint keeps such calls
+ * out of the built-in families. The stack identifies the caller: the innermost frame outside a
+ * package belongs either to the command, which may use clocks, or to the simulation.
  */
 import { existsSync, realpathSync } from 'node:fs';
 import { findSourceMap } from 'node:module';
@@ -46,7 +46,7 @@ function forbidInFamily({ name, reads, stack }: NondeterministicCall): void {
   });
   const file = caller ? fileOf(caller) : null;
   if (!caller || file === null || LOADER.test(file) || isInTool(file, 'cli', 'lib')) return;
-  // The engine is the caller where the function itself was given as a rule.
+  // The caller is the engine if the forbidden function itself was passed as a rule.
   const where = isInTool(file, 'sim-core') ? '' : ` at ${locate(caller, file)}`;
   const problem = `The family calls ${name}${where}, so one seed would give different runs.`;
   violation ??= Object.assign(new Error(`${problem} ${ADVICE[reads]}`), { name: NONDETERMINISM });

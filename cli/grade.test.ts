@@ -1,4 +1,4 @@
-/** A class, graded: files and links in, a table out. What a file may be is tested in `sim-core`. */
+/** Grading a class from files and links. `sim-core` tests the file format. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ import { writePack, type Pack } from '../sim-core/teaching/pack.ts';
 import { grade } from './grade.ts';
 
 const LESSON = 'store/put-versus-update';
-/** B writes before A looks: what A had stored is gone. */
+/** B writes before A reads, so A's value is overwritten. */
 const GONE = { lesson: LESSON, variant: 'both-update', seed: 19, parameters: {} };
 const said = (choice: number, sure: 'sure' | 'guess' = 'guess') => ({ ...GONE, choice, sure });
 
@@ -32,7 +32,7 @@ const PACK: Pack = {
 };
 
 describe('a class', () => {
-  test('has a sign for each answer, a sum, and what is commonly wrong with its run', async () => {
+  test('has a mark per answer, a score, and common wrong answers with links', async () => {
     const folder = folderOf({
       ada: { name: 'Ada', answers: [said(1)] },
       bob: { name: 'Bob', answers: [said(0, 'sure')] },
@@ -45,13 +45,13 @@ describe('a class', () => {
     expect(out).toMatch(/^Ada {3}1 of 1 {3}✓$/m);
     expect(out).toMatch(/^Bob {3}0 of 1 {3}✕$/m);
     expect(out).toMatch(
-      /^ {2}2 students, 1 sure {2}“\*?roadster\*?”, and not “\*?sedan\*?”: A has/m,
+      /^ {2}2 students, 1 sure {2}“\*?roadster\*?”, instead of “\*?sedan\*?”: A has/m,
     );
     expect(out.indexOf('2 students')).toBeLessThan(out.indexOf('1 student '));
     expect(out).toContain('#/store/put-versus-update?variant=both-update&seed=19');
   });
 
-  test('is marked by its runs: under another seed another answer is right', async () => {
+  test('is marked by replay, so the right answer depends on the seed', async () => {
     const folder = folderOf({
       ada: { name: 'Ada', answers: [{ ...said(0), seed: await seedWhere(0) }] },
       bob: { name: 'Bob', answers: [{ ...said(0), seed: await seedWhere(1) }] },
@@ -64,7 +64,7 @@ describe('a class', () => {
     ]);
   });
 
-  test('with a pack has its own questions, and texts to be read', async () => {
+  test('with a pack includes its questions and free-text answers', async () => {
     const own = { question: 'mine/who', choice: 0, text: 'B' };
     const folder = folderOf({
       ada: { name: 'Ada', answers: [own, { question: 'mine/why', text: 'It was\nlost.' }] },
@@ -77,13 +77,13 @@ describe('a class', () => {
     expect(out).toMatch(/^Databases: 2 students, 3 questions\n/);
     expect(out).toMatch(/^Ada {2}1 of 2 {3}· ✓ \?$/m);
     expect(out).toMatch(/^Bob {2}0 of 3 {3}· ✕ ·$/m);
-    expect(out).toMatch(/A good answer says: The answer was lost\.\n.*Ada {2}It was lost\./);
+    expect(out).toMatch(/Model answer: The answer was lost\.\n.*Ada {2}It was lost\./);
     writeFileSync(join(folder, 'pack.json'), writePack(PACK, 'with solutions'));
     expect((await graded(join(folder, '*.json'))).out).toBe(out);
   });
 });
 
-test('an attempt at a challenge is tried, whatever the student says of it', async () => {
+test('an attempt at a challenge is replayed, whatever the student claims', async () => {
   const drop = { do: 'drop', to: 'server', n: 0, copy: 0 } as const;
   const attempt = (from: string, type: string) => {
     const spec = {
@@ -111,7 +111,7 @@ test('an attempt at a challenge is tried, whatever the student says of it', asyn
   expect(errors).toEqual([expect.stringMatching(/^make\/no-such cannot be marked/)]);
 });
 
-test('a solved challenge is graded, also where a file says its points', async () => {
+test('a solved challenge is graded the same if its file states points', async () => {
   const solved = { challenge: 'predict/one-more-server', guesses: { four: 'no', six: 'no' } };
   const folder = folderOf({ ada: { name: 'Ada', answers: [{ ...solved, points: 6 }] } });
   const file = join(folder, 'ada.json');
@@ -123,7 +123,7 @@ test('a solved challenge is graded, also where a file says its points', async ()
   expect(await graded('--json', file)).toEqual(first);
 });
 
-test('a course that comes back to a lesson has a column for each of its runs', async () => {
+test('a course that repeats a lesson has a column for each run', async () => {
   const other = await seedWhere(0);
   const steps = [
     { lesson: LESSON, seed: GONE.seed },
@@ -144,8 +144,8 @@ test('a course that comes back to a lesson has a column for each of its runs', a
   ]);
 });
 
-describe('what is handed in', () => {
-  test('may be broken: the others are graded, and it is named', async () => {
+describe('a submission', () => {
+  test('that is unreadable is reported, and the others are graded', async () => {
     const folder = folderOf({ ada: { name: 'Ada', answers: [said(1)] } });
     writeFileSync(join(folder, 'bob.json'), '{"format": "lightcone-answers", "version": 7}');
     const { out, errors, exit } = await graded(join(folder, '*.json'));
@@ -155,13 +155,13 @@ describe('what is handed in', () => {
     expect(await graded(join(folder, 'bob.json'))).toMatchObject({ out: '', exit: 2 });
   });
 
-  test('without a name is called as its file, after the others', async () => {
+  test('without a name is labelled with its file name and listed last', async () => {
     const folder = folderOf({ 'a 17': { answers: [said(1)] }, b: { name: '9', answers: [] } });
     const { students } = JSON.parse((await graded('--json', join(folder, '*'))).out);
     expect(students).toMatchObject([{ name: '9' }, { name: null, called: '(a 17)' }]);
   });
 
-  test('twice by one student counts once, and the newer answer counts', async () => {
+  test('repeated by one student counts once, with the newer answer', async () => {
     const folder = folderOf({
       a: { name: 'Ada ', saved: '2027-03-02T10:00:00Z', answers: [said(1)] },
       b: { name: 'ada', saved: '2027-03-01T10:00:00Z', answers: [said(0)] },
@@ -171,7 +171,7 @@ describe('what is handed in', () => {
     expect(errors).toEqual([expect.stringMatching(/is the name in .*b\.json and .*a\.json/)]);
   });
 
-  test('may be links, one by one or in a table that a course platform saved', async () => {
+  test("may be a link, alone or in a course platform's table", async () => {
     const link = (name: string) =>
       `https://example.org/lightcone/${linkOfAnswers({ name, answers: [said(1)] })}`;
     const one = await graded('--json', link('Ada'));
@@ -192,7 +192,7 @@ describe('what is handed in', () => {
     expect(JSON.parse(out).students).toMatchObject([{ name: 'Ada_1' }, { name: 'Bob_2' }]);
   });
 
-  test('does not move the terminal’s cursor', async () => {
+  test('cannot move the terminal’s cursor', async () => {
     const folder = folderOf({ a: { name: '\u001b[2J\nA', answers: [said(1)] } });
     expect((await graded(join(folder, 'a.json'))).out).not.toContain('\u001b');
   });
@@ -257,11 +257,11 @@ describe('the report', () => {
 
 test.each([
   [['--csv', '--json', 'a.json'], /either --json or --csv/],
-  [[], /Whose answers\?/],
+  [[], /Name the files or links to grade/],
   [['nowhere/*.json'], /There is no file nowhere\/\*\.json\./],
-  [['--pack', 'nowhere', 'a.json'], /In nowhere: There is no such file/],
-  [['--packs', 'a'], /Did you mean --pack\?/],
-])('%j is refused with a sentence', async (args, sentence) => {
+  [['--pack', 'nowhere', 'a.json'], /In nowhere: The file does not exist/],
+  [['--packs', 'a'], /Did you mean --pack, /],
+])('%j is rejected with an error message', async (args, sentence) => {
   const { out, errors, exit } = await graded(...args);
   expect({ out, exit }).toEqual({ out: '', exit: 2 });
   expect(errors).toEqual([expect.stringMatching(sentence)]);
@@ -285,7 +285,7 @@ function graded(...args: readonly string[]) {
   return grade(args, { ...catalogue, load: scenariosAround, grade: gradeAnything }, terminal);
 }
 
-/** The first seed whose run makes this choice right. */
+/** Finds the first seed for which this choice is right. */
 async function seedWhere(choice: number): Promise<number> {
   for (let seed = 1; seed < 100; seed++) {
     const answers: readonly GivenAnswer[] = [{ ...said(choice), seed }];

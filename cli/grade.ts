@@ -1,6 +1,6 @@
 /**
- * `lightcone grade files…`: what students handed in, as a table of the class. Every answer is
- * marked anew by running what it is about.
+ * `lightcone grade files…`: grades students' submissions and prints a class table. Every answer is
+ * marked by replaying its run.
  */
 import { COURSES } from '../scenarios/courses/all.ts';
 import { printable } from '../sim-core/base/quoted.ts';
@@ -31,10 +31,10 @@ import { describeUnreadable, listWarnings } from './grade/warnings.ts';
 import { gather, type Gathered, type Unreadable } from './handed-in.ts';
 import type { Terminal } from './terminal.ts';
 
-/** What can be run is loaded only where a student has answered about it. */
+/** The catalogue, with loaders. A lesson is loaded only if a student has answered it. */
 export interface Library extends Catalogue {
   load(lesson: string): Promise<readonly Scenario[]>;
-  /** @param attempt at a challenge, as it was handed in */
+  /** @param attempt a submitted attempt at a challenge */
   grade(attempt: unknown): Promise<Result<Graded>>;
 }
 
@@ -46,7 +46,7 @@ export async function grade(
   const read = readArguments(args, { switches: ['json', 'csv'], values: ['pack'] });
   if (!read.ok) return refusal(read.error);
   const { names, switches, values } = read.value;
-  if (names.length === 0) return refusal('Whose answers? Name files or links, such as *.json.');
+  if (names.length === 0) return refusal('Name the files or links to grade, such as *.json.');
   if (switches.has('json') && switches.has('csv')) return refusal('Choose either --json or --csv.');
   const gathered = gather(names);
   const pack = packFor(values.get('pack'), gathered);
@@ -77,7 +77,9 @@ export async function grade(
   return { ...answer(write(), broken.length > 0 ? 1 : 0), errors: errors.map(printable) };
 }
 
-/** The one that is named, else one that lies among the answers, else the course they all name. */
+/**
+ * Picks the named pack, or else a pack among the files, or else the course that all answers name.
+ */
 function packFor(named: string | undefined, { packs, handed }: Gathered): Result<Pack | null> {
   if (named === undefined) {
     const solved = packs.find(({ solutions }) => solutions) ?? packs[0];
@@ -116,12 +118,14 @@ function markerFor(
   return async (given: GivenAnswer) => {
     if ('lesson' in given) {
       const scenario = scenarios.get(given.lesson);
-      return scenario ? markLesson(scenario, given) : wrong('There is no such lesson here.');
+      return scenario
+        ? markLesson(scenario, given)
+        : wrong('The lesson does not exist in this version of Lightcone.');
     }
     if ('challenge' in given) {
       const { hints: _, ...attempt } = given;
       const card = library.challenges.find(({ id }) => id === given.challenge);
-      if (!card) return wrong('There is no such challenge here.');
+      if (!card) return wrong('The challenge does not exist in this version of Lightcone.');
       const graded = await library.grade(attempt);
       return graded.ok ? ok(markAttempt(card, given, graded.value)) : graded;
     }
@@ -129,7 +133,7 @@ function markerFor(
       if (!pack || !('question' in step) || fullName(pack, step) !== given.question) continue;
       return ok(markOwn(step, pack.solutions?.[step.question], given));
     }
-    return wrong('It is a question of a pack: name that with --pack.');
+    return wrong('The question belongs to a course pack. Name the pack with --pack.');
   };
 }
 

@@ -1,10 +1,12 @@
-/** Hand-ins as teachers receive them. These tests read and group them, and mark nothing. */
+/**
+ * Submissions in the forms that teachers receive. These tests read and group them without marking.
+ */
 import { describe, expect, test } from 'vitest';
 import { ADA, BOB, file, link, NAMELESS, PAGE, read } from './grade/testing/hand-ins.ts';
 import { gather } from './handed-in.ts';
 
 const COURSE = `${PAGE}#/teach?course=semester`;
-const NO_LINK = 'There is no hand-in link.';
+const NO_LINK = 'There is no submission link.';
 
 const safeLink = (url: string) =>
   `https://eur01.safelinks.protection.outlook.com/?url=${encodeURIComponent(url)}&data=05%7C01`;
@@ -128,10 +130,10 @@ describe('a table', () => {
         { name: 'Bob', week1: BOB, week2: 'https://example.org/drive/1' },
       ]),
     ],
-  ])('%# (%s) names an unreadable link beside a hand-in', (name, content) => {
+  ])('%# (%s) reports an unreadable link beside a submission', (name, content) => {
     expect(read({ [name]: content })).toEqual({
       called: ['Ada', 'Bob'],
-      errors: [expect.stringMatching(/\(Bob\): .* is not a hand-in/)],
+      errors: [expect.stringMatching(/\(Bob\): .* is not a submission/)],
     });
   });
 
@@ -160,9 +162,9 @@ describe('a table', () => {
       errors: [
         `In a.csv, line 4 (row 3) (Bob): ${NO_LINK}`,
         expect.stringMatching(/row 4\) \(Cleo\): .*cut off/),
-        expect.stringMatching(/\(Dan\): .*course=semester is not a hand-in/),
-        expect.stringMatching(/\(Eve\): .*drive\/1 is not a hand-in/),
-        expect.stringMatching(/\(Fay\): .*course=semester is not a hand-in/),
+        expect.stringMatching(/\(Dan\): .*course=semester is not a submission/),
+        expect.stringMatching(/\(Eve\): .*drive\/1 is not a submission/),
+        expect.stringMatching(/\(Fay\): .*course=semester is not a submission/),
       ],
     });
   });
@@ -235,7 +237,7 @@ describe('an export', () => {
     ];
     expect(read({ 'chat.log': log.join('\n') })).toEqual({
       called: ['Ada', 'Bob'],
-      errors: [expect.stringMatching(/\(Cleo\): .* is not a hand-in/)],
+      errors: [expect.stringMatching(/\(Cleo\): .* is not a submission/)],
     });
   });
 
@@ -267,7 +269,7 @@ test('answers in a part of an e-mail that cannot be read are reported', () => {
   });
 });
 
-test('a file of answers may mention a pack and another hand-in', () => {
+test('an answers file may mention a pack and another submission', () => {
   const text = `See "format": "lightcone-pack" and ${BOB}`;
   expect(read({ 'a.json': file('Ada', text) })).toEqual({ called: ['Ada'], errors: [] });
 });

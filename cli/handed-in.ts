@@ -1,6 +1,6 @@
 /**
- * Collection of hand-ins from files, folders and links. Every row and link ends up either as a
- * submission or as an unreadable entry, and one that is unreadable does not stop the others.
+ * Collection of submissions from files, folders and links. Every row and link becomes either a
+ * submission or an unreadable entry. An unreadable entry does not stop the others.
  */
 import { existsSync } from 'node:fs';
 import { dirname, parse, resolve } from 'node:path';
@@ -43,7 +43,7 @@ export interface Submission extends HandedIn {
   /** The absolute path; '' for a link on the command line. */
   readonly file: string;
   readonly isLink: boolean;
-  /** The position among all hand-ins. The later one counts if the times are equal. */
+  /** The position among all submissions. The later one counts if the times are equal. */
   readonly order: number;
   readonly owner: Owner;
   readonly typedName: string | undefined;
@@ -52,7 +52,7 @@ export interface Submission extends HandedIn {
   readonly row: string | undefined;
   /** Equal for `week1.json` and `week2.json` in one student's folder. */
   readonly series: string | undefined;
-  /** Equal for copies of one hand-in. */
+  /** Equal for copies of one submission. */
   readonly content: string;
 }
 
@@ -62,7 +62,7 @@ export interface Unreadable {
   readonly error: string;
 }
 
-/** @param names as they were typed: files, folders, links, and names with stars */
+/** @param names command-line arguments: files, folders, links and wildcards */
 export function gather(names: readonly string[]): Gathered {
   const [packs, notices, unreadable]: [Pack[], string[], Unreadable[]] = [[], [], []];
   const seen = new Set<string>();

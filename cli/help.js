@@ -1,139 +1,151 @@
 /**
- * What `lightcone help` and `lightcone --version` say. Nothing else is loaded for them, not even
- * what reads TypeScript: so this is plain JavaScript, and the compiler checks it all the same.
+ * Text of `lightcone help` and `lightcone --version`. This file is plain JavaScript, so that it
+ * prints without the TypeScript loader. The compiler still type-checks it.
  */
 import { readFileSync } from 'node:fs';
 
 const ABOUT = {
   list: `
 lightcone list [id|family]... [--json]
-    The scenarios, their variants, their first seeds and their parameters: all of them, or those
-    that are named.`,
+    Lists lessons with their variants, default seeds and parameters.`,
   run: `
 lightcone run <id> [--variant v] [--seed n] [--param name=value]...
                    [--json | --transcript | --history | --recording]
-    One run: its verdicts, its fingerprint and its link. --param sets a parameter of the lesson, a
-    number or a text, and may be there for each; --think 60 is short for --param think=60.
-    --transcript prints one event a line, --history its operations as a file for judge, --recording
-    all of it as a file for the page.`,
+    Runs a lesson once, and prints its verdicts, fingerprint and link.
+    --param        Sets a parameter to a number or text. --think 60 is short for --param think=60.
+    --transcript   Prints one event per line.
+    --history      Prints the operations as a history file for judge.
+    --recording    Prints the whole run as a file that the page can open.`,
   check: `
 lightcone check [ids…] [--variant v] [--seeds n] [--cores n] [--json] [--shard 3/8 [--out file]]
-    Runs every variant, or the one named, with the seeds 1 to n (200) and holds each claim against
-    what its scenario expects: that it holds, breaks, or is violated in about the stated share of
-    the runs. A claim is not exercised if its premise occurred in no run. The name of a
-    family, raft, stands for all of its scenarios. Where a lesson has a table of a claim, it is made
-    too, with every choice in it. It starts as many workers as its CPU and memory limits allow, or
-    --cores. With --shard 3/8 it does the third of eight shares of the runs, and prints what it found
-    for merge, or writes it to the file that --out names. For each safety claim it shows the
-    model-checking result that is on record, or why there is none. It does not search: explore
-    does.`,
+    Runs each variant over many seeds, and compares each claim with the lesson's expectation: it
+    holds, it is always violated, or it is violated at about a stated rate. A claim is not exercised
+    if its premise occurred in no run. A family name, such as raft, selects all of its lessons. If a
+    lesson has an outcome table, check prints it for every choice of the parameter.
+    For each safety claim, it shows the stored model-checking result, or why the claim was only
+    sampled. Use explore to model-check the current code.
+    --variant      Checks only this variant.
+    --seeds        Uses the seeds 1 to n (default 200).
+    --cores        Number of workers (default: as many as the CPU and memory limits allow).
+    --shard 3/8    Runs the third of eight shards, and prints the result for merge.
+    --out          Writes the shard's result to a file.`,
   replay: `
 lightcone replay "<link>" [--json | --transcript | --history | --recording]
-    The run of a link, and whether it is the one that the link's maker saw. A whole address will
-    do, or what follows its #; in quotes, because a shell keeps # and & for itself. It also takes
-    the name of a run file (lightcone-run.json), or - to read either from standard input. If the
-    lesson was corrected since, it says how, and offers the nearest seed that shows the bug.`,
+    Replays a link, and checks that the run has the link's fingerprint. Give a full URL or its
+    fragment, in quotes, because the shell interprets # and &. A run file (lightcone-run.json) also
+    works, and - reads either from standard input. If the lesson has been corrected since, replay
+    says how, and suggests the nearest seed that shows the bug.`,
   shrink: `
 lightcone shrink "<link>" [--claim c] [--seeds n] [--states n] [--json | --test]
-    The few steps of a failing run that matter, with their verdict and their link. The claim is the
-    one named, or lit in the link, or the first that is violated. The run is shrunk under n failing
-    seeds (10) and the best is kept. Then a search through n states (200000; 0: none) says whether
-    there is a shorter one. Where a claim is about time or about the end, only faults are left out.
-    --test prints a test file that holds the steps. The name of a run's file will do as well.`,
+    Shrinks a failing run to a minimal counterexample, and prints its steps, verdict and link. It
+    also accepts a run file. For a claim about time or the end of a run, it removes only faults.
+    --claim        The claim (default: the one selected in the link, or the first violated one).
+    --seeds        Shrinks n failing seeds and keeps the best result (default 10).
+    --states       Searches n states for a shorter run (default 200000; 0 skips the search).
+    --test         Prints a regression test that replays the steps.`,
   diff: `
 lightcone diff "<link>" "<link>" [--json]
-    Whether two links lead to the same run, and if not, the first event in which the runs differ.
-    Either may be a run file, or - for standard input.`,
+    Compares two runs, and describes the first event in which they differ. Either link may be a run
+    file, or - for standard input.`,
   judge: `
 lightcone judge [--model m] [--initial json] [--budget n] [--strict] [--json] files…
     Checks whether histories are linearizable. A history is JSON or JSON Lines; - is standard input,
     and *.json works in every shell. docs/history-format.md describes the format and the models.
     It warns about a misspelt or unknown error name, and about a history in which nothing was
-    checked; with --strict a warning fails. --initial gives the objects' first states, as JSON:
-    {"key": state}. --budget limits the steps of the search, shared among the keys (20000000). The
-    search uses at most half a gigabyte of memory; a history that needs more is unknown.`,
+    checked. A history that needs more than half a gigabyte of memory gets the verdict unknown.
+    --model        Overrides the model that the history names.
+    --initial      Sets the initial states of the objects, as JSON: {"key": state}.
+    --budget       Limits the search steps, divided among the keys (default 20000000).
+    --strict       Treats a warning as a failure.`,
   grade: `
 lightcone grade [--pack file] [--json | --csv] files…
-    Grades what students handed in. Prints a table of the class, and the three commonest wrong
-    answers with a run that shows each. Takes files of answers, links, folders, and tables, exports
-    or chat logs with links in them (CSV, HTML, JSON, text); *.json is understood in every shell.
-    Every row and link is graded or reported as unreadable. --csv writes one row per student for a
-    gradebook. --pack names the course: the file with the solutions to its own questions,
-    ninety-minutes, or semester. A pack among the files need not be named. See docs/teaching.md.`,
+    Grades students' submissions. Prints a class table, and the three most common wrong answers with
+    a link to each run. Accepts answers files, links, folders, and tables, exports or chat logs that
+    contain links (CSV, HTML, JSON, text); *.json works in every shell. Every row and link is graded
+    or reported as unreadable. See docs/teaching.md.
+    --pack         The course: a pack file with its solutions, ninety-minutes, or semester. A pack
+                   among the files is found automatically.
+    --csv          Prints one row per student, for a gradebook.`,
   explore: `
 lightcone explore <id> [--variant v] [--claim c]... [--json] [--memory mb] [--no-symmetry]
                        [--crashes n] [--losses n] [--duplicates n] [--timeouts [part/timer=]n]...
                        [--size n] [--depth n [--shard 3/8 [--out file]] | --seeds n]
-    All states of the variant's smallest configuration, within its budgets or those that are named,
-    and for each claim that it holds in all of them, or the shortest run that violates it. --memory
-    is the most that states may take (512); --no-symmetry keeps nodes that are alike apart.
-    --depth asks for all runs of up to n steps; a lesson without a smallest configuration is then
-    searched as it is, and the work can be shared out as that of check. With --seeds there is no
-    search: it tells of the claims in runs with the seeds 1 to n, and how many new states each
-    thousand of them has found. "lightcone explore models" lists small protocols that have no
-    lesson; --size says how many nodes they have.`,
+    Model-checks a variant's minimal model. For each claim, reports that it holds in every reachable
+    state, or prints a minimal counterexample. "lightcone explore models" lists standalone models,
+    which are small protocols without a lesson.
+    --claim        Checks only the named claims.
+    --crashes, --losses, --duplicates, --timeouts
+                   Override the model's fault budgets.
+    --memory       Limits the memory for states, in MB (default 512).
+    --no-symmetry  Turns off symmetry reduction.
+    --size         Sets the number of nodes in a standalone model.
+    --depth        Searches all runs of up to n steps. A lesson without a minimal model is searched
+                   at full size. --shard and --out then work as in check.
+    --seeds        Samples the seeds 1 to n instead, and counts the new states per thousand runs.`,
   merge: `
 lightcone merge [--json] files…
-    Puts together what the shards of one command found, and answers as that command would have on
-    one machine. *.json is understood in every shell; what is no shard is named and left out. A CI
-    matrix and a Kubernetes Job are in docs/many-machines.md.`,
+    Combines the shards of one command, and prints the result that a single machine would. Files
+    that are not shards are reported and skipped; *.json works in every shell.
+    docs/many-machines.md has a CI matrix and a Kubernetes Job.`,
   serve: `
 lightcone serve [--port n] [--host h]
-    Serves the page until Ctrl+C, and prints its address. It uses port n (4173), or the next free
-    one; a browser keeps saved answers and courses separately for each port. By default it listens
-    on 127.0.0.1 and ::1, so only this machine can connect. --host 0.0.0.0 lets others connect.`,
+    Serves the page until Ctrl+C, and prints its URL.
+    --port         The first port to try (default 4173). A browser keeps saved answers and courses
+                   separately for each port.
+    --host         The address to listen on. The default is 127.0.0.1 and ::1, so only this machine
+                   can connect. --host 0.0.0.0 lets others connect.`,
 };
 
 const EXITS = {
-  list: '0, all is well; 2, bad input.',
-  run: `0, it ran; 2, bad input, or the run was cut off.`,
-  check: `0, every expectation is met; 1, one of them is not, or no claim of a variant was exercised;
-2, bad input. A shard exits with 0 whatever it found.`,
-  replay: `0, it is the same run, or the link does not say; 1, it is another; 2, bad input,
-or the run was cut off or did not have what the link's interventions name. An edit of a released
-link that no longer applies is skipped, and gives 0 or 1.`,
-  shrink: `0, it was shrunk; 1, the run violates nothing; 2, bad input, or a run that cannot be
-shrunk.`,
-  diff: '0, it is the same run; 1, it is another; 2, bad input.',
-  judge: `0, all are linearizable; 1, one of them is not; 2, bad input, a history that
-could not be decided, or a warning with --strict.`,
-  grade: `0, all that was handed in is in the table; 1, some of it could not be read, and is named;
-2, bad input, or none of it could be read.`,
-  explore: `0, no claim is violated as far as was asked; 1, one is (an observation does not
-count); 2, bad input, memory ran out first, or a claim named by --claim, or every claim, was not
+  list: '0 on success; 2 for invalid input.',
+  run: '0 if the run finished; 2 for invalid input or a run that was cut off.',
+  check: `0 if every expectation is met; 1 if one is not, or if no claim of a variant was
+exercised; 2 for invalid input. A shard exits with 0 for any result.`,
+  replay: `0 if the run matches, or the link has no fingerprint; 1 if it differs; 2 for invalid
+input, a run that was cut off, or an intervention that did not apply. An edit in a released link
+that no longer applies is skipped, and gives 0 or 1.`,
+  shrink: `0 if the run was shrunk; 1 if it violates no claim; 2 for invalid input or a run that
+cannot be shrunk.`,
+  diff: '0 if the runs are identical; 1 if they differ; 2 for invalid input.',
+  judge: `0 if all histories are linearizable; 1 if one is not; 2 for invalid input, an unknown
+verdict, or a warning with --strict.`,
+  grade: `0 if every submission was graded; 1 if some were unreadable; 2 for invalid input, or if
+none was readable.`,
+  explore: `0 if no violation was found; 1 if a claim is violated (observations do not count); 2
+for invalid input, if memory ran out first, or if a claim named by --claim, or every claim, was not
 exercised or not judged.`,
-  merge: `0 or 1, as the command on one machine; 2, bad input, or a shard is missing,
-or the shards do not belong together.`,
-  serve: '0, it was ended; 2, bad input, or there is no built page.',
+  merge: `0 or 1, as the command on a single machine; 2 for invalid input, a missing shard, or
+shards that do not belong together.`,
+  serve: '0 when stopped; 2 for invalid input, or if the page has not been built.',
 };
 
-const WHOLE = `Lightcone: runs of distributed protocols, from a terminal.
+const WHOLE = `Lightcone: a deterministic simulator for distributed systems.
 ${Object.values(ABOUT)
   .join('\n')
   .replace(/^(?=.)/gm, '  ')}
 
-  --family <folder>, after any command but judge and serve: the lessons of a family that stands
-      elsewhere are known too.
+  --family <folder>
+      Adds the lessons of an outside family. Works with every command except judge and serve.
 
   lightcone help [command]
-      This, or what one command does. So does --help after a command.
+      Prints this text, or the help for one command. --help after a command does the same.
 
   lightcone --version
 
-Exit status: 0, all is as it should be; 1, a check, a replay, a diff or a judge found otherwise,
-(explore) a claim is violated, (shrink) the run violates nothing, or (grade) some of the files could
-not be read; 2, bad input, (run, replay) a run that was cut off or did not have what its
-interventions name, (explore) memory ran out or nothing was exercised, or (judge) a history that
-could not be decided, or a warning with --strict. merge exits as its command would have.
-Any command exits with 70 if Lightcone is not built, has an internal error, or cannot write its
-output.`;
+Exit status (see "lightcone help <command>" for details):
+  0   Success.
+  1   check, replay, diff, judge or explore found a violation or a difference, shrink found no
+      violation, or grade could not read some files. merge exits as its command would.
+  2   Invalid input, or no verdict: a run was cut off, an intervention did not apply, explore ran
+      out of memory or exercised nothing, or judge could not decide or warned under --strict.
+  70  Lightcone is not built, had an internal error, or could not write its output.`;
 
 /** @typedef {keyof typeof ABOUT} Command */
 
 export const COMMANDS = /** @type {readonly Command[]} */ (Object.keys(ABOUT));
 
 /**
- * What can be said without doing anything; null if there is something to do.
+ * Returns the help or version text that the arguments ask for, or null if a command has to run.
  *
  * @param {readonly string[]} args
  * @returns {string | null}

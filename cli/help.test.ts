@@ -1,4 +1,4 @@
-/** Help and version: what they say, and that it comes at once. */
+/** Help and version output. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,7 +10,7 @@ import { COMMANDS, toldAtOnce } from './help.js';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
-test('help names every command, however it is asked for', () => {
+test('every form of help lists every command', () => {
   const whole = toldAtOnce([]);
   for (const command of COMMANDS) expect(whole).toContain(`\n  lightcone ${command} `);
   for (const line of ['help', '--help', '-h', 'help nothing', 'nothing --help']) {
@@ -18,7 +18,7 @@ test('help names every command, however it is asked for', () => {
   }
 });
 
-test.each(COMMANDS)('help on %s is about it alone', (command) => {
+test.each(COMMANDS)('help on %s describes only that command', (command) => {
   const told = toldAtOnce(['help', command]) ?? '';
   expect(told).toMatch(new RegExp(`^lightcone ${command} `));
   expect(told).toMatch(/\n\nExit status: 0/);
@@ -27,16 +27,16 @@ test.each(COMMANDS)('help on %s is about it alone', (command) => {
   expect(toldAtOnce([command, 'store/counter', '-h'])).toBe(told);
 });
 
-test('what is to be done is not told, but done', () => {
+test('a command without a help flag prints no help', () => {
   expect(toldAtOnce(['run', 'store/counter'])).toBe(null);
   expect(toldAtOnce(['chek'])).toBe(null);
 });
 
-test('its numbers are those that hold', () => {
-  expect(toldAtOnce(['help', 'judge'])).toContain(`the keys (${USUAL_BUDGET}).`);
+test('help states the actual default budget', () => {
+  expect(toldAtOnce(['help', 'judge'])).toContain(`(default ${USUAL_BUDGET})`);
 });
 
-test('the version is that of the package', () => {
+test('--version prints the package version', () => {
   const { version } = JSON.parse(readFileSync(`${root}/package.json`, 'utf8'));
   const { status, stdout } = node('lightcone', '--version');
   expect([status, stdout]).toEqual([0, `${version}\n`]);

@@ -1,4 +1,4 @@
-/** `docs/history-format.md` says what is so: its example, its tables and its numbers. */
+/** Checks the example, tables and limits in `docs/history-format.md` against the code. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { canonical, type Json } from '../sim-core/base/json.ts';
@@ -20,7 +20,7 @@ test('the example is not linearizable, as the page says', () => {
   expect(found).toMatchObject({ answer: 'not linearizable', culprit: { node: 'B', value: 0 } });
 });
 
-test('the history that README judges is a stale read', () => {
+test('the documented example history is a stale read', () => {
   const file = new URL('../docs/stale-read.json', import.meta.url);
   const parsed = parseHistory(readFileSync(file, 'utf8'));
   expect(parsed).toMatchObject({ ok: true });
@@ -32,7 +32,7 @@ test('the history that README judges is a stale read', () => {
   );
 });
 
-test('the table of operations is that of the models', () => {
+test('the table of operations matches the models', () => {
   const rows = MODELS.flatMap(({ name, operations }) =>
     Object.entries(operations).map(
       ([operation, { takes, returns = '', refusals = [], brings = [] }]) => {
@@ -48,7 +48,7 @@ test('the table of operations is that of the models', () => {
   expect(tableUnder('operation')).toBe(rows.join('\n'));
 });
 
-test('the table of what objects hold is that of the models, and its examples could be held', () => {
+test('the table of states matches the models, and its examples are valid', () => {
   const states = MODELS.map((model) => {
     const row = tableUnder('holds at first').split('\n');
     const [, , example = ''] =
@@ -60,13 +60,13 @@ test('the table of what objects hold is that of the models, and its examples cou
   expect(tableUnder('holds at first')).toBe(states.join('\n'));
 });
 
-test('its bounds are those that hold', () => {
+test('the documented limits match the code', () => {
   expect(page).toContain(`nested deeper than ${DEEPEST}`);
   expect(page).toContain(`more than ${MOST_EVENTS / 1000} 000 events`);
   expect(page).toContain(`files of more than ${LONGEST_HISTORY / 1024 / 1024} MiB`);
 });
 
-/** The rows of the table whose second column is headed so, without the spaces that align them. */
+/** Returns the rows of the table whose second column has this heading, without padding. */
 function tableUnder(heading: string): string {
   const tables = page.split('\n\n').filter((paragraph) => paragraph.startsWith('|'));
   const rows = tables.map((table) => table.split('\n').map(cellsOf));

@@ -1,21 +1,21 @@
-/** The text of a file, or of standard input: never more of it than can be used. */
+/** Reading text from a file or standard input, with a size limit. */
 import { createReadStream, readFileSync, statSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { encodingOf, NO_TEXT } from '../sim-core/base/encoding.ts';
 import { ok, wrong, type Result } from '../sim-core/base/result.ts';
 import { LONGEST_HISTORY, TOO_LONG } from '../sim-core/exchange/history-file.ts';
 
-/** Bytes, piece by piece. */
+/** A stream of chunks. */
 export type Input = AsyncIterable<Uint8Array | string>;
 
-/** As a file's name. */
+/** The file name that means standard input. */
 export const STANDARD_INPUT = '-';
 
 export async function readInput(file: string, standard: Input): Promise<Result<string>> {
   if (file === STANDARD_INPUT) return readText(standard);
   try {
     const about = await stat(file);
-    if (about.isDirectory()) return wrong('It is a folder, and not a file.');
+    if (about.isDirectory()) return wrong('This is a folder, not a file.');
     if (LONGEST_HISTORY < about.size) return wrong(TOO_LONG);
     return await readText(createReadStream(file));
   } catch (error) {
@@ -23,9 +23,8 @@ export async function readInput(file: string, standard: Input): Promise<Result<s
   }
 }
 
-/** Whether there is a file of this name. */
 export function isFile(name: string): boolean {
-  // A link may be longer than any name.
+  // `statSync` throws for a link that is longer than the longest file name.
   try {
     return statSync(name).isFile();
   } catch {
@@ -41,14 +40,14 @@ export function isFolder(name: string): boolean {
   }
 }
 
-/** A small file, at once. */
+/** Reads a small text file synchronously. */
 export function readSmall(file: string, most: number): Result<string> {
-  // In UTF-16 a text has twice the bytes.
-  const bytes = readBytes(file, 2 * most + 2, `It has more than ${most} bytes.`);
+  // UTF-16 takes two bytes per character.
+  const bytes = readBytes(file, 2 * most + 2, `The file is larger than ${most} bytes.`);
   return bytes.ok ? decoded(bytes.value) : bytes;
 }
 
-/** @param tooLarge the error for a file of more than `most` bytes */
+/** @param tooLarge the error for a file of more than `max` bytes */
 export function readBytes(file: string, most: number, tooLarge: string): Result<Buffer> {
   try {
     return statSync(file).size <= most ? ok(readFileSync(file)) : wrong(tooLarge);
@@ -57,7 +56,7 @@ export function readBytes(file: string, most: number, tooLarge: string): Result<
   }
 }
 
-/** A pipe does not tell its size: more than there may be is not read to the end. */
+/** A pipe has no known size, so reading stops at the limit. */
 async function readText(input: Input): Promise<Result<string>> {
   const pieces: Buffer[] = [];
   let length = 0;
@@ -80,10 +79,10 @@ function decoded(bytes: Buffer): Result<string> {
 function whyUnread(error: unknown): string {
   const { code = '' } = error as NodeJS.ErrnoException;
   const known: Readonly<Record<string, string>> = {
-    ENOENT: 'There is no such file.',
-    ENOTDIR: 'There is no such file.',
-    EACCES: 'It may not be read.',
-    EISDIR: 'It is a folder, and not a file.',
+    ENOENT: 'The file does not exist.',
+    ENOTDIR: 'The file does not exist.',
+    EACCES: 'Permission to read the file was denied.',
+    EISDIR: 'This is a folder, not a file.',
   };
-  return known[code] ?? `It cannot be read (${code}).`;
+  return known[code] ?? `The input cannot be read (${code}).`;
 }

@@ -1,4 +1,4 @@
-/** Files in, rows out. What a history may be is tested in `sim-core/exchange`. */
+/** The `judge` command. `sim-core/exchange` tests the history format. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -29,8 +29,8 @@ const STALE = history([
 const HARD = history(manyWriters(12));
 const NAMELESS = GOOD.replace('"model":"register",', '');
 
-describe('a row per file', () => {
-  test('with what was found, for a program', async () => {
+describe('the report', () => {
+  test('has a JSON row per file', async () => {
     const { out, errors, exit } = await judged('--json', file('good', GOOD), file('stale', STALE));
     expect({ errors, exit }).toEqual({ errors: [], exit: 1 });
     expect(JSON.parse(out)).toEqual([
@@ -56,36 +56,36 @@ describe('a row per file', () => {
     ]);
   });
 
-  test('with what was found, for people', async () => {
+  test('has a text row per file', async () => {
     const { out, exit } = await judged(file('good', GOOD));
     expect(exit).toBe(0);
     expect(out).toMatch(/^\S+good {2}✓ linearizable {2}2 operations {2}12\.3 ms {2}[A-Z]/);
   });
 
-  test('of standard input too, and of no operations', async () => {
+  test('accepts standard input and an empty history', async () => {
     const { out, exit } = await judgedFrom(history([]), '-', '--json');
     expect(exit).toBe(0);
     expect(JSON.parse(out)).toMatchObject([{ file: '-', verdict: 'linearizable', operations: 0 }]);
   });
 
-  test('of what PowerShell 5 writes with >, which is UTF-16', async () => {
+  test('accepts UTF-16, which PowerShell 5 writes with >', async () => {
     const { out } = await judged('--json', file('wide', Buffer.from(`\ufeff${GOOD}`, 'utf16le')));
     expect(JSON.parse(out)).toMatchObject([{ verdict: 'linearizable', operations: 2 }]);
   });
 
-  test('with quotes where a text could be a number', async () => {
+  test('quotes a string that looks like a number', async () => {
     const { out } = await judged(
       file('text', GOOD.replace('"type":"ok","value":1', '"type":"ok","value":"1"')),
     );
     expect(out).toContain('B read "1"; no order of these operations allows it.');
   });
 
-  test('with what could help, where it is unknown', async () => {
+  test('suggests a larger budget if the verdict is unknown', async () => {
     const { out } = await judged('--json', '--budget', '1000', file('hard', HARD));
     expect(out).toMatch(/What could help: more steps, .* a shorter history\. Try --budget 10000\./);
   });
 
-  test('and what was ignored on standard error, once', async () => {
+  test('lists an ignored field once, on standard error', async () => {
     const noted = GOOD.replaceAll('"process"', '"note":"late","process"');
     const { out, errors, exit } = await judged('--json', file('noted', noted));
     expect(JSON.parse(out)).toMatchObject([{ verdict: 'linearizable' }]);
@@ -99,7 +99,7 @@ describe('a row per file', () => {
     });
   });
 
-  test('that does not move the terminal’s cursor', async () => {
+  test('cannot move the terminal’s cursor', async () => {
     const { out } = await judged(file('cursor', STALE.replaceAll('"B"', '"\\u001b[2J\\n"')));
     expect(out).not.toContain('\u001b');
     expect(out).toContain('\ufffd[2J\ufffd');
@@ -156,7 +156,7 @@ describe('a wildcard', () => {
 });
 
 describe('the model', () => {
-  test('may be named by the command, before the file’s own', async () => {
+  test('from --model overrides the one in the file', async () => {
     const nameless = await judged('--model', 'register', file('nameless', NAMELESS));
     expect(nameless.exit).toBe(0);
     const { errors } = await judged('--model', 'set', file('good', GOOD));
@@ -168,15 +168,15 @@ describe('the model', () => {
     expect(errors[0]).toMatch(/nameless: The history names no model, and none was given/);
   });
 
-  test('begins with what the command says', async () => {
+  test('starts from the state in --initial', async () => {
     const { exit } = await judged('--initial', '{"": 7}', file('seven', history(readOf(7))));
     expect(exit).toBe(0);
     expect((await judged(file('seven', history(readOf(7))))).exit).toBe(1);
   });
 });
 
-describe('the shell is told', () => {
-  test('0 if all are linearizable, 1 if some are not, 2 if some are undecided', async () => {
+describe('the command', () => {
+  test('exits with 0 if all are linearizable, 1 if one is not, 2 if undecided', async () => {
     const [good, stale, hard] = [file('good', GOOD), file('stale', STALE), file('hard', HARD)];
     const few = ['--budget', '1'];
     const exits = [[good], [good, stale], [good, hard], [hard, stale]].map(
@@ -185,7 +185,7 @@ describe('the shell is told', () => {
     expect(await Promise.all(exits)).toEqual([0, 1, 2, 1]);
   });
 
-  test('how far it is, while it judges', async () => {
+  test('reports its progress', async () => {
     const lines: string[] = [];
     const files = [file('good', GOOD), file('stale', STALE)];
     await judge(files, pieces(''), { ...terminal, progress: (line) => lines.push(line) }, clock());
@@ -193,15 +193,15 @@ describe('the shell is told', () => {
   });
 });
 
-describe('what cannot be read is refused, and nothing is said of the others:', () => {
+describe('an unreadable input is rejected before any history is checked:', () => {
   test.each<readonly [string, readonly string[], RegExp]>([
-    ['no file', ['none'], /^In \S*none: There is no such file\.$/],
-    ['below a file', ['good/none'], /^In \S*: There is no such file\.$/],
-    ['a folder', [''], /^In \S*: It is a folder, and not a file\.$/],
-    ['one too long', ['long'], /^In \S*long: A history has at most 16777216 bytes, and/],
-    ['one that is not text', ['bytes'], /^In \S*bytes: It is not text in UTF-8\.$/],
-    ['one cut off', ['cut'], /^In \S*cut: Line 1, column 30: .*, and here the text ends\.$/],
-    ['one with a wrong event', ['wrong'], /^In \S*wrong: Event 0, on line 1: “A” has no operation/],
+    ['a missing file', ['none'], /^In \S*none: The file does not exist\.$/],
+    ['a path below a file', ['good/none'], /^In \S*: The file does not exist\.$/],
+    ['a folder', [''], /^In \S*: This is a folder, not a file\.$/],
+    ['a file that is too long', ['long'], /^In \S*long: A history has at most 16777216 bytes, and/],
+    ['a binary file', ['bytes'], /^In \S*bytes: It is not text in UTF-8\.$/],
+    ['a truncated file', ['cut'], /^In \S*cut: Line 1, column 30: .*, and here the text ends\.$/],
+    ['an invalid event', ['wrong'], /^In \S*wrong: Event 0, on line 1: “A” has no operation/],
   ])('%s', async (_, names, sentence) => {
     file('good', GOOD);
     file('long', ' '.repeat(LONGEST_HISTORY + 1));
@@ -216,7 +216,7 @@ describe('what cannot be read is refused, and nothing is said of the others:', (
     });
   });
 
-  test('standard input without an end', async () => {
+  test('endless standard input', async () => {
     let given = 0;
     async function* endless() {
       for (; ; given++) yield Buffer.alloc(1_000_000, ' ');
@@ -229,7 +229,7 @@ describe('what cannot be read is refused, and nothing is said of the others:', (
     expect(given).toBe(16);
   });
 
-  test('a letter that comes in two pieces is one', async () => {
+  test('a character that is split across two chunks is accepted', async () => {
     const bytes = Buffer.from(GOOD.replaceAll('"A"', '"Ä"'));
     const split = bytes.indexOf(0xc3) + 1;
     const input = pieces(bytes.subarray(0, split), bytes.subarray(split));
@@ -252,7 +252,7 @@ function judgedFrom(input: string, ...args: string[]) {
   return judge(args, pieces(input), terminal, clock());
 }
 
-/** Between two looks at it 12.34 milliseconds pass. */
+/** A clock that advances by 12.34 ms on each reading. */
 function clock(): () => number {
   let now = 0;
   return () => (now += 12.34);
@@ -279,7 +279,7 @@ function readOf(value: Json): Json[] {
   ];
 }
 
-/** All at once, each of two values, and a read afterwards: nothing is unique. */
+/** Concurrent writes of two values, followed by a read. No written value is unique. */
 function manyWriters(count: number): Json[] {
   const all = Array.from({ length: count }, (_, process) => ({ process }));
   return [

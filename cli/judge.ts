@@ -1,6 +1,6 @@
 /**
- * `lightcone judge files…`: histories from anywhere, judged by a model. All of them are read before
- * the first is judged: where one is wrong, nothing is said of the others.
+ * `lightcone judge files…`: checks histories for linearizability against a model. All files are
+ * parsed first, so one invalid file means that no history is checked.
  */
 import { ok, wrong, type Result } from '../sim-core/base/result.ts';
 import { printable } from '../sim-core/base/quoted.ts';
@@ -24,7 +24,7 @@ import { filesMeant } from './wildcard.ts';
 
 const MOST_STEPS = 1_000_000_000;
 
-/** What is said of a file, with `--json` exactly so. */
+/** The result for one file, exactly as `--json` prints it. */
 interface Row {
   readonly file: string;
   readonly verdict: 'linearizable' | 'not linearizable' | 'unknown';
@@ -36,7 +36,7 @@ interface Row {
   readonly warnings: readonly string[];
 }
 
-/** @param clock milliseconds, from whenever */
+/** @param clock returns milliseconds since an arbitrary origin */
 export async function judge(
   args: readonly string[],
   standard: Input,
@@ -88,9 +88,9 @@ function besidesOf({ values }: Arguments): Result<HistoryOptions> {
 }
 
 function problemWithNames(names: readonly string[]): string | null {
-  if (names.length === 0) return 'Which histories? Name their files, or - for standard input.';
+  if (names.length === 0) return 'Name the history files to check, or - for standard input.';
   return names.filter((name) => name === STANDARD_INPUT).length > 1
-    ? 'Standard input can be read once, and - is there twice.'
+    ? '- is given twice, but standard input can be read only once.'
     : null;
 }
 
@@ -137,7 +137,7 @@ function rowOf(file: string, history: HistoryFile, { budget, clock }: Means): Ro
   const began = clock();
   const judged = judgeHistory(model, operations, { initial, budget });
   const { outcome, mayNeed = Infinity } = judged;
-  // A number that can be typed: 200000000, and not every step that was made.
+  // Rounds the suggested budget to one significant digit, such as 200000000.
   const more = Math.min(MOST_STEPS, Number(mayNeed.toPrecision(1)));
   const isWorthIt = mayNeed !== Infinity && budget < more;
   const sentence = `${judged.sentence}${isWorthIt ? ` Try --budget ${more}.` : ''}`;
@@ -153,14 +153,14 @@ const VERDICTS: Readonly<Record<Judgement['outcome'], Row['verdict']>> = {
   unknown: 'unknown',
 };
 
-/** What is known to be wrong says more than what could not be decided. */
+/** A violation takes precedence over an unknown result. */
 function exitOf(rows: readonly Row[], isStrict: boolean): Exit {
   if (rows.some(({ verdict }) => verdict === 'not linearizable')) return 1;
   if (isStrict && rows.some(({ warnings }) => warnings.length > 0)) return 2;
   return rows.some(({ verdict }) => verdict === 'unknown') ? 2 : 0;
 }
 
-/** Names and values in it come from outside: none of them moves a terminal's cursor. */
+/** Names and values are untrusted, so control characters are replaced. */
 function asText(rows: readonly Row[], { ink, width }: Terminal): string {
   const cells = rows.map((row) => [
     printable(row.file),

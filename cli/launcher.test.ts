@@ -20,7 +20,7 @@ test('output to a file is complete, and follows what the file already holds', ()
   expect(readFileSync(output, 'utf8')).toBe(`first\n${toldAtOnce([])}\n`);
 });
 
-// A limit on the size of files acts as a full disk does: the write stops short, then fails.
+// A file size limit behaves like a full disk: the write stops short, then fails.
 test.each([
   ['ulimit -f 0; "$0" lightcone.js help > "$1"', 'EFBIG'],
   ['ulimit -f 1; "$0" lightcone.js help > "$1"', 'EFBIG'],

@@ -1,4 +1,4 @@
-/** A family that stands elsewhere, and what is said where there is none that can be read. */
+/** Error messages for an outside family that cannot be loaded. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,9 +12,9 @@ afterAll(() => {
 });
 
 test.each([
-  ['nothing there', null, /^There is no family in “.*”: it should have a scenarios\.ts\.$/],
-  ['no scenarios', 'export const SCENARIOS = [];', /^The family there has no scenarios\.$/],
-  ['what it needs is not there', "import './gone.js';", /^The family cannot be loaded: .*gone/],
+  ['an empty folder', null, /^There is no family in “.*”: scenarios\.ts is missing\.$/],
+  ['no scenarios', 'export const SCENARIOS = [];', /^The family has no scenarios\.$/],
+  ['a missing import', "import './gone.js';", /^The family cannot be loaded: .*gone/],
 ])('%s', async (name, source, sentence) => {
   const own = mkdtempSync(join(folder, name.replaceAll(' ', '-')));
   if (source !== null) writeFileSync(join(own, 'scenarios.js'), source);

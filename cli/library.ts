@@ -1,6 +1,6 @@
 /**
- * The lessons that the commands know: those that are built in, and those of a family that stands
- * elsewhere. Its folder is in the environment, so that every core that checks it finds it too.
+ * Lesson loading for the commands: the built-in families and an optional outside family. The
+ * outside family's folder is kept in the environment, so that worker threads find it too.
  */
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -15,18 +15,18 @@ import type { Scenario } from '../sim-core/run/scenario.ts';
 
 const FOLDER = 'LIGHTCONE_FAMILY';
 
-/** Takes `--family <path>` out of what was typed, and remembers the family there. */
+/** Removes `--family <path>` from the arguments and registers that family. */
 export async function takeFamily(args: readonly string[]): Promise<Result<readonly string[]>> {
   const place = args.findIndex((arg) => /^--family(?:=|$)/.test(arg));
   if (place < 0) return ok(args);
   const [, written] = (args[place] ?? '').split('=');
   const path = written ?? args[place + 1];
-  if (!path) return wrong('--family should be followed by the folder of a family.');
+  if (!path) return wrong('--family needs the folder of a family.');
   const family = resolve(path);
-  // The manifest or its folder: either may be typed.
+  // The path may name the manifest or its folder.
   const folder = /\.[jt]s$/.test(family) ? dirname(family) : family;
   if (scenariosIn(folder) === null) {
-    return wrong(`There is no family in ${quoted(path)}: it should have a scenarios.ts.`);
+    return wrong(`There is no family in ${quoted(path)}: scenarios.ts is missing.`);
   }
   process.env[FOLDER] = folder;
   const mistake = await mistakeThere();
@@ -39,7 +39,7 @@ export async function knownLessons(): Promise<readonly Lesson[]> {
   return [...FAMILIES.flatMap(({ lessons }) => lessons), ...foreign];
 }
 
-/** Those to look for a scenario among: its family's, or all where no family has it. */
+/** Loads the scenarios of the family that has this id, or all scenarios if no family has it. */
 export async function scenariosLike(id: string): Promise<readonly Scenario[]> {
   const foreign = await foreignScenarios();
   if (foreign.some(({ lesson }) => lesson.id === id)) return foreign;
@@ -55,7 +55,7 @@ export function familyFolder(): string | undefined {
   return process.env[FOLDER];
 }
 
-/** The file that has a scenario which stands elsewhere; null for one that is built in. */
+/** Returns the file that defines an outside scenario, or null for a built-in one. */
 export function foreignFileOf({ family }: Scenario): string | null {
   const folder = process.env[FOLDER];
   const isBuiltIn = FAMILIES.some(({ id }) => id === family?.id);
@@ -77,7 +77,7 @@ function scenariosIn(folder: string): string | null {
   return paths.find(existsSync) ?? null;
 }
 
-/** What stands elsewhere is the author's: that it cannot be loaded is no fault of ours. */
+/** A load error in an outside family is invalid input, not an internal error. */
 async function mistakeThere(): Promise<string | null> {
   try {
     return mistakesOf(await foreignScenarios())[0] ?? null;
@@ -89,5 +89,5 @@ async function mistakeThere(): Promise<string | null> {
 
 function mistakesOf(scenarios: readonly Scenario[]): readonly string[] {
   const family = scenarios[0]?.family;
-  return family ? mistakesIn(family, scenarios, FAMILIES) : ['The family there has no scenarios.'];
+  return family ? mistakesIn(family, scenarios, FAMILIES) : ['The family has no scenarios.'];
 }

@@ -1,4 +1,4 @@
-/** `lightcone list`: what there is to run. */
+/** `lightcone list`: lists lessons with their variants and parameters. */
 import { choiceWords, parameterCard } from '../sim-core/run/lesson.ts';
 import type { Lesson, Parameter } from '../sim-core/run/lesson.ts';
 import { answer, json, refusal, type Answer } from './answer.ts';
@@ -41,14 +41,14 @@ function asJson(lesson: Lesson) {
   };
 }
 
-/** "Each starts within: 0 to 1000 ms, usually 60", "The server: 0 (comes back), 1 (is new)" */
+/** "Each starts within: 0 to 1000 ms, default 60", "The server: 0 (restarts), 1 (is new)" */
 function parameterWords(parameter: Parameter): string {
   const { title } = parameter;
-  if (parameter.unit === 'text') return `${title}: a text`;
+  if (parameter.unit === 'text') return `${title}: text`;
   const { least, most, unit, usual, choices } = parameter;
   return choices
     ? `${title}: ${choiceWords(parameter).join(', ')}`
-    : `${title}: ${least} to ${most} ${unit}, usually ${usual}`;
+    : `${title}: ${least} to ${most} ${unit}, default ${usual}`;
 }
 
 function sourceOf({ source }: Lesson): string {

@@ -12,7 +12,7 @@ const LOOPBACK = hasIPv6 ? ['127.0.0.1', '[::1]'] : ['127.0.0.1'];
 
 afterEach(() => vi.restoreAllMocks());
 
-test('localhost answers on every loopback address, and is not exposed', async () => {
+test('localhost responds on every loopback address, and is not exposed', async () => {
   const { address, port, exposed } = await open('localhost');
   expect([address, exposed]).toEqual([`http://localhost:${port}/`, []]);
   for (const host of LOOPBACK) expect(await read(`http://${host}:${port}/`)).toBe('localhost');

@@ -1,6 +1,6 @@
 /**
- * One HTTP service on every address of a host. Node binds only the first address of a name, but a
- * client may take `localhost` to mean either 127.0.0.1 or ::1.
+ * HTTP listener on every address of a host. Node binds only the first address of a name, but a
+ * client may resolve `localhost` to either 127.0.0.1 or ::1.
  */
 import { lookup } from 'node:dns/promises';
 import { once } from 'node:events';
@@ -63,7 +63,7 @@ export async function listen(
 
 async function resolveHost(name: string): Promise<Result<readonly string[]>> {
   if (name === 'localhost') return ok(['127.0.0.1', '::1']);
-  // The printed address is `localhost`, so another program must not answer at ::1.
+  // The printed address is `localhost`, so another program must not listen on ::1.
   if (name === '0.0.0.0') return ok([name, '::1']);
   if (isIP(name) !== 0) return ok([name]);
   // This also rejects an empty name, which Node would take to mean every address.

@@ -1,9 +1,9 @@
 /**
- * The engine from a terminal: reads a command, calls it, prints its answer. What a command needs is
- * loaded when it is asked for: the scenarios alone take longer than many an answer.
+ * CLI entry point: dispatches a command and prints its result. Commands load their modules on
+ * demand, because loading the scenarios takes longer than many commands do.
  */
 import { quoted } from '../sim-core/base/quoted.ts';
-import { nearest } from '../sim-core/base/nearest.ts';
+import { suggest } from '../sim-core/base/nearest.ts';
 import { ok, type Result } from '../sim-core/base/result.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
 import { refusal, type Answer } from './answer.ts';
@@ -11,7 +11,7 @@ import { coresGranted } from './cores-granted.ts';
 import { COMMANDS } from './help.js';
 import { openTerminal } from './terminal.ts';
 
-/** Something of ours is broken: none of a command's own exit codes. */
+/** Exit code for an internal error. No command uses it for a result. */
 const BROKEN = 70;
 
 try {
@@ -22,10 +22,10 @@ try {
 } catch (error) {
   process.exitCode = BROKEN;
   const what = error instanceof Error ? error.message : String(error);
-  process.stderr.write(`Lightcone has a fault, and could not do this. ${what}\n`);
+  process.stderr.write(`Lightcone had an internal error. ${what}`);
 }
 
-/** An outside family that reads a clock or a random number, or that throws, is bad input. */
+/** An outside family that reads a clock or a random number, or that throws, is invalid input. */
 async function answerDeterministically(args: readonly string[]): Promise<Answer> {
   if (!namesFamily(args) && !('LIGHTCONE_FAMILY' in process.env)) return answerTo(args);
   const { guardFamily, NONDETERMINISM } = await import('./family-guard.ts');
@@ -102,15 +102,15 @@ async function lessons() {
   return (await import('./library.ts')).knownLessons();
 }
 
-/** What loads lessons is not loaded for `judge` and `serve`. */
+/** Loads the lesson library only with `--family`, so that `judge` and `serve` start quickly. */
 async function withoutFamily(args: readonly string[]): Promise<Result<readonly string[]>> {
   if (!namesFamily(args)) return ok(args);
   return (await import('./library.ts')).takeFamily(args);
 }
 
 /**
- * Answers with the scenarios of the family that is named. What refuses says what there is instead:
- * for that, all are loaded.
+ * Runs a command with only the named family loaded. If the command rejects its input, it runs again
+ * with all scenarios, so that the error message can suggest any name.
  */
 async function among(
   args: readonly string[],
@@ -124,7 +124,6 @@ async function among(
 }
 
 function unknownCommand(command: string): string {
-  const near = nearest(command, [...COMMANDS, 'help']);
-  const hint = near === null ? 'See “lightcone help”.' : `Did you mean “${near}”?`;
-  return `There is no command ${quoted(command)}. ${hint}`;
+  const hint = suggest(command, [...COMMANDS, 'help']);
+  return `Unknown command ${quoted(command)}. ${hint} Run “lightcone help” to see all.`;
 }

@@ -1,6 +1,6 @@
 /**
- * The matrix and the Job of docs/many-machines.md, as far as one machine can: their commands as
- * they stand there, a process for each shard, one of them killed and run again.
+ * Runs the CI matrix and the Kubernetes Job from docs/many-machines.md on one machine. The commands
+ * run verbatim, with one process per shard. One shard is killed and run again.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -42,7 +42,7 @@ const SCHEDULERS = [
   },
 ];
 
-/** As it is in a package: from its sources it takes five times as long to start. */
+/** Builds the command as in the package. Starting from the sources takes five times as long. */
 beforeAll(async () => {
   await build({
     configFile: join(root, 'scripts/library.ts'),
@@ -62,7 +62,7 @@ test.each(SCHEDULERS)('$name has as many shards as its command says', ({ shards 
 describe.each(SCHEDULERS)('$name', ({ shards: all, merge, output }) => {
   const shards = all.map(withFewSeeds);
 
-  test('answers as one machine, though a shard is killed', async () => {
+  test('gives the result of a single machine, even if a shard is killed', async () => {
     rmSync(join(folder, 'shards'), { recursive: true, force: true });
     expect(await said({ command: merge })).toEqual({
       exit: 2,
@@ -133,7 +133,7 @@ get)
   echo "$end" > "$name.end" ;;
 esac`;
 
-test('a round ends when its Job fails, and does not repeat the previous answer', async () => {
+test('a round ends when its Job fails, and does not repeat the previous result', async () => {
   for (const name of ['bin', 'cluster']) mkdirSync(join(folder, name));
   const files = {
     'bin/kubectl': KUBECTL,
@@ -184,7 +184,7 @@ async function said(one: Launch) {
   return { exit: exit as number, out, error };
 }
 
-/** A shard makes the folder of its file, and then begins with its runs. */
+/** Kills a shard once it has created its output folder, which it does before its first run. */
 async function killAtWork(one: Launch): Promise<void> {
   const watcher = watch(folder);
   const child = launch(one);

@@ -1,4 +1,4 @@
-/** Shards, and `merge`: the answer of one machine, or a sentence about what stands in its way. */
+/** Shards and `merge`, which gives either a single machine's result or an error message. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -26,37 +26,37 @@ const WORK: Work = {
 const WELL = { out: 'seed 1\n4 runs – well.', errors: [], exit: 0 };
 const [ONE, TWO] = [shard(1, 2), shard(2, 2)];
 
-describe('merge answers', () => {
+describe('merge accepts shards', () => {
   test.each([
     ['in any order', [TWO, ONE]],
     ['with the same shard twice', [ONE, TWO, ONE]],
-    ['after `npm run` has had its say', [ONE, `\n> lightcone soak\n> tsx soak.ts\n\n${TWO}`]],
-    ['what PowerShell wrote', [ONE, Buffer.from(`\ufeff${TWO}\r\n`, 'utf16le')]],
-    ['what was set out for reading', [ONE, JSON.stringify(JSON.parse(TWO), null, 2)]],
+    ['after the banner of `npm run`', [ONE, `\n> lightcone soak\n> tsx soak.ts\n\n${TWO}`]],
+    ['written by PowerShell', [ONE, Buffer.from(`\ufeff${TWO}\r\n`, 'utf16le')]],
+    ['that were pretty-printed', [ONE, JSON.stringify(JSON.parse(TWO), null, 2)]],
   ])('%s', async (_, files) => {
     expect(await merged(files)).toEqual(WELL);
   });
 
-  test('beside other files, and names them', async () => {
-    const errors = ['a.json is left out. It is not a shard.'];
+  test('among other files, which it reports', async () => {
+    const errors = ['Skipped a.json. The file is not a shard.'];
     expect(await merged(['{ "name": "mine" }', ONE, TWO])).toEqual({ ...WELL, errors });
   });
 });
 
-describe('merge refuses', () => {
+describe('merge rejects', () => {
   const apart = 'a.json and b.json do not belong together:';
 
   test.each([
     ['Shard 2 of 2 is missing.', [ONE, ONE]],
     ['Shards 1, 3 and 4 of 4 are missing.', [shard(2, 4)]],
-    [`${apart} one is one of 2 shards, the other of 3.`, [ONE, shard(2, 3)]],
-    [`${apart} one is of soak, the other of check.`, [ONE, shard(2, 2, { command: 'check' })]],
+    [`${apart} one is from a set of 2 shards, the other from a set of 3.`, [ONE, shard(2, 3)]],
+    [`${apart} one is from soak, the other from check.`, [ONE, shard(2, 2, { command: 'check' })]],
     [
-      `${apart} what was asked differs in its seed.`,
+      `${apart} their requests differ in seed.`,
       [ONE, shard(2, 2, { asked: { ...WORK.asked, seed: 2 } })],
     ],
     [
-      'a.json and c.json are both shard 1, and have found different things.',
+      'a.json and c.json are both shard 1, but their results differ.',
       [ONE, TWO, shard(1, 2, { found: { counts: [], wrong: null } })],
     ],
   ])('%s', async (sentence, files) => {
@@ -64,33 +64,39 @@ describe('merge refuses', () => {
   });
 
   test.each([
-    ['It is cut short.', ''],
-    ['It is cut short.', TWO.slice(0, 5)],
-    ['It is cut short.', TWO.slice(0, -1)],
-    ['It is not a shard.', 'null'],
-    ['It has been changed since it was written.', TWO.replace('"runs":2', '"runs":3')],
-    ['(engine 0, file 1), and this is', TWO.replace(/"engine":\d+/, '"engine":0')],
-    ['It is of Lightcone 0.0.1 (', TWO.replace(/"lightcone":"[^"]+"/, '"lightcone":"0.0.1"')],
+    ['The file is truncated.', ''],
+    ['The file is truncated.', TWO.slice(0, 5)],
+    ['The file is truncated.', TWO.slice(0, -1)],
+    ['The file is not a shard.', 'null'],
+    ['The file was modified after it was written.', TWO.replace('"runs":2', '"runs":3')],
+    ['(engine 0, file 1), but this is', TWO.replace(/"engine":\d+/, '"engine":0')],
+    [
+      'The file is from Lightcone 0.0.1 (',
+      TWO.replace(/"lightcone":"[^"]+"/, '"lightcone":"0.0.1"'),
+    ],
   ])('%s', async (sentence, file) => {
     const errors = [expect.stringContaining(sentence), 'Shard 2 of 2 is missing.'];
     expect(await merged([ONE, file])).toEqual({ out: '', errors, exit: 2 });
   });
 
   test('no files', async () => {
-    const errors = ['There is no file like *.json.', 'There is no shard to merge.'];
+    const errors = ['No file matches *.json.', 'There is no shard to merge.'];
     expect(await merged([])).toEqual({ out: '', errors, exit: 2 });
   });
 
   test.each([
-    ['mine/race', 'The shards are about mine/race, which is not here: name its --family.'],
+    [
+      'mine/race',
+      'The shards are for the unknown lesson mine/race. Name its family with --family.',
+    ],
     ['store/counter', 'The lessons have changed since these shards were made.'],
-  ])('a check of a variant of %s that it does not know', async (scenario, sentence) => {
+  ])('a check of an unknown variant of %s', async (scenario, sentence) => {
     const asked = { lessons: [{ scenario, variant: 'gone', parameters: {} }], seeds: 1 };
     expect((await merged([shard(1, 1, { command: 'check', asked })])).errors).toEqual([sentence]);
   });
 });
 
-describe('a search to a depth has the answer of one machine', () => {
+describe("a sharded depth-bounded search gives a single machine's result", () => {
   const typed = (line: string) => explore(line.split(' '), OF_STORE, terminal);
 
   test.each([
@@ -105,21 +111,23 @@ describe('a search to a depth has the answer of one machine', () => {
     expect(await merged(shards, '--json')).toEqual(typed(`${line} --json`));
   });
 
-  test('and no other search is shared out', () => {
-    expect(typed('models/two-phase --shard 1/2').errors[0]).toContain('Only a search to a --depth');
+  test('other searches cannot be sharded', () => {
+    expect(typed('models/two-phase --shard 1/2').errors[0]).toContain(
+      'Only a depth-bounded search',
+    );
   });
 });
 
 describe('--shard', () => {
-  test.each(['0/8', '9/8', '3', '3/', '-1/8', '1.5/8', '1/10001', ''])('is not “%s”', (typed) => {
-    const error = expect.stringContaining('--shard should be such as 3/8');
+  test.each(['0/8', '9/8', '3', '3/', '-1/8', '1.5/8', '1/10001', ''])('rejects “%s”', (typed) => {
+    const error = expect.stringContaining('--shard should be i/n');
     expect(typedAs({ shard: typed })).toEqual({ ok: false, error });
   });
 
-  test('refuses a file that it could not write, before any work', () => {
+  test('rejects an unwritable output file before doing any work', () => {
     const error = expect.stringContaining('cannot be written');
     expect(typedAs({ shard: '1/2', out: folder })).toEqual({ ok: false, error });
-    expect(typedAs({ out: 'a.json' })).toEqual({ ok: false, error: 'Only --shard takes --out.' });
+    expect(typedAs({ out: 'a.json' })).toEqual({ ok: false, error: '--out needs --shard.' });
   });
 
   test('writes the file that it would print, and leaves no other', () => {
@@ -130,7 +138,7 @@ describe('--shard', () => {
   });
 });
 
-test('tallies add up in any order: what was measured is in that of the seeds', () => {
+test('tallies add up in any order, with measurements in seed order', () => {
   const scenario = SCENARIOS.find(({ lesson }) => lesson.pairs)!;
   const lot = { variant: scenario.lesson.variants[0]!.id, parameters: {} };
   const tally = (first: number, last: number) =>
@@ -148,7 +156,7 @@ function typedAs(options: Readonly<Record<string, string>>) {
   return shardingOf({ values: new Map(Object.entries(options)) });
 }
 
-/** As a.json, b.json and so on, in a folder of their own, of which the sentences say nothing. */
+/** Merges the files as a.json, b.json and so on, and strips their folder from error messages. */
 async function merged(files: readonly (string | Buffer)[], ...more: string[]) {
   const own = mkdtempSync(join(folder, 'shards-'));
   files.forEach((file, n) => writeFileSync(join(own, `${'abc'[n]}.json`), file));

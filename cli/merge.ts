@@ -1,4 +1,4 @@
-/** `lightcone merge files…`: the shards of one command, put together as one machine's answer. */
+/** `lightcone merge files…`: combines the shards of one command into a single result. */
 import { unreachable } from '../sim-core/base/assert.ts';
 import { printable } from '../sim-core/base/quoted.ts';
 import { ok, wrong, type Result } from '../sim-core/base/result.ts';
@@ -17,7 +17,9 @@ import { filesMeant } from './wildcard.ts';
 const LARGEST_SHARD = 250_000_000;
 const MOST_NAMED = 20;
 
-/** Charts are loaded only for a search, whose shortest runs are made again to be told. */
+/**
+ * State machines are loaded only for a search, whose counterexamples are replayed for the output.
+ */
 export interface Library {
   readonly lessons: readonly Lesson[];
   load(lesson: string): Promise<readonly Scenario[]>;
@@ -28,8 +30,8 @@ interface Read extends ShardFile {
 }
 
 /**
- * What is no usable shard is named and left out, as `*.json` may well mean a `package.json` too.
- * That is an error only if a shard is missing then.
+ * Reports and skips files that are not usable shards, because `*.json` may also match
+ * `package.json`. A skipped file causes an error only if a shard is then missing.
  */
 export async function merge(
   args: readonly string[],
@@ -39,7 +41,7 @@ export async function merge(
   const read = readArguments(args, { switches: ['json'], values: [] });
   if (!read.ok) return refusal(read.error);
   const { names, switches } = read.value;
-  if (names.length === 0) return refusal('Which shards? Name their files, such as *.json.');
+  if (names.length === 0) return refusal('Name the shard files to merge, such as *.json.');
   const { shards, leftOut } = gather(names);
   const whole = wholeOf(shards);
   const told = whole.ok
@@ -53,18 +55,18 @@ function gather(names: readonly string[]) {
   const leftOut: string[] = [];
   for (const name of names) {
     const files = filesMeant(name);
-    if (files.length === 0) leftOut.push(`There is no file like ${name}.`);
+    if (files.length === 0) leftOut.push(`No file matches ${name}.`);
     for (const file of files) {
       const text = readSmall(file, LARGEST_SHARD);
       const read = text.ok ? readShardFile(text.value) : text;
       if (read.ok) shards.push({ ...read.value, file });
-      else leftOut.push(`${file} is left out. ${read.error}`);
+      else leftOut.push(`Skipped ${file}. ${read.error}`);
     }
   }
   return { shards, leftOut };
 }
 
-/** What each shard found, in their order; or why these are not all shards of one question. */
+/** Returns the shards' results in order, or an error if they are not one complete set. */
 function wholeOf(shards: readonly Read[]): Result<Work<object, readonly unknown[]>> {
   const [first] = shards;
   if (first === undefined) return wrong('There is no shard to merge.');
@@ -77,7 +79,7 @@ function wholeOf(shards: readonly Read[]): Result<Work<object, readonly unknown[
     const twin = byPart.get(one.shard.part) ?? one;
     if (twin.sha256 !== one.sha256) {
       const both = `${twin.file} and ${one.file} are both shard ${one.shard.part}`;
-      return wrong(`${both}, and have found different things.`);
+      return wrong(`${both}, but their results differ.`);
     }
     byPart.set(one.shard.part, twin);
   }
@@ -90,16 +92,18 @@ function wholeOf(shards: readonly Read[]): Result<Work<object, readonly unknown[
 
 function differenceOf(one: ShardFile, other: ShardFile): string | null {
   if (one.command !== other.command) {
-    return `one is of ${one.command}, the other of ${other.command}`;
+    return `one is from ${one.command}, the other from ${other.command}`;
   }
   const [here, there] = [one, other].map(({ asked }) => new Map(Object.entries(asked)));
   for (const field of Object.keys({ ...one.asked, ...other.asked })) {
     if (JSON.stringify(here?.get(field)) !== JSON.stringify(there?.get(field))) {
-      return `what was asked differs in its ${field}`;
+      return `their requests differ in ${field}`;
     }
   }
   const isCutAlike = one.shard.of === other.shard.of;
-  return isCutAlike ? null : `one is one of ${one.shard.of} shards, the other of ${other.shard.of}`;
+  return isCutAlike
+    ? null
+    : `one is from a set of ${one.shard.of} shards, the other from a set of ${other.shard.of}`;
 }
 
 function missingWords(missing: readonly number[], of: number): string {
@@ -109,7 +113,7 @@ function missingWords(missing: readonly number[], of: number): string {
   return `Shards ${named.slice(0, -1).join(', ')} and ${named.at(-1)} of ${of} are missing.`;
 }
 
-/** Each file is as its command wrote it: its checksum says so. */
+/** The casts are safe because each file's checksum shows that its command wrote it. */
 async function answerOf(
   { command, asked, found }: Work<object, readonly unknown[]>,
   isJson: boolean,

@@ -18,7 +18,7 @@ const STACK_DEPTH = 100;
 const NODE_RANDOM = ['randomUUID', 'randomBytes', 'randomInt', 'randomFill', 'randomFillSync'];
 
 /**
- * Patches this thread's globals for good. References that were taken earlier are not affected.
+ * Patches this thread's globals permanently. References that were taken earlier are not affected.
  * @param inspect runs before each call, and throws to forbid it
  */
 export function interceptNondeterminism(inspect: (call: NondeterministicCall) => void): void {

@@ -1,4 +1,4 @@
-/** Files of a build, asked for as browsers do, and what is not one of them. */
+/** The page server: files of the build, and requests for anything else. */
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { get, type IncomingMessage } from 'node:http';
@@ -87,7 +87,7 @@ test.each([
   ['%23/store/counter%3Fseed=7', '#/store/counter%3Fseed=7'],
   ['%2523%2Fstore%2Fcounter', '#%2Fstore%2Fcounter'],
   ['nowhere', null],
-])('on another host the page for what is not there leads on: %s', (path, run) => {
+])('the 404 page of a static host redirects an encoded link: %s', (path, run) => {
   const page = readFileSync(new URL('../public/404.html', import.meta.url), 'utf8');
   const script = /<script>([^]*?)<\/script>/.exec(page)?.[1] ?? '';
   const host = 'https://example.org/lightcone/';
@@ -97,7 +97,7 @@ test.each([
   expect(went).toEqual(run === null ? [] : [`${host}${run}`]);
 });
 
-test('where a port is taken it is the next that is free', async () => {
+test('the next free port is used if the requested one is taken', async () => {
   const one = await opened(0);
   const port = Number(new URL(one.address).port);
   const other = await opened(port);
@@ -105,7 +105,7 @@ test('where a port is taken it is the next that is free', async () => {
   await Promise.all([one.close(), other.close()]);
 });
 
-test('a page that was not built is refused with a sentence', async () => {
+test('a missing build is reported with an error message', async () => {
   const refused = await servePage(0, join(build, 'assets'));
   expect(refused).toEqual({ ok: false, error: expect.stringMatching(/^The page has not been/) });
 });
@@ -116,7 +116,7 @@ async function opened(port: number): Promise<PageServer> {
   return server.value;
 }
 
-/** `fetch` would tidy up the path. */
+/** `fetch` would normalise the path. */
 async function answerTo({ address }: PageServer, path: string) {
   const { hostname, port } = new URL(address);
   const asked = once(get({ hostname, port, path }), 'response');

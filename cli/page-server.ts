@@ -1,4 +1,4 @@
-/** An HTTP server for the built page: the files of the build, and nothing else. */
+/** HTTP server for the built page. It serves only the files of the build. */
 import { readdir, readFile } from 'node:fs/promises';
 import type { ServerResponse } from 'node:http';
 import { extname, join, sep } from 'node:path';
@@ -8,12 +8,12 @@ import { listen, type Listener } from './listen.ts';
 
 export type PageServer = Listener;
 
-/** Beside the folder that this file is in: `cli` among the sources, `lib` in a package. */
+/** A sibling of this file's folder, which is `cli` in a checkout and `lib` in the package. */
 const PAGE = fileURLToPath(new URL('../dist', import.meta.url));
 
 /**
- * @param port the one to take, or else the next that is free; 0: one that is free
- * @param folder the build
+ * @param port the first port to try; 0 lets the system choose
+ * @param folder the folder of the build
  * @param host the name or IP address to listen on; by default, only this machine can connect
  */
 export async function servePage(
@@ -28,7 +28,7 @@ export async function servePage(
 async function respond(url: string, response: ServerResponse, folder: string): Promise<void> {
   const send = (status: number, extension: string, body: Buffer | string): void => {
     const type = TYPES[extension] ?? 'application/octet-stream';
-    // The browser must not keep a file after the page is rebuilt.
+    // The browser must not use a cached file after the page is rebuilt.
     response.writeHead(status, { 'content-type': type, 'cache-control': 'no-cache' }).end(body);
   };
   const run = afterSign(url);
@@ -36,7 +36,7 @@ async function respond(url: string, response: ServerResponse, folder: string): P
   const name = decodeFileName(url);
   if (name === null) return send(400, '.txt', 'The path has a malformed percent escape.\n');
   const content = await contentOf(name, folder);
-  if (content === null) return send(404, '.txt', 'The page has no such file.\n');
+  if (content === null) return send(404, '.txt', 'File not found.');
   send(200, extname(name), content);
 }
 
@@ -50,15 +50,16 @@ function decodeFileName(url: string): string | null {
   }
 }
 
-/** A chat that writes %23 for the # of a link makes a path of what says which run is meant. */
+/** Recovers the fragment of a link whose # was encoded as %23, as some chat apps do. */
 function afterSign(url: string): string | null {
   return /^\/%(?:25)*23((?:\/|%).*)$/i.exec(url)?.[1] ?? null;
 }
 
-const NOT_BUILT =
-  'The page has not been built: in Lightcone’s own folder, “npm run build” does it.';
+const NOT_BUILT = 'The page has not been built. Run “npm run build” in Lightcone’s folder.';
 
-/** Null for what is not in the build: a path is looked up there, and never followed. */
+/**
+ * Returns null for a file outside the build. The name is looked up in a listing, never followed.
+ */
 async function contentOf(name: string, folder: string): Promise<Buffer | null> {
   try {
     const listed = await readdir(folder, { recursive: true });

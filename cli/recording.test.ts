@@ -1,4 +1,4 @@
-/** A run as a recording, from the terminal. */
+/** The `--recording` output format. */
 import { expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { opened } from '../sim-core/testing/recording-file.ts';
@@ -12,7 +12,7 @@ const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal: Terminal = { ink, width: 100, progress: () => undefined };
 const asked = ['store/counter', '--variant', 'get-and-update', '--seed', '7'];
 
-test('it has the events of the run, and its verdicts with what the lesson says of them', () => {
+test("a recording has the run's events, and its verdicts with their claims", () => {
   const recording = opened(run([...asked, '--recording'], SCENARIOS, terminal).out);
   const lines = transcript(openTrace(recording.trace));
   expect(lines).toBe(run([...asked, '--transcript'], SCENARIOS, terminal).out);
@@ -24,7 +24,7 @@ test('it has the events of the run, and its verdicts with what the lesson says o
   });
 });
 
-test('it is printed by replay as by run', () => {
+test('run and replay print the same recording', () => {
   const link = '#/store/counter?variant=get-and-update&seed=7';
   const printed = run([...asked, '--recording'], SCENARIOS, terminal);
   expect(replayLink([link, '--recording'], SCENARIOS, terminal)).toEqual(printed);

@@ -1,4 +1,4 @@
-/** The run of a file, whatever the file is called and however it was saved. */
+/** Replay of run files with various names and encodings. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -38,18 +38,18 @@ test('a link and its file are the same run', () => {
 });
 
 test.each<readonly [string, () => string]>([
-  ['in capitals', () => file('RUN.JSON', TEXT)],
-  ['without an ending, with blanks and a #', () => file('my run #3', TEXT)],
-  ['as an address', () => pathToFileURL(file('run 4.json', TEXT)).href],
+  ['with an upper-case name', () => file('RUN.JSON', TEXT)],
+  ['with no extension, spaces and a #', () => file('my run #3', TEXT)],
+  ['as a file URL', () => pathToFileURL(file('run 4.json', TEXT)).href],
   ['in UTF-16', () => file('wide.json', Buffer.from(`\ufeff${TEXT}`, 'utf16le'))],
-  ['in UTF-16 without a mark', () => file('bare.json', Buffer.from(TEXT, 'utf16le'))],
-  ['not as a file, but typed', () => TEXT],
-])('a file is found %s', (_, named) => {
+  ['in UTF-16 without a byte order mark', () => file('bare.json', Buffer.from(TEXT, 'utf16le'))],
+  ['as inline JSON', () => TEXT],
+])('a run file is accepted %s', (_, named) => {
   const { out, exit } = replayed(named());
   expect([fingerprintIn(out), exit]).toEqual([RUN.fingerprint, 0]);
 });
 
-test('what is ignored in it is said', () => {
+test('an ignored field is reported', () => {
   const { errors, exit } = replayed(file('noted.json', JSON.stringify({ ...RUN, note: 'monday' })));
   expect({ errors, exit }).toEqual({
     errors: ['A run has no field “note”. It is ignored.'],
@@ -63,7 +63,7 @@ test.each([
     /: This file cannot .* Line 2, column 13: “:” was/,
   ],
   ['{"format": "lightcone-recording"}', /^In .*: This file is not a run: .* the page shows it\.$/],
-])('%j is refused with its cause', (text, sentence) => {
+])('%j is rejected with the reason', (text, sentence) => {
   const { errors, exit } = replayed(file('broken.json', text));
   expect({ errors, exit }).toEqual({ errors: [expect.stringMatching(sentence)], exit: 2 });
 });

@@ -1,4 +1,4 @@
-/** `lightcone replay <link>`: the run of a link or a file, and whether its maker saw the same. */
+/** `lightcone replay <link>`: replays a link or a run file and compares its fingerprint. */
 import { fileURLToPath } from 'node:url';
 import { printable } from '../sim-core/base/quoted.ts';
 import { ok, wrong, type Result } from '../sim-core/base/result.ts';
@@ -38,14 +38,14 @@ export function replayLink(
   const answer = report(made, manner.value, terminal, replay);
   const correction = replay.same ? null : explainCorrection(link, prepared.value);
   const notices = [...(link.notices ?? []), ...skipped.map(({ sentence }) => sentence)];
-  // In a link that lost an edit, other edits may find nothing to act on. That is not bad input.
+  // If an edit was skipped, later edits may not apply either. That is not invalid input.
   const isExcused = skipped.length > 0 && boundOf(result) === null && answer.out !== '';
   const exit = isExcused ? (replay.same === false ? 1 : 0) : answer.exit;
   const noted = { ...answer, exit, errors: [...notices, ...answer.errors] };
   return addChanges(noted, { correction, skipped }, manner.value, terminal);
 }
 
-/** What has changed since a link was released. */
+/** Changes to a run since its link was released. */
 interface Changes {
   readonly correction: CorrectionReport | null;
   readonly skipped: readonly SkippedEdit[];
@@ -83,10 +83,11 @@ interface Named {
   readonly where: 'link' | 'file';
 }
 
-/** The one link, or run's file, that was typed after a command. */
+/** Reads the single link or run file that a command takes. */
 export function linkAmong([text, ...more]: readonly string[]): Result<Named> {
-  if (text === undefined) return wrong('Which link? Put it in quotes: a shell keeps # for itself.');
-  if (more.length > 0) return wrong('One link at a time, in quotes: a shell keeps & for itself.');
+  if (text === undefined) return wrong('Name a link, in quotes, because the shell interprets #.');
+  if (more.length > 0)
+    return wrong('Name only one link, in quotes, because the shell interprets &.');
   if (text === STANDARD_INPUT) return readPiped();
   const where = isLink(text) ? 'link' : 'file';
   const link = where === 'link' ? parseLink(text) : linkInFile(text);
@@ -101,18 +102,18 @@ function readPiped(): Result<Named> {
 
 /** A run file begins with a bracket or a comment. */
 function parsePiped(text: string): Result<Named> {
-  if (text === '') return wrong('It is empty. Pipe in a link or a run file.');
+  if (text === '') return wrong('The input is empty. Pipe in a link or a run file.');
   const where = /^(?:[{[]|\/[/*])/.test(text) ? 'file' : 'link';
   if (where === 'link' && /[\r\n]/.test(text)) {
-    return wrong('It has several lines. Pipe in one link, or a run file.');
+    return wrong('The input has several lines. Pipe in one link, or a run file.');
   }
   const link = where === 'link' ? parseLink(text) : readRunFile(text);
   return link.ok ? ok({ link: link.value, where }) : link;
 }
 
 /**
- * Else it is the name of a run's file, whatever that is called, or what is in one. No link ends in
- * `.json`, and no file's name is a whole address.
+ * False for the name or the contents of a run file. A link never ends in `.json`, and a full URL is
+ * never a file name.
  */
 function isLink(text: string): boolean {
   const file = fileIn(text);

@@ -15,7 +15,7 @@ function terminal(isTTY: boolean, environment: Record<string, string> = {}): Ter
 
 const plain = terminal(false);
 
-test('a run past its bounds is told, and the command says so', () => {
+test('a run that exceeds its bounds is printed, with an error', () => {
   const short: Scenario = {
     ...counter,
     build: (...args) => ({ ...counter.build(...args), bounds: { events: 20 } }),
@@ -30,7 +30,7 @@ test('a run past its bounds is told, and the command says so', () => {
   expect(exit).toBe(2);
 });
 
-test('a list names every scenario, its variants and where it comes from', () => {
+test('list shows every lesson with its variants and source', () => {
   const { out, exit } = list([], CATALOGUE, plain);
   for (const { id, title, variants, source } of CATALOGUE) {
     expect(out).toContain(`${id}  ${title}\n`);
@@ -40,7 +40,7 @@ test('a list names every scenario, its variants and where it comes from', () => 
   expect(exit).toBe(0);
 });
 
-test('colour is for terminals, and for those who want it', () => {
+test('colour is used only in a terminal that has not disabled it', () => {
   const tell = (where: Terminal) => run(['store/counter'], [counter], where).out;
   expect(tell(terminal(true))).toContain('\u001b[31m✕ happened\u001b[');
   for (const where of [
@@ -52,7 +52,7 @@ test('colour is for terminals, and for those who want it', () => {
   }
 });
 
-test('columns are aligned by what is seen, and the last one hangs', () => {
+test('columns align by visible width, and the last one wraps', () => {
   const rows = [
     ['\u001b[31m✕\u001b[39m', 'a', 'one two three four five six seven eight nine ten'],
     ['✓', 'long', ''],

@@ -1,4 +1,4 @@
-/** One run, told: to a program, to a person, or line by line. */
+/** Output of one run: text, JSON, transcript, history or recording. */
 import { assert } from '../sim-core/base/assert.ts';
 import { printable } from '../sim-core/base/quoted.ts';
 import { ok, wrong, type Result } from '../sim-core/base/result.ts';
@@ -25,7 +25,7 @@ import { indented, table, type Ink, type Terminal } from './terminal.ts';
 
 export type Manner = 'text' | (typeof MANNERS)[number];
 
-/** The switches that choose a manner. */
+/** The switches that select an output format. */
 export const MANNERS = ['json', 'transcript', 'history', 'recording'] as const;
 
 export function mannerOf(switches: ReadonlySet<string>): Result<Manner> {
@@ -33,19 +33,19 @@ export function mannerOf(switches: ReadonlySet<string>): Result<Manner> {
   return other === undefined ? ok(manner) : wrong(`Choose one of --${manner} and --${other}.`);
 }
 
-/** Whether the run has to be recorded for it. */
+/** True if the format needs a recorded trace. */
 export function needsTrace(manner: Manner): boolean {
   return manner !== 'text' && manner !== 'json';
 }
 
-/** What is known of a run beside what came out of it. */
+/** A run's result, with its lesson and the kind of its network links. */
 export interface Made {
   readonly result: RunResult;
   readonly lesson: Lesson;
   readonly links: LinkKind;
 }
 
-/** @param replay how the run compares with the one in a link, if it was asked for by one */
+/** @param replay the comparison with the link's fingerprint, if the run came from a link */
 export function report(
   made: Made,
   manner: Manner,
@@ -62,7 +62,7 @@ export function report(
     out: told.value,
     errors: [
       ...complaints,
-      // As text, the comparison is in the text.
+      // The text format already includes the comparison.
       ...(differs && manner !== 'text' ? [replay.sentence] : []),
       ...(manner === 'history' ? remarksOn(result) : []),
     ],
@@ -70,18 +70,18 @@ export function report(
   };
 }
 
-/** What the person should know of the run besides its verdicts. */
+/** Lists the bound that cut the run off, if any, and the interventions that did not apply. */
 export function complaintsOf({ ended, verdicts, notApplied }: RunResult): string[] {
   const cut = boundOf({ ended }) !== null;
   const bound = cut ? verdicts.filter(({ claim }) => claim === 'run-is-bounded') : [];
   return [...bound.map(({ sentence }) => sentence), ...notApplied.map(notAppliedWords)];
 }
 
-/** What a reader should know before judging the history. */
+/** Lists the reasons why the history may be of no use to `judge`. */
 function remarksOn(result: RunResult): string[] {
   const calls = operationEvents(traceOf(result)).length > 0;
-  if (!calls) return ['No client called anything in this run: its history is empty.'];
-  const unnamed = 'No claim of this run says what its objects are: name a model to judge it.';
+  if (!calls) return ['The history is empty, because no client made a call in this run.'];
+  const unnamed = 'No claim of this run names a model, so judge will need --model.';
   return result.historyModel === null ? [unnamed] : [];
 }
 
@@ -98,7 +98,7 @@ const tellings: Readonly<Record<Exclude<Manner, 'recording'>, Telling>> = {
   text: asText,
 };
 
-/** Refused if its file would be too large to be read again. */
+/** Returns an error if the recording would be too large to read back. */
 function recorded({ result, lesson, links }: Made): Result<string> {
   const { spec, verdicts, measured } = result;
   const { data: trace } = traceOf(result);
@@ -128,7 +128,7 @@ function asText({ result, lesson }: Made, { ink, width }: Terminal, replay: Repl
     verdictRow(verdict, ink, isObservation(lesson, spec.variant, verdict.claim)),
   );
   const facts = [
-    [ink.soft('run'), `${events} events in ${timeWords(ends)}`],
+    [ink.soft('run'), `${events} events, ${timeWords(ends)} of simulated time`],
     ...settingsIn(lesson, spec).map(([name, words]) => [ink.soft(`--${name}`), words]),
     ...measured.map((one) => [ink.soft(one.title.toLowerCase()), measuredWords(one)]),
     [ink.soft('fingerprint'), fingerprint],
@@ -142,7 +142,7 @@ function asText({ result, lesson }: Made, { ink, width }: Terminal, replay: Repl
   ].join('\n\n');
 }
 
-/** What is otherwise than usual, in words. */
+/** Describes the parameters that differ from their defaults. */
 function settingsIn({ parameters }: Lesson, { parameters: set }: RunSpec): [string, string][] {
   return parameters.flatMap((parameter) => {
     const value = set[parameter.name];
@@ -153,7 +153,7 @@ function settingsIn({ parameters }: Lesson, { parameters: set }: RunSpec): [stri
 }
 
 function traceOf({ trace }: RunResult): Trace {
-  assert(trace !== null, 'a run of which all is to be told was recorded');
+  assert(trace !== null, 'the run was recorded, because its trace is needed');
   return openTrace(trace);
 }
 
@@ -172,7 +172,7 @@ function linkOf({ spec, fingerprint }: RunResult): string {
   return writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT });
 }
 
-/** What never happens is told as that: a *never* that is violated would be a double negative. */
+/** A claim of kind `never` reads “never” or “happened”, to avoid a double negative. */
 export function verdictRow(verdict: Verdict, ink: Ink, isObserved = false): string[] {
   const { claim, kind, outcome, sentence, witness } = verdict;
   const marks = {

@@ -1,7 +1,6 @@
-/** `lightcone run <id>`: one run of a scenario. */
+/** `lightcone run <id>`: runs a lesson once. */
 import { ok, wrong, type Result } from '../sim-core/base/result.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
-import { listed } from '../sim-core/run/resolve.ts';
 import { runBuilt } from '../sim-core/run/run.ts';
 import type { Scenario } from '../sim-core/run/scenario.ts';
 import { PARAMETER, parseSpec, quoted, type LooseSpec } from '../sim-core/run/schema.ts';
@@ -34,7 +33,7 @@ export function run(
   return report(made, manner.value, terminal);
 }
 
-/** The parameters of all lessons: which of them this one has is seen when the lesson is known. */
+/** Lists the parameters of all lessons. They are validated once the lesson is known. */
 function parametersOf(scenarios: readonly Scenario[]): string[] {
   const names = scenarios.flatMap(({ lesson }) => lesson.parameters.map(({ name }) => name));
   return [...new Set(names)];
@@ -48,10 +47,10 @@ function specOf(
   const { names, values } = read;
   const [scenario, ...more] = names;
   if (scenario === undefined) {
-    const ids = listed(scenarios.map(({ lesson }) => lesson.id));
-    return wrong(`Which scenario should run? There are ${ids}.`);
+    return wrong('Name a lesson to run. Run “lightcone list” to see all.');
   }
-  if (more.length > 0) return wrong(`One scenario at a time: ${quoted(more[0])} is one too many.`);
+  if (more.length > 0)
+    return wrong(`Unexpected argument ${quoted(more[0])}. Name only one lesson.`);
   const typed = typedIn(read, parameters);
   if (!typed.ok) return typed;
   const lesson = scenarios.find(({ lesson }) => lesson.id === scenario)?.lesson;
@@ -69,17 +68,17 @@ function specOf(
 
 type Typed = readonly [name: string, text: string];
 
-/** What was typed for parameters, as `--think 60` or as `--param think=60`. */
+/** Reads parameter values given as `--think 60` or as `--param think=60`. */
 function typedIn({ values, lists }: Arguments, names: readonly string[]): Result<readonly Typed[]> {
   const typed = [...values].filter(([name]) => names.includes(name));
   for (const pair of lists.get('param') ?? []) {
     const equals = pair.indexOf('=');
     const name = pair.slice(0, Math.max(0, equals));
     if (!PARAMETER.test(name)) {
-      return wrong(`--param should be followed by name=value, not by ${quoted(pair)}.`);
+      return wrong(`--param needs name=value, not ${quoted(pair)}.`);
     }
     if (typed.some(([known]) => known === name)) {
-      return wrong(`The parameter ${quoted(name)} is there twice.`);
+      return wrong(`The parameter ${quoted(name)} is given twice.`);
     }
     typed.push([name, pair.slice(equals + 1)]);
   }

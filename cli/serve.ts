@@ -5,13 +5,14 @@ import { countOf, readArguments } from './arguments.ts';
 import { HIGHEST_PORT } from './listen.ts';
 import { servePage, type PageServer } from './page-server.ts';
 
-/** Where the page was last time, so that its bookmarks go on working. */
+/** A fixed default port keeps bookmarks working. */
 const USUAL_PORT = 4173;
 
 export async function serve(args: readonly string[]): Promise<Answer> {
   const read = readArguments(args, { switches: [], values: ['port', 'host'] });
   if (!read.ok) return refusal(read.error);
-  if (read.value.names.length > 0) return refusal('“serve” takes no names: it serves the page.');
+  if (read.value.names.length > 0)
+    return refusal('“serve” takes only options, and no other arguments.');
   const port = countOf(read.value, 'port', HIGHEST_PORT, USUAL_PORT);
   if (!port.ok) return refusal(port.error);
   const server = await servePage(port.value, undefined, read.value.values.get('host'));

@@ -1,6 +1,6 @@
 /**
- * `--shard 3/8`: one machine's share of a command's work, and the file in which it says what it
- * found. The work is cut in the same way everywhere, so machines need not know of each other.
+ * Sharding (`--shard 3/8`) and the shard file format. Every machine splits the work in the same
+ * way, so machines need no coordination.
  */
 import { createHash, randomUUID } from 'node:crypto';
 import { accessSync, constants, mkdirSync, renameSync, rmSync } from 'node:fs';
@@ -19,13 +19,13 @@ export interface Shard {
   readonly of: number;
 }
 
-/** What was typed of it. `out`: the file to write; null: standard output. */
+/** The parsed flags. `out` is the file to write, or null for standard output. */
 export interface Sharding {
   readonly shard: Shard;
   readonly out: string | null;
 }
 
-/** Plain data. `asked` is all that the answer depends on: it is the same in every shard. */
+/** Plain data. `asked` holds every input that determines the result, and is equal in all shards. */
 export interface Work<Asked = object, Found = unknown> {
   readonly command: 'check' | 'explore' | 'soak';
   readonly asked: Asked;
@@ -34,17 +34,17 @@ export interface Work<Asked = object, Found = unknown> {
 
 export interface ShardFile extends Work {
   readonly shard: Shard;
-  /** Of all else in it. */
+  /** Checksum of all other fields. */
   readonly sha256: string;
 }
 
-/** To be among the options of a command that can be shared out. */
+/** The options that a command needs to support sharding. */
 export const SHARD_OPTIONS = ['shard', 'out'] as const;
 
 export const LESSONS_CHANGED = 'The lessons have changed since these shards were made.';
 
 export function unknownWords(lesson: string): string {
-  return `The shards are about ${lesson}, which is not here: name its --family.`;
+  return `The shards are for the unknown lesson ${lesson}. Name its family with --family.`;
 }
 
 const MOST_SHARDS = 10_000;
@@ -56,27 +56,29 @@ const STAMP = {
   engine: ENGINE_FORMAT,
 };
 
-/** Null: one machine does it all. A file that cannot be written is refused before any work. */
+/** Returns null without `--shard`. Rejects an unwritable output file before any work starts. */
 export function shardingOf({ values }: Pick<Arguments, 'values'>): Result<Sharding | null> {
   const [typed, out = null] = [values.get('shard'), values.get('out')];
-  if (typed === undefined) return out === null ? ok(null) : wrong('Only --shard takes --out.');
+  if (typed === undefined) return out === null ? ok(null) : wrong('--out needs --shard.');
   const [, part = 0, of = 0] = (/^(\d+)\/(\d+)$/.exec(typed) ?? []).map(Number);
   if (part < 1 || of < part || MOST_SHARDS < of) {
-    const form = `such as 3/8: which one, from 1, of how many, up to ${MOST_SHARDS}`;
-    return wrong(`--shard should be ${form}; not ${quoted(typed)}.`);
+    const form = `i/n, such as 3/8, with i from 1 to n and n at most ${MOST_SHARDS}`;
+    return wrong(`--shard should be ${form}, not ${quoted(typed)}.`);
   }
   const trouble = out === null ? null : troubleWriting(out, () => makeRoomFor(out));
   return trouble === null ? ok({ shard: { part, of }, out }) : wrong(trouble);
 }
 
-/** Whether the piece of work at this place, from 0, is this shard's. They are dealt like cards. */
+/**
+ * True if the work item at this zero-based index belongs to the shard. Assignment is round-robin.
+ */
 export function isOwn({ part, of }: Shard, place: number): boolean {
   return place % of === part - 1;
 }
 
 /**
- * Exits with 0 whatever was found: only the merge has the answer, and a scheduler would try a shard
- * that fails again and again.
+ * Exits with 0 for any result. Only the merge has the verdict, and a scheduler would keep retrying
+ * a shard that fails.
  */
 export function shardAnswer({ shard, out }: Sharding, { command, asked, found }: Work): Answer {
   const content = { ...STAMP, command, shard, asked, found };
@@ -84,29 +86,29 @@ export function shardAnswer({ shard, out }: Sharding, { command, asked, found }:
   if (out === null) return answer(text);
   const trouble = troubleWriting(out, () => writeWhole(out, `${text}\n`));
   if (trouble !== null) return refusal(trouble);
-  return answer(`Shard ${shard.part} of ${shard.of} is in ${out}.`);
+  return answer(`Wrote shard ${shard.part} of ${shard.of} to ${out}.`);
 }
 
-/** Never throws. What it lets through is what this very version wrote, to the last number. */
+/** Accepts only an unmodified file that this exact version wrote. Never throws. */
 export function readShardFile(text: string): Result<ShardFile> {
-  // `npm run` says what it runs, on standard output.
+  // `npm run` prints a banner on standard output.
   const bare = text.replace(/^(?:\s*> .*\n)*/, '').trim();
   const read = objectIn(bare);
   if (read === null) {
     const beginning = `{"format":"${STAMP.format}"`;
     const isOurs = beginning.startsWith(bare.slice(0, beginning.length));
-    return wrong(isOurs ? 'It is cut short.' : NO_SHARD);
+    return wrong(isOurs ? 'The file is truncated.' : NO_SHARD);
   }
   const { sha256, ...content } = read;
   if (content['format'] !== STAMP.format) return wrong(NO_SHARD);
   if (versionWords(content) !== versionWords(STAMP)) {
-    return wrong(`It is of ${versionWords(content)}, and this is ${versionWords(STAMP)}.`);
+    return wrong(`The file is from ${versionWords(content)}, but this is ${versionWords(STAMP)}.`);
   }
-  if (sha256 !== sha256Of(content)) return wrong('It has been changed since it was written.');
+  if (sha256 !== sha256Of(content)) return wrong('The file was modified after it was written.');
   return ok(read as unknown as ShardFile);
 }
 
-const NO_SHARD = 'It is not a shard.';
+const NO_SHARD = 'The file is not a shard.';
 
 type Fields = { readonly [field: string]: unknown };
 
@@ -128,7 +130,7 @@ function sha256Of(content: object): string {
   return createHash('sha256').update(JSON.stringify(content)).digest('hex');
 }
 
-/** PowerShell's `>` reads what passes through it in the code page of the machine. */
+/** PowerShell's `>` decodes output with the machine's code page, so the file is pure ASCII. */
 function inAscii(json: string): string {
   const escaped = (one: string) => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return json.replace(/[^ -~]/g, escaped);
@@ -137,12 +139,12 @@ function inAscii(json: string): string {
 function makeRoomFor(file: string): void {
   mkdirSync(dirname(file), { recursive: true });
   accessSync(dirname(file), constants.W_OK);
-  // A rename would put a file in the place of whatever else is there, a device too.
+  // The final rename would replace anything at that path, even a device.
   const there = statSync(file, { throwIfNoEntry: false });
   if (file === '' || (there && !there.isFile())) throw new Error('it is not a file');
 }
 
-/** Under another name first: a process that is killed leaves the whole file, or none. */
+/** Writes atomically, by renaming a temporary file, so a killed process leaves no partial file. */
 function writeWhole(file: string, text: string): void {
   const unfinished = `${file}.${randomUUID()}.unfinished`;
   try {

@@ -1,4 +1,4 @@
-/** `lightcone shrink`: what it prints, how it exits, and that the test it writes can be run. */
+/** `lightcone shrink`: its output, its exit codes and the test that it generates. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -19,21 +19,21 @@ function shrunk(...args: string[]) {
   return shrink(args, SCENARIOS, terminal);
 }
 
-test('it numbers the steps, and gives a link that replays', () => {
+test('prints numbered steps and a link that replays', () => {
   const { out, exit } = shrunk(LINK, '--seeds', '2');
   expect(exit).toBe(0);
   expect(out.match(/^ +\d\. /gm)).toHaveLength(8);
   expect(out).toMatch(/ 8\. \* .* ms +[AB]’s get returns (?:roadster|sedan)\n/);
   expect(out).toContain('✕ happened  silent-conflict');
   expect(out).toContain('No shorter run exists within these budgets');
-  expect(progress.at(-2)).toContain('Is there a shorter run?');
+  expect(progress.at(-2)).toContain('Searching for a shorter run');
   expect(progress.at(-1)).toBe('');
   const again = replayLink([/#\/\S+/.exec(out)![0], '--json'], SCENARIOS, terminal);
   expect(again).toMatchObject({ exit: 0, errors: [] });
   expect(JSON.parse(again.out)).toMatchObject({ same: true });
 });
 
-test('as JSON it says the same, and without states there is no search', () => {
+test('--json has the same result, and --states 0 skips the search', () => {
   const told = JSON.parse(shrunk(LINK, '--seeds', '1', '--states', '0', '--json').out);
   expect(told).toMatchObject({
     claim: 'silent-conflict',
@@ -50,18 +50,18 @@ test.each([
   [[LINK, '--claim', 'store-is-linearizable'], 2, 'It violates silent-conflict'],
   [[LINK, '--seeds', '0'], 2, '--seeds should be a whole number'],
   [[LINK, '--json', '--test'], 2, 'Choose one of'],
-  [[], 2, 'Which link?'],
-])('%j is answered in a sentence', (args, exit, sentence) => {
+  [[], 2, 'Name a link'],
+])('%j prints an error message', (args, exit, sentence) => {
   expect(shrunk(...args)).toEqual({ out: '', exit, errors: [expect.stringContaining(sentence)] });
 });
 
-describe('the test that it writes', () => {
+describe('the generated test', () => {
   const folder = mkdtempSync(join(tmpdir(), 'lightcone-kept-'));
   afterAll(() => rmSync(folder, { recursive: true }));
   const text = shrunk(LINK, '--seeds', '1', '--states', '0', '--test').out;
   let files = 0;
 
-  /** Runs the file with these sources as the package, and a runner of one line. */
+  /** Runs the file against these sources, with a one-line test runner. */
   async function executed(source: string): Promise<void> {
     const library = JSON.stringify(join(import.meta.dirname, '../package/index.ts'));
     const runner = 'export let done; const test = (_, body) => { done = body; };';
@@ -114,17 +114,17 @@ describe('the test that it writes', () => {
 
   test('rejects a mayMiss that is not a list of names', async () => {
     const options = { mayMiss: true } as never;
-    await expect(follow('silent-conflict', LINK, options)).rejects.toThrow('list of the names');
+    await expect(follow('silent-conflict', LINK, options)).rejects.toThrow('list of step names');
   });
 
-  test('still passes where messages and timers have other numbers', () =>
+  test('still passes if messages and timers are numbered differently', () =>
     executed(text.replace(/#\d~/g, '#7~').replace(/ 0' /g, " 3' ")));
 
-  test('is refused where the claim is gone', async () => {
+  test('is rejected if the claim no longer exists', async () => {
     await expect(follow('silent', LINK)).rejects.toBeInstanceOf(InputError);
   });
 
-  test('can be of a family that stands elsewhere', async () => {
+  test('works for an outside family', async () => {
     const file = join(import.meta.dirname, '../scenarios/store/scenarios.ts');
     const args = [LINK, '--seeds', '1', '--states', '0', '--test'];
     const { out } = shrink(args, SCENARIOS, terminal, () => file);

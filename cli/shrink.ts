@@ -1,4 +1,4 @@
-/** `lightcone shrink <link>`: the few steps of a failing run that matter. */
+/** `lightcone shrink <link>`: shrinks a failing run to a minimal counterexample. */
 import { relative, sep } from 'node:path';
 import { count, grouped } from '../sim-core/base/numbers-in-words.ts';
 import { printable } from '../sim-core/base/quoted.ts';
@@ -25,7 +25,7 @@ import { indented, table, type Ink, type Terminal } from './terminal.ts';
 const MOST_SEEDS = 1000;
 const MOST_STATES = 100_000_000;
 
-/** @param family the file of a family that stands elsewhere, if the run is of that one */
+/** @param family returns the file that defines an outside scenario, or null for a built-in one */
 export function shrink(
   args: readonly string[],
   scenarios: readonly Scenario[],
@@ -49,7 +49,7 @@ export function shrink(
   const begin = (more: ShortestOptions) => {
     return shortening(scenario, prepared.value.spec, { ...more, ...options.value });
   };
-  // The claim that is lit in the link, if that is one that fails.
+  // Prefers the claim that is selected in the link, if the run violates it.
   const lit = view.claim === undefined ? null : begin({ claim: view.claim });
   const begun = lit?.ok ? lit : begin({});
   if (!begun.ok) {
@@ -90,19 +90,19 @@ function optionsIn(read: Arguments): Result<ShortestOptions> {
 
 function progressWords({ steps, progress, search }: Shortest): string {
   const soFar = count(steps.length, 'step');
-  if (search === null) return `Shrinking: ${soFar} so far, ${Math.floor(100 * progress)} %`;
+  if (search === null) return `Shrinking: ${soFar} so far, ${Math.floor(100 * progress)}%`;
   const { depth, states } = search;
-  return `${soFar}. Is there a shorter run? Depth ${depth}, ${grouped(states)} states`;
+  return `${soFar}. Searching for a shorter run: depth ${depth}, ${grouped(states)} states`;
 }
 
-/** All that is said, as `--json` has it. */
+/** Builds the report, in the form that `--json` prints. */
 function tell(scenario: Scenario, shortest: Shortest) {
   const { spec, claim, steps, search, isProven, isGivenUp } = shortest;
   const result = run(scenario, spec, { record: true });
   const trace = toldTrace(scenario, result);
   const { events, fingerprint, verdicts } = result;
   const verdict = verdicts.find((one) => one.claim === claim);
-  // A long wait and then a few quick steps are hard to see where time is even.
+  // On a linear time axis, a few quick steps after a long wait are hard to see.
   const view = { claim, axis: 'warped' };
   return {
     scenario: spec.scenario,
@@ -137,7 +137,7 @@ function asText(told: Told, { ink, width }: Terminal): string {
   const help = shorter.isGivenUp ? ` ${WHAT_HELPS}` : '';
   const facts = [
     [ink.soft('before'), size(before.steps, before.events)],
-    [ink.soft('now'), `${size(steps.length, told.events)}: ${seeds}; * marks the witness`],
+    [ink.soft('after'), `${size(steps.length, told.events)} (${seeds}); * marks the witness`],
     [ink.soft('shorter'), shorter.sentence + help],
     [ink.soft('link'), told.link],
   ];
@@ -148,7 +148,7 @@ function asText(told: Told, { ink, width }: Terminal): string {
   ].join('\n\n');
 }
 
-/** Of more steps, those that are neither a fault nor in the witness are only counted. */
+/** With more steps than this, only faults and witness steps are listed. The rest are counted. */
 const MOST_ROWS = 70;
 
 function stepRows({ steps, verdict }: Told, ink: Ink): string[][] {
@@ -168,5 +168,4 @@ function stepRows({ steps, verdict }: Told, ink: Ink): string[][] {
   });
 }
 
-const WHAT_HELPS =
-  'With more --states it looks deeper, and with more --seeds it shrinks more runs.';
+const WHAT_HELPS = 'Raise --states to search deeper, or --seeds to shrink more runs.';

@@ -1,9 +1,9 @@
 /**
- * What a counted soak says in the end. Its tasks are numbered, and a machine goes through its own
- * in their order, until one is wrong. So all before the first that is wrong have been done, by one
- * machine as by many, and the answer is about these and that one alone.
+ * Result of a soak with a fixed number of tasks. Each machine runs its numbered tasks in order
+ * until one fails. Every task before the first failure has therefore run, on one machine or on
+ * many, and the result covers only those tasks and that failure.
  *
- * The tasks are in `scripts/soak`, which is no part of the package: a shard has all the words.
+ * The tasks are in `scripts/soak`, which is not in the package, so a shard carries all the text.
  */
 import { answer, json, type Answer } from './answer.ts';
 import type { Work } from './shard-file.ts';
@@ -17,17 +17,21 @@ export interface Plan {
 
 export interface PlannedStage {
   readonly name: string;
-  /** What its tasks are made of besides the seed: how many runs, as a rule; else how many tasks. */
+  /**
+   * Number of runs, or for some stages of tasks. With the seed, it determines the stage's tasks.
+   */
   readonly size: number;
-  /** What is said if all its tasks are well. `{runs}` stands for the sum of their counts of it. */
+  /**
+   * The message if all tasks pass. A placeholder such as `{runs}` is replaced by that count's sum.
+   */
   readonly sentence: string;
 }
 
-/** How far one machine came. */
+/** Progress of one machine. */
 export interface Progress {
-  /** By stage, of its own tasks. */
+  /** Counts from this machine's tasks, per stage. */
   readonly counts: readonly Counts[];
-  /** Its first task that is wrong, by its number among those of all stages. */
+  /** This machine's first failed task. Tasks are numbered across all stages. */
   readonly wrong: { readonly stage: number; readonly task: number; readonly text: string } | null;
 }
 

@@ -20,12 +20,15 @@ test('replay reads a link', () => {
 
 test('diff reads a run file in UTF-16, with numbers as text', () => {
   const { status, stdout } = lightcone(Buffer.from(`\ufeff${FILE}`, 'utf16le'), 'diff', '-', LINK);
-  expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringMatching(/^The same run/) });
+  expect({ status, stdout }).toEqual({
+    status: 0,
+    stdout: expect.stringMatching(/^The runs are identical/),
+  });
 });
 
 test.each([
-  ['', /^In standard input: It is empty/],
-  [`${LINK}\n${LINK}\n`, /^In standard input: It has several lines/],
+  ['', /^In standard input: The input is empty/],
+  [`${LINK}\n${LINK}\n`, /^In standard input: The input has several lines/],
 ])('replay rejects %j', (input, error) => {
   const { status, stderr } = lightcone(input, 'replay', '-');
   expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringMatching(error) });

@@ -10,7 +10,7 @@ const RETRY_MS = 10;
 
 let cached: Result<string> | null = null;
 
-/** A command may run twice (see `among` in main.ts), but a pipe can be read only once. */
+/** A command may run twice (see `withScenarios` in main.ts), but a pipe can be read only once. */
 export function readStandardInput(): Result<string> {
   cached ??= read();
   return cached;
@@ -24,7 +24,8 @@ function read(): Result<string> {
     if (!count.ok) return count;
     if (count.value === 0) break;
     length += count.value;
-    if (length > MOST_BYTES) return wrong(`It has more than ${LARGEST_RUN_FILE} characters.`);
+    if (length > MOST_BYTES)
+      return wrong(`The input has more than ${LARGEST_RUN_FILE} characters.`);
   }
   const bytes = buffer.subarray(0, length);
   try {
@@ -43,7 +44,7 @@ function readPiece(buffer: Buffer, offset: number): Result<number> {
       const { code } = error as NodeJS.ErrnoException;
       // Windows reports the end of a pipe as an error.
       if (code === 'EOF') return ok(0);
-      if (code !== 'EAGAIN') return wrong(`It cannot be read (${code}).`);
+      if (code !== 'EAGAIN') return wrong(`The input cannot be read (${code}).`);
       // A non-blocking pipe has no data yet.
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, RETRY_MS);
     }

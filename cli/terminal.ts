@@ -1,4 +1,4 @@
-/** How text is set for the eyes: colour only where a terminal shows it, and never colour alone. */
+/** Terminal formatting. Colour is used only where it is supported, and is never the only signal. */
 import type { WriteStream } from 'node:tty';
 import { stripVTControlCharacters } from 'node:util';
 
@@ -11,9 +11,9 @@ export interface Ink {
 
 export interface Terminal {
   readonly ink: Ink;
-  /** Columns to fill. */
+  /** Width in columns. */
   readonly width: number;
-  /** A line that replaces itself, for those who watch; '' takes it away. */
+  /** Replaces the progress line; '' clears it. */
   progress(line: string): void;
 }
 
@@ -35,7 +35,7 @@ export function openTerminal(
   };
 }
 
-/** Rows with their columns aligned, each a text; the last column is broken to fit, and hangs. */
+/** Aligns columns and returns one string per row. The last column wraps with a hanging indent. */
 export function aligned(rows: readonly (readonly string[])[], width: number): string[] {
   const columns = Math.max(0, ...rows.map((row) => row.length - 1));
   const widths = Array.from({ length: columns }, (_, column) =>
@@ -82,7 +82,7 @@ function padded(text: string, width: number): string {
   return text + ' '.repeat(width - visible(text));
 }
 
-/** The length of what is seen: without the codes for colours. */
+/** Length without colour codes. */
 function visible(text: string): number {
   return [...stripVTControlCharacters(text)].length;
 }

@@ -1,4 +1,4 @@
-/** A lesson with a text among its parameters, from a terminal: run, replayed, compared. */
+/** Text parameters in `run`, `replay` and `diff`. */
 import { expect, it, test } from 'vitest';
 import { scenario as counter } from '../scenarios/store/counter/scenario.ts';
 import { randomSpec } from '../scripts/soak/random-spec.ts';
@@ -11,7 +11,7 @@ import { run } from './run.ts';
 const ink = { good: String, bad: String, unsure: String, soft: String };
 const terminal = { ink, width: 200, progress: () => undefined };
 
-/** The counter, whose first client is called as the text says. */
+/** The counter lesson, with a text parameter that names the first client. */
 const scenario: Scenario = {
   ...counter,
   lesson: {
@@ -37,14 +37,14 @@ function made(...args: readonly string[]) {
   return JSON.parse(out) as { readonly link: string; readonly fingerprint: string };
 }
 
-it('takes all that follows the first =, as it is typed', () => {
+it('the value is everything after the first =, verbatim', () => {
   expect(made('--param', 'who=a=b: 60%').link).toContain('&who=t.a_3Db_3A-60_25&fp=');
   expect(made('--param', 'who=7', '--param', 'think=10').link).toContain('&think=10&who=t.7&fp=');
   expect(made('--who', '7').link).toBe(made('--param=who=7').link);
   expect(made('--param', 'who=')).toEqual(made());
 });
 
-it('is the same run again from its link, and another one than without the text', () => {
+it('a run replays from its link, and differs from the run without the text', () => {
   const [one, other] = [made('--who', 'Zoë 🙂'), made()];
   expect(replayLink([one.link], [scenario], terminal)).toMatchObject({ errors: [], exit: 0 });
   expect(diffLinks([one.link, one.link], [scenario]).exit).toBe(0);
@@ -55,7 +55,7 @@ test.each([
   ['who=a\tb', /^“who” should have no line breaks, tabs or other control characters\.$/],
   ['who=123456789012345678901', /^“who” \(Who asks\) should have at most 20 characters, not 21\.$/],
   ['think=a:b', /^“think” \(.*\) should be a whole number from .*, not the text “a:b”\.$/],
-])('--param %j is refused', (pair, sentence) => {
+])('--param %j is rejected', (pair, sentence) => {
   expect(run([id, '--param', pair], [scenario], terminal)).toEqual({
     out: '',
     errors: [expect.stringMatching(sentence)],
@@ -63,7 +63,7 @@ test.each([
   });
 });
 
-it('is left as it is by random runs', () => {
+it('random runs leave a text parameter unchanged', () => {
   const specs = Array.from({ length: 40 }, (_, seed) =>
     randomSpec(scenario, pickWith(seed, 'texts')),
   );

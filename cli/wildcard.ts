@@ -1,18 +1,18 @@
 /**
- * The files that are meant by `*.json`: cmd and PowerShell hand it over as it was typed. A folder's
- * name may have a star too, since some course platforms save a folder for each student.
+ * Wildcard expansion, because cmd and PowerShell pass `*.json` on unexpanded. Folder names may have
+ * wildcards too, since some course platforms save a folder for each student.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { join, parse, sep } from 'node:path';
 import { compareNames } from '../sim-core/base/names.ts';
 import { isFile } from './input.ts';
 
-/** In the order of their names; what has no star in it is itself, whether it exists or not. */
+/** Returns the matching files in name order. A name without wildcards is returned unchecked. */
 export function filesMeant(written: string): readonly string[] {
   return expand(written, isFile);
 }
 
-/** Like `filesMeant`, but folders match too. */
+/** Like `matchFiles`, but folders match too. */
 export function pathsMeant(written: string): readonly string[] {
   return expand(written, existsSync);
 }

@@ -33,7 +33,7 @@ describe('the list of corrections', () => {
     expect(corrected).toEqual(expect.arrayContaining(changed));
   });
 
-  test('is in the documentation, with the same lessons and sentences', () => {
+  test('is in the documentation, with the same lessons and descriptions', () => {
     const page = read('../docs/compatibility.md');
     const section = page.split(/^## /m).find((one) => one.startsWith('Corrected lessons'));
     expect([...new Set(section.match(/\b[a-z]+\/[\w-]+(?=`)/g))].sort()).toEqual(corrected);
@@ -108,7 +108,7 @@ test.each([
   expect(replay(link).correction).toBeUndefined();
 });
 
-test('no correction is blamed for a current link that was changed by hand', () => {
+test('no correction is blamed for a current link that was edited by hand', () => {
   const { link } = replay('#/raft/forgotten-vote?seed=7');
   for (const edited of [link.replace('seed=7', 'seed=8'), `${link}&down=30`]) {
     const { same, correction } = replay(edited);

@@ -83,7 +83,7 @@ test.each([
   const { status, stdout, stderr } = spawn(`${command} --family ${family}`);
   expect(stderr).toContain(`The family calls ${call} at ${join(family, file)}:${line}, so`);
   expect(stderr).toContain('Declare reads:');
-  expect(stderr).not.toContain('has a fault');
+  expect(stderr).not.toContain('internal error');
   expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
 });
 

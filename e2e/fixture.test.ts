@@ -1,10 +1,10 @@
-/** `lightcone/playwright`, as README shows it to other projects. */
+/** `lightcone/playwright`, as docs/api.md documents it. */
 import { readFileSync } from 'node:fs';
 import { expect, test, type LessonFixtures } from '../package/playwright/fixture.ts';
 
-test('the README test works without a server', { tag: '@smoke' }, async ({ openLesson }) => {
+test('the documented test works without a server', { tag: '@smoke' }, async ({ openLesson }) => {
   const body = /async \(\{ openLesson \}\) => \{\n(.*?)\n\}\);/s;
-  const [, example = ''] = body.exec(readFileSync('README.md', 'utf8')) ?? [];
+  const [, example = ''] = body.exec(readFileSync('docs/api.md', 'utf8')) ?? [];
   expect(example.split('\n')).toHaveLength(2);
   const run = new Function('openLesson', 'expect', `return (async () => { ${example} })();`);
   await (run as (open: LessonFixtures['openLesson'], check: typeof expect) => Promise<void>)(

@@ -8,7 +8,7 @@ import { atRest, fingerprintOf, open, test } from './visitor.ts';
 const readme = readFileSync('README.md', 'utf8');
 
 test('the three lines of a test pass in an ordinary project', async ({ browser, baseURL }) => {
-  const [example = ''] = blocksOf('ts');
+  const [example = ''] = blocksOf('ts', readFileSync('docs/api.md', 'utf8'));
   expect(example.split('\n')).toHaveLength(3);
   const page = await browser.newPage({ baseURL: baseURL ?? '', reducedMotion: 'reduce' });
   const run = new Function('page', 'expect', `return (async () => { ${example} })();`);
@@ -50,8 +50,8 @@ test('what is copied for a terminal makes the same run there', async ({ page }) 
   expect(stdout).toContain(`The same run, to the last bit: ${fingerprint}.`);
 });
 
-/** The texts of README that are fenced off and said to be in this language. */
-function blocksOf(language: string): string[] {
-  const fenced = readme.matchAll(/^```(\w*)\n(.*?)\n```$/gms);
+/** Returns the fenced code blocks in this language. */
+function blocksOf(language: string, markdown = readme): string[] {
+  const fenced = markdown.matchAll(/^```(\w*)\n(.*?)\n```$/gms);
   return [...fenced].filter(([, said]) => said === language).map(([, , text = '']) => text);
 }

@@ -12,13 +12,13 @@ import { ENGINE_FORMAT } from '../sim-core/trace/fingerprint.ts';
 import { valueOf } from './input-error.ts';
 import type { Run, RunSpec } from './runs.ts';
 
-/** A spec is a link without a fingerprint. */
+/** Treats a spec as a link without a fingerprint. */
 export function linkOf(what: RunSpec | string): ParsedLink {
   if (typeof what === 'string') return valueOf(parseLink(what));
   return { spec: valueOf(parseSpec(given(what))), view: {} };
 }
 
-/** What is `undefined` was left out, as most programs mean it. */
+/** Drops fields that are `undefined`, which most callers use to mean omitted. */
 export function given(what: object): object {
   return Object.fromEntries(Object.entries({ ...what }).filter(([, value]) => value !== undefined));
 }

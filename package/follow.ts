@@ -1,5 +1,5 @@
-/** Loose replay of a run's steps, for the test that `lightcone shrink --test` prints. */
-import { allOf } from '../sim-core/base/numbers-in-words.ts';
+/** Tolerant replay of a run's steps, for the test that `lightcone shrink --test` prints. */
+import { suggest } from '../sim-core/base/nearest.ts';
 import { quoted } from '../sim-core/base/quoted.ts';
 import type { Intervention, Step } from '../sim-core/kernel/interventions.ts';
 import { prepareRun } from '../sim-core/run/prepare.ts';
@@ -16,8 +16,8 @@ export interface FollowOptions {
   /** The `SCENARIOS` of a family that is not built in. */
   readonly among?: readonly { readonly lesson: { readonly id: string } }[] | undefined;
   /**
-   * Steps and interventions that may find nothing to act on, because a fix has removed them. The
-   * `sentence` of an inconclusive result gives the list to copy.
+   * Steps and interventions that need not apply, because a fix has removed them. The `sentence` of
+   * an inconclusive result gives the list to copy.
    */
   readonly mayMiss?: readonly string[] | undefined;
 }
@@ -31,11 +31,13 @@ export interface Followed {
    * was applied or is listed in `mayMiss`.
    */
   readonly isConclusive: boolean;
-  /** The verdict, the steps that no longer fit, and a link to the run: for a test that fails. */
+  /**
+   * A failure message for a test: the verdict, the steps that no longer fit, and a link to the run.
+   */
   readonly sentence: string;
-  /** Steps that found nothing of their kind. */
+  /** Steps that matched no message or timer of their kind. */
   readonly missed: readonly Step[];
-  /** By the steps that did, with the names that they found. */
+  /** The run of the steps that matched, under the names that they matched. */
   readonly run: Run;
 }
 
@@ -45,10 +47,10 @@ export async function followSteps(
   { among, mayMiss = [] }: FollowOptions,
 ): Promise<Followed> {
   if (!Array.isArray(mayMiss) || mayMiss.some((name) => typeof name !== 'string')) {
-    throw new InputError('mayMiss should be a list of the names of steps.');
+    throw new InputError('mayMiss should be a list of step names.');
   }
   const asked = linkOf(what).spec;
-  // What a scenario is made of is private: a family's author has it from `scenariosOf`.
+  // The Scenario type is private. A family's author gets scenarios from `scenariosOf`.
   const scenarios =
     (among as readonly Scenario[] | undefined) ?? (await loadScenarios(asked.scenario));
   const { built, spec, scenario, skipped } = valueOf(prepareRun(scenarios, asked));
@@ -60,11 +62,11 @@ export async function followSteps(
   const run = runOf({ spec: exact, view: {} }, result, scenario.lesson);
   const verdict = result.verdicts.find((one) => one.claim === claim);
   if (!verdict) {
-    const names = allOf(built.claims.map(({ name }) => name));
-    throw new InputError(`This run has no claim ${quoted(claim)}. There are ${names}.`);
+    const names = built.claims.map(({ name }) => name);
+    throw new InputError(`Unknown claim ${quoted(claim)}. ${suggest(claim, names)}`);
   }
   const isViolated = verdict.outcome === 'violated';
-  // An undecided run is no evidence either.
+  // An unknown verdict is not evidence either.
   const isExercised = isViolated || (verdict.outcome === 'holds' && verdict.premises > 0);
   const missedNames = [...skipped.map((one) => one.intervention), ...notApplied].flatMap(nameParts);
   const doFit = areAllListed(missedNames, mayMiss);

@@ -1,4 +1,4 @@
-/** What the library promises beyond its example, which `installed.slow.test.ts` runs. */
+/** The library's API. `installed.slow.test.ts` runs the documented example. */
 import { describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../scenarios/all.ts';
 import { CATALOGUE } from '../scenarios/catalogue.ts';
@@ -15,18 +15,18 @@ test('the catalogue has every lesson, as plain data', async () => {
   expect(structuredClone(lessons)).toEqual(lessons);
 });
 
-test('a run is what the terminal prints of it', async () => {
+test('run returns what the CLI prints with --json', async () => {
   const { out } = runInTerminal([scenario, '--seed', '9', '--json'], SCENARIOS, terminal);
   expect(await run({ scenario, seed: 9, variant: undefined })).toMatchObject(JSON.parse(out));
 });
 
-test('a link gives the same run, and says so', async () => {
+test('a link gives the same run, and reports whether it matches', async () => {
   const made = await run({ scenario, parameters: { think: 10 } });
   expect(await run(`https://example.org/lab/${made.link}`)).toEqual({ ...made, same: true });
   expect((await run(made.link.replace(/fp=\w{4}/, 'fp=0000'))).same).toBe(false);
 });
 
-test('an intervention changes it, or is said to have found nothing', async () => {
+test('an intervention is applied, or is listed in notApplied', async () => {
   const drop = { do: 'drop', from: 'A', to: 'server', type: 'get', n: 0, copy: 0 } as const;
   const late = { ...drop, n: 99 };
   const { run: made, events } = await trace({ scenario, interventions: [drop, late] });
@@ -34,7 +34,7 @@ test('an intervention changes it, or is said to have found nothing', async () =>
   expect(events.filter(({ kind, why }) => kind === 'lose' && why === 'you')).toHaveLength(1);
 });
 
-test('a trace has every event, the states after steps, and a history to be judged', async () => {
+test('a trace has every event, the state after each step, and a history', async () => {
   const { run: made, nodes, events, history } = await trace({ scenario, seed: 7 });
   expect(events).toHaveLength(made.events);
   expect(nodes.map(({ name }) => name)).toEqual(['A', 'server', 'B']);
@@ -45,7 +45,7 @@ test('a trace has every event, the states after steps, and a history to be judge
   expect(judge(history).sentence).toBe(claimed?.sentence);
 });
 
-test('one variant is checked as it is among all', async () => {
+test('checking one variant gives the same rows as checking all', async () => {
   const rows = await check(scenario, { seeds: 5 });
   const variant = 'compare-and-swap';
   expect(await check(scenario, { seeds: 5, variant })).toEqual(
@@ -53,7 +53,7 @@ test('one variant is checked as it is among all', async () => {
   );
 });
 
-describe('wrong input is refused with the sentence of the terminal', () => {
+describe("invalid input throws the CLI's error message", () => {
   const invoke = { process: 'A', type: 'invoke', operation: 'wrte' } as const;
   const refusals: readonly (readonly [sentence: string, ask: () => unknown])[] = [
     ['There is no scenario “store/countr”. Did you mean store/counter?', () => run('store/countr')],

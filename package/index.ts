@@ -1,10 +1,10 @@
 /**
- * Lightcone as a library: the lessons there are, runs of them, their claims over many seeds, and
- * histories from anywhere, judged. What is not exported here is private, and may change.
+ * Lightcone's public API: list lessons, run them, check their claims over many seeds, and check
+ * histories for linearizability. Anything that is not exported here is private and may change.
  *
- * Everything that comes back is plain data, and times are whole microseconds. Wrong input is an
- * `InputError` with the sentence that the terminal would say. It works in Node and in a browser;
- * what makes runs is loaded with the first one.
+ * All results are plain data, and times are integer microseconds. Invalid input throws an
+ * `InputError` with the message that the CLI prints. The library works in Node and in browsers, and
+ * loads the simulator on the first run.
  *
  *     import { run } from 'lightcone';
  *     const { verdicts, link } = await run({ scenario: 'store/counter', seed: 7 });
@@ -22,16 +22,16 @@ export type { History, JudgeOptions, Judgement };
 export type { HistoryEvent } from './judging.ts';
 export type { Intervention, TraceEvent, Verdict } from './runs.ts';
 
-/** The lessons there are, in the order of a course. */
+/** Lists all lessons in course order. */
 export async function catalogue(): Promise<readonly Lesson[]> {
   return listLessons();
 }
 
 /**
- * Makes one run of a lesson. The same spec gives the same run, to the last bit, on every machine.
+ * Runs a lesson once. The same spec gives a bit-identical run on every machine.
  *
- * @param what a spec, or a link: a whole address of the page, or what follows its #
- * @throws {InputError} where there is no such lesson, variant, parameter, node or link
+ * @param what a run spec, or a link (a full URL or its fragment)
+ * @throws {InputError} if the link is invalid, or the lesson, variant, parameter or node is unknown
  */
 export async function run(what: RunSpec | string): Promise<Run> {
   const { makeRun } = await import('./runs.ts');
@@ -39,8 +39,8 @@ export async function run(what: RunSpec | string): Promise<Run> {
 }
 
 /**
- * Makes the run that `run` makes, and keeps all that happened in it: a few thousand events in most
- * lessons, and never more than a million.
+ * Like `run`, but also returns every event. Most lessons have a few thousand events, and the limit
+ * is one million.
  *
  * @param what as for `run`
  * @throws {InputError} as `run` does
@@ -51,15 +51,17 @@ export async function trace(what: RunSpec | string): Promise<Trace> {
 }
 
 /**
- * Follows the steps of a run, and says whether they violate a claim: what the test calls that
- * `lightcone shrink --test` prints. They are followed loosely, so that they are of use after the
- * protocol has changed, and in another variant: one that finds nothing of its name takes the
- * soonest of its kind, and one that finds none of these is passed over, and told of. A test
- * should assert `isConclusive` as well as `isViolated`, since missed steps can hide a violation.
+ * Replays the steps of a run and reports whether they violate a claim. The test that
+ * `lightcone shrink --test` prints calls this function.
  *
- * @param claim its name: `two-leaders-in-a-term`
+ * Matching is tolerant, so that the steps still work after a protocol change or in another variant.
+ * A step without an exact match takes the earliest message or timer of its kind. If there is none,
+ * the step is skipped and reported. A test should assert `isConclusive` as well as `isViolated`,
+ * since missed steps can hide a violation.
+ *
+ * @param claim the claim's name, such as `two-leaders-in-a-term`
  * @param what as for `run`
- * @throws {InputError} as `run` does, and where the run has no such claim
+ * @throws {InputError} as `run` does, and if the run has no such claim
  */
 export async function follow(
   claim: string,
@@ -71,13 +73,12 @@ export async function follow(
 }
 
 /**
- * Makes many runs of a lesson, and holds its claims against them: a row for each claim of each
- * variant, with `ok` where it is violated as often as the lesson says. These are the rows of
- * `lightcone check --json`. A run takes milliseconds, and this thread does nothing else until the
- * last is over; the command uses every core.
+ * Checks a lesson's claims over many seeds. Returns the rows of `lightcone check --json`: one per
+ * claim and variant, with `ok` set if the claim is violated as often as the lesson expects.
+ * Each run takes milliseconds. The runs block the calling thread, whereas the CLI uses every core.
  *
- * @param lesson its id: `store/counter`
- * @throws {InputError} where there is no such lesson or variant, or `seeds` is out of its range
+ * @param lesson the lesson's id, such as `store/counter`
+ * @throws {InputError} if the lesson or variant is unknown, or `seeds` is out of range
  */
 export async function check(
   lesson: string,
@@ -88,12 +89,12 @@ export async function check(
 }
 
 /**
- * Says whether a history is linearizable: whether its calls, each taking effect at one moment
- * between its beginning and its end, can be put in an order that explains every answer (Herlihy and
- * Wing, 1990). The search is Wing and Gong's (1993) with Lowe's memory (2017).
+ * Checks whether a history is linearizable (Herlihy and Wing, 1990). It is if some order of its
+ * operations explains every response, with each operation taking effect between its invocation and
+ * its response. The search is Wing and Gong's (1993) with Lowe's memoization (2017).
  *
- * @param history as `docs/history-format.md` describes it: an object, or the text of a file
- * @throws {InputError} where it is not in that format, with the number of the first wrong event
+ * @param history an object or the text of a file, in the format of `docs/history-format.md`
+ * @throws {InputError} if the history is malformed; the message names the first invalid event
  */
 export function judge(history: History | string, options: JudgeOptions = {}): Judgement {
   return judgeHistory(history, options);

@@ -1,8 +1,8 @@
-/** What a caller gave us and should not have, told apart from a fault of ours. */
+/** Errors for invalid input, as distinct from internal errors. */
 import { quoted } from '../sim-core/base/quoted.ts';
 import type { Result } from '../sim-core/base/result.ts';
 
-/** Wrong input. Its message is a sentence for the person whose input it was. */
+/** Invalid input. The message is written for the user who supplied it. */
 export class InputError extends Error {
   override readonly name = 'InputError';
 }
@@ -12,7 +12,7 @@ export function valueOf<T>(result: Result<T>): T {
   return result.value;
 }
 
-/** The count that an option asks for, if it is a whole number from 1 to `most`. */
+/** Returns `count` if it is an integer from 1 to `max`, and throws otherwise. */
 export function countOf(option: string, count: number, most: number): number {
   if (Number.isInteger(count) && count >= 1 && count <= most) return count;
   throw new InputError(

@@ -1,4 +1,4 @@
-/** The package as others get it: packed, and from a git URL, where npm builds it. */
+/** Installation of the package from a packed file, and from a git URL, where npm builds it. */
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -14,10 +14,10 @@ import { tool } from '../scripts/command.ts';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), 'lightcone-installed-'));
 
-/** The library's example in README. */
-const example = partOf('README.md', /^```js\n(.*?)^```$/ms);
+/** The library example in docs/api.md. */
+const example = partOf('docs/api.md', /^```js\n(.*?)^```$/ms);
 
-/** Of the first run that links promise of this lesson. */
+/** The stored fingerprint of this lesson's first seed. */
 const fingerprint = partOf(
   'scenarios/store/fingerprints.txt',
   /^store\/counter get-and-update +\w+ +(\w+)/m,
@@ -39,7 +39,7 @@ describe.concurrent.each([
   const here = join(home, 'node_modules/lightcone');
   const command = join(home, 'node_modules/.bin/lightcone');
 
-  test('it brings six packages, and all that it exports', () => {
+  test('it installs six dependencies and every exported file', () => {
     const packages = readdirSync(join(home, 'node_modules')).filter(
       (name) => !name.startsWith('.'),
     );
@@ -96,7 +96,7 @@ describe.concurrent.each([
     expect(await once(server, 'close')).toEqual([0, null]);
   });
 
-  test('the example of its library runs, and has types', async () => {
+  test('the documented library example runs and type-checks', async () => {
     const says = 'console.log(link, events.length, rows.every(({ ok }) => ok), verdict);';
     writeFileSync(join(home, 'example.mjs'), `${example}${says}`);
     const { out, error } = await ended(process.execPath, [join(home, 'example.mjs')]);
@@ -114,7 +114,7 @@ interface Manifest {
   readonly exports: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
 }
 
-/** Without Node and without a browser, and with a look into the types that are installed. */
+/** Uses neither Node's nor the DOM's types, and checks the installed declarations too. */
 const STRICT = {
   strict: true,
   exactOptionalPropertyTypes: true,
@@ -136,7 +136,7 @@ async function packed(): Promise<string> {
   return join(folder, readdirSync(folder).find((name) => name.endsWith('.tgz')) ?? '');
 }
 
-/** The files of this checkout as they are now, in a repository of their own. */
+/** Commits the current working tree to a temporary repository. */
 async function committed(): Promise<string> {
   const repository = join(folder, 'repository');
   const git = (...args: readonly string[]) =>
@@ -157,7 +157,7 @@ async function install(way: string, source: string): Promise<void> {
   await done('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', source], home);
 }
 
-/** On Windows, npm and what it installs are scripts for the shell. */
+/** On Windows, npm and installed commands are shell scripts. */
 const shell = process.platform === 'win32';
 
 async function done(program: string, args: readonly string[], cwd: string): Promise<void> {

@@ -1,4 +1,4 @@
-/** Histories of calls for programs: from anywhere, held against a model. */
+/** Library API for checking histories against a model. */
 import type { Json } from '../sim-core/base/json.ts';
 import { wrong, type Result } from '../sim-core/base/result.ts';
 import { judgeHistory as judgeOperations } from '../sim-core/checkers/linearizable.ts';
@@ -16,28 +16,28 @@ import { countOf, valueOf } from './input-error.ts';
 
 /** `docs/history-format.md` describes every field, and lists the models. */
 export interface History {
-  /** Both may be left out. */
+  /** `format` and `version` may be omitted. */
   readonly format?: 'lightcone-history';
   readonly version?: 1;
-  /** What the objects are: `register`, `queue`, `mutex` and more. */
+  /** The model of the objects, such as `register`, `queue` or `mutex`. */
   readonly model?: string;
-  /** What objects hold before the first event, by key. */
+  /** Initial state of each object, by key. */
   readonly initial?: { readonly [key: string]: Json };
-  /** In the order in which they happened. */
+  /** Events in real-time order. */
   readonly events: readonly HistoryEvent[];
 }
 
 export interface HistoryEvent {
-  /** Who calls: a client has one call open at a time. */
+  /** The calling client. A process has at most one pending operation. */
   readonly process: string | number;
-  /** A call begins; it succeeded, was refused, or its outcome is unknown. */
+  /** An operation is invoked, succeeds, fails, or has an unknown outcome. */
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
-  /** One of the model's: `write`. Only an `invoke` has to say it. */
+  /** An operation of the model, such as `write`. Required only for `invoke`. */
   readonly operation?: string | null;
-  /** Which object; left out, it is the one called "". */
+  /** The object's key. The default is "". */
   readonly key?: string | number | null;
   readonly args?: { readonly [name: string]: Json } | null;
-  /** What it returned. */
+  /** The returned value. */
   readonly value?: Json;
   readonly error?: string | number | null;
   /** A number in any unit, or an ISO 8601 date and time. Beyond 2^53, use text or a bigint. */
@@ -45,31 +45,31 @@ export interface HistoryEvent {
 }
 
 export interface JudgeOptions {
-  /** Goes before the model that the history names. */
+  /** Overrides the model that the history names. */
   readonly model?: string | undefined;
-  /** Goes before what the history says of these keys. */
+  /** Overrides the history's initial state for these keys. */
   readonly initial?: { readonly [key: string]: Json } | undefined;
   /**
-   * Steps that the search may take, with a share for each key: 20 million, and at most a billion.
-   * Whatever it is, half a gigabyte of memory is the most that is used.
+   * Maximum number of search steps, divided among the keys. The default is 20 million and the limit
+   * is one billion. The search never uses more than half a gigabyte of memory.
    */
   readonly budget?: number | undefined;
 }
 
 export interface Judgement {
-  /** `unknown` where the search took all its steps and had found nothing. */
+  /** `unknown` if the search used up its budget without a result. */
   readonly verdict: 'linearizable' | 'not linearizable' | 'unknown';
-  /** How many were judged. */
+  /** Number of operations checked. */
   readonly operations: number;
-  /** The order that explains all, or the call that none explains. */
+  /** Describes a valid order, or the operation that no order explains. */
   readonly sentence: string;
-  /** Places in the history's events, from 0, that show it. */
+  /** Zero-based indexes of the events that support the verdict. */
   readonly witness: readonly number[];
   /** False if no operation has a result that the model could reject: nothing was checked. */
   readonly exercised: boolean;
   /** Reasons to doubt the verdict, such as a misspelt error name. */
   readonly warnings: readonly string[];
-  /** What was ignored in the history, each thing once; left out if nothing was. */
+  /** Parts of the history that were ignored, each listed once. Omitted if there are none. */
   readonly notices?: readonly string[];
 }
 
@@ -97,7 +97,7 @@ const VERDICTS = {
   unknown: 'unknown',
 } as const;
 
-/** An object is read as a text, so that both are refused in the same words; but it has no lines. */
+/** Serialises an object first, so that both forms get the same errors, minus the line numbers. */
 function readHistory(history: History | string, more: HistoryOptions): Result<HistoryFile> {
   if (typeof history === 'string') return parseHistory(history, more);
   const text = JSON.stringify({ format: FORMAT, version: VERSION, ...history }, quoteBigInt);

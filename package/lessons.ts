@@ -1,13 +1,15 @@
-/** What a program may know of a lesson before it makes a run: what the page promises to scripts. */
+/** Public metadata of a lesson. The page offers the same fields to scripts. */
 import type { Claim } from '../sim-core/checkers/claim.ts';
 import { parameterCard } from '../sim-core/run/lesson.ts';
 import type { LessonCard, ParameterCard, Variant } from '../sim-core/run/lesson.ts';
 import { loadLessons } from './load.ts';
 
 export interface Lesson extends Pick<LessonCard, 'id' | 'title' | 'theme' | 'source' | 'seed'> {
-  /** The first is the one that `run` takes if none is named. */
+  /** The first variant is the default. */
   readonly variants: readonly Pick<Variant, 'id' | 'title'>[];
-  /** Numbers from `least` to `most`, some with names as `choices`; texts of up to `most` signs. */
+  /**
+   * Numbers from `least` to `most`, which `choices` may name, or text of up to `most` characters.
+   */
   readonly parameters: readonly ParameterCard[];
   readonly claims: readonly Pick<Claim, 'name' | 'kind' | 'sentence'>[];
 }

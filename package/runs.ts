@@ -1,4 +1,4 @@
-/** Runs for programs: one, one with all that happened in it, or many. */
+/** Library API for single runs, traces and checks over many seeds. */
 import { assert } from '../sim-core/base/assert.ts';
 import type { Judgement } from '../sim-core/checkers/claim.ts';
 import type { Measured } from '../sim-core/checkers/measure.ts';
@@ -24,16 +24,16 @@ import { loadScenarios } from './load.ts';
 
 export type { Intervention } from '../sim-core/kernel/interventions.ts';
 
-/** The whole input of a run. What is left out is as in the lesson. */
+/** The complete input of a run. Omitted fields take the lesson's defaults. */
 export interface RunSpec {
   /** The lesson's id: `store/counter`. */
   readonly scenario: string;
   readonly variant?: string | undefined;
-  /** By name: whole numbers, each in its parameter's unit, and texts. */
+  /** Values by name: integers in each parameter's unit, or text. */
   readonly parameters?: { readonly [name: string]: number | string } | undefined;
-  /** A whole number from 0 to 2^32 - 1. */
+  /** An integer from 0 to 2^32 - 1. */
   readonly seed?: number | undefined;
-  /** What is done to it by hand: messages dropped or delayed, nodes crashed, walls, and more. */
+  /** Edits to the run, such as dropped or delayed messages, crashes and partitions. */
   readonly interventions?: readonly Intervention[] | undefined;
 }
 
@@ -41,51 +41,53 @@ export interface Run {
   readonly scenario: string;
   readonly variant: string;
   readonly seed: number;
-  /** How many there were. */
+  /** Number of events. */
   readonly events: number;
-  /** How long it took, in its own time: microseconds. */
+  /** Simulated duration in microseconds. */
   readonly ends: number;
-  /** Sixteen hexadecimal digits. Two runs with the same ones are the same, to the last bit. */
+  /** Sixteen hexadecimal digits. Runs with equal fingerprints are bit-identical. */
   readonly fingerprint: string;
   readonly verdicts: readonly Verdict[];
-  /** Numbers of the run, where the lesson is about cost. */
+  /** Measurements, for lessons about cost. */
   readonly measured: readonly Measured[];
-  /** Opens the run in the page, below its address. */
+  /** A fragment that opens the run when appended to the page's URL. */
   readonly link: string;
-  /** Whether it is the run that a link was made of; null where no fingerprint was given. */
+  /** True if the run matches the link's fingerprint; null if no fingerprint was given. */
   readonly same: boolean | null;
-  /** Interventions that found nothing to act on, or were skipped because they no longer apply. */
+  /** Interventions that matched nothing, or were skipped because they no longer apply. */
   readonly notApplied: readonly Intervention[];
   /** The corrections since an earlier release that changed this link's run, if there are any. */
   readonly corrections?: readonly string[];
 }
 
-/** What is said of a claim: an outcome, a sentence about this run, the events that show it. */
+/** The verdict on a claim: its outcome, an explanation, and the witness events. */
 export interface Verdict extends Pick<Judgement, 'outcome' | 'sentence' | 'witness'>, VerdictFlags {
   readonly claim: string;
 }
 
 export interface Trace {
   readonly run: Run;
-  /** In the order in which the page shows them. */
+  /** Nodes in the order of their lanes. */
   readonly nodes: readonly { readonly name: string; readonly group: string }[];
-  /** In the order in which they happened; an event's `index` is its place. */
+  /** Events in order. An event's `index` is its position in this array. */
   readonly events: readonly TraceEvent[];
-  /** The calls of the run's clients, as `judge` takes them. */
+  /** The clients' operations, in the format that `judge` accepts. */
   readonly history: History;
 }
 
 export interface TraceEvent extends Omit<RecordedEvent, 'at' | 'text'> {
   /** Microseconds since the run began. */
   readonly at: number;
-  /** After a `step`, what its node was like; null after other events. */
+  /** The node's state after a `step` event; null for other events. */
   readonly state: NodeSnapshot | null;
 }
 
 export interface CheckOptions {
-  /** Left out: all. */
+  /** The default is all variants. */
   readonly variant?: string | undefined;
-  /** How many runs of each variant, with the seeds from 1 on: 200, and at most a million. */
+  /**
+   * Runs per variant, with the seeds from 1 up. The default is 200 and the limit is one million.
+   */
   readonly seeds?: number | undefined;
 }
 
@@ -97,7 +99,7 @@ export async function makeRun(what: RunSpec | string): Promise<Run> {
 
 export async function traceRun(what: RunSpec | string): Promise<Trace> {
   const { run, result } = await execute(what, true);
-  assert(result.trace !== null, 'a run of which all is to be told was recorded');
+  assert(result.trace !== null, 'the run was recorded, because its trace is needed');
   const trace = openTrace(result.trace);
   const events = Array.from({ length: trace.length }, (_, index) => trace.event(index));
   return {
@@ -107,7 +109,8 @@ export async function traceRun(what: RunSpec | string): Promise<Trace> {
       ...event,
       state: event.kind === 'step' ? trace.stateAt(trace.lane(event.index), event.index) : null,
     })),
-    history: JSON.parse(writeHistory(events, result.historyModel)) as History, // Our own text.
+    // The engine wrote this text.
+    history: JSON.parse(writeHistory(events, result.historyModel)) as History,
   };
 }
 

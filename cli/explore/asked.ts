@@ -1,6 +1,6 @@
-/** What `lightcone explore` is asked: read from what was typed, as plain data. */
+/** Argument parsing for `lightcone explore`. */
 import { MODELS } from '../../scenarios/models/all.ts';
-import { nearest } from '../../sim-core/base/nearest.ts';
+import { suggest } from '../../sim-core/base/nearest.ts';
 import { quoted } from '../../sim-core/base/quoted.ts';
 import { ok, wrong, type Result } from '../../sim-core/base/result.ts';
 import {
@@ -11,20 +11,19 @@ import { MEGABYTE, type SearchOptions } from '../../sim-core/explore/states/repo
 import type { Budgets } from '../../sim-core/run/budgets.ts';
 import { notOnStates } from '../../sim-core/run/footings.ts';
 import { findScenario } from '../../sim-core/run/prepare.ts';
-import { listed } from '../../sim-core/run/resolve.ts';
 import type { Scenario, Smallest } from '../../sim-core/run/scenario.ts';
 import { asNumber, type Arguments, type Options } from '../arguments.ts';
 
-/** All that the answer depends on. */
+/** All inputs that determine the result, as plain data. */
 export interface Asked {
   readonly id: string;
   readonly variant: string;
-  /** Of a model that has one. */
+  /** Number of nodes, for a model whose size can vary. */
   readonly size: number | null;
   readonly options: SearchOptions;
 }
 
-/** What is searched, and the lesson that it is of; null for a model. */
+/** The configuration to search, and its lesson (null for a standalone model). */
 export interface Subject extends Configuration {
   readonly scenario: Scenario | null;
 }
@@ -37,7 +36,7 @@ export const OPTIONS = {
   lists: ['claim', 'timeouts'],
 } as const satisfies Options;
 
-/** By option: the least and the most that may follow it. */
+/** Minimum and maximum value of each numeric option. */
 const RANGES: Readonly<Record<string, readonly [number, number]>> = {
   size: [1, 12],
   depth: [0, 10_000],
@@ -49,32 +48,36 @@ const OF_BUDGETS = [0, 100] as const;
 export function askedIn(read: Arguments, scenarios: readonly Scenario[]): Result<Asked> {
   const { names, values, lists, switches } = read;
   const [id, more] = names;
-  if (id === undefined) return wrong('What should be explored? Name a lesson, or “models”.');
-  if (more !== undefined) return wrong(`One at a time: ${quoted(more)} is one too many.`);
+  if (id === undefined)
+    return wrong('Name a lesson to explore, or “models” to list the standalone models.');
+  if (more !== undefined)
+    return wrong(`Unexpected argument ${quoted(more)}. Name only one lesson.`);
   const numbers = numbersIn(values);
   if (!numbers.ok) return numbers;
   const { size = null, depth, memory } = numbers.value;
   const variant = variantOf(id, values.get('variant'), scenarios);
   if (!variant.ok) return variant;
   if (size !== null && !MODELS.find((model) => model.id === id)?.size) {
-    return wrong(`${id} has one size.`);
+    return wrong(`${id} has a fixed size, so --size does not apply.`);
   }
   const { config, scenario } = subjectOf({ id, variant: variant.value, size }, scenarios);
   const claims = [...new Set(lists.get('claim') ?? [])];
   const known = (values.has('seeds') && scenario ? scenario.lesson : config).claims;
   const strange = claims.find((claim) => !known.some(({ name }) => name === claim));
   if (strange !== undefined) {
-    const all = listed(known.map(({ name }) => name));
+    const names = known.map(({ name }) => name);
     const reasons = scenario ? notOnStates(scenario, variant.value) : {};
-    const why = Object.hasOwn(reasons, strange) ? ` ${reasons[strange]}` : '';
-    return wrong(`There is no claim ${quoted(strange)} here; there are ${all}.${why}`);
+    const problem = Object.hasOwn(reasons, strange)
+      ? `The claim ${quoted(strange)} cannot be searched here. ${reasons[strange]}`
+      : `Unknown claim ${quoted(strange)}.`;
+    return wrong(`${problem} ${suggest(strange, names)}`.trimEnd());
   }
   const budgets = budgetsIn(numbers.value, lists.get('timeouts') ?? [], config);
   if (!budgets.ok) return budgets;
   const options: SearchOptions = {
     budgets: budgets.value,
     seed: scenario?.lesson.seed ?? 1,
-    // To a depth there is none, so that one machine counts the same states as many.
+    // A depth-bounded search skips symmetry reduction, so that its shards count the same states.
     symmetry: depth === undefined && !switches.has('no-symmetry'),
     ...(claims.length > 0 ? { claims } : {}),
     ...(depth === undefined ? {} : { depth }),
@@ -83,7 +86,7 @@ export function askedIn(read: Arguments, scenarios: readonly Scenario[]): Result
   return ok({ id, variant: variant.value, size, options });
 }
 
-/** Only for what `askedIn` has let through. */
+/** Builds the configuration for a request that `parseExploreRequest` has validated. */
 export function subjectOf(asked: Omit<Asked, 'options'>, scenarios: readonly Scenario[]): Subject {
   const { id, variant, size } = asked;
   const model = MODELS.find((one) => one.id === id);
@@ -122,19 +125,17 @@ function variantOf(id: string, typed: string | undefined, scenarios: readonly Sc
   const model = MODELS.find((one) => one.id === id);
   if (!model && id.startsWith('models/')) {
     const ids = MODELS.map((one) => one.id);
-    const near = nearest(id, ids);
-    const hint = near === null ? `There are ${listed(ids)}.` : `Did you mean ${near}?`;
-    return wrong(`There is no model ${quoted(id)}. ${hint}`);
+    return wrong(`Unknown model ${quoted(id)}. ${suggest(id, ids)}`);
   }
   const scenario = model ? null : findScenario(id, scenarios);
   if (scenario?.ok === false) return scenario;
   const variants = (model?.variants ?? scenario?.value.lesson.variants ?? []).map((one) => one.id);
   const variant = typed ?? variants[0] ?? '';
   if (variants.includes(variant)) return ok(variant);
-  return wrong(`${id} has no variant ${quoted(variant)}; its variants are ${listed(variants)}.`);
+  return wrong(`Unknown variant ${quoted(variant)} of ${id}. ${suggest(variant, variants)}`);
 }
 
-/** `--timeouts 2` is for every timer, in the place of all that the configuration says. */
+/** `--timeouts 2` applies to every timer and replaces the configuration's own timer budgets. */
 function budgetsIn(
   numbers: Numbers,
   typed: readonly string[],
@@ -149,7 +150,9 @@ function budgetsIn(
     if (!most.ok) return most;
     const isThere = (name: string) => config.nodes.some((node) => `${node.name}/${name}` === timer);
     if (timer !== '*' && !timers.includes(timer) && !timers.some(isThere)) {
-      return wrong(`No timer ${quoted(timer)} can run out here; there are ${listed(timers)}.`);
+      return wrong(
+        `Unknown or disabled timer ${quoted(timer)}. ${suggest(timer, timers)}`.trimEnd(),
+      );
     }
     timeouts[timer] = most.value;
   }

@@ -1,21 +1,21 @@
-/** `lightcone explore <id> --seeds n`: the claims in so many runs, and how much these have seen. */
+/** `lightcone explore <id> --seeds n`: samples n runs and reports verdicts and state coverage. */
 import { grouped } from '../../sim-core/base/numbers-in-words.ts';
 import { coverageOf } from '../../sim-core/explore/states/coverage.ts';
 import { RUNS_A_POINT, type CoverageReport } from '../../sim-core/explore/states/report.ts';
 import { addTallies, NO_RUNS, tallyRuns, type Tally } from '../../sim-core/explore/tally.ts';
-import { footingWords } from '../../sim-core/run/footing.ts';
 import { describeObservation, isObservation } from '../../sim-core/run/observation.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
 import type { VerdictFlags } from '../../sim-core/run/verdict-flags.ts';
 import { json, type Answer } from '../answer.ts';
+import { describeVerdict } from '../describe-verdict.ts';
 import { indented, table, type Terminal } from '../terminal.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
 import type { Telling } from './states.ts';
 
-/** Runs between two words of progress. */
+/** Number of runs between two progress updates. */
 const AT_ONCE = 100;
 
-/** Rows of the curve: where there are more thousands, a row has several. */
+/** The coverage curve has one row per thousand runs. Beyond this limit, rows are merged. */
 const MOST_ROWS = 20;
 const WIDEST_BAR = 40;
 
@@ -73,30 +73,32 @@ function classify({ claim, tested, violated, unknown, observation }: SampledClai
 function rowOf(one: SampledClaim, seeds: number, { ink }: Terminal) {
   const { claim, kind, tested, violated, first, unknown } = one;
   if (violated > 0) {
-    const often = `in ${grouped(violated)} of ${grouped(seeds)} seeds, first with --seed ${first}`;
-    if (one.observation)
-      return [
-        ink.soft('○ observation'),
-        claim,
-        describeObservation(kind, `in ${grouped(violated)} of ${grouped(seeds)} seeds`),
-      ];
-    return [ink.bad(kind === 'never' ? '✕ happens' : '✕ violated'), claim, often];
+    const rate = `in ${grouped(violated)} of ${grouped(seeds)} runs`;
+    if (one.observation) {
+      return [ink.soft('○'), claim, `observation: ${describeObservation(kind, rate)}`];
+    }
+    const verdict = kind === 'never' ? 'happened' : 'violated';
+    return [ink.bad('✕'), claim, `${verdict} ${rate}, first with --seed ${first}`];
   }
-  if (tested === 0)
-    return [ink.unsure('– not exercised'), claim, 'Its premise occurred in no run.'];
-  const far = footingWords({ on: 'seeds', seeds: tested - unknown, why: '' });
-  const idle = tested < seeds ? '; in the others it did not come up' : '';
+  if (tested === 0) {
+    return [ink.unsure('–'), claim, 'not exercised. Its premise occurred in no run.'];
+  }
+  const verdict = describeVerdict(kind, { on: 'seeds', seeds: tested - unknown, why: '' });
   const open = unknown > 0 ? `; unknown in ${grouped(unknown)}` : '';
-  return [ink.unsure(kind === 'never' ? '≈ not' : '≈ holds'), claim, `${far}${open}${idle}`];
+  const idle = tested < seeds ? '; not exercised in the other runs' : '';
+  return [ink.unsure('≈'), claim, `${verdict}${open}${idle}`];
 }
 
 function seenWords({ seeds, states, known, isFull }: CoverageReport, isSmallest: boolean): string {
-  const of = isSmallest ? ' of its smallest configuration' : '';
+  const of = isSmallest ? ' of the minimal model' : '';
   const runs = `${grouped(seeds)} ${seeds === 1 ? 'run' : 'runs'}${of}`;
-  const full = isFull ? ' There was no memory for more.' : '';
-  if (known === null) return `${runs} went through ${grouped(states)} states.${full}`;
-  const all = `${grouped(known.states)} states that it has without crashes and losses`;
-  return `${runs} went through ${grouped(states)} of the ${all}: ${perCent(states, known.states)}.`;
+  const full = isFull ? ' Counting stopped at the memory limit.' : '';
+  if (known === null) return `${runs} visited ${grouped(states)} states.${full}`;
+  const all = `${grouped(known.states)} states that are reachable without crashes and losses`;
+  return (
+    `${runs} visited ${grouped(states)} of the ${all} (${perCent(states, known.states)}). Model ` +
+    'checking may count more states, because it includes the state that claims keep.'
+  );
 }
 
 function curveOf({ seeds, fresh, known }: CoverageReport): string[][] {
@@ -107,14 +109,14 @@ function curveOf({ seeds, fresh, known }: CoverageReport): string[][] {
   });
   const most = Math.max(1, ...rows.map(({ found }) => found));
   return rows.map(({ end, found }) => [
-    `to ${grouped(Math.min(seeds, end * RUNS_A_POINT))}`,
+    `up to seed ${grouped(Math.min(seeds, end * RUNS_A_POINT))}`,
     ...(known ? [perCent(known.seen[end - 1] ?? 0, known.states)] : []),
-    `${grouped(found)} new`,
+    `${grouped(found)} new states`,
     '█'.repeat(Math.ceil((WIDEST_BAR * found) / most)),
   ]);
 }
 
-/** 100 % are all. */
+/** Formats a percentage without rounding up to 100%. */
 function perCent(some: number, all: number): string {
-  return `${some < all ? Math.min(99, Math.round((100 * some) / all)) : 100} %`;
+  return `${some < all ? Math.min(99, Math.round((100 * some) / all)) : 100}%`;
 }

@@ -1,4 +1,4 @@
-/** What a search through states has found, told: to a program, or to a person. */
+/** Output of a state search, as text or JSON. */
 import { assert } from '../../sim-core/base/assert.ts';
 import { allOf, count, grouped } from '../../sim-core/base/numbers-in-words.ts';
 import type { ClaimKind } from '../../sim-core/checkers/claim.ts';
@@ -7,8 +7,7 @@ import { describeVacuity, MISSED_BY_SEARCH } from '../../sim-core/explore/states
 import { MEGABYTE, MOST_BYTES } from '../../sim-core/explore/states/report.ts';
 import type { Finding, SearchAnswer, SearchReport } from '../../sim-core/explore/states/report.ts';
 import { alikeWithin } from '../../sim-core/explore/states/symmetry.ts';
-import { budgetWords } from '../../sim-core/run/budgets.ts';
-import { footingWords } from '../../sim-core/run/footing.ts';
+import { budgetWords, type Budgets } from '../../sim-core/run/budgets.ts';
 import { doubtsOf } from '../../sim-core/run/footings.ts';
 import { writeLink } from '../../sim-core/run/link.ts';
 import { describeObservation, isObservation } from '../../sim-core/run/observation.ts';
@@ -19,12 +18,13 @@ import type { VerdictFlags } from '../../sim-core/run/verdict-flags.ts';
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import { json, type Answer } from '../answer.ts';
+import { describeVerdict } from '../describe-verdict.ts';
 import { indented, table, type Terminal } from '../terminal.ts';
 import type { Asked, Subject } from './asked.ts';
 import { concludeExplore, type ClaimResult } from './exit-code.ts';
 
 export interface Found extends SearchAnswer {
-  /** Only one machine knows it, and it is only told where that one's memory ran out. */
+  /** The field with the most values. Shards lack it, and it is shown only at the memory limit. */
   readonly varying?: SearchReport['varying'];
 }
 
@@ -35,7 +35,7 @@ export interface Telling {
   readonly terminal: Terminal;
 }
 
-/** A finding; a violation with the run that shows it; `doubt`: why that it holds says little. */
+/** A finding with its counterexample, if any. `doubt` explains why “holds” is weak evidence. */
 type Told = Finding &
   VerdictFlags & {
     readonly kind: ClaimKind;
@@ -45,10 +45,10 @@ type Told = Finding &
 
 interface ShortestRun {
   readonly told: readonly string[];
-  /** The verdict's. */
+  /** The verdict's explanation. */
   readonly sentence: string;
   readonly witness: readonly number[];
-  /** Null for a model: the page has none. */
+  /** Null for a standalone model, which the page cannot show. */
   readonly link: string | null;
 }
 
@@ -94,7 +94,10 @@ function toldOf(finding: Finding, { seed }: Found, { asked, subject }: Telling):
   const spec = stepsRun(plain, finding.steps, isSmallest ? { smallest: true } : {});
   const { trace, verdicts, fingerprint } = runBuilt(config, spec, { record: true });
   const verdict = verdicts.find(({ claim }) => claim === finding.claim);
-  assert(trace !== null && verdict !== undefined, 'a shortest run is recorded, and judged');
+  assert(
+    trace !== null && verdict !== undefined,
+    'a minimal counterexample has a trace and a verdict',
+  );
   const guide = scenario?.family ? { guide: scenario.family.guide } : {};
   const told = stepsTold(openTrace({ ...trace, ...guide })).map(({ sentence }) => sentence);
   const link = scenario && writeLink({ spec, view: {}, fingerprint, format: ENGINE_FORMAT });
@@ -102,13 +105,14 @@ function toldOf(finding: Finding, { seed }: Found, { asked, subject }: Telling):
   return { ...finding, kind, ...flags, run: { told, sentence, witness: verdict.witness, link } };
 }
 
-const NOT_WITH_TIME = 'These steps violate it only while the clocks that charts read stand still.';
+const NOT_WITH_TIME =
+  'These steps violate the claim only if the clocks that the nodes read do not advance.';
 
 function asText(found: Found, claims: readonly Told[], telling: Telling): string {
   const { asked, subject, terminal } = telling;
   const { ink, width } = terminal;
   const nodes = allOf(subject.config.nodes.map(({ name }) => name));
-  const smallest = subject.scenario && subject.isSmallest ? 'its smallest configuration, ' : '';
+  const smallest = subject.scenario && subject.isSmallest ? 'minimal model with ' : '';
   const facts = factsOf(found, telling).map(([name, words]) => [ink.soft(name), words]);
   const rows = claims.map((one) => rowOf(one, found, terminal));
   const shown = claims.filter(({ observation }) => !observation || asked.options.claims);
@@ -123,58 +127,78 @@ function asText(found: Found, claims: readonly Told[], telling: Telling): string
 
 function rowOf(one: Told, found: Found, { ink }: Terminal): string[] {
   const { claim, kind } = one;
-  if (one.outcome === 'not judged') return [ink.unsure('? not judged'), claim, one.why];
-  if (one.exercised === false) return [ink.unsure('– not exercised'), claim, one.doubt ?? ''];
+  if (one.outcome === 'not judged') return [ink.unsure('?'), claim, `not judged. ${one.why}`];
+  const doubt = one.doubt === undefined ? '' : `. ${one.doubt}`;
+  if (one.exercised === false) return [ink.unsure('–'), claim, `not exercised${doubt}`];
   if (one.outcome === 'violated') {
-    if (one.observation) return [ink.soft('○ observation'), claim, describeObservation(kind)];
-    const shortest = `in ${count(one.steps.length, 'step')}, and in no fewer within the budgets`;
-    const proven = one.atRest ? `at the end of a run: ${shortest}` : shortest;
-    const walked = `in ${count(one.steps.length, 'step')}. ${MISSED_BY_SEARCH}`;
-    const ending = one.missedBySearch ? walked : proven;
-    return [ink.bad(kind === 'never' ? '✕ happens' : '✕ violated'), claim, ending];
+    if (one.observation) return [ink.soft('○'), claim, `observation: ${describeObservation(kind)}`];
+    const verdict = kind === 'never' ? 'happens' : 'violated';
+    const steps = count(one.steps.length, 'step');
+    const where = one.atRest ? ' in a terminal state' : '';
+    const minimal = `${verdict}${where} (minimal counterexample within the budgets: ${steps})`;
+    const missed = `${verdict} (counterexample: ${steps}). ${MISSED_BY_SEARCH}`;
+    return [ink.bad('✕'), claim, one.missedBySearch ? missed : minimal];
   }
   const { reach, states, depth, budgets } = found;
-  const isAll = reach === 'all';
-  const far = footingWords({ on: isAll ? 'all states' : 'depth', states, depth, budgets });
-  const mark = kind !== 'never' ? 'holds' : isAll ? 'never' : 'not';
-  const where = one.atRest ? `wherever a run is over, ${far}` : far;
-  const words = one.doubt === undefined ? where : `${where}. ${one.doubt}`;
-  return [isAll ? ink.good(`✓ ${mark}`) : ink.unsure(`… ${mark}`), claim, words];
+  const on = reach === 'all' ? 'all states' : 'depth';
+  const verdict = describeVerdict(kind, { on, states, depth, budgets });
+  const where = one.atRest ? '; checked only in terminal states' : '';
+  return [reach === 'all' ? ink.good('✓') : ink.unsure('…'), claim, verdict + where + doubt];
 }
 
 function factsOf(found: Found, telling: Telling): (readonly [string, string])[] {
   const { budgets, isSymmetric, hasReadings, hasPrompt } = found;
   const { endless, patient = [], script } = telling.subject.config;
+  const messages = endless.filter(isMessage);
+  const scripted = script.length > 0 ? '; plus the scripted faults' : '';
   const facts: (readonly [string, string | false])[] = [
     ['states', statesWords(found, telling)],
-    ['budgets', `${budgetWords(budgets)}${script.length > 0 ? '; besides its script' : ''}`],
-    ['left out', endless.length > 0 && allOf(endless.map(leftOutWords))],
-    ['patient', patient.length > 0 && `${allOf(patient)}: only when nothing else can happen`],
-    ['prompt', hasPrompt && 'some messages and timers come at once, and in no other order'],
-    ['alike', isSymmetric && alikeWithin(telling.subject.config, budgets).map(allOf).join('; ')],
-    ['not alike', found.asymmetry ?? false],
-    ['script', script.length > 0 && 'its faults strike at any moment after what they wait for'],
-    ['readings', hasReadings && 'where a step reads a clock or luck, one value was tried'],
+    ['budgets', describeBudgets(budgets, endless) + scripted],
+    ['disabled', messages.length > 0 && allOf(messages.map(leftOutWords))],
+    ['when idle', patient.length > 0 && `${allOf(patient)}: only when nothing else can happen`],
+    ['eager', hasPrompt && 'some messages and timers are handled immediately, in a fixed order'],
+    [
+      'symmetric',
+      isSymmetric && alikeWithin(telling.subject.config, budgets).map(allOf).join('; '),
+    ],
+    ['asymmetric', found.asymmetry ?? false],
+    ['script', script.length > 0 && 'scripted faults may occur at any time after their trigger'],
+    [
+      'readings',
+      hasReadings && 'steps that read a clock or a random number were tried with one value',
+    ],
   ];
   return facts.flatMap(([name, words]) => (words === false ? [] : [[name, words] as const]));
 }
 
+/** Lists disabled timers with the budgets, because each is a budget of zero. */
+function describeBudgets(budgets: Budgets, disabled: readonly string[]): string {
+  const timers = disabled.filter((name) => !isMessage(name)).map((name) => [name, 0] as const);
+  const timeouts = { ...budgets.timeouts, ...Object.fromEntries(timers) };
+  const others = timers.length > 0 && !('*' in timeouts) ? ', every other timer may fire' : '';
+  return budgetWords({ ...budgets, timeouts }) + others;
+}
+
+function isMessage(name: string): boolean {
+  return name.includes('>');
+}
+
 function leftOutWords(name: string): string {
-  if (name.startsWith('>:')) return `every message ${name.slice(2)}`;
-  return name.includes('>') ? `the messages ${name}` : `the time-out ${name}`;
+  return name.startsWith('>:') ? `every ${name.slice(2)} message` : `the messages ${name}`;
 }
 
 function statesWords({ reach, states, depth, varying }: Found, { asked }: Telling): string {
   const steps = count(depth, 'step');
-  if (reach === 'all') return `all ${grouped(states)}; the farthest is ${steps} away`;
-  const far = `${grouped(states)}, with all runs of up to ${steps}; longer ones were not looked at`;
+  if (reach === 'all')
+    return `${grouped(states)}, all explored; the deepest is ${steps} from the start`;
+  const far = `${grouped(states)}, in all runs of up to ${steps}; longer runs were not explored`;
   if (reach !== 'memory') return far;
   const most = (asked.options.mostBytes ?? MOST_BYTES) / MEGABYTE;
   const why = varying
-    ? ` What differs most is ${varying.field}: ${grouped(varying.values)} values.`
+    ? ` The field with the most distinct values is ${varying.field} (${grouped(varying.values)}).`
     : '';
-  const help = 'What would help: smaller budgets, one --claim, more --memory, or --seeds 10000.';
-  return `${far}. ${most} MB were not enough for more.${why} ${help}`;
+  const help = 'Try smaller budgets, a single --claim, more --memory, or --seeds 10000.';
+  return `${far}. The search reached the memory limit of ${most} MB.${why} ${help}`;
 }
 
 function runWords({ claim, observation }: Told, run: ShortestRun, terminal: Terminal): string {

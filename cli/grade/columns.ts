@@ -58,7 +58,7 @@ export function classifyHeading(heading: string): Column | null {
   return lookUp(heading)?.column ?? null;
 }
 
-/** Whether a heading or a cell is like “Week 2” or “link_2”. */
+/** True if a heading or a cell is like “Week 2” or “link_2”. */
 export function isNumberedTask(text: string): boolean {
   return /\p{L}.*\d/u.test(text) && isGenericLabel(text);
 }
@@ -115,7 +115,7 @@ function joinName(name?: string, first?: string, last?: string): string | undefi
   return first ? `${first} ${name}` : `${name} ${part}`;
 }
 
-/** A placeholder would make one student of all the rows that have it. */
+/** False for placeholders, which would merge all the rows that have them into one student. */
 function isIdentifying(value: string): boolean {
   const isPlaceholder = /^(?:[-–—?.0\s]*|#?n\/a|none|null|unknown|anonym\w*(?: user)?)$/i;
   return value.length <= 200 && !isPlaceholder.test(value) && !value.includes('answers=');

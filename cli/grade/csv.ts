@@ -8,7 +8,7 @@ import { isChatLog } from './text.ts';
 
 const SEPARATORS = ['\t', ';', ',', '|'];
 
-/** Any other sign directly before or after a link may be the separator too. */
+/** Any other punctuation directly before or after a link may be the separator too. */
 const BESIDE_LINK =
   /[^\p{L}\p{N}\s"'<>()[\]/=.?&%_-](?="?https?:\/\/)|(?<=answers=[\w.-]+"?)[^\w\s"'<>()[\].&%-]/u;
 

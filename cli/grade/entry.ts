@@ -1,4 +1,4 @@
-/** An entry: one file, row, record or line, and the hand-ins in it. */
+/** An entry is one file, row, record or line, with the submissions in it. */
 import { wrong } from '../../sim-core/base/result.ts';
 import { readAnswers } from '../../sim-core/teaching/read-answers.ts';
 import { detectFormat } from '../../sim-core/teaching/reading.ts';
@@ -15,13 +15,13 @@ export interface Entry {
   readonly notice?: string;
 }
 
-export const NO_LINK: HandIn = wrong('There is no hand-in link.');
+export const NO_LINK: HandIn = wrong('There is no submission link.');
 
 /**
  * A row has links, or the pasted text of a file of answers. The result is never empty.
  *
  * @param separator restores a link that was split because it contains the separator
- * @param isExpected for each cell, whether its column is one for hand-ins
+ * @param isExpected for each cell, whether its column is one for submissions
  */
 export function readCells(
   cells: readonly string[],
@@ -32,7 +32,7 @@ export function readCells(
   const pasted = cells.filter(isPasted).map(readAnswers);
   const links = findLinksInCell(cells.filter((cell) => !isPasted(cell)).join(separator));
   const relevant = links.filter(({ isHandIn }) => isHandIn || pasted.length === 0);
-  // A hand-in in one cell does not excuse an unreadable link in another.
+  // An unreadable link is reported even if another cell has a submission.
   const unreadable = cells.flatMap((cell, index) => {
     if (isPasted(cell) || hasHandInLink(cell)) return [];
     return findLinksInCell(cell)

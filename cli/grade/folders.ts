@@ -84,7 +84,7 @@ export function indexPaths(
   };
 }
 
-/** The folder that all files share is usually the class's, but may be that of a single student. */
+/** The folder that all files share normally belongs to the class, but may belong to one student. */
 function findSoleOwner(files: readonly string[], folder: string, roots: readonly string[]): Owner {
   const alias = tidyName(basename(folder));
   const isFew =

@@ -36,7 +36,7 @@ export function readHtml(html: string): readonly Entry[] {
     target().push({ line, text });
   }
   while (open.length > 0) closeTable(open.pop());
-  // The page around a table of students has navigation links, which no student handed in.
+  // The page around a table of students has navigation links, which are not submissions.
   const lines = toLines(outside).filter(({ text }) => {
     return tables.length === 0 || hasHandInLink(text) || text.includes('#/') || !hasAddress(text);
   });

@@ -1,4 +1,4 @@
-/** Link search: finds the hand-in links in a text, and the links that are something else. */
+/** Link search: finds the submission links in a text, and reports other links. */
 import { printable } from '../../sim-core/base/quoted.ts';
 import { wrong, type Result } from '../../sim-core/base/result.ts';
 import { readAnswersInLink, type ReadAnswers } from '../../sim-core/teaching/read-answers.ts';
@@ -10,14 +10,14 @@ export interface FoundLink {
   /** The index of its first line, and of its last if it is wrapped. */
   readonly first: number;
   readonly last: number;
-  /** False: an address of something else. `read` is then an error that quotes it. */
+  /** False for any other URL. `read` is then an error that quotes it. */
   readonly isHandIn: boolean;
-  /** The packed answers of a hand-in, or else the address. */
+  /** The packed answers of a submission, or else the URL. */
   readonly text: string;
   readonly read: HandIn;
 }
 
-/** Beside a hand-in, links to other sites are ignored: they are wrappers, profiles and such. */
+/** Links to other sites next to a submission are ignored, because they are wrappers or profiles. */
 export function findLinks(lines: readonly string[]): readonly FoundLink[] {
   const text = lines.map(unwrapLinks).join('\n');
   const spans = findHandIns(text);
@@ -49,14 +49,14 @@ export function findLinksInCell(text: string): readonly FoundLink[] {
   return withoutRepeats(relevant.map((link) => ({ ...link, first: 0 })));
 }
 
-/** Whether an address leads to a page of Lightcone, and is not a shortened hand-in link. */
+/** True if a URL opens a Lightcone page and is not a truncated submission link. */
 function isOtherPage(address: string): boolean {
   const route = /#\/[\w/?=&-]*/.exec(address)?.[0];
   if (route === undefined || address.search(PACKED) >= 0) return false;
   return !'#/teach?answers='.startsWith(route);
 }
 
-/** Whether an address is from a shortener or a mail filter that may be hiding a hand-in. */
+/** True if a URL is from a shortener or a mail filter that may be hiding a submission. */
 export function isOpaque(address: string): boolean {
   return SHORTENED.test(address) || FILTERED.test(address);
 }
@@ -130,7 +130,7 @@ function rejoin(span: Span, text: string): Span | null {
   return null;
 }
 
-/** Whether an address is the beginning of a hand-in link that continues on the next lines. */
+/** True if a URL is the start of a submission link that continues on the next lines. */
 function isWrappedAddress(address: string, gap: string): boolean {
   const isAnother = gap.includes('://') || (address.includes('#') && gap.includes('#'));
   return !isAnother && gap.startsWith('\n') && !/\s/.test(gap.replaceAll(/\n[> ]*/g, ''));
@@ -149,7 +149,7 @@ function withoutRepeats(links: readonly FoundLink[]): readonly FoundLink[] {
 
 function reject(address: string): HandIn {
   const shown = printable(address.length > 80 ? `${address.slice(0, 79)}…` : address);
-  return wrong(`The link ${shown} is not a hand-in: ask for the link under “Hand in”.`);
+  return wrong(`The link ${shown} is not a submission. Ask for the link under “Submit”.`);
 }
 
 /** Returns a function from an offset to the index of its line. */

@@ -1,4 +1,4 @@
-/** The owner of a hand-in, as its row, folder or chat message identifies them. */
+/** The owner of a submission, as identified by its row, folder or chat message. */
 import { printable } from '../../sim-core/base/quoted.ts';
 
 /** Each field is omitted if it is unknown. The name that the student typed is not part of this. */
@@ -30,7 +30,7 @@ export function tidyName(name: string): string {
   return printable(visible.replaceAll(/\s+/g, ' ').trim());
 }
 
-/** Ignores case and spacing, and takes “Lovelace, Ada” for “Ada Lovelace”. */
+/** Ignores case and spacing, and treats “Lovelace, Ada” as “Ada Lovelace”. */
 export function isSameName(a: string | undefined, b: string | undefined): boolean {
   return a !== undefined && b !== undefined && nameKey(a) === nameKey(b);
 }
@@ -39,7 +39,7 @@ export function nameKey(name: string): string {
   return name.toLowerCase().split(', ').toReversed().join(' ');
 }
 
-/** Whether two names have a word in common, as “Ada” and “Ada Lovelace” do. */
+/** True if two names have a word in common, as “Ada” and “Ada Lovelace” do. */
 export function isSimilarName(a: string, b: string): boolean {
   const words = new Set(splitWords(a));
   return isSameName(a, b) || splitWords(b).some((word) => words.has(word));
@@ -72,7 +72,7 @@ const GENERIC = new Set(
   ].flatMap((line) => line.split(' ')),
 );
 
-/** Whether a label such as “Week 3” or “2027-03-01” says nothing about a person. */
+/** True if a label such as “Week 3” or “2027-03-01” says nothing about a person. */
 export function isGenericLabel(label: string): boolean {
   if (isStudentNumber(label)) return false;
   return splitWords(label.replaceAll(/\d+/g, ' ')).every((word) => GENERIC.has(word));
@@ -85,7 +85,7 @@ export function stripGenericWords(label: string): string {
   });
 }
 
-/** Whether a label is two or more capitalised words, such as “Ada Lovelace”. */
+/** True if a label is two or more capitalised words, such as “Ada Lovelace”. */
 export function isFullName(label: string): boolean {
   const isCapitalised =
     /^\p{Lu}[\p{L}\p{M}'’-]+(?:[ ,_]+\p{L}[\p{L}\p{M}'’.-]*)*[ ,_]+\p{Lu}[\p{L}\p{M}'’.-]*$/u;

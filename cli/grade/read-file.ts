@@ -34,14 +34,14 @@ export function readText(file: string): Result<string> {
   }
   const text = decodeText(bytes.value).replace(/^\ufeff/, '');
   if (start === '%PDF' || text.slice(0, 1000).split('\0').length > FEW_ZEROS) {
-    return wrong('This is not a text file. Ask for the file or the link under “Hand in”.');
+    return wrong('This is not a text file. Ask for the file or the link under “Submit”.');
   }
   // Fixed-width exports pad with NUL, and text copied from a chat may be in a Markdown fence.
   const plain = text.replaceAll('\0', '').replaceAll(/\r\n?/g, '\n');
   return ok(plain.replaceAll(/^```\w*$/gm, ''));
 }
 
-/** Whether the text is one file of Lightcone's, and not an export that contains such files. */
+/** True if the text is a single Lightcone file, and not an export that contains such files. */
 export function isOwnFormat(text: string): boolean {
   if (!/^\s*(?:\{|\/[/*])/.test(text) || /\}\s*\n\s*\{/.test(text.replaceAll(/\n[ \t]+/g, ' '))) {
     return false;
@@ -53,7 +53,7 @@ export function isOwnFormat(text: string): boolean {
   }
 }
 
-/** The result is never empty: a file without a hand-in has one entry with an error. */
+/** The result is never empty: a file without a submission has one entry with an error. */
 export function readEntries(text: string, file: string): readonly Entry[] {
   const whole = (handIn: HandIn): Entry => ({ where: '', owner: {}, handIns: [handIn] });
   if (text.trim() === '') return [whole(wrong('This file is empty.'))];
@@ -81,7 +81,7 @@ function readStructure(encoded: string, file: string): readonly Entry[] {
   return table ?? (isHtml(text) ? readHtml(text) : readLines(splitLines(text)));
 }
 
-/** Hand-ins in parts of a file that its reader skips, such as the scripts of a saved page. */
+/** Finds submissions in parts of a file that its reader skips, such as a saved page's scripts. */
 function findOverlooked(text: string, entries: readonly Entry[]): readonly Entry[] {
   const toKey = (read: HandIn) => (read.ok ? JSON.stringify(read.value.handed) : '');
   const seen = new Set(entries.flatMap(({ handIns }) => handIns.map(toKey)));

@@ -1,4 +1,4 @@
-/** Grouping of hand-ins by student. */
+/** Grouping of submissions by student. */
 import { describe, expect, test } from 'vitest';
 import { studentsOf } from '../class.ts';
 import { gather } from '../handed-in.ts';
@@ -25,7 +25,7 @@ describe('students', () => {
       ['Ada', 'Bob'],
     ],
     [
-      'several nameless hand-ins in a folder',
+      'several nameless submissions in a folder',
       {
         'Ada/answers.json': file(),
         'Ada/answers (1).json': file('', '2'),
@@ -151,7 +151,7 @@ describe('students', () => {
       { 'a.csv': `Name,Link\nanonymous,${ADA}\nanonymous,${BOB}` },
       ['Ada', 'Bob'],
     ],
-  ])('stay apart %s', (_, files, called) => {
+  ])('stay separate %s', (_, files, called) => {
     expect(read(files)).toEqual({ called, errors: [] });
   });
 });

@@ -1,19 +1,19 @@
 /**
- * Grouping of hand-ins by student. When the evidence conflicts, hand-ins stay apart: a teacher
- * notices a student with two rows, but not a student who has none.
+ * Grouping of submissions by student. If the evidence conflicts, submissions stay separate, because
+ * a teacher notices a student with two rows but not a student with none.
  */
 import { dirname, parse } from 'node:path';
 import { compareNames } from '../../sim-core/base/names.ts';
 import type { Submission } from '../handed-in.ts';
 import { describeOwner, isOnePerson, isSameName, nameKey, stripGenericWords } from './owner.ts';
 
-/** The hand-ins of one student. */
+/** The submissions of one student. */
 export type Group = readonly Submission[];
 
 export function groupByStudent(submissions: readonly Submission[]): readonly Group[] {
   const groups: Submission[][] = [];
   const groupsByKey = new Map<string, Set<Submission[]>>();
-  // Well-identified hand-ins go first, so that a vague one cannot join two students together.
+  // Well-identified submissions go first, so that a vague one cannot merge two students.
   for (const one of submissions.toSorted((a, b) => rank(a) - rank(b))) {
     const keys = listKeys(one);
     const near = [...new Set(keys.flatMap((key) => [...(groupsByKey.get(key) ?? [])]))];
@@ -29,7 +29,7 @@ export function groupByStudent(submissions: readonly Submission[]): readonly Gro
   return groups;
 }
 
-/** Only hand-ins that share one of these can be one student's. */
+/** Two submissions can belong to one student only if they share one of these keys. */
 function listKeys({ owner, typedName, series, content }: Submission): readonly string[] {
   const { email, id, localId, name, speaker } = owner;
   const names = [email, id, localId, name, speaker, typedName, series];
@@ -42,7 +42,7 @@ function rank({ owner, typedName }: Submission): number {
   return index < 0 ? evidence.length : index;
 }
 
-/** A hand-in that fits several students stays apart, unless it has one's listed name or answers. */
+/** A submission that fits several students stays separate, unless a name or its answers decide. */
 function chooseGroup(one: Submission, groups: readonly Submission[][]): Submission[] | undefined {
   if (groups.length <= 1) return groups[0];
   const copies = groups.filter((group) => group.some(({ content }) => content === one.content));
@@ -54,7 +54,7 @@ function chooseGroup(one: Submission, groups: readonly Submission[][]): Submissi
 
 function hasSameId(a: Submission, b: Submission): boolean {
   const [x, y] = [a.owner, b.owner];
-  // A shared mailbox or a mistyped number does not make one student of two names.
+  // A shared mailbox or a mistyped number must not merge two different names.
   if (differ(x.name, y.name) && !(isSameName(x.email, y.email) && isSameName(x.id, y.id))) {
     return false;
   }
@@ -95,13 +95,13 @@ function isLinked(a: Submission, b: Submission): boolean {
   return a.content === b.content && isCopy(a, b);
 }
 
-/** Whether a listed name is the listed or typed name of the other hand-in. */
+/** True if one submission's listed name is the other's listed or typed name. */
 function isNamed(a: Submission, b: Submission): boolean {
   const [x, y] = [a.owner.name, b.owner.name];
   return isSameName(x, y) || isSameName(x, b.typedName) || isSameName(a.typedName, y);
 }
 
-/** Whether equal answers without a typed name are one hand-in, and not two students who agree. */
+/** True if equal answers without a typed name are one submission, not two students who agree. */
 function isCopy(a: Submission, b: Submission): boolean {
   const [x, y] = [describeOwner(a.owner), describeOwner(b.owner)];
   if (differ(x, y)) return false;

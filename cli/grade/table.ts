@@ -40,7 +40,7 @@ export function readTable(all: readonly Row[], separator = ' '): readonly Entry[
     };
   });
   if (known || !header) return entries;
-  const notice = `The row ${quoted(headings.join(' '))} has no link, and is taken as the header.`;
+  const notice = `The row ${quoted(headings.join(' '))} has no link and is used as the header.`;
   return [{ where: header.where, owner: {}, handIns: [], notice }, ...entries];
 }
 
@@ -66,7 +66,7 @@ function describesTask({ heading, values }: Column, columns: readonly Column[]):
   });
 }
 
-/** The row above the first hand-in that has the most known headings. Titles may precede it. */
+/** Finds the row above the first submission with the most known headings. Titles may precede it. */
 export function findHeader(rows: readonly Row[]): Row | null {
   let [header, most]: [Row | null, number] = [null, 0];
   for (const row of rows) {
@@ -106,7 +106,7 @@ function guessOwner(cells: readonly string[]): Owner {
   return alias === undefined ? {} : { alias };
 }
 
-/** Whether a cell may identify a student. Times and dates do not. */
+/** True if a cell may identify a student. Times and dates do not. */
 function isLabel(cell: string): boolean {
   if (cell.length > 100 || isGenericLabel(cell) || /\d:\d\d/.test(cell)) return false;
   return !hasAddress(cell) && !hasHandInLink(cell);

@@ -23,7 +23,7 @@ export function readLines(lines: readonly Line[]): readonly Entry[] {
   const links = findLinks(lines.map(({ text }) => text));
   const owners = findOwners(lines);
   const enter = (index: number, handIns: Entry['handIns']): Entry => {
-    // One message with several hand-ins passes on the work of others.
+    // A message with several submissions is forwarding other students' work.
     const own = links.filter(({ first, read }) => read.ok && owners[first] === owners[index]);
     const owner = own.every(({ text }) => text === own[0]?.text) ? owners[index] : undefined;
     return { where: `line ${lines[index]?.number}`, owner: owner ?? {}, handIns };
@@ -47,9 +47,11 @@ export function isChatLog(text: string): boolean {
   return messages.length > 1 || messages.some(hasHandInLink);
 }
 
-const PASTED = wrong('A file of answers is pasted into this text. Save it as a file of its own.');
+const PASTED = wrong('An answers file is pasted into this text. Save it as a separate file.');
 const BASE64 = /^Content-Transfer-Encoding: *base64/i;
-const ENCODED = wrong('This part of the e-mail is encoded. Save it as text, or its attachment.');
+const ENCODED = wrong(
+  'This part of the e-mail is encoded. Save the e-mail as text, or save its attachment.',
+);
 
 /** The name in `Ada: link`, `1. Ada - link` or `Ada Lovelace link`. */
 function findLabel(line: string): string | null {
@@ -96,7 +98,7 @@ function findGaps(lines: readonly Line[], links: readonly FoundLink[]): readonly
   return gaps.filter(([, { text }]) => isMissing(findLabel(text))).map(([index]) => index);
 }
 
-/** A message without a link is no error, since teachers write too. Its author is still listed. */
+/** A message without a link is not an error, since teachers write too. Its author is listed. */
 export function noteSilentSpeakers(
   owners: readonly Owner[],
   posters: readonly Owner[],

@@ -1,4 +1,4 @@
-/** The messages of `grade` for standard error: unreadable entries, and results to be checked. */
+/** Warnings of `grade`: unreadable entries, and results that the teacher should check. */
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import type { GradedStudent } from '../class.ts';
 import type { Unreadable } from '../handed-in.ts';
@@ -19,7 +19,7 @@ export function listWarnings(students: readonly GradedStudent[]): readonly strin
   ];
 }
 
-/** Two hand-ins with one name may also come from two students. */
+/** Two submissions with one name may also come from two students. */
 function warnOfMerge({ called, typedName, files, submissions }: GradedStudent): readonly string[] {
   if (files.length === 1) return [];
   const sources = files.join(' and ');
@@ -27,8 +27,8 @@ function warnOfMerge({ called, typedName, files, submissions }: GradedStudent): 
     return [`The same answers are in ${sources}. They count once, for ${called}.`];
   }
   const isTyped = submissions.every((one) => isSameName(one.typedName, typedName ?? undefined));
-  const reason = isTyped ? `${typedName} is the name in` : `${called} handed in`;
-  return [`${reason} ${sources}. Taken as one student, whose newer answers count.`];
+  const reason = isTyped ? `${typedName} is the name in` : `${called} submitted`;
+  return [`${reason} ${sources}. They count as one student, and the newer answers are used.`];
 }
 
 /** Two rows with one name may also be one student's. Different listed names leave no doubt. */
@@ -60,7 +60,7 @@ function warnOfOtherCourse({ called, answers, marks }: GradedStudent): readonly 
   return [`${called} answered only questions that are not in this course.`];
 }
 
-/** Honest students may agree on every answer, but not on the name or the second as well. */
+/** Honest students may agree on every answer, but not also on the name or the time of saving. */
 function warnOfCopies(students: readonly GradedStudent[]): readonly string[] {
   const holders = new Map<string, Set<string>>();
   for (const { called, submissions } of students) {
@@ -71,5 +71,5 @@ function warnOfCopies(students: readonly GradedStudent[]): readonly string[] {
   }
   return [...holders.values()]
     .filter(({ size }) => size > 1)
-    .map((names) => `${[...names].join(' and ')} handed in identical answers. Each is graded.`);
+    .map((names) => `${[...names].join(' and ')} submitted identical answers. Each is graded.`);
 }

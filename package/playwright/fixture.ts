@@ -1,6 +1,6 @@
 /**
- * `lightcone/playwright`: Playwright's `test` with one more fixture, which opens lessons. The page
- * is served out of this package, so that a project needs no server for it, and no `baseURL`.
+ * `lightcone/playwright`: Playwright's `test` with a fixture that opens lessons. The fixture serves
+ * the page from this package, so a project needs no server and no `baseURL`.
  *
  *     import { expect, test } from 'lightcone/playwright';
  *
@@ -9,7 +9,7 @@
  *       await expect(page.getByRole('complementary', { name: 'Story' })).toContainText('A read');
  *     });
  *
- * A project with fixtures of its own puts both together by Playwright's `mergeTests`.
+ * Use Playwright's `mergeTests` to combine it with a project's own fixtures.
  */
 import {
   test as base,
@@ -26,10 +26,10 @@ export { expect } from '@playwright/test';
 
 export interface LessonFixtures {
   /**
-   * Opens a link in the test's `page`, and answers with it when the run is made and nothing moves.
-   * The run does not play before that: it stands at its end.
+   * Opens a link in the test's `page`, and returns the page once it is idle. The run is not
+   * animated, so the playhead is at its end.
    *
-   * @param link a lesson with what is asked of it (`store/counter?seed=7`), or any link of the page
+   * @param link a lesson id with a query (`store/counter?seed=7`), or any Lightcone link
    */
   openLesson(link: string): Promise<Page>;
 }
@@ -44,7 +44,7 @@ export const test: TestType<
     await give(async (link) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       const asked = link.replace(/^[^#]*#\/?/, '');
-      // Named alone, a lesson would ask before it shows.
+      // A link with only a lesson id would start with the lesson's question.
       const whole = asked.includes('?') ? asked : `${asked}?show`;
       await page.goto(`${server.value.address}#/${whole}`);
       await page.locator('body[data-idle]').waitFor();

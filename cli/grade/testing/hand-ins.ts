@@ -1,4 +1,4 @@
-/** Sample hand-ins, and a temporary folder from which tests read them. */
+/** Sample submissions, and a temporary folder from which tests read them. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, sep } from 'node:path';
