@@ -1,9 +1,9 @@
-/** What is expected of every server that keeps to the paper. */
+/** Expectations and sources shared by the Raft lessons. */
 import { SAFETY } from '../../sim-core/protocols/raft/claims/claim-words.ts';
 import type { Expectation, Source } from '../../sim-core/run/lesson.ts';
 import { holds } from '../vocabulary.ts';
 
-/** The five properties of Figure 3, in every run. */
+/** Expects the five safety properties of Figure 3 to hold in every run. */
 export const safe: Readonly<Record<string, Expectation>> = Object.fromEntries(
   SAFETY.map(({ name }) => [name, holds]),
 );

@@ -1,7 +1,7 @@
 /**
- * A lesson's servers, with so little to do that all their states can be tried. Datagrams need no
- * faults for that: one that is lost, or waits behind a wall, is one that has not arrived yet, and a
- * server that is dead for good is one at which nothing has.
+ * Minimal models of the Raft lessons: a lesson's servers with a workload small enough for model
+ * checking. Datagrams need no explicit faults. A lost or partitioned message is equivalent to one
+ * that has not arrived yet, and a permanently crashed server to one that has received nothing.
  */
 import type { Json } from '../../sim-core/base/json.ts';
 import type { NodeId } from '../../sim-core/base/names.ts';
@@ -16,16 +16,19 @@ import { datagrams, serversNamed, USUAL_TIMES } from './cluster.ts';
 
 export interface Little
   extends Partial<Budgets>, Partial<Pick<Smallest, 'endless' | 'alike' | 'script'>> {
-  /** Left out: the lesson's own. */
+  /** Default: the lesson's own servers. */
   readonly servers?: readonly NodeSpec[];
   readonly clients?: readonly NodeSpec[];
-  /** How often each server's election time-out may run out. */
+  /** Maximum number of election timeouts for each server. */
   readonly stands: { readonly [server: NodeId]: number };
-  /** Claims that are not asked here. */
+  /** Claims that this model does not check. */
   readonly but?: readonly string[];
 }
 
-/** No timer runs out but those that are named, and each client's before its one command. */
+/**
+ * Builds a minimal model. Only the listed timers fire, plus each client's think timer before its
+ * single command.
+ */
 export function smallCluster({ nodes, claims }: Built, little: Little): Smallest {
   const { servers = nodes.filter(({ group }) => group === 'servers'), clients = [] } = little;
   const { stands, endless = [], alike = [], script = [], but = [] } = little;
@@ -54,7 +57,7 @@ export function threeServers(rules: Partial<RaftOptions>): readonly NodeSpec[] {
   );
 }
 
-/** A client with one command, for these servers in turn. */
+/** A client with one command, which tries these servers in turn. */
 export function asksOnce(
   name: NodeId,
   servers: readonly NodeId[],
@@ -73,14 +76,14 @@ export function readsOnce(name: NodeId, server: NodeId): NodeSpec {
   return asksOnce(name, [server], { op: 'read' }, { queries: true });
 }
 
-/** For `endless`: nothing arrives between these two. */
+/** Patterns that disable all messages between two nodes. */
 export function apart(one: NodeId, other: NodeId): readonly string[] {
   return [`${one}>${other}`, `${other}>${one}`];
 }
 
 /**
- * S1 stands and takes a write, and S2 stands, each at any moment. Left out: S1 asks S2 alone for
- * its vote and S2 asks S3, and S1 hears of its successor only from answers.
+ * S1 campaigns and accepts a write, and S2 campaigns, each at any point. To keep the model small,
+ * S1 asks only S2 for its vote, S2 asks only S3, and S1 learns of its successor only from replies.
  */
 export const SUCCESSION = {
   clients: [writesOnce('A', 'S1')],
@@ -94,7 +97,7 @@ export const SUCCESSION = {
   ],
 } satisfies Little;
 
-/** The same, and nothing at all arrives between S1 and S3. */
+/** Like SUCCESSION, but no message passes between S1 and S3. */
 export const IN_A_ROW = {
   ...SUCCESSION,
   endless: [...SUCCESSION.endless, ...apart('S1', 'S3')],

@@ -1,7 +1,7 @@
 /**
- * S1 leads: its timers are the shortest. Then a wall leaves it alone with client A, and the others
- * with client B. Leaders begin without an entry of their own, as in Figure 8: so the next entry of
- * both leaders has the same index.
+ * Re-appearing index scenario. S1 has the shortest timeouts and becomes leader. A partition then
+ * leaves it alone with client A, and the others with client B. As in Figure 8, leaders append no
+ * no-op, so both leaders put their next entry at the same index.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
@@ -27,7 +27,7 @@ const MATCHES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
   'by-index-and-term': {},
 };
 
-/** A's first write is answered by then, and its second not yet sent. */
+/** Start of the partition: after the reply to A's first write and before its second is sent. */
 const WALL = ms(390);
 
 export const scenario: Scenario = { lesson, question, build, smallest };
@@ -58,8 +58,9 @@ function build(variant: string, { wall = 400 }: Parameters): Built {
 }
 
 /**
- * A writes at the old leader, whose entry gets no further, and B at the new one, which then tells
- * the old one what is committed. Only A is answered, and it follows no hint.
+ * Minimal model. A writes at the old leader, whose entry is not replicated. B writes at the new
+ * leader, which then sends its commit index to the old one. Only A gets a reply, and it follows no
+ * leader hint.
  */
 function smallest(variant: string): Smallest {
   return smallCluster(build(variant, {}), {

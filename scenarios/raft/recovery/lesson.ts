@@ -1,4 +1,4 @@
-/** A server that comes back: with its disk, with an empty one, or as another server. */
+/** Crash recovery: a server restarts with its disk, with an empty disk, or as a new member. */
 import {
   A_COMMAND_COMMITS,
   APPLIED_AGAIN,
@@ -12,7 +12,7 @@ import { raftThesis, safe } from '../safe.ts';
 
 const gone: Beat = {
   when: { kind: 'crash', node: 'S2' },
-  text: 'S2 dies, right after A has been told ok.',
+  text: 'S2 crashes right after A’s write is acknowledged.',
 };
 
 /** @param text what S2 has on its disk */
@@ -25,17 +25,17 @@ const deposed = { kind: 'fact', type: 'resigns', node: 'S1' } as const;
 const leaderDies: Beat = {
   when: { kind: 'crash', node: 'S1' },
   unless: deposed,
-  text: 'Now S1 dies, which led. Two of three servers are there: enough to elect another leader.',
+  text: 'Now leader S1 crashes. Two of three servers are up, which is enough to elect a new leader.',
 };
 
 const elected: Beat = {
   when: { kind: 'fact', type: 'leads', after: { kind: 'crash', node: 'S1' } },
-  text: 'The new leader has A’s last write: without it, it would not have been elected.',
+  text: 'The new leader has A’s last write. It could not have been elected without it.',
 };
 
 const leaderIsBack: Beat = {
   when: { kind: 'restart', node: 'S1' },
-  text: 'S1 is back, and has its disk.',
+  text: 'S1 restarts with its disk.',
 };
 
 const always = {
@@ -47,7 +47,7 @@ const always = {
 
 export const lesson: Lesson = {
   id: 'raft/recovery',
-  title: 'Back from the disk',
+  title: 'Recovering from disk',
   alsoCalled: [
     'lost disk',
     'wiped disk',
@@ -57,38 +57,40 @@ export const lesson: Lesson = {
     'ephemeral storage',
   ],
   theme: 'consensus',
-  question: 'A server comes back with an empty disk. Can it just go on?',
+  question: 'A server restarts with an empty disk. Can it simply carry on?',
   source: raftThesis('Section 3.8'),
   text: [
-    prose`A write is acknowledged once it is on two of three servers, because any two of them will
-      always include one that has it. A server that comes back with an empty disk breaks this rule.
-      It still has its name and its vote, but no longer what it had said it would keep.`,
-    prose`The leader does not send it the log again: it has noted that this server has it. So the
-      write is on one server only, until the third one gets it. If the leader dies before that, the
-      other two elect one of them that does not have it. At no time is more than one server down.`,
-    prose`With its own disk a server has the log as soon as it is back. Its state is not on the
-      disk: it carries out the whole log again, or takes its last *snapshot* and carries out what
-      follows.`,
-    prose`If the disk is lost, so is the server. The machine joins under a new name, first as a
-      learner, and then one change puts it in the old one’s place. That takes longer, and until then
-      the cluster cannot bear another failure. But it waits, and forgets nothing.`,
+    prose`A write is acknowledged once it is on two of three servers, because any two servers then
+      include one that has it. A server that restarts with an empty disk breaks this rule. It keeps
+      its name and its right to vote, but has lost what it promised to store.`,
+    prose`The leader does not resend the log, because it has recorded that this server already has
+      it. So the write is on only one server until the third receives it. If the leader crashes
+      before then, the other two elect a leader without the write. At no point is more than one
+      server down.`,
+    prose`A server that keeps its disk has the log as soon as it restarts. Its state is not on the
+      disk, so it either replays the whole log, or loads its last *snapshot* and applies the entries
+      after it.`,
+    prose`A server that loses its disk is lost too. The machine rejoins under a new name as a
+      learner, and then a single change swaps it for the old server. That takes longer, and
+      meanwhile the cluster cannot tolerate another failure. But it then waits rather than losing
+      data.`,
   ],
   advice: prose`If a server loses any of its persistent state, it cannot safely rejoin the cluster
     with its prior identity.`,
-  challenge: prose`Let S1 live longer. What has to happen before it dies, for the write to be
+  challenge: prose`Keep S1 up for longer. What must happen before it crashes for the write to be
     safe?`,
   goal: {
     variant: 'an-empty-disk',
     by: { lives: [100, 500] },
     keeps: ['committed-entry-lost'],
-    why: prose`S3 had got the write before S1 died, and did not vote for a server with less in its
-      log. S2 was no help: S1 still believed that it had everything.`,
+    why: prose`S3 received the write before S1 crashed, and did not vote for a server with a shorter
+      log. S2 was no help, because S1 still believed that S2 had everything.`,
   },
   seed: 3,
   parameters: [
     {
       name: 'lives',
-      title: 'When S2 is back, S1 lives for',
+      title: 'After S2 restarts, S1 runs for',
       unit: 'ms',
       least: 0,
       most: 500,
@@ -113,7 +115,7 @@ export const lesson: Lesson = {
     },
     {
       name: 'less-to-apply',
-      sentence: 'With a snapshot a server applies fewer old entries than without one.',
+      sentence: 'With a snapshot, a server replays fewer entries than without one.',
       measure: APPLIED_AGAIN.name,
       less: 'snapshot-and-log',
       than: 'its-log',
@@ -134,16 +136,16 @@ export const lesson: Lesson = {
       },
       story: [
         gone,
-        back('S2 is back, with an empty disk. It does not know that it has forgotten anything.'),
+        back('S2 restarts with an empty disk. It does not know that it has lost anything.'),
         leaderDies,
         {
           when: { violated: 'committed-entry-lost' },
-          text: prose`S3 is elected without A’s last write. S2 had that write, and would never have
+          text: prose`S3 is elected without A’s last write. With that write, S2 would never have
             voted for S3. With an empty log it does.`,
         },
         leaderIsBack,
       ],
-      otherwise: 'Nothing was lost this time: the next leader had the write, too.',
+      otherwise: 'Nothing was lost this time: the next leader had the write too.',
     },
     {
       id: 'its-log',
@@ -152,7 +154,9 @@ export const lesson: Lesson = {
       expect: always,
       story: [
         gone,
-        back('S2 is back, with its log. It has A’s write, and votes for no server without it.'),
+        back(
+          'S2 restarts with its log. It has A’s write and will not vote for a server without it.',
+        ),
         leaderDies,
         elected,
         leaderIsBack,
@@ -161,11 +165,11 @@ export const lesson: Lesson = {
     {
       id: 'snapshot-and-log',
       title: 'a snapshot and its log',
-      ends: 'less to do again',
+      ends: 'less to replay',
       expect: always,
       story: [
         gone,
-        back('S2 is back. Its disk has a snapshot of its state, and the entries that follow it.'),
+        back('S2 restarts. Its disk has a snapshot of its state and the entries after it.'),
         leaderDies,
         elected,
         leaderIsBack,
@@ -177,25 +181,30 @@ export const lesson: Lesson = {
       ends: 'waits for S1',
       expect: always,
       story: [
-        { ...gone, text: 'S2 dies, right after A has been told ok, and its disk is lost.' },
+        {
+          ...gone,
+          text: 'S2 crashes right after A’s write is acknowledged, and its disk is lost.',
+        },
         {
           when: { kind: 'crash', node: 'S1' },
           unless: deposed,
-          text: 'Now S1 dies, which led. S3 is alone, and cannot be elected.',
+          text: 'Now leader S1 crashes. S3 is alone and cannot be elected.',
         },
         {
           when: { kind: 'begin', node: 'O', type: 'AddLearner' },
-          text: prose`O adds the machine of S2, with a new disk and a new name: S4. It is to be a
-            learner.`,
+          text: prose`O adds S2’s machine as a learner, with a new disk and a new name: S4.`,
         },
-        { ...leaderIsBack, text: 'S1 is back, and has its disk. With S3 it is a majority again.' },
+        {
+          ...leaderIsBack,
+          text: 'S1 restarts with its disk. Together with S3 it forms a majority again.',
+        },
         {
           when: { kind: 'begin', node: 'O', type: 'ChangeConfiguration' },
-          text: 'O has been told that S4 is a learner. It puts S4 in the place of S2, in one change.',
+          text: 'O learns that S4 is now a learner. It replaces S2 with S4 in a single change.',
         },
         {
           when: { kind: 'end', node: 'O', type: 'ChangeConfiguration', why: 'ok' },
-          text: 'The cluster is S1, S3 and S4. One of them may die again.',
+          text: 'The cluster is now S1, S3 and S4. It can tolerate one failure again.',
         },
       ],
     },

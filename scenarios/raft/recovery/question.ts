@@ -1,4 +1,7 @@
-/** A write is on two servers. One of them restarts, the other dies. Who has it in the end? */
+/**
+ * Question: a write is on two servers. One restarts and the other crashes. Which servers have it at
+ * the end?
+ */
 import type { Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
@@ -16,12 +19,12 @@ export const question: Question = {
     const { entry, servers } = lastWrite(run);
     const disk = run.variant === 'an-empty-disk' ? 'an empty disk' : 'its disk';
     return {
-      text: prose`A was told that *${entry?.value ?? ''}* is written, when it was on
-        ${servers.join(' and ')}. S2 has restarted since, with ${disk}, and S1 is dead now: which
-        of S2 and S3 will have it in the end?`,
+      text: prose`A’s write of *${entry?.value ?? ''}* was acknowledged when it was on
+        ${servers.join(' and ')}. S2 has since restarted with ${disk}, and S1 has now crashed: which
+        of S2 and S3 will have it at the end?`,
       choices: [
-        { text: 'both', because: 'One passes it on to the other.' },
-        { text: 'only one of them', because: 'The other never got it.' },
+        { text: 'both', because: 'One replicates it to the other.' },
+        { text: 'only one of them', because: 'The other never received it.' },
         { text: 'neither', because: 'S2 may have forgotten it.' },
       ],
     };
@@ -38,9 +41,9 @@ export const question: Question = {
       right: isLost ? 2 : having.length === 1 ? 1 : 0,
       happened: isLost ? `Neither: *${value}* is lost.` : `${having.join(' and ')}.`,
       because: isLost
-        ? prose`S3 never had it, and S2 no longer knew of it. So S2 voted for S3, and S3’s log is
-          the one that counts.`
-        : `${leader} had it when it was elected, and passed it on.`,
+        ? prose`S3 never had it, and S2 had lost it. So S2 voted for S3, and S3’s log is now
+          authoritative.`
+        : `${leader} had it when it was elected, and replicated it.`,
       decides: leads,
       label: `${leader} is elected ${isLost ? 'without' : 'with'} ${value}`,
       shows: leads,
@@ -58,18 +61,21 @@ export const question: Question = {
       : null,
   next: {
     ask: 'Which guarantee is violated?',
-    answer: prose`S2’s. It had told S1 that the write is on its disk, and S1 told A.`,
+    answer: prose`S2’s. It had confirmed to S1 that the write was on its disk, and S1 acknowledged
+      it to A.`,
   },
 };
 
-/** A snapshot that it was sent stands for what came before. */
+/**
+ * True if the server has the entry at the end of the run, in its log or in an installed snapshot.
+ */
 function hasInTheEnd(server: string, entry: Entry, run: Played): boolean {
   const installed = run.last({ kind: 'fact', type: 'installed', node: server });
   const { index = 0 } = (installed?.data ?? {}) as { readonly index?: number };
   return entry.index <= index || serversWith(entry, logsIn(run)).includes(server);
 }
 
-/** The last that A was told ok for before S1 died, and the servers that had it at that time. */
+/** Returns A's last acknowledged write before S2 restarted, and the servers that had it then. */
 function lastWrite(run: Played): { entry: Entry | null; servers: readonly string[] } {
   const restart = run.first(RESTART);
   const soFar = restart ? run.before(restart) : run;

@@ -1,6 +1,6 @@
 /**
- * S2 dies and comes back, with its disk or with another one, and then S1 dies, which leads. Much of
- * what S1 sends to S3 is lost: so an acknowledged write may be on S1 and S2 alone.
+ * Crash recovery scenario. S2 crashes and restarts with its own disk or another, and then leader S1
+ * crashes. The link from S1 to S3 is lossy, so an acknowledged write may be on S1 and S2 alone.
  */
 import { ratio, type Range } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -31,7 +31,7 @@ import { question } from './question.ts';
 import { apart, smallCluster, threeServers, writesOnce } from '../small-cluster.ts';
 
 interface Return {
-  /** Null: the old name never comes back. */
+  /** The disk that S2 restarts with, or null if it never returns under its old name. */
   readonly disk: 'its own' | 'empty' | null;
   readonly options?: Partial<RaftOptions>;
 }
@@ -45,17 +45,17 @@ const RETURNS: Readonly<Record<string, Return>> = {
 
 const MEMBERS = serversNamed(3);
 
-/** S1 is the first to lead. S3 is patient: not every heartbeat reaches it. */
+/** S1 is the first leader. S3 has a long timeout because it misses some heartbeats. */
 const ELECTION_TIMEOUTS: Readonly<Record<string, Range>> = {
   S1: within(130, 140),
   S3: within(300, 400),
 };
 
-/** When S2 dies and is back, after A’s tenth write is done. */
+/** Delays of S2's crash and restart after A’s tenth write is acknowledged. */
 const DIES = ms(1);
 const BACK = ms(11);
 
-/** The machine of S2 with a new disk and a new name: first a learner, then it takes S2’s place. */
+/** Changes that add S2's machine as the learner S4, with a new disk, and then swap it for S2. */
 const REPLACEMENT = [
   { op: 'AddLearner', newServer: 'S4' },
   {
@@ -72,8 +72,8 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: prose`It rests on time: an empty disk has forgotten its vote, and a late candidate
-    of that term would get it again.`,
+  whyNoSmallest: prose`This claim depends on elapsed time: an empty disk also loses the vote, so a
+    late candidate of that term would get it again.`,
 };
 
 function build(variant: string, parameters: Parameters): Built {
@@ -125,14 +125,15 @@ function build(variant: string, parameters: Parameters): Built {
       ...safety(),
     ]),
     measures: [untilTheLogIsBack('S2', ['S2', 'S4']), appliedAgain('S2', ['S2', 'S4'])],
-    // The change that replaces S2 comes last.
+    // Leaves time for the change that replaces S2.
     ends: isReplaced ? ms(3500) : ms(2800),
   };
 }
 
 /**
- * One write, on S1 and S2 alone. S2 dies at any moment and comes back, and S3 stands twice. An
- * empty disk has forgotten its vote as well: that no late request asks for it again rests on time.
+ * Minimal model. One write reaches only S1 and S2. S2 crashes at any point and restarts, and S3
+ * campaigns twice. An empty disk also loses the vote, and only timing prevents a late request from
+ * getting it again.
  */
 function smallest(variant: string): Smallest {
   const { disk = null, options = {} } = RETURNS[variant] ?? {};
@@ -152,7 +153,7 @@ function smallest(variant: string): Smallest {
   });
 }
 
-/** S2 is dead from the start. S4 takes its place, and may stand. */
+/** Minimal model in which S2 is down from the start. S4 replaces it and may campaign. */
 function replaced(built: Built): Smallest {
   const operators = built.nodes.filter(({ name }) => name === 'O');
   return smallCluster(built, {

@@ -1,4 +1,4 @@
-/** What an ok is worth, and what n servers buy. */
+/** Replication: what an acknowledgement guarantees, and how many crashes n servers tolerate. */
 import {
   A_COMMAND_COMMITS,
   COMMITTED_ENTRY_LOST,
@@ -10,68 +10,69 @@ import { raftPaper, safe } from '../safe.ts';
 
 const OK = { kind: 'send', type: 'ClientReply', data: { status: 'OK' } } as const;
 
-/** From its second ok on, a leader reaches few of the others; a moment later it dies. */
+/** After its second ack, a leader reaches few of the others and crashes a moment later. */
 const cutOff = { kind: 'partition', after: { ...OK, nth: 2 } } as const;
 const newLeader = { kind: 'fact', type: 'leads', after: cutOff } as const;
 
-/** @param enough why the leader may say ok */
+/** @param enough why the leader may acknowledge the command */
 function dying(enough: string): readonly Beat[] {
   return [
-    { when: OK, text: `The leader tells A ok: ${enough}` },
+    { when: OK, text: `The leader acknowledges A’s command: ${enough}` },
     {
       when: cutOff,
-      text: prose`The leader has just said ok for the second time. From now on it reaches only
-        some of the others, or none.`,
+      text: prose`The leader has just sent its second ack. From now on it reaches only some of the
+        others, or none.`,
     },
     {
       when: { kind: 'crash', after: cutOff },
-      text: 'The leader dies. What only it had is gone.',
+      text: 'The leader crashes. Any entry that only it had is gone.',
     },
     {
       when: newLeader,
-      text: prose`A majority has elected another leader. From now on its log is the one that
-        counts.`,
+      text: prose`A majority has elected a new leader. Its log is now authoritative.`,
     },
   ];
 }
 
 const answered: Beat = {
   when: { kind: 'end', why: 'ok', after: newLeader },
-  text: 'A is answered again: the others go on without the dead server.',
+  text: 'A gets replies again: the others continue without the crashed server.',
 };
 
 export const lesson: Lesson = {
   id: 'raft/replication',
-  title: 'How many must have it',
+  title: 'How many replicas?',
   alsoCalled: ['quorum', 'replicated log', 'data loss'],
   theme: 'consensus',
-  question: 'The leader says ok, and dies. On how many servers must the command have been?',
+  question: 'The leader acknowledges a command and crashes. How many servers must have had it?',
   source: raftPaper('Sections 2 and 5.3'),
   text: [
     prose`A leader appends a client’s command to its log and sends it to the others. When may it
-      say ok? Answering as soon as the *leader* has it is fast, but then the client relies on a
-      single machine: if that dies before the others have the command, it is lost.`,
-    prose`If the leader waits until *all* have it, nothing is lost, but one dead server stops
-      everything. A *majority* gives you both. Two majorities always share a server, so every
-      later leader has all that was acknowledged; and a minority of the servers may be down.`,
-    prose`So three servers survive one death, five survive two, and seven survive three. Four
-      survive only one, like three.`,
+      acknowledge the command? Replying as soon as the *leader* has it is fast, but the client then
+      relies on a single machine. If that machine crashes before the others have the command, the
+      command is lost.`,
+    prose`If the leader waits until *all* servers have it, nothing is lost, but one crashed server
+      stops everything. A *majority* avoids both problems. Any two majorities share a server, so
+      every later leader has everything that was acknowledged, and a minority of the servers may be
+      down.`,
+    prose`So three servers tolerate one crash, five tolerate two, and seven tolerate three. Four
+      tolerate only one, like three.`,
   ],
   advice: prose`The service is available while a majority of the servers run, and can talk to each
     other and to clients.`,
-  challenge: prose`With a majority, let two leaders die one after the other. How many servers does
-    it take at least for A to be answered still?`,
+  challenge: prose`With a majority, crash two leaders one after the other. What is the smallest
+    cluster in which A still gets replies?`,
   goal: {
     variant: 'after-a-majority',
     by: { deaths: [2, 2], servers: [5, 5] },
     keeps: ['still-answers'],
-    why: prose`Five are enough: the three that are left are a majority of five. Of four servers
-      two would be left, and they are no majority.`,
+    why: prose`Five servers are enough: the remaining three are a majority. With four servers only
+      two would remain, which is not a majority.`,
   },
   seed: 3,
   parameters: [
     { name: 'servers', title: 'Servers', unit: 'servers', least: 3, most: 7, usual: 5 },
-    { name: 'deaths', title: 'Leaders that die', unit: 'servers', least: 1, most: 3, usual: 1 },
+    { name: 'deaths', title: 'Leaders that crash', unit: 'servers', least: 1, most: 3, usual: 1 },
   ],
   picture: { messages: ['ClientRequest', 'ClientReply', 'AppendEntries'] },
   claims: [COMMITTED_ENTRY_LOST, STILL_ANSWERS, A_COMMAND_COMMITS, ...SAFETY],
@@ -90,20 +91,20 @@ export const lesson: Lesson = {
         'a-command-commits': holds,
       },
       story: [
-        ...dying('it has the command itself, and does not wait for the others.'),
+        ...dying('it has the command itself and does not wait for the others.'),
         {
           when: { violated: 'committed-entry-lost' },
-          text: prose`The new leader does not have a command for which A was told ok. That command
-            is lost.`,
+          text: prose`The new leader lacks a command that was acknowledged to A. That command is
+            lost.`,
         },
         answered,
       ],
-      otherwise: 'Nothing was lost this time: every command for which A was told ok is there.',
+      otherwise: 'Nothing was lost this time: every acknowledged command survived.',
     },
     {
       id: 'after-a-majority',
       title: 'ok after a majority',
-      ends: 'safe, and goes on',
+      ends: 'safe and available',
       expect: {
         ...safe,
         'committed-entry-lost': holds,
@@ -114,8 +115,8 @@ export const lesson: Lesson = {
     },
     {
       id: 'after-all',
-      title: 'ok after all',
-      ends: 'safe, and stops',
+      title: 'ok after all servers',
+      ends: 'safe but unavailable',
       expect: {
         ...safe,
         'committed-entry-lost': holds,
@@ -127,8 +128,8 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', why: 'info', after: newLeader },
           unless: { kind: 'crash', node: 'A' },
-          text: prose`The run ends, and A still waits. All servers that are alive have the
-            command. But one is dead, and the leader waits for *all*.`,
+          text: prose`The run ends with A still waiting. Every live server has the command. But one
+            has crashed, and the leader waits for *all* of them.`,
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** The leader has said ok, and dies. What does the next one have? */
+/** Question: the leader acknowledges a write and crashes. Does the next leader have it? */
 import { saidIn, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { logsIn, serversWriting } from '../logs.ts';
@@ -9,12 +9,12 @@ export const question: Question = {
   ask(run) {
     const value = lastOk(run);
     return {
-      text: prose`The leader has just told A ok for *${value}*, and dies now. Will the next leader
-        have this value?`,
+      text: prose`The leader acknowledges A’s write of *${value}*, then crashes. Will the next
+        leader have this value?`,
       choices: [
-        { text: 'yes', because: 'A was told ok.' },
-        { text: 'no', because: 'It was on the dead server alone.' },
-        { text: 'not before the dead one is back', because: 'It is still on its disk.' },
+        { text: 'yes', because: 'The write was acknowledged.' },
+        { text: 'no', because: 'Only the crashed server had it.' },
+        { text: 'not until the old leader restarts', because: 'It is still on its disk.' },
       ],
     };
   },
@@ -29,16 +29,16 @@ export const question: Question = {
     const count = having.length;
     return {
       right: hasIt ? 0 : 1,
-      happened: `${name} leads now, and ${hasIt ? 'has' : 'does not have'} *${value}*.`,
+      happened: `${name} is now leader and ${hasIt ? 'has' : 'does not have'} *${value}*.`,
       because:
         run.variant !== 'after-one'
-          ? prose`A was told ok only when enough servers had it. No server can be elected now that
-            does not.`
+          ? prose`The write was acknowledged only when enough servers had it. A server without it
+            can no longer win an election.`
           : count === 1
-            ? 'Only the dead leader had it. It had not waited for the others.'
+            ? 'Only the crashed leader had it. It had not waited for the others.'
             : hasIt
               ? `${count} servers had it, and ${name} was one of them.`
-              : `${count} servers had it, but not ${name}. It was elected all the same.`,
+              : `${count} servers had it, but not ${name}, which was elected anyway.`,
       decides: next,
       label: `${name} is elected`,
       shows: next,
@@ -53,12 +53,14 @@ export const question: Question = {
           counts: [1],
           yes: 'lost the value',
           no: 'kept the value',
-          by: { title: 'How many servers had it, the dead leader included', unit: 'times' },
+          by: { title: 'Servers that had it, including the crashed leader', unit: 'times' },
         }
       : null,
   next: {
     ask: 'Which guarantee is violated?',
-    answer: 'Raft’s: each leader has all that was acknowledged. This one had said ok too soon.',
+    answer:
+      'Raft’s: every leader has everything that was acknowledged. This leader acknowledged ' +
+      'too early.',
   },
 };
 

@@ -1,6 +1,7 @@
 /**
- * A leader that has just answered its client reaches only some of the others, and then dies. The
- * variants differ in how many servers must have a command before the client is told ok.
+ * Replication scenario. A leader that has just replied to its client reaches only some of the
+ * others and then crashes. The variants differ in how many servers must have a command before it is
+ * acknowledged.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -54,12 +55,15 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/** Three servers, one write, and a second leader. */
+/** Minimal model: three servers, one write and a second leader. */
 function smallest(variant: string): Smallest {
   return smallCluster(build(variant, { servers: 3 }), SUCCESSION);
 }
 
-/** After its second ok a leader reaches none, some or all but one of the others, and dies. */
+/**
+ * Fault script. After its second ack, a leader reaches none, some or all but one of the others, and
+ * then crashes.
+ */
 function dyingLeaders(servers: readonly string[], times: number): readonly ScriptedFault[] {
   const secondOk: Pattern = { kind: 'send', type: 'ClientReply', data: { status: 'OK' }, nth: 2 };
   const wall: Fault = {

@@ -1,4 +1,4 @@
-/** A server comes back and needs entries that the others have thrown away. */
+/** Snapshots: a server rejoins and needs entries that the others have discarded. */
 import {
   A_COMMAND_COMMITS,
   COMMITTED_ENTRY_LOST,
@@ -16,12 +16,12 @@ const unheard = { kind: 'lose', node: 'B', type: 'ClientReply', data: { status: 
 const away: readonly Beat[] = [
   {
     when: { kind: 'partition' },
-    text: prose`S3 is cut off. S1, which leads, and S2 go on without it: they are two of three. When
-      their logs get long, they put a snapshot in the place of old entries.`,
+    text: prose`S3 is isolated. Leader S1 and S2 are two of three and continue without it. When
+      their logs grow long, they replace old entries with a snapshot.`,
   },
   {
     when: back,
-    text: 'S3 is back, and now S2 is cut off. So S1 needs S3 for every command.',
+    text: 'S3 rejoins, and now S2 is isolated. So S1 needs S3 for every command.',
   },
   {
     when: {
@@ -32,34 +32,34 @@ const away: readonly Beat[] = [
       data: { success: false },
       after: back,
     },
-    text: 'S3 refuses the entries that S1 has sent: it lacks some that come before them.',
+    text: 'S3 rejects S1’s entries because it lacks some earlier ones.',
   },
 ];
 
 const dead: Beat = {
   when: death,
-  text: 'S1 dies, and S2 is back. Again two of the three servers run, and reach each other.',
+  text: 'S1 crashes and S2 rejoins. Again two of the three servers are up and can reach each other.',
 };
 
 const installed: Beat = {
   when: { kind: 'fact', type: 'installed', node: 'S3' },
-  text: prose`S3 gets a snapshot: not the entries, but what they have led to. From here on it can
-    follow again.`,
+  text: prose`S3 receives a snapshot: the state that the entries produced, not the entries
+    themselves. It can follow the leader again from here.`,
 };
 
 const answered: Beat = {
   when: { kind: 'end', why: 'ok', after: death },
-  text: 'A client is answered again: the two that are left are enough.',
+  text: 'A client gets a reply again: the two remaining servers are enough.',
 };
 
 const forgotten: readonly Beat[] = [
   {
     when: unheard,
-    text: 'B’s command was carried out, but the answer is lost. B will ask again, much later.',
+    text: 'B’s command was executed, but the reply is lost. B will retry much later.',
   },
   {
     when: { kind: 'send', node: 'B', type: 'ClientRequest', after: { ...death, after: unheard } },
-    text: 'B asks again: the same command, with the same number.',
+    text: 'B retries the same command with the same sequence number.',
   },
 ];
 
@@ -70,41 +70,40 @@ export const lesson: Lesson = {
   title: 'A follower too far behind',
   alsoCalled: ['log compaction', 'InstallSnapshot', 'log truncation', 'snapshotting'],
   theme: 'consensus',
-  question: 'A server needs entry 4. The others have thrown it away. What do they send?',
+  question: 'A server needs entry 4, which the others have discarded. What do they send?',
   source: raftPaper('Section 7'),
   text: [
-    prose`A log cannot grow for ever. So each server lets a *snapshot* stand for the oldest
-      entries: the state that they have led to. But then a server that was away may need entries
-      that no longer exist anywhere.`,
-    prose`If the others can only send entries, that server never follows again, though it runs and
-      answers. Nothing seems wrong until another one fails. Then two of three servers are up, and
-      no command is carried out any more.`,
-    prose`So the leader sends the snapshot. It may send it twice, when the answer takes long, and
-      the second copy may come late. A server that throws its log away for *every* snapshot also
-      throws away what it has acknowledged since. The leader counts on that, and does not send it
-      again.`,
-    prose`And the state is not all of it. The snapshot has to say whose commands were carried out,
-      or a server that has it carries out a command again which the others remember. They have the
-      same log then, and not the same state.`,
+    prose`A log cannot grow forever. So each server replaces its oldest entries with a *snapshot* of
+      the state that they produced. But then a server that was away may need entries that no longer
+      exist anywhere.`,
+    prose`If the others can send only entries, that server never catches up, although it is running
+      and responding. Nothing seems wrong until another server fails. Then two of three servers are
+      up, yet no more commands are executed.`,
+    prose`So the leader sends the snapshot. If the reply is slow it may send it twice, and the
+      second copy may arrive late. A server that discards its log for *every* snapshot also discards
+      the entries that it has acknowledged since. The leader relies on those acknowledgements and
+      does not resend the entries.`,
+    prose`The state alone is not enough, either. The snapshot must also record which clients’
+      commands were executed. Otherwise a server that installs it executes a command again that the
+      others remember. They then have the same log but different states.`,
   ],
   advice: prose`If the follower receives a snapshot that describes a prefix of its log, then log
     entries covered by the snapshot are deleted but entries following the snapshot are still valid
     and must be retained.`,
-  challenge: prose`Stay with *log only*, and let the servers keep longer logs. How long must they be
-    for the cluster to survive? Would that always be enough?`,
+  challenge: prose`Stay with *log only* and let the servers keep longer logs. How long must the logs
+    be for the cluster to survive? Would that always be enough?`,
   goal: {
     variant: 'log-only',
     by: { after: [20, 40] },
     keeps: ['still-answers'],
-    why: prose`The entries that S3 needed were still there. No log is long enough for a server that
-      stays away longer: that is why etcd keeps 5000 old entries, and sends snapshots all the
-      same.`,
+    why: prose`The entries that S3 needed were still there. But no log is long enough for a server
+      that stays away longer. That is why etcd keeps 5,000 old entries and still sends snapshots.`,
   },
   seed: 14,
   parameters: [
     {
       name: 'after',
-      title: 'A snapshot stands for at least',
+      title: 'A snapshot covers at least',
       unit: 'entries',
       least: 2,
       most: 40,
@@ -120,7 +119,7 @@ export const lesson: Lesson = {
     {
       id: 'log-only',
       title: 'log only',
-      ends: 'no more answers',
+      ends: 'no more replies',
       expect: {
         ...safe,
         ...committing,
@@ -134,14 +133,14 @@ export const lesson: Lesson = {
         {
           when: { kind: 'end', why: 'info', after: death },
           unless: { kind: 'end', why: 'ok', after: death },
-          text: prose`A gives up. Two of three servers run, and since S1 died no command has been
-            carried out.`,
+          text: prose`A gives up. Two of three servers are up, but no command has been executed
+            since S1 crashed.`,
         },
       ],
     },
     {
       id: 'takes-every-snapshot',
-      title: 'takes every snapshot',
+      title: 'installs every snapshot',
       ends: 'an entry is lost',
       expect: {
         'election-safety': holds,
@@ -158,19 +157,20 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'installed', node: 'S3', nth: 2 },
           unless: death,
-          text: prose`Another snapshot arrives, and S3 throws its log away once more. Whenever such
-            a snapshot is late, S3 loses what it has acknowledged since that was sent.`,
+          text: prose`Another snapshot arrives, and S3 discards its log again. Whenever such a
+            snapshot is late, S3 loses the entries that it has acknowledged since the snapshot was
+            sent.`,
         },
         dead,
         {
           when: { violated: 'committed-entry-lost' },
-          text: prose`The new leader lacks a command for which a client was told ok. S1 had it, and
-            S3 had it for a while.`,
+          text: prose`The new leader lacks an acknowledged command. S1 had it, and so did S3 for a
+            while.`,
         },
         answered,
       ],
-      otherwise: prose`No committed entry was lost this time: whatever S3 threw away, the next leader
-        had.`,
+      otherwise: prose`No committed entry was lost this time: the next leader had everything that S3
+        discarded.`,
     },
     {
       id: 'without-sessions',
@@ -190,17 +190,17 @@ export const lesson: Lesson = {
         dead,
         {
           when: { violated: 'same-log-other-state' },
-          text: prose`The same entry leads to two states: one server carries B’s command out a
-            second time, the other one remembers it.`,
+          text: prose`The same entry produces two states: one server executes B’s command a second
+            time, while the other remembers it.`,
         },
       ],
-      otherwise: prose`All states are the same this time: B was answered, or no server that
-        remembered it was left.`,
+      otherwise: prose`All states are equal this time: either B got its reply, or no remaining
+        server remembered its command.`,
     },
     {
       id: 'state-and-sessions',
       title: 'state and sessions',
-      ends: 'back in step',
+      ends: 'caught up',
       expect: {
         ...safe,
         ...committing,
@@ -216,8 +216,8 @@ export const lesson: Lesson = {
         answered,
         {
           when: { kind: 'fact', type: 'recalled', data: { request: 'B#1' } },
-          text: prose`This server knows that B’s command was carried out: that is part of the
-            snapshot, too. B gets the answer that was lost.`,
+          text: prose`This server knows that B’s command was executed, because the snapshot includes
+            the sessions. B gets the reply that was lost.`,
         },
       ],
     },

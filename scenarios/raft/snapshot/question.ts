@@ -1,4 +1,4 @@
-/** S3 needs entries that are gone. What is it sent? */
+/** Question: S3 needs entries that have been discarded. What does it receive? */
 import { saidIn } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { logsIn } from '../logs.ts';
@@ -7,7 +7,7 @@ const AWAY = { kind: 'partition' } as const;
 const BACK = { kind: 'heal' } as const;
 
 export const question: Question = {
-  /** S1 applies the entry with which its first snapshot is due, and S3 is away. */
+  /** Stops when S1 applies the entry that triggers its first snapshot, while S3 is isolated. */
   stop(run) {
     const index = run.parameters['after'] ?? 0;
     const due = run.first({
@@ -24,13 +24,13 @@ export const question: Question = {
     const entries = [...(logsIn(run).get('S3')?.keys() ?? [])];
     const can = run.variant === 'log-only' ? 'These servers send only what is in their logs.' : '';
     return {
-      text: prose`S3 is cut off, and has entries 1 to *${String(Math.max(0, ...entries))}*. To save
-        room, S1 and S2 now throw away entries 1 to *${String(run.parameters['after'])}*. ${can}
-        With what will S3 catch up when it is back?`,
+      text: prose`S3 is isolated and has entries 1 to *${String(Math.max(0, ...entries))}*. To save
+        space, S1 and S2 now discard entries 1 to *${String(run.parameters['after'])}*. ${can} How
+        will S3 catch up when it rejoins?`,
       choices: [
-        { text: 'with nothing', because: 'What it needs is gone.' },
-        { text: 'with the entries that are left', because: 'The rest is history.' },
-        { text: 'with what the entries have led to', because: 'That is all it needs.' },
+        { text: 'it will not', because: 'What it needs is gone.' },
+        { text: 'from the remaining entries', because: 'The older ones no longer matter.' },
+        { text: 'from the state that the entries produced', because: 'That is all it needs.' },
       ],
     };
   },
@@ -44,8 +44,8 @@ export const question: Question = {
     if (isInstalled) {
       return {
         right: 2,
-        happened: `With what the first ${upTo} entries have led to.`,
-        because: 'The leader sends a snapshot. The entries that follow it come as usual.',
+        happened: `From the state after the first ${upTo} entries.`,
+        because: 'The leader sends a snapshot. The entries after it are replicated normally.',
         decides: installed,
         label: `a snapshot, up to entry ${upTo}`,
         shows: installed,
@@ -53,11 +53,11 @@ export const question: Question = {
     }
     return {
       right: appended ? 1 : 0,
-      happened: appended ? 'With the entries that are left.' : 'With nothing.',
+      happened: appended ? 'From the remaining entries.' : 'It does not.',
       because: appended
-        ? 'All that S3 needed was among them: it had not been away for long enough.'
-        : prose`It is sent the entries that are left, again and again. S3 has to refuse them: it
-          does not know what comes before them.`,
+        ? 'They included everything that S3 needed, because it had not been away for long.'
+        : prose`The leader sends the remaining entries again and again. S3 must reject them because
+          it lacks the earlier ones.`,
       decides: run.first({
         kind: 'send',
         node: 'S3',
@@ -71,7 +71,7 @@ export const question: Question = {
   },
 
   next: {
-    ask: 'In the end two of three servers run. Why does no client get an answer?',
-    answer: 'Every command needs both of them, and S3 cannot follow.',
+    ask: 'At the end two of three servers are up. Why does no client get a reply?',
+    answer: 'Every command needs both of them, and S3 cannot catch up.',
   },
 };

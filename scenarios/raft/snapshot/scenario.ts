@@ -1,6 +1,6 @@
 /**
- * Three servers, of which one at a time is away: first S3, then S2, then S1, which leads and dies.
- * The variants differ in what brings S3 up to date.
+ * Snapshot scenario. One of three servers is unavailable at a time: first S3, then S2, and then
+ * leader S1, which crashes. The variants differ in how S3 catches up.
  *
  *     S1  ━━━━━━━━━━━━━━━━━━━━━━━━━✕
  *     S2  ━━━━━━━━━━━━━━━┈┈┈┈┈┈┈┈┈┈━━━━━━━
@@ -39,12 +39,12 @@ const MISTAKES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
   'state-and-sessions': {},
 };
 
-/** S3 leaves with three entries, and is back when S1 has eight, all of them in a snapshot. */
+/** S3 leaves with three entries and rejoins when S1 has eight, all of them in a snapshot. */
 const S3_LEAVES: Pattern = { kind: 'end', node: 'A', why: 'ok', nth: 2 };
 const S2_LEAVES: Pattern = { kind: 'fact', node: 'S1', type: 'applied', data: { index: 8 } };
 const S1_DIES = { after: ms(450) };
 
-/** Half of what S1 tells B is lost, and a snapshot to S3 may be overtaken by the next one. */
+/** Half of S1's messages to B are lost, and a snapshot for S3 may be overtaken by the next one. */
 const UNLUCKY: readonly Rule[] = [
   { type: 'loss', from: 'S1', to: 'B', chance: ratio(1, 2) },
   { type: 'reordering', from: 'S1', to: 'S3', chance: ratio(1, 3), by: within(50, 250) },
@@ -55,8 +55,8 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: prose`It takes a command that comes twice beside a late snapshot and a second
-    leader: millions of states.`,
+  whyNoSmallest: prose`This claim needs a retried command, a late snapshot and a second leader,
+    which is millions of states.`,
 };
 
 function build(variant: string, parameters: Parameters): Built {
@@ -68,7 +68,7 @@ function build(variant: string, parameters: Parameters): Built {
     servers,
     machine: counter(),
     snapshotAfter: parameters['after'] ?? 4,
-    // Else each server that comes back would first depose the leader.
+    // Without PreVote, each server that rejoins would first depose the leader.
     preVote: 'full',
   };
   const first = { ...options, electionTimeout: within(130, 140) };
@@ -98,8 +98,9 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /**
- * A snapshot after each entry, which a heartbeat sends to S3: it may come after the next entry. No
- * server comes back, so there is no PreVote; and no command comes twice, which sessions are for.
+ * Minimal model. The servers take a snapshot after each entry. A heartbeat sends it to S3, where it
+ * may arrive after the next entry. No server rejoins, so PreVote is off. No command is retried, so
+ * sessions are not checked.
  */
 function smallest(variant: string): Smallest {
   return smallCluster(build(variant, {}), {

@@ -1,4 +1,4 @@
-/** Reads that a leader answers by itself, when it may have been deposed. */
+/** Stale reads: a leader that may have been deposed serves reads from its own state. */
 import {
   A_COMMAND_COMMITS,
   READ_OLDER_THAN_ACKNOWLEDGED,
@@ -16,25 +16,25 @@ const stale = { violated: 'read-older-than-acknowledged' } as const;
 const readBefore: Beat = {
   when: { kind: 'end', node: 'A', why: 'ok', data: { value: '1' } },
   unless: wall,
-  text: 'A reads *x* at S1, the leader: it is 1.',
+  text: 'A reads *x* at leader S1 and gets 1.',
 };
 
 const wallRises: Beat = {
   when: wall,
-  text: prose`A wall cuts the network in two. S1, which leads, is left with client A; S2, S3 and
-    client B are on the other side. None of them is told.`,
+  text: prose`The network partitions. Leader S1 and client A are on one side; S2, S3 and client B
+    are on the other. No node is notified.`,
 };
 
 const other: readonly Beat[] = [
   {
     when: { kind: 'fact', type: 'leads', after: wall },
     unless: fallen,
-    text: 'The other side has elected a leader, in a later term. S1 does not know that.',
+    text: 'The other side elects a leader in a higher term. S1 does not know that.',
   },
   {
     when: { ...written, after: { kind: 'fact', type: 'leads', after: wall } },
     unless: fallen,
-    text: 'B has written 2 at the new leader, and is told ok.',
+    text: 'B writes 2 at the new leader and gets an ack.',
   },
 ];
 
@@ -49,8 +49,8 @@ const after: readonly Beat[] = [
 const waits: Beat = {
   when: { kind: 'begin', node: 'A', after: wall },
   unless: fallen,
-  text: prose`A reads *x* again. S1 has to ask the others first whether it still leads, and gets no
-    answer. So A gets none either.`,
+  text: prose`A reads *x* again. S1 must first confirm with the others that it is still leader, and
+    gets no reply. So A gets none either.`,
 };
 
 const fine = { ...safe, 'a-command-commits': holds, 'read-older-than-acknowledged': holds };
@@ -69,42 +69,42 @@ export const lesson: Lesson = {
     'split brain',
   ],
   theme: 'consensus',
-  question: 'S1 has been the leader so far. May it answer a read by itself?',
+  question: 'S1 has been the leader so far. May it serve a read on its own?',
   source: raftThesis('Section 6.4'),
   text: [
-    prose`A read changes nothing. So a leader need not write it into the log: it could look at its
-      own state, and answer. But *is it still the leader?* Behind a wall it cannot know. The others
-      may have elected another one, and have told a client that its write is done.`,
-    prose`With *ReadIndex* the leader first sends a round of heartbeats. If a majority answers, it
-      was still the leader when it was asked, and what it had committed by then is good enough.
-      Many reads can share a round, and nothing is written to a disk.`,
-    prose`To save that round, a leader can rely on time. It is not enough that it *steps down* when
-      it no longer hears a majority: the others may be faster. A *lease* makes them wait. A server
-      that has just heard the leader votes for no other one, and the leader counts on that, for a
-      little less time than the others keep to it.`,
-    prose`A lease is as good as the clocks. It must also end before the leader hands over to
-      another server. And a server that restarts has forgotten whom it heard, so it must not vote
-      for a while.`,
+    prose`A read changes nothing, so a leader need not write it to the log. It could simply reply
+      from its own state. But *is it still the leader?* During a partition it cannot know. The
+      others may have elected a new leader and acknowledged a client’s write.`,
+    prose`With *ReadIndex*, the leader first sends a round of heartbeats. If a majority replies, it
+      was still leader when the read arrived, and what it had committed by then is recent enough.
+      Many reads can share a round, and nothing is written to disk.`,
+    prose`To save that round, a leader can rely on time. It is not enough to *step down* when it no
+      longer hears from a majority, because the others may be faster. A *lease* makes them wait. A
+      server that has just heard from the leader votes for no other server for a while, and the
+      leader relies on that for slightly less time.`,
+    prose`A lease is only as reliable as the clocks. It must also end before the leader transfers
+      leadership. And a server that restarts has forgotten which leader it heard from, so it must
+      not vote for a while.`,
   ],
-  footnote: prose`A leader that stands still while its clock goes on does no harm: when it wakes up,
-    its lease is over. But the clock of a virtual machine can stop while the machine is moved, and
-    a program that counts ticks misses those that came while it stood still.`,
+  footnote: prose`A pause does no harm if the leader’s clock keeps running: when the leader resumes,
+    its lease has expired. But the clock of a virtual machine can stop during a migration, and a
+    program that counts ticks misses those that occur while it is paused.`,
   isOurAdvice: true,
-  advice: prose`Ask a majority before each read, or once for many reads. Use leases only where that
-    is too slow, for they rely on clocks.`,
-  challenge: prose`Under “a lease, its clock stops”, for how long may S1 stand still without telling
-    A anything old?`,
+  advice: prose`Check with a majority before each read, or once for a batch of reads. Use leases
+    only where that is too slow, because they rely on clocks.`,
+  challenge: prose`In “a lease, its clock stops”, how long can S1 be paused without giving A a stale
+    value?`,
   goal: {
     variant: 'lease-clock-stops',
     by: { pause: [10, 100] },
     keeps: ['read-older-than-acknowledged'],
-    why: prose`S1 was back in time: its lease ended before the others had written anything new. How
-      long a machine stands still is not for Raft to decide, though.`,
+    why: prose`S1 resumed in time: its lease expired before the others wrote anything new. But Raft
+      has no control over how long a machine is paused.`,
   },
   seed: 1,
   parameters: [
     { name: 'wall', title: 'The partition lasts', unit: 'ms', least: 100, most: 2000, usual: 450 },
-    { name: 'pause', title: 'S1 stands still', unit: 'ms', least: 10, most: 1000, usual: 300 },
+    { name: 'pause', title: 'S1 is paused for', unit: 'ms', least: 10, most: 1000, usual: 300 },
   ],
   picture: {
     messages: [
@@ -121,8 +121,8 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'local',
-      title: 'answer at once',
-      ends: 'an old value',
+      title: 'reply at once',
+      ends: 'a stale value',
       expect: { ...fine, 'read-older-than-acknowledged': sometimes(41) },
       story: [
         readBefore,
@@ -130,25 +130,25 @@ export const lesson: Lesson = {
         ...other,
         {
           when: stale,
-          text: prose`A has read *x* after that, and was told 1. S1 took itself for the leader, and
-            looked at its own state.`,
+          text: prose`A reads *x* after that write and gets 1. S1 still believed that it was leader
+            and replied from its own state.`,
         },
         ...after,
       ],
-      otherwise: prose`A did not ask between B’s write and the fall of the wall. So 1 was still true
-        when S1 said it. That was luck.`,
+      otherwise: prose`A happened not to read between B’s write and the end of the partition. So 1
+        was still correct when S1 returned it.`,
     },
     {
       id: 'read-index',
       title: 'ask the others first',
-      ends: 'no answer, then the new value',
+      ends: 'no reply, then the new value',
       expect: fine,
       story: [readBefore, wallRises, ...other, waits, ...after],
     },
     {
       id: 'check-quorum',
       title: 'until it steps down',
-      ends: 'sometimes an old value',
+      ends: 'sometimes a stale value',
       expect: { ...fine, 'read-older-than-acknowledged': sometimes(16) },
       story: [
         readBefore,
@@ -156,63 +156,63 @@ export const lesson: Lesson = {
         ...other,
         {
           when: stale,
-          text: prose`A has read *x* after that, and was told 1. S1 will step down because it hears
+          text: prose`A reads *x* after that write and gets 1. S1 will step down because it hears
             nothing from the others, but they were faster.`,
         },
         {
           when: { kind: 'fact', type: 'resigns', node: 'S1', after: wall },
           unless: fallen,
-          text: prose`S1 has not heard from a majority for the length of an election time-out, and
-            steps down. From now on it answers no reads.`,
+          text: prose`S1 has not heard from a majority for an election timeout and steps down. From
+            now on it serves no reads.`,
         },
         ...after,
       ],
-      otherwise: prose`A did not ask between B’s write and the moment at which S1 stepped down. That
-        was luck.`,
+      otherwise: prose`A happened not to read between B’s write and the moment when S1 stepped
+        down.`,
     },
     {
       id: 'lease-clock-stops',
       title: 'a lease, its clock stops',
-      ends: 'sometimes an old value',
+      ends: 'sometimes a stale value',
       expect: { ...fine, 'read-older-than-acknowledged': sometimes(39) },
       story: [
         readBefore,
         {
           when: { kind: 'pause', node: 'S1' },
-          text: prose`S1 has a lease: the others have just heard from it, and will elect no other
-            leader for a while. Now its machine stands still, and with it its clock.`,
+          text: prose`S1 holds a lease: the others have just heard from it and will elect no other
+            leader for a while. Now its machine is paused, and its clock stops too.`,
         },
         wallRises,
         ...other,
         {
           when: { kind: 'resume', node: 'S1' },
           unless: fallen,
-          text: prose`S1 goes on. By its clock no time has passed, so its lease is still good.`,
+          text: prose`S1 resumes. By its clock no time has passed, so its lease is still valid.`,
         },
         {
           when: stale,
-          text: 'A has read *x* after B’s write, and was told 1.',
+          text: 'A reads *x* after B’s write and gets 1.',
         },
         ...after,
       ],
-      otherwise: 'When A asked, S1’s lease was over, or B had not written yet.',
+      otherwise: 'When A read, either S1’s lease had expired or B had not written yet.',
     },
     {
       id: 'lease-handed-over',
-      title: 'a lease, handed over',
-      ends: 'no answer, then the new value',
+      title: 'a lease, and a transfer',
+      ends: 'no reply, then the new value',
       expect: fine,
       story: [
         readBefore,
         {
           when: { kind: 'begin', node: 'operator' },
-          text: 'An operator asks S1 to hand over to S2.',
+          text: 'An operator asks S1 to transfer leadership to S2.',
         },
         {
           when: { kind: 'fact', type: 'releases', node: 'S1' },
           unless: wall,
-          text: prose`S1 gives up its lease. Only then does it tell S2 to stand for election: the
-            others will vote for S2 at once, although they have just heard from S1.`,
+          text: prose`S1 gives up its lease before it asks S2 to start an election. The others will
+            vote for S2 at once, although they have just heard from S1.`,
         },
         wallRises,
         ...other,
@@ -223,23 +223,23 @@ export const lesson: Lesson = {
     {
       id: 'lease-restart',
       title: 'a lease, and a restart',
-      ends: 'only what is true',
+      ends: 'never a stale value',
       expect: fine,
       story: [
         readBefore,
         {
           when: wall,
-          text: prose`A wall leaves S1 with client A, and S2 with client B. Only S3 is reached from
-            both sides. With S3, S1 still has a majority, and its lease.`,
+          text: prose`A partition leaves S1 with client A, and S2 with client B. Only S3 is
+            reachable from both sides. With S3, S1 keeps its majority and its lease.`,
         },
         {
           when: { kind: 'restart', node: 'S3' },
-          text: prose`S2 wants to be elected, and asks S3 for its vote. Just then S3 restarts. It
-            does not remember that it has heard from S1.`,
+          text: prose`S2 becomes a candidate and requests S3’s vote. Just then S3 restarts and
+            forgets that it has heard from S1.`,
         },
         {
           when: { ...wall, nth: 2 },
-          text: 'S1 no longer reaches S3 either. Its lease is still good for a moment.',
+          text: 'S1 can no longer reach S3 either. Its lease is still valid for a moment.',
         },
         {
           when: {
@@ -249,14 +249,14 @@ export const lesson: Lesson = {
             data: { voteGranted: false },
             after: { kind: 'restart' },
           },
-          text: prose`S3 refuses. It may have heard from a leader just before it died, and that
-            leader may count on it.`,
+          text: prose`S3 denies its vote. It may have heard from a leader just before it crashed,
+            and that leader may be relying on it.`,
         },
         {
           when: { kind: 'end', node: 'A', why: 'ok', data: { value: '1' }, after: wall },
           unless: fallen,
-          text: prose`A reads *x*, and S1 answers 1 by its lease. That is true: as long as it lasts,
-            no other server is elected, and none can have changed *x*.`,
+          text: prose`A reads *x*, and S1 replies 1 under its lease. That is correct: while the
+            lease lasts, no other server can be elected or change *x*.`,
         },
         ...other,
         { ...waits, when: { ...waits.when, after: leaseIsOver } },

@@ -1,4 +1,4 @@
-/** A leader behind a wall is asked for a value that is being changed on the other side. */
+/** Question: a partitioned leader is asked for a value that the other side is changing. */
 import { timeFrom, violationIn, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
@@ -7,20 +7,20 @@ const asks = { kind: 'begin', node: 'A', nth: 2 } as const;
 const written = { kind: 'end', node: 'B', nth: 2 } as const;
 
 export const question: Question = {
-  // In the one with a restart S1 may still lead by then.
+  // The restart variant is omitted, because S1 may still be leader there.
   variants: ['local', 'read-index', 'check-quorum', 'lease-clock-stops', 'lease-handed-over'],
 
   stop: asks,
 
   ask: (run) => ({
-    text: prose`S1 was the leader when a wall cut it off, together with A. On the other side B
-      ${run.first(written) ? 'has changed' : 'is changing'} *x* from 1 to 2. A asks S1 for *x*. What
-      does S1 answer?`,
+    text: prose`Leader S1 and A have been partitioned from the rest. On the other side B
+      ${run.first(written) ? 'has changed' : 'is changing'} *x* from 1 to 2. A reads *x* at S1. What
+      does S1 reply?`,
     choices: [
       { text: '2', because: 'That is what B writes.' },
-      { text: '1', because: 'S1 knows no better.' },
-      { text: 'that A should ask another server', because: 'S1 has its doubts.' },
-      { text: 'nothing, as long as the wall stands', because: 'S1 has to ask the others first.' },
+      { text: '1', because: 'S1 has not seen the write.' },
+      { text: 'try another server', because: 'S1 doubts that it is still leader.' },
+      { text: 'no reply during the partition', because: 'S1 must check with the others first.' },
     ],
   }),
 
@@ -31,8 +31,8 @@ export const question: Question = {
       return {
         right: 1,
         happened: violationIn(run, 'read-older-than-acknowledged')
-          ? 'That it is 1. That was no longer true.'
-          : 'That it is 1. That was still a good answer.',
+          ? '1, which was stale.'
+          : '1, which was still correct.',
         because: WHY_IT_ANSWERS[run.variant] ?? '',
         decides: answer,
         label: 'from its own state',
@@ -43,8 +43,8 @@ export const question: Question = {
     if (answer) {
       return {
         right: 2,
-        happened: 'That A should ask another server.',
-        because: prose`S1 had not heard from a majority for too long, and had stepped down just in
+        happened: 'Try another server.',
+        because: prose`S1 had not heard from a majority for too long and had stepped down just in
           time.`,
         decides: answer,
         shows: answer,
@@ -53,13 +53,14 @@ export const question: Question = {
     }
     return {
       right: 3,
-      happened: 'Nothing, as long as the wall stood.',
+      happened: 'No reply during the partition.',
       because:
         run.variant === 'lease-handed-over'
-          ? 'S1 had given up its lease before it handed over. So it had to ask the others.'
-          : 'S1 had to ask the others whether it still led, and the wall was in the way.',
+          ? 'S1 had given up its lease before the transfer, so it had to check with the others.'
+          : 'S1 had to confirm with the others that it was still leader, and the partition ' +
+            'prevented that.',
       decides: run.first({ kind: 'deliver', node: 'S1', type: 'ClientQuery', after: asks }),
-      label: 'S1 cannot answer this alone',
+      label: 'S1 cannot serve this alone',
       shows: run.first({ kind: 'heal' }),
     };
   },
@@ -67,30 +68,29 @@ export const question: Question = {
   often: (variant) => {
     if (variant !== 'check-quorum') return null;
     return {
-      ask: 'In how many of 100 runs does S1 still answer?',
+      ask: 'In how many of 100 runs does S1 still serve the read?',
       counts: [1],
-      yes: 'answered',
-      no: 'sent A to another server',
-      by: { title: 'How long S1 had not heard from the others', unit: 'ms' },
+      yes: 'served the read',
+      no: 'redirected A',
+      by: { title: 'Time since S1 last heard from the others', unit: 'ms' },
     };
   },
 
   next: {
-    ask: 'S1 asks the others before each read. What does that cost?',
-    answer: prose`One round trip, and no write to a disk. Reads that come at the same time can share
-      it.`,
+    ask: 'S1 checks with the others before each read. What does that cost?',
+    answer: prose`One round trip and no disk write. Concurrent reads can share it.`,
   },
 };
 
 const WHY_IT_ANSWERS: Readonly<Record<string, string>> = {
-  local: 'S1 still took itself for the leader, and looked at its own state.',
-  'check-quorum': 'S1 would soon have stepped down. It had not noticed yet.',
-  'lease-clock-stops': 'By its own clock S1 had a lease. But its clock had stood still.',
-  'read-index': 'The others had answered S1 before the wall rose.',
-  'lease-handed-over': 'S1 still had its lease.',
+  local: 'S1 still believed that it was leader and replied from its own state.',
+  'check-quorum': 'S1 had not noticed the partition yet. It would soon have stepped down.',
+  'lease-clock-stops': 'By its own clock S1 still held a lease, but that clock had stopped.',
+  'read-index': 'The others had replied to S1 before the partition started.',
+  'lease-handed-over': 'S1 still held its lease.',
 };
 
-/** What S1 says to A's second question while the wall stands. */
+/** Returns S1's reply to A's second read, if it was sent during the partition. */
 function answerIn(run: Played): TraceEvent | null {
   const answer = run.first({
     kind: 'send',
@@ -107,7 +107,7 @@ function statusOf({ data }: TraceEvent): unknown {
   return (data as { readonly status?: unknown } | null)?.status;
 }
 
-/** From the last answer of another server until A asks. */
+/** Returns the time from S1's last reply from another server until A's read. */
 function silenceIn(run: Played): number | null {
   const begun = run.first(asks);
   const heard = { kind: 'deliver', node: 'S1', type: 'AppendEntriesReply' } as const;

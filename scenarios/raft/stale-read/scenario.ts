@@ -1,8 +1,8 @@
 /**
- * S1 leads: its timer is the shortest. A wall leaves it with client A, who reads, and the other two
- * with client B, who writes. The variants differ in what S1 asks of itself before it answers, and
- * leases are put to the test: by a clock that stands still, a leader that hands over, and a server
- * that restarts.
+ * Stale read scenario. S1 has the shortest timeout and becomes leader. A partition leaves it with
+ * client A, which reads, and the other two servers with client B, which writes. The variants differ
+ * in what S1 checks before it serves a read. The lease variants add a stopped clock, a leadership
+ * transfer or a server restart.
  */
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -55,7 +55,8 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: 'It rests on time: a lease has to end before another server can be elected.',
+  whyNoSmallest:
+    'This claim depends on elapsed time: a lease must expire before another server can be elected.',
 };
 
 function build(variant: string, parameters: Parameters): Built {
@@ -87,8 +88,8 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /**
- * A reads at the old leader and B writes at the new one, and neither follows a hint. No lease ever
- * ends here, so of reads by lease nothing is asked.
+ * Minimal model. A reads at the old leader, B writes at the new one, and neither follows a leader
+ * hint. Leases never expire here, so lease reads are not checked.
  */
 function smallest(variant: string): Smallest {
   return smallCluster(build(variant, {}), {
@@ -106,7 +107,7 @@ function scriptOf(variant: string, stands: Micros, lasts: Micros): readonly Scri
   const falls = (nth: number) => when({ kind: 'partition', nth }, heal(), { after: stands });
   switch (variant) {
     case 'lease-handed-over':
-      // S1 is not to hear that another server has taken its word.
+      // The partition keeps S1 from learning that the transfer succeeded.
       return [when({ kind: 'deliver', type: 'TimeoutNow' }, wall('operator')), falls(1)];
     case 'lease-restart':
       return [at(WALL, BETWEEN), ...forgets('S3'), falls(2)];
@@ -121,7 +122,7 @@ function wall(...others: readonly string[]) {
   return partition(['A', 'S1', ...others], ['B', 'S2', 'S3']);
 }
 
-/** S3 still reaches both sides. */
+/** A partition in which S3 still reaches both sides. */
 const BETWEEN: Fault = {
   type: 'partition',
   wall: {
@@ -134,7 +135,7 @@ const BETWEEN: Fault = {
   },
 };
 
-/** A virtual machine that is moved: its clock does not know how long that took. */
+/** Simulates a virtual machine migration, which pauses the node and stops its clock. */
 function standsStill(node: string, lasts: Micros): readonly ScriptedFault[] {
   return [
     at(WALL, pause(node)),
@@ -144,7 +145,10 @@ function standsStill(node: string, lasts: Micros): readonly ScriptedFault[] {
   ];
 }
 
-/** It dies while a request for its vote is on the way, and is back before that arrives. */
+/**
+ * Crashes the node while a request for its vote is in flight, and restarts it before the request
+ * arrives.
+ */
 function forgets(node: string): readonly ScriptedFault[] {
   const asked: Pattern = {
     kind: 'send',

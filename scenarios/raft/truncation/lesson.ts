@@ -1,4 +1,4 @@
-/** A message that was overtaken, and a server that deletes too much. */
+/** Log truncation: an overtaken message makes a server delete too much. */
 import {
   A_COMMAND_COMMITS,
   COMMITTED_ENTRY_LOST,
@@ -11,47 +11,47 @@ const dies = { kind: 'crash' } as const;
 
 const written: Beat = {
   when: { kind: 'end', node: 'A', why: 'ok' },
-  text: 'A’s write is on a majority: it is committed, and A is told ok. A writes on and on.',
+  text: 'A’s write is on a majority, so it is committed and acknowledged. A keeps writing.',
 };
 
 const elected: Beat = {
   when: { kind: 'fact', type: 'leads', after: dies },
-  text: 'The other two have a new leader. From now on its log is the one that counts.',
+  text: 'The other two elect a new leader. Its log is now authoritative.',
 };
 
-const dead: readonly Beat[] = [{ when: dies, text: 'The leader dies.' }, elected];
+const dead: readonly Beat[] = [{ when: dies, text: 'The leader crashes.' }, elected];
 
 export const lesson: Lesson = {
   id: 'raft/truncation',
-  title: 'A message that was overtaken',
+  title: 'An overtaken message',
   alsoCalled: ['log truncation', 'stale AppendEntries', 'reordered messages', 'outdated RPC'],
   theme: 'consensus',
   question:
-    'An old message arrives late, and has fewer entries than the log. What happens to the rest?',
+    'An old message arrives late, with fewer entries than the log has. What happens to the rest?',
   source: raftPaper('Figure 2: AppendEntries RPC'),
   text: [
-    prose`\`AppendEntries\` says: after this entry, these follow. It is tempting to delete all that
-      is there, and to put in what the message brings. That goes well as long as messages arrive in
-      their order, because each brings all that was deleted, and more.`,
-    prose`But a message can be late. It does not know of the entries that came after it, and so they
-      are gone. The server had told the leader that it has them, and the leader has counted on it: A
-      was told ok. Nor does the leader send them again. For all it knows, the server has them.`,
-    prose`If the leader dies now, a server without these entries can be elected, and a write that
-      was acknowledged is lost.`,
-    prose`The paper says *if*: only if an entry of the log *conflicts* with one of the message, the
-      same index and another term, is it deleted with all that follow it. An old message of the same
-      leader conflicts with nothing.`,
+    prose`\`AppendEntries\` says: these entries follow that one. It is tempting to delete everything
+      after that entry and insert what the message carries. That works as long as messages arrive in
+      order, because each carries everything that was deleted, and more.`,
+    prose`But a message can be late. It lacks the entries that were sent after it, so these are
+      deleted. The server had acknowledged them, and the leader relied on that when it acknowledged
+      A’s write. Nor does the leader resend them, because it believes that the server has them.`,
+    prose`If the leader crashes now, a server without these entries can be elected, and an
+      acknowledged write is lost.`,
+    prose`The paper says *if*: an entry and all that follow it are deleted only if it *conflicts*
+      with an entry in the message (same index, different term). An old message from the same leader
+      conflicts with nothing.`,
   ],
   advice: prose`If an existing entry conflicts with a new one (same index but different terms),
     delete the existing entry and all that follow it.`,
-  challenge: prose`A late message costs A a write. Lose one message of the leader, so that no write
-    is lost.`,
+  challenge: prose`A late message costs A a write. Drop one of the leader’s messages so that no
+    write is lost.`,
   goal: {
     variant: 'always',
     by: 'hand',
     keeps: ['committed-entry-lost'],
-    why: prose`A message that never arrives does no harm here: its entries come with the next one.
-      One that comes late does.`,
+    why: prose`A message that never arrives does no harm here, because its entries come with the
+      next one. A message that arrives late does.`,
   },
   seed: 24,
   parameters: [
@@ -74,7 +74,7 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'always',
-      title: 'deletes always',
+      title: 'always deletes',
       ends: 'a write lost',
       expect: {
         ...safe,
@@ -88,18 +88,19 @@ export const lesson: Lesson = {
         {
           when: { kind: 'fact', type: 'truncated' },
           unless: { kind: 'fact', type: 'leads', nth: 2 },
-          text: prose`A message brings entries that this server has already. It deletes them and all
-            that follow, and puts in what the message has. If the message is an old one, newer
-            entries are missing now.`,
+          text: prose`A message carries entries that this server already has. The server deletes
+            them and all later entries, and inserts those from the message. If the message is old,
+            the newer entries are now missing.`,
         },
         ...dead,
         {
           when: { violated: 'committed-entry-lost' },
-          text: prose`The new leader does not have all that A was told ok for: it had deleted an
-            entry because of an old message.`,
+          text: prose`The new leader lacks one of A’s acknowledged writes: it had deleted the entry
+            because of an old message.`,
         },
       ],
-      otherwise: 'No write was lost this time: the new leader had all of them, or had them again.',
+      otherwise:
+        'No write was lost this time: the new leader had kept them all or received them again.',
     },
     {
       id: 'on-conflict',
@@ -110,8 +111,8 @@ export const lesson: Lesson = {
         written,
         {
           when: dies,
-          text: prose`The leader dies. However late a message came, it conflicted with no entry, and
-            so none was deleted.`,
+          text: prose`The leader crashes. However late a message arrived, it conflicted with no
+            entry, so none was deleted.`,
         },
         elected,
       ],

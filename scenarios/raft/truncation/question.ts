@@ -1,10 +1,13 @@
-/** An old message arrives at a server that has more than it brings. What is in the log then? */
+/**
+ * Question: an old message arrives at a server whose log extends beyond it. What is in the log
+ * afterwards?
+ */
 import type { Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { logsIn, type Entry } from '../logs.ts';
 
-const CARELESS = 'These servers write what comes into their log, without comparing.';
+const CARELESS = 'These servers write incoming entries to their log without comparing.';
 
 export const question: Question = {
   stop: (run) => run.events[(overtakenIn(run)?.index ?? Infinity) + 1] ?? null,
@@ -16,14 +19,14 @@ export const question: Question = {
     const [first, end] = broughtBy(message);
     const rule = run.variant === 'always' ? CARELESS : '';
     return {
-      text: prose`${node} has ${entries(1, last)}. Now an old message of ${peer} has arrived, late,
-        with ${entries(first, end)} alone. ${rule} What does ${node} have then?`,
+      text: prose`${node} has ${entries(1, last)}. Now an old message from ${peer} arrives late,
+        with only ${entries(first, end)}. ${rule} What does ${node} have afterwards?`,
       choices: [
-        { text: entries(1, last), because: 'It has had all that already.' },
+        { text: entries(1, last), because: 'It already has all of that.' },
         { text: entries(1, end), because: 'That is where the leader’s message ends.' },
         {
           text: `${entries(1, last)}, then ${entries(first, end)} again`,
-          because: 'What comes in goes to the end of the log.',
+          because: 'Incoming entries go to the end of the log.',
         },
       ],
     };
@@ -40,9 +43,9 @@ export const question: Question = {
     if (has < had) {
       return {
         right: 1,
-        happened: `It has ${entries(1, has)}, and no longer ${gone}.`,
-        because: prose`The message was sent before there was more to send. ${node} took it for the
-          rest of the log, and ${peer} will not notice.`,
+        happened: `It has ${entries(1, has)} and has lost ${gone}.`,
+        because: prose`The message was sent before the later entries existed. ${node} treated it as
+          the rest of the log, and ${peer} will not notice.`,
         decides: next.find(({ type }) => type === 'truncated') ?? null,
         label: `${gone} deleted`,
         shows: reply,
@@ -51,8 +54,8 @@ export const question: Question = {
     return {
       right: has === had ? 0 : 2,
       happened: `It has ${entries(1, has)}, as before.`,
-      because: prose`Nothing in the message conflicts with the log, and so nothing is deleted. What
-        follows is only newer.`,
+      because: prose`Nothing in the message conflicts with the log, so nothing is deleted. The later
+        entries are simply newer.`,
       decides: reply,
       label: 'nothing deleted',
       shows: reply,
@@ -60,18 +63,21 @@ export const question: Question = {
   },
 
   next: {
-    ask: 'Who still believes that this server has all of it?',
-    answer: 'The leader. The server had told it so, and the leader counts on it.',
+    ask: 'Who still believes that this server has all the entries?',
+    answer: 'The leader. The server had acknowledged them, and the leader relies on that.',
   },
 };
 
-/** "entry 3", "entries 3 and 4", "entries 3 to 5". */
+/** Formats a range: "entry 3", "entries 3 and 4", "entries 3 to 5". */
 function entries(first: number, last: number): string {
   if (first === last) return `entry ${first}`;
   return `entries ${first} ${last === first + 1 ? 'and' : 'to'} ${last}`;
 }
 
-/** The first of a leader's messages that brings only what is there, and less than is there. */
+/**
+ * Returns the first AppendEntries that carries only entries the receiver has, and ends before its
+ * log does.
+ */
 function overtakenIn(run: Played): TraceEvent | null {
   const arrived = run.all({ kind: 'deliver', type: 'AppendEntries' });
   return arrived.find((event) => isOvertaken(event, run)) ?? null;

@@ -1,6 +1,7 @@
 /**
- * One client writes as fast as it is answered, over a network on which a message is late now and
- * then, and is overtaken. S1 leads first: its timers are the shortest. It dies in the middle of it.
+ * Log truncation scenario. One client writes as fast as it gets replies, over a network that
+ * sometimes reorders messages. S1 has the shortest timeouts and is the first leader. It crashes
+ * during the workload.
  */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -29,10 +30,10 @@ const RULES: Readonly<Record<string, Pick<RaftOptions, 'mistake'>>> = {
   'on-conflict': {},
 };
 
-/** More than it can write before the run ends. */
+/** More commands than the client can write before the run ends. */
 const COMMANDS = 'abcdefghijklmnopqrstuvwxyz';
 
-/** An `AppendEntries` that is overtaken by the next one, which brings an entry more. */
+/** An `AppendEntries` that is overtaken by the next one, which carries one more entry. */
 const LATE = { do: 'drop', from: 'S1', to: 'S3', type: 'AppendEntries', n: 8, copy: 0 } as const;
 
 export const scenario: Scenario = {
@@ -67,7 +68,10 @@ function build(variant: string, { late = 200 }: Parameters): Built {
   };
 }
 
-/** One write, whose AppendEntries may overtake that of the leader's no-op, and a second leader. */
+/**
+ * Minimal model: one write, whose AppendEntries may overtake that of the leader's no-op, and a
+ * second leader.
+ */
 function smallest(variant: string): Smallest {
   return smallCluster(build(variant, {}), SUCCESSION);
 }

@@ -1,6 +1,6 @@
 /**
- * How committed entries reach the state machine: in the order of the log, on every server, and each
- * client's command once (thesis, section 6.3).
+ * Applying committed entries to the state machine. Every server applies them in log order, and
+ * executes each client command once (thesis, section 6.3).
  */
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
@@ -17,25 +17,27 @@ import type { StateMachine } from './state-machine.ts';
 import type { Stamped } from './time.ts';
 
 export interface Applying {
-  /** The state after everything that is committed is applied. */
+  /** Returns the state after all committed entries are applied. */
   apply(server: Server, input?: Stamped): Partial<Server>;
-  /** The same in facts. Asked before it. */
+  /** Returns the facts that describe `apply`. Must be called before it. */
   applies(server: Server, input?: Stamped): readonly Fact[];
-  /** Answers to the clients that wait for this leader. Asked before it. */
+  /**
+   * Returns the replies to the clients that wait for this leader. Must be called before `apply`.
+   */
   answers(server: Server, input?: Stamped): readonly Outgoing[];
-  /** The command that is asked again was applied: its answer is known. */
+  /** True if a retried command was already applied, so that its response is cached. */
   recalls(server: Server, request: ClientRequest): boolean;
-  /** What a query is answered, which changes nothing. */
+  /** Evaluates a read-only query. */
   readonly answer: AnswerQuery;
 }
 
 export interface ApplyingRules extends SessionRules {
-  /** States what the state is after each entry: where servers could differ in it. */
+  /** Emits the state after each entry. Set where the states of servers could diverge. */
   readonly tellsStates: boolean;
 }
 
 export function applying(machine: StateMachine, rules: ApplyingRules): Applying {
-  /** Each committed entry that is not yet applied, and what it does. */
+  /** Returns each committed entry that is not yet applied, with its outcome. */
   function steps(server: Server, input?: Stamped): readonly Step[] {
     const { lastApplied, commitIndex } = server;
     if (commitIndex <= lastApplied) return [];
@@ -91,13 +93,15 @@ export function applying(machine: StateMachine, rules: ApplyingRules): Applying 
   };
 }
 
-/** What a client is told whose command was not carried out now: a new session has its own index. */
+/**
+ * Returns the response to a command that was not executed now. A new session's id is its log index.
+ */
 function answerTo(known: Known, index: number): Json {
   if (known.is === 'recalled') return known.response;
   return known.is === 'registers' ? index : null;
 }
 
-/** The answer that was given before, word for word. */
+/** Returns the cached reply, unchanged. */
 export function remembered({ sessions, self }: Server, request: ClientRequest): ReplyEffect {
   const response = sessionOf(sessions, request)?.response ?? null;
   return { type: 'ClientReply', payload: { status: 'OK', response, leaderHint: self } };
@@ -107,7 +111,9 @@ export function recalling(_server: Server, request: ClientRequest): Fact {
   return { fact: 'recalled', request: requestId(request) };
 }
 
-/** Where a leader answers by index: who waits for the entry that it has just appended. */
+/**
+ * Records the client that waits for the entry just appended, for a leader that replies by index.
+ */
 export function noteWaiting(server: Server, request: ClientRequest): Partial<Server> {
   const { clientId, sequenceNum, command } = request;
   const index = server.firstIndex + server.log.length - 1;
@@ -134,7 +140,9 @@ function nothing(after: Applied, response: Json): Outcome {
   return { after, done: 'nothing', response };
 }
 
-/** The first half of a joint change is answered with its second. */
+/**
+ * Returns the replies for an applied entry. A joint change gets its reply with its second entry.
+ */
 function answersTo(server: Server, { index, entry, done, response }: Step): readonly Outgoing[] {
   const { waiting, self } = server;
   const byIndex = waiting?.[index];

@@ -1,6 +1,6 @@
 /**
- * A client that gives one command after the other, after Ongaro's thesis, chapter 6: it looks for
- * the leader, and asks again with the same sequence number until it is answered.
+ * Raft client, after chapter 6 of Ongaro's thesis. It submits one command at a time, looks for the
+ * leader, and retries with the same sequence number until it gets a reply.
  *
  *              think / begin, send               ClientReply OK [of this request] / end (ok)
  *   thinking ----------------------> waiting ------------------------------------> thinking
@@ -8,19 +8,19 @@
  *                                    +-----+  patience: ask the next server
  *                                             ClientReply NOT_LEADER with a hint: ask that one
  *
- * If a server does not lead and knows no leader, the client does not ask the next at once: others
- * will not know either, so it waits for its time-out. It never takes a command for failed: the
- * outcome of an operation without an answer is unknown (`info`).
+ * If a server is not the leader and has no hint, the client waits for its timeout before trying the
+ * next, because the others will not know the leader either. The client never treats a missing reply
+ * as a failure: the outcome is unknown (`info`).
  *
- * A command whose `op` is an operator's request (`RemoveServer`, `TransferLeadership` ...) is sent
- * as that, and may be refused. Where sessions expire, the client registers first, and again when
- * its session is gone; what was under way then may have been carried out:
+ * A command whose `op` is an operator request (`RemoveServer`, `TransferLeadership` ...) is sent
+ * with that message type and may be rejected. If sessions expire, the client registers first, and
+ * again after its session has expired. The command that was pending then may have been executed:
  *
  *   registering -- ClientReply OK --> thinking ---> waiting
  *        ^------ SESSION_EXPIRED / end (info) ---------+
  *
- * `sequenceNum` is on its disk before a command leaves: a client that dies and restarts must not
- * give two commands one name, or the second would get the answer to the first.
+ * `sequenceNum` is persisted before a command is sent. Otherwise a restarted client could reuse a
+ * number, and the second command would get the reply to the first.
  */
 import type { Json } from '../../base/json.ts';
 import { address, type NodeId } from '../../base/names.ts';
@@ -43,32 +43,35 @@ import { requestId, type ClientReply, type Command, type Delivered } from './mes
 export interface ClientProgram {
   readonly servers: readonly NodeId[];
   readonly commands: readonly Json[];
-  /** After the last command the first one again, for ever. */
+  /** Repeats the list of commands forever. */
   readonly repeat: boolean;
-  /** After so many requests of one command it gives up: the outcome is unknown. */
+  /**
+   * Number of attempts after which the client gives up on a command. The outcome is then unknown.
+   */
   readonly attempts: number;
-  /** What its operations are on, in histories. */
+  /** The key of the client's operations in histories. */
   readonly key: string;
-  /** Its reads are queries, which are not written into the log. */
+  /** Sends reads as queries, which bypass the log. */
   readonly queries: boolean;
-  /** It has a session that can expire. */
+  /** Registers a session, which can expire. */
   readonly registers: boolean;
-  /** It says that it is there, again and again. */
+  /** Sends periodic keep-alives. */
   readonly keepsAlive: boolean;
 }
 
 export type Client = {
   readonly self: NodeId;
-  /** Of the current command, and so the number of commands it has taken up. */
+  /** Sequence number of the current command, which is also the number of commands started. */
   readonly sequenceNum: number;
-  /** The server that it asks. */
+  /** The server that the client currently contacts. */
   readonly server: NodeId;
-  /** How often it asked for the current command. */
+  /** Number of attempts for the current command. */
   readonly asked: number;
-  /** Its session; null until it has one. */
+  /** The session id, or null until the client has one. */
   readonly session?: number | null;
   /**
-   * Requests that are no commands. They are numbered downwards, so as to have names of their own.
+   * Number of requests that are not commands. They use negative sequence numbers to keep their ids
+   * distinct.
    */
   readonly asides?: number;
 };
@@ -85,12 +88,12 @@ export function clientChart(program: ClientProgram) {
   const ask = [update(count), send(rules.request)];
   const { registers, keepsAlive } = program;
   const first = registers ? 'registering' : 'thinking';
-  const isOver = { guard: when(rules.isRefused), target: first, actions: end(refused) };
+  const isOver = { guard: when(rules.isRejected), target: first, actions: end(refused) };
   const keepAlive = [
     { guard: when(hasSession), actions: [awaitKeepAlive, update(countAside), send(staysAlive)] },
     { actions: awaitKeepAlive },
   ];
-  const elsewhere = { guard: when(isLost), actions: update(rules.lookOn) };
+  const elsewhere = { guard: when(isLost), actions: update(rules.tryOtherServer) };
   return client.createMachine({
     id: 'client',
     context: ({ input }) => initialClient(program, input),
@@ -110,7 +113,7 @@ export function clientChart(program: ClientProgram) {
       waiting: {
         after: {
           patience: [
-            { guard: when(rules.isTiredOfIt), target: 'thinking', actions: end(gaveUp) },
+            { guard: when(rules.isOutOfAttempts), target: 'thinking', actions: end(gaveUp) },
             { target: 'waiting', reenter: true, actions: [update(rules.next), ...ask] },
           ],
         },
@@ -133,7 +136,7 @@ export function clientChart(program: ClientProgram) {
   });
 }
 
-/** It has no session, and asks for one until it is told which. */
+/** State in which the client has no session and keeps requesting one. */
 function registering({ next }: ReturnType<typeof rulesOf>) {
   const ask = [update(beginSession), persist(), send(register)];
   return client.createStateConfig({
@@ -148,7 +151,7 @@ function registering({ next }: ReturnType<typeof rulesOf>) {
   });
 }
 
-/** The rules that depend on what the client is to do. */
+/** Returns the rules that depend on the client's program. */
 function rulesOf(program: ClientProgram) {
   const { servers, commands, repeat, attempts, key, queries } = program;
 
@@ -189,20 +192,20 @@ function rulesOf(program: ClientProgram) {
     request,
     operation,
     next,
-    lookOn: (context: Client, { leaderHint }: ClientReply): Partial<Client> =>
+    tryOtherServer: (context: Client, { leaderHint }: ClientReply): Partial<Client> =>
       leaderHint === null ? next(context) : { server: leaderHint },
     isAwaited,
     isOver: ({ sequenceNum }: Client) => !repeat && commands.length <= sequenceNum,
-    isTiredOfIt: ({ asked }: Client) => attempts <= asked,
+    isOutOfAttempts: ({ asked }: Client) => attempts <= asked,
     isOk: (context: Client, reply: Input) => isAwaited(context, reply) && reply.status === 'OK',
-    isRefused: (context: Client, reply: Input) =>
+    isRejected: (context: Client, reply: Input) =>
       isAwaited(context, reply) && REFUSALS.includes(reply.status),
     isHint: (context: Client, reply: Input) =>
       isAwaited(context, reply) && reply.status === 'NOT_LEADER' && reply.leaderHint !== null,
   };
 }
 
-/** What an operator asks of a leader: see `messages.ts`. */
+/** Requests that an operator sends to a leader. See `messages.ts`. */
 const OPERATORS = [
   'AddServer',
   'AddLearner',
@@ -245,19 +248,19 @@ function gaveUp(): End {
   return { outcome: 'info', error: 'gave up' };
 }
 
-/** Only a change that cannot be was certainly not made. */
+/** Only an invalid change has definitely failed. The outcome of other rejections is unknown. */
 function refused(_client: Client, { status, response }: ClientReply): End {
   if (status === 'REFUSED') return { outcome: 'fail', error: String(response) };
   return { outcome: 'info', error: status };
 }
 
-// Sessions that expire.
+// Session expiry.
 
 function hasSession({ session = null }: Client): boolean {
   return session !== null;
 }
 
-/** Its last one is gone, if it had one. */
+/** Drops the previous session, if any. */
 function beginSession(context: Client): Partial<Client> {
   return { ...countAside(context), session: null };
 }
@@ -283,7 +286,7 @@ function staysAlive(context: Client): Outgoing {
   return { to, type: 'KeepAlive', payload: command, request: requestId(command) };
 }
 
-/** Its last sign of life has reached a server that does not lead. */
+/** True if the last keep-alive reached a server that is not the leader. */
 function isLost(context: Client, reply: Input): boolean {
   return reply.status === 'NOT_LEADER' && isOfRegistration(context, reply);
 }
@@ -293,8 +296,8 @@ function isOfRegistration(context: Client, { request }: Input): boolean {
 }
 
 /**
- * The answer to any of its tries will do: each may take longer than its patience. A KeepAlive, its
- * only other request with a number below 0, is answered with nothing.
+ * Accepts the reply to any registration attempt, because each may take longer than the timeout. The
+ * only other request with a negative number is KeepAlive, whose response is null.
  */
 function isRegistered({ self }: Client, { status, response, request }: Input): boolean {
   return status === 'OK' && response !== null && request.startsWith(`${self}#-`);

@@ -1,4 +1,4 @@
-/** A client whose session can expire: how it keeps it, and what it does without (thesis, 6.3). */
+/** Client behaviour when sessions can expire (thesis, 6.3). */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';
@@ -10,37 +10,37 @@ const SERVERS = ['S1', 'S2', 'S3'];
 
 const EXPIRED = 'SESSION_EXPIRED';
 
-describe('a client that thinks for longer than sessions last', () => {
-  it('loses its session where another client is busy, and registers anew', () => {
+describe('a client that is idle for longer than the session timeout', () => {
+  it('loses its session if another client is busy, and registers again', () => {
     expect(told({})).toEqual([EXPIRED, EXPIRED, EXPIRED]);
   });
 
-  it('keeps it by saying that it is there', () => {
+  it('keeps its session by sending keep-alives', () => {
     expect(told({ keepAlive: ms(100) })).toEqual(['ok', 'ok', 'ok']);
   });
 
-  it('keeps it when its leader dies while it thinks', () => {
+  it('keeps its session if the leader crashes while it is idle', () => {
     const script = [at(ms(700), crash('S1'))];
     const slow = { thinks: 900, ends: 4000, keepAlive: ms(100), script };
     expect(told(slow)).toEqual(['ok', 'ok', 'ok']);
   });
 
-  it('gets another one after it has died, and is not misled by an answer from before', () => {
-    // Its KeepAlive is underway, and has the name that its next RegisterClient will have.
+  it('gets a new session after a restart and ignores an earlier reply', () => {
+    // A KeepAlive is in flight with the id that the next RegisterClient will have.
     const script = [at(ms(301), crash('A')), at(ms(302), restart('A'))];
     expect(told({ keepAlive: ms(100), script })).toEqual(['ok', 'ok', 'ok']);
   });
 });
 
-it('registers although it says again and again that it is there', () => {
+it('registers although it sends frequent keep-alives', () => {
   expect(told({ keepAlive: ms(3), thinks: 20, ends: 300 })).toContain('ok');
 });
 
-it('registers although every answer takes longer than its patience', () => {
+it('registers although every reply takes longer than its timeout', () => {
   expect(told({ patience: ms(3), thinks: 20, ends: 300 })).toContain('ok');
 });
 
-/** How A's three commands end; sessions last for 300 ms. */
+/** Returns the outcomes of A's three commands. Sessions last 300 ms. */
 function told({ keepAlive, script = [], thinks = 500, ends = 2200, patience = ms(100) }) {
   const options = { servers: SERVERS, heartbeat: ms(50), machine: counter() };
   const add = { op: 'add', by: 1 };

@@ -1,13 +1,14 @@
 /**
- * Who votes. A configuration is the latest one in a server's log, committed or not (Ongaro's
- * thesis, section 4.1). The only place where a majority is counted: elections, pre-votes,
- * commitment, reads and stepping down all ask here.
+ * Cluster configurations and quorums. A server uses the latest configuration in its log, committed
+ * or not (Ongaro's thesis, section 4.1). This is the only code that counts a majority. Elections,
+ * pre-votes, commitment, reads and stepping down all use it.
  *
  *     voters              outgoing            to decide
  *     S1 S2 S3            -                   2 of 3
  *     S1 S3 S4            S1 S2 S3            2 of 3 and 2 of 3: joint consensus (section 4.3)
  *
- * Learners get entries and count nowhere. The changes are those of etcd's package `confchange`.
+ * Learners receive entries but count towards no majority. The changes follow etcd's `confchange`
+ * package.
  */
 import { majorityOf } from '../../base/integers.ts';
 import { ok, type Result } from '../../base/result.ts';
@@ -15,10 +16,13 @@ import { compareNames, type NodeId } from '../../base/names.ts';
 
 export type Configuration = {
   readonly voters: readonly NodeId[];
-  /** The voters before a change that is under way; none outside joint consensus. */
+  /** The voters from before the change in progress. Empty outside joint consensus. */
   readonly outgoing: readonly NodeId[];
   readonly learners: readonly NodeId[];
-  /** Learners once the change is over: until then they vote among the outgoing. */
+  /**
+   * Servers that become learners when the change completes. Until then they vote as outgoing
+   * voters.
+   */
   readonly learnersNext: readonly NodeId[];
 };
 
@@ -26,16 +30,15 @@ export function configurationOf(voters: readonly NodeId[]): Configuration {
   return { voters, outgoing: [], learners: [], learnersNext: [] };
 }
 
-/** Of a server that has not heard of any. */
+/** Configuration of a server that has not received one yet. */
 export const NO_CONFIGURATION: Configuration = configurationOf([]);
 
 // Majorities.
 
 /**
- * How far a majority has come: of the voters, and of those before them if a change is under way.
- * Servers that are in neither do not count.
+ * Returns the highest index that a majority of the voters has reached. During a joint change, a↵ * majority of the outgoing voters must have reached it too. Other servers do not count.
  *
- * @param placeOf how far a server has come; 0 if it has not begun
+ * @param placeOf returns the index that a server has reached, or 0 if it has not started
  */
 export function quorumIndex(
   { voters, outgoing }: Configuration,
@@ -50,12 +53,12 @@ function majorityPlace(servers: readonly NodeId[], placeOf: (server: NodeId) => 
   return places[majorityOf(servers.length) - 1] ?? 0;
 }
 
-/** Whether these servers are a quorum. */
+/** True if these servers form a quorum. */
 export function isQuorum(configuration: Configuration, servers: readonly NodeId[]): boolean {
   return quorumIndex(configuration, (server) => (servers.includes(server) ? 1 : 0)) === 1;
 }
 
-// Who is in it.
+// Membership.
 
 export function isVoter({ voters, outgoing }: Configuration, server: NodeId): boolean {
   return voters.includes(server) || outgoing.includes(server);
@@ -65,12 +68,12 @@ export function isJoint({ outgoing }: Configuration): boolean {
   return outgoing.length > 0;
 }
 
-/** All that are asked for their votes. */
+/** Returns all servers that a candidate asks for votes. */
 export function votersOf({ voters, outgoing }: Configuration): readonly NodeId[] {
   return outgoing.length === 0 ? voters : union(voters, outgoing);
 }
 
-/** All that get entries. */
+/** Returns all servers that receive entries. */
 export function membersOf(configuration: Configuration): readonly NodeId[] {
   const { learners } = configuration;
   return learners.length === 0 ? votersOf(configuration) : union(votersOf(configuration), learners);
@@ -82,7 +85,7 @@ export type Change = { readonly do: 'voter' | 'learner' | 'remove'; readonly ser
 
 export type Refusal = 'already-joint' | 'more-than-one-voter' | 'no-voters' | 'not-joint';
 
-/** One voter more or less: any two majorities, one before and one after it, share a server. */
+/** Adds or removes at most one voter, so that any old majority overlaps any new one. */
 export function changeOne(
   before: Configuration,
   changes: readonly Change[],
@@ -97,7 +100,7 @@ export function changeOne(
   return differing.length > 1 ? refused('more-than-one-voter') : ok(after);
 }
 
-/** Any change at once: until it is left, both majorities are needed. */
+/** Starts a joint change of any size. Both majorities are needed until it is left. */
 export function enterJoint(
   before: Configuration,
   changes: readonly Change[],
@@ -145,7 +148,7 @@ function without(servers: readonly NodeId[], some: readonly NodeId[]): readonly 
   return servers.filter((server) => !some.includes(server));
 }
 
-/** In the order of their names. */
+/** Returns the union, sorted by name. */
 function union(some: readonly NodeId[], others: readonly NodeId[]): readonly NodeId[] {
   return [...some, ...without(others, some)].sort(compareNames);
 }

@@ -5,29 +5,29 @@ import type { RequestVote, RequestVoteReply } from './messages.ts';
 import { log, server } from './testing/servers.ts';
 
 describe('a vote', () => {
-  // Of a server in term 3, with the log `1 1 2` and this vote, for S2.
+  // The voter is in term 3, with the log `1 1 2` and the given vote. The candidate is S2.
   it.each<[boolean, string, string | null, Partial<RequestVote>]>([
-    [true, 'is given to the first who asks', null, {}],
-    [true, 'is given again to the one who has it', 'S2', {}],
-    [false, 'is given to no other in that term', 'S3', {}],
+    [true, 'is granted to the first candidate', null, {}],
+    [true, 'is granted again to the same candidate', 'S2', {}],
+    [false, 'is denied to another candidate in that term', 'S3', {}],
     [true, 'is free again in a newer term', 'S3', { term: 4 }],
-    [false, 'is not given in an older term', null, { term: 2 }],
-    [false, 'is not given for a log whose last term is older', null, { lastLogTerm: 1 }],
+    [false, 'is denied in an older term', null, { term: 2 }],
+    [false, 'is denied for a log whose last term is older', null, { lastLogTerm: 1 }],
     [
       true,
-      'is given for a shorter log whose last term is newer',
+      'is granted for a shorter log whose last term is newer',
       null,
       { lastLogIndex: 1, lastLogTerm: 3 },
     ],
-    [false, 'is not given for a shorter log of the same last term', null, { lastLogIndex: 2 }],
-    [true, 'is given for a longer log of the same last term', null, { lastLogIndex: 4 }],
-    [false, 'is not given in a newer term for an older log', 'S3', { term: 4, lastLogTerm: 1 }],
+    [false, 'is denied for a shorter log with the same last term', null, { lastLogIndex: 2 }],
+    [true, 'is granted for a longer log with the same last term', null, { lastLogIndex: 4 }],
+    [false, 'is denied in a newer term for an older log', 'S3', { term: 4, lastLogTerm: 1 }],
   ])('%s: it %s', (given, _, votedFor, fields) => {
     const voter = server({ currentTerm: 3, votedFor, log: log('1 1 2') });
     expect(elections.mayVoteFor(voter, { ...asked, ...fields })).toBe(given);
   });
 
-  it('in a newer term takes the term with it, and forgets the old leader', () => {
+  it('in a newer term adopts the term and forgets the old leader', () => {
     const voter = server({ currentTerm: 3, votedFor: 'S3', leaderId: 'S3' });
     expect(elections.vote(voter, { ...asked, term: 5 })).toEqual({
       currentTerm: 5,
@@ -39,13 +39,13 @@ describe('a vote', () => {
   const counted = (fields: Partial<RequestVoteReply>) =>
     elections.isVote(server({ currentTerm: 3 }), { ...granted, ...fields });
 
-  it('counts if it is granted, and of the term of the election', () => {
+  it('counts if it is granted in the term of the election', () => {
     expect(counted({})).toBe(true);
     expect(counted({ voteGranted: false })).toBe(false);
     expect(counted({ term: 2 })).toBe(false);
   });
 
-  it('counts once, however often it comes', () => {
+  it('counts once, however often it is delivered', () => {
     const candidate = server({ votesGranted: ['S1', 'S2'] });
     expect(elections.countVote(candidate, { ...granted, from: 'S2', request: '' })).toEqual({});
   });
@@ -67,21 +67,21 @@ describe('a majority', () => {
     expect([with_(votes - 1), with_(votes)]).toEqual([false, true]);
   });
 
-  it('has no learners in it', () => {
+  it('does not count learners', () => {
     const configuration = { ...configurationOf(['S1', 'S2']), learners: ['S3', 'S4'] };
     const votesGranted = ['S1', 'S3', 'S4'];
     expect(elections.hasMajority(server({ configuration, votesGranted }))).toBe(false);
   });
 });
 
-describe('a server stands for election', () => {
+describe('a server may campaign', () => {
   const three = configurationOf(['S1', 'S2', 'S3']);
   const without = configurationOf(['S2', 'S3']);
   const demoted = { ...without, learners: ['S1'] };
   const change = { term: 1, command: null, configuration: without };
 
   it.each([
-    [true, 'if it votes', { configuration: three }],
+    [true, 'if it is a voter', { configuration: three }],
     [false, 'not as a learner that never voted', { configuration: demoted, first: without }],
     [
       false,
@@ -89,25 +89,25 @@ describe('a server stands for election', () => {
       { configuration: demoted, first: without, log: [change] },
     ],
     [false, 'not if it knows no members', { configuration: configurationOf([]) }],
-    [true, 'while its removal may need it', { configuration: without, log: [change] }],
+    [true, 'while committing its removal may need it', { configuration: without, log: [change] }],
     [true, 'while it is about to be a learner', { configuration: demoted, log: [change] }],
     [
       false,
-      'not once it is removed for certain',
+      'not once its removal is committed',
       { configuration: without, log: [change], commitIndex: 1 },
     ],
   ])('%s: %s', (may, _, fields) => {
     expect(elections.mayStand(server({ first: three, ...fields }))).toBe(may);
   });
 
-  it('at its leader’s word, and at no word of an older leader', () => {
+  it('on TimeoutNow from its leader, but not from an older leader', () => {
     const follower = server({ currentTerm: 3 });
     const word = { type: 'TimeoutNow', leaderId: 'S2' } as const;
     expect(elections.isTimeoutOfNow(follower, { ...word, term: 3 })).toBe(true);
     expect(elections.isTimeoutOfNow(follower, { ...word, term: 2 })).toBe(false);
   });
 
-  it('after yeses for this very term', () => {
+  it('after pre-votes for exactly the next term', () => {
     const asking = server({ currentTerm: 3 });
     const yes = { type: 'PreVoteReply', term: 3, voteGranted: true } as const;
     expect(elections.isPreVote(asking, { ...yes, nextTerm: 4 })).toBe(true);

@@ -1,7 +1,7 @@
 /**
- * Elections: candidates, and the servers that they ask (section 5.2), and what the thesis adds so
- * that a server cannot depose a leader which the others are content with: PreVote (section 9.6) and
- * votes refused while a leader is heard (section 4.2.3).
+ * Leader election: rules for candidates and voters (section 5.2). Includes two extensions from the
+ * thesis that stop a server from deposing a healthy leader: PreVote (section 9.6) and denying votes
+ * while there is a recent leader (section 4.2.3).
  */
 import { address } from '../../base/names.ts';
 import type { Broadcast } from '../../kernel/effects.ts';
@@ -23,9 +23,9 @@ import type { Server } from './server.ts';
 // Candidates.
 
 /**
- * A learner does not stand, nor does a server that knows of no configuration with it. One that has
- * lost its vote still does until that is committed: it may be needed for it (thesis, section
- * 4.2.2).
+ * True if the server may start an election. Learners and servers outside the configuration may not.
+ * A removed voter still may until its removal is committed, because the commit may need it (thesis,
+ * section 4.2.2).
  */
 export function mayStand(server: Server): boolean {
   const { configuration, self } = server;
@@ -59,7 +59,10 @@ function othersAsked({ configuration, self }: Server): readonly string[] {
   return others.map((server) => address(server, 'raft'));
 }
 
-/** A vote of this term: those of earlier ones were for earlier elections. */
+/**
+ * True for a vote granted in the current term. Votes from earlier terms belong to earlier
+ * elections.
+ */
 export function isVote({ currentTerm }: Server, reply: RequestVoteReply): boolean {
   return reply.voteGranted && reply.term === currentTerm;
 }
@@ -71,14 +74,17 @@ export function countVote(
   return votesGranted.includes(from) ? {} : { votesGranted: [...votesGranted, from] };
 }
 
-/** Its own vote counts only if it is a voter itself. */
+/** The candidate's own vote counts only if it is a voter. */
 export function hasMajority({ votesGranted, configuration }: Server): boolean {
   return isQuorum(configuration, votesGranted);
 }
 
 // Voters.
 
-/** One vote a term, first come first served, and only for a log as up to date as one's own. */
+/**
+ * One vote per term, first come first served, and only for a log at least as up to date as the
+ * voter's.
+ */
 export function mayVoteFor(server: Server, request: RequestVote): boolean {
   if (isStale(server, request)) return false;
   const { votedFor } = asOfTerm(server, request);
@@ -86,7 +92,7 @@ export function mayVoteFor(server: Server, request: RequestVote): boolean {
   return isFree && isUpToDate(server, request);
 }
 
-/** The end of a log, as candidates tell it. */
+/** The last log entry, as a candidate reports it. */
 interface LastEntry {
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;
@@ -97,7 +103,7 @@ function lastEntryOf(server: Server): LastEntry {
   return { lastLogIndex, lastLogTerm: termAt(server, lastLogIndex) };
 }
 
-/** The later last term wins; of two equal ones, the longer log (section 5.4.1). */
+/** A higher last term wins. With equal terms, the longer log wins (section 5.4.1). */
 function isUpToDate(server: Server, candidate: LastEntry): boolean {
   const { lastLogIndex, lastLogTerm } = lastEntryOf(server);
   if (candidate.lastLogTerm !== lastLogTerm) return lastLogTerm < candidate.lastLogTerm;
@@ -121,9 +127,9 @@ export function refuseVote({ currentTerm }: Server): VoteAnswer {
   return { type: 'RequestVoteReply', payload: { term: currentTerm, voteGranted: false } };
 }
 
-// Votes refused while a leader is heard (thesis, 4.2.3).
+// Denying votes while there is a recent leader (thesis, 4.2.3).
 
-/** Word from the current leader: until the least election timeout has passed it is led. */
+/** Records a message from the current leader. The flag lasts for the minimum election timeout. */
 export function hearLeader({ led }: Server): Partial<Server> {
   return led ? {} : { led: true };
 }
@@ -132,19 +138,22 @@ export function forgetLeader(): Partial<Server> {
   return { led: false };
 }
 
-/** A leader hears itself. */
+/** True if the server has heard from a leader recently, or is the leader itself. */
 function isLed({ led, leaderId, self }: Server): boolean {
   return led === true || leaderId === self;
 }
 
-/** It does not even take the candidate's term, unless the leader itself wants the election. */
+/**
+ * A server with a recent leader does not even adopt the candidate's term, unless the election is a
+ * leadership transfer.
+ */
 export function ignoresVote(server: Server, { leadershipTransfer }: RequestVote): boolean {
   return isLed(server) && leadershipTransfer !== true;
 }
 
 // PreVote (thesis, 9.6).
 
-/** It knows no leader, and keeps its term and its vote. */
+/** Forgets the leader but keeps the term and the vote. */
 export function startPreVote({ self }: Server): Partial<Server> {
   return { votesGranted: [self], leaderId: null };
 }
@@ -164,13 +173,16 @@ interface PreVoteAnswer {
   readonly payload: Omit<PreVoteReply, 'type'>;
 }
 
-/** No vote: several candidates may get a yes, and it puts no election off. */
+/**
+ * A pre-vote is not a vote: several candidates may get one, and it does not reset the election
+ * timer.
+ */
 export function answerPreVote(server: Server, request: PreVote): PreVoteAnswer {
   const voteGranted = !isLed(server) && wouldVoteFor(server, request);
   return preVoteAnswer(server, request, voteGranted);
 }
 
-/** As in chapter 4 of the thesis: it does not matter whether a leader is heard. */
+/** Compares only the logs and ignores a recent leader, as in chapter 4 of the thesis. */
 export function answerPreVoteByLogs(server: Server, request: PreVote): PreVoteAnswer {
   return preVoteAnswer(server, request, wouldVoteFor(server, request));
 }
@@ -191,14 +203,14 @@ export function isPreVote({ currentTerm }: Server, reply: PreVoteReply): boolean
   return reply.voteGranted && reply.nextTerm === currentTerm + 1;
 }
 
-// A leader hands over (thesis, 3.10).
+// Leadership transfer (thesis, 3.10).
 
-/** The others are led, and are to vote all the same. */
+/** Marks the next election as a transfer, so that servers with a recent leader still vote. */
 export function standForTransfer({ currentTerm }: Server): Partial<Server> {
   return { transferTerm: currentTerm + 1 };
 }
 
-/** It may have lost its vote since it was told. */
+/** The target may have stopped being a voter since the leader sent TimeoutNow. */
 export function isTimeoutOfNow(server: Server, { term }: TimeoutNow): boolean {
   return term === server.currentTerm && mayStand(server);
 }

@@ -1,6 +1,6 @@
 /**
- * Raft: servers that keep one replicated log, and clients that give commands to the leader. After
- * Figure 2 of the paper; what differs from it is an option, and off unless asked for.
+ * Raft: servers that maintain a replicated log, and clients that submit commands to the leader. The
+ * core follows Figure 2 of the paper. Every deviation is an option that is off by default.
  */
 import { assert } from '../../base/assert.ts';
 import type { Range } from '../../base/integers.ts';
@@ -23,99 +23,108 @@ export type { ClientRequest } from './messages.ts';
 export { counter, lock, register, type StateMachine } from './state-machine.ts';
 
 export interface RaftOptions {
-  /** All of them. Each may have other options than the rest. */
+  /** All servers of the cluster. Each may have different options. */
   readonly servers: readonly NodeId[];
-  /** An election timeout is drawn from this range each time (section 5.2). */
+  /** Each election timeout is chosen at random from this range (section 5.2). */
   readonly electionTimeout: Range;
   readonly heartbeat: Micros;
-  /** What is replicated. */
+  /** The replicated state machine. */
   readonly machine: StateMachine;
-  /** Commands are applied once per (clientId, sequenceNum) (thesis, 6.3). Usual: true. */
+  /** Applies each command once per (clientId, sequenceNum) (thesis, 6.3). Default: true. */
   readonly sessions?: boolean;
   /**
    * A leader that has not heard from a majority for an election timeout steps down (thesis, 6.2).
-   * Usual: false.
+   * Default: false.
    */
   readonly stepsDownWithoutQuorum?: boolean;
   /**
-   * How many servers, itself included, have an entry before the leader takes it for committed and
-   * acknowledges it. Usual: a majority.
+   * Number of servers, including the leader, that must have an entry before the leader commits and
+   * acknowledges it. Default: a majority.
    */
   readonly acknowledgeAfter?: 'one' | 'majority' | 'all';
-  /** Section 5.4.2 forbids it: commits entries of older terms by counting. Usual: false. */
+  /**
+   * Commits entries of older terms by counting replicas, which section 5.4.2 forbids. Default:
+   * false.
+   */
   readonly commitsOldTerms?: boolean;
-  /** Figure 2 demands it: term and vote are on the disk before a vote goes out. Usual: true. */
+  /** Persists term and vote before sending a vote, as Figure 2 requires. Default: true. */
   readonly persistsVotes?: boolean;
-  /** A leader begins with an entry of its own (section 8). Figure 8 has none. Usual: true. */
+  /** A new leader appends a no-op (section 8). Figure 8 has none. Default: true. */
   readonly appendsNoOp?: boolean;
   /**
-   * Before it raises its term, a server asks whether it would win: for its log alone (`logs`), or
-   * also whether the others hear a leader (`full`; thesis, 9.6). Usual: it does not ask.
-   * A server answers such requests whether or not it sends any.
+   * A server asks whether it would win before it increments its term. Voters compare only the logs
+   * (`logs`), or also check for a recent leader (`full`; thesis, 9.6). Default: off. A server
+   * replies to PreVote requests whether or not it sends any.
    */
   readonly preVote?: 'logs' | 'full';
-  /** While a server hears a leader it votes for no other (thesis, 4.2.3). Usual: with leases. */
+  /**
+   * A server with a recent leader votes for no other server (thesis, 4.2.3). Default: true only
+   * with leases.
+   */
   readonly refusesVotesWhileLed?: boolean;
   /**
-   * How a leader answers queries, which are not written into the log (thesis, 6.4): out of its
-   * state at once, which may be old; after a round of heartbeats; or by a lease, and then no server
-   * votes while it hears a leader. Usual: it takes none.
+   * Serves queries without writing them to the log (thesis, 6.4). `local` replies at once and may
+   * be stale. `readIndex` waits for a round of heartbeats. `lease` relies on a lease, and servers
+   * then deny votes while they have a recent leader. Default: queries are not accepted.
    */
   readonly reads?: 'local' | 'readIndex' | 'lease';
-  /** How long a lease is good. Usual: nine tenths of the least election timeout. */
+  /** Duration of a lease. Default: nine tenths of the minimum election timeout. */
   readonly lease?: Micros;
-  /** Followers answer queries too, once the leader has told them from which index on. */
+  /** Followers serve queries too, after they get the read index from the leader. */
   readonly followersRead?: boolean;
-  /** After so many applied entries a snapshot stands for them (section 7). Usual: never. */
+  /** Number of applied entries after which a snapshot replaces them (section 7). Default: never. */
   readonly snapshotAfter?: number;
   /**
-   * Members can be added and removed (thesis, chapter 4): one at a time, as published or with the
-   * repair of 2015, or any at once by joint consensus. Usual: the servers are always the same.
+   * Allows membership changes (thesis, chapter 4): one server at a time, as published or with the
+   * fix of 2015, or any number at once by joint consensus. Default: fixed membership.
    */
   readonly changes?: ChangeRule;
-  /** Who votes at first; the other servers know no configuration yet. Usual: all of them. */
+  /** The initial voters. The other servers start without a configuration. Default: all servers. */
   readonly members?: readonly NodeId[];
   /**
-   * A server that is removed gets the entry that removes it, though not the word that it is
-   * committed: as in etcd. Usual: false, it gets nothing more (thesis, 4.2.3).
+   * As in etcd, a removed server receives the entry that removes it, but does not learn that it is
+   * committed. Default: false, so it receives nothing more (thesis, 4.2.3).
    */
   readonly tellsRemoved?: boolean;
-  /** New voters are brought up to date before they vote (thesis, 4.2.1). Usual: true. */
+  /** New voters catch up before they vote (thesis, 4.2.1). Default: true. */
   readonly catchesUp?: boolean;
-  /** A leader can be told to hand over (thesis, 3.10). Usual: false. */
+  /** Allows leadership transfer (thesis, 3.10). Default: false. */
   readonly transfers?: boolean;
-  /** A client that is silent for longer loses its session (thesis, 6.3). Usual: none ever does. */
+  /** Idle time after which a client's session expires (thesis, 6.3). Default: never. */
   readonly sessionTimeout?: Micros;
   readonly mistake?: Mistake;
 }
 
 export interface ClientOptions {
-  /** In the order in which it tries them. */
+  /** The servers, in the order in which the client tries them. */
   readonly servers: readonly NodeId[];
-  /** Objects, `{ op, ... }`, for the state machine. */
+  /** Commands for the state machine, each an object `{ op, ... }`. */
   readonly commands: readonly Json[];
-  /** Before each command. */
+  /** Think time before each command. */
   readonly think: Range;
-  /** No answer in this time: try the next server, with the same sequenceNum. */
+  /** Timeout after which the client tries the next server with the same sequenceNum. */
   readonly patience: Micros;
-  /** After the last command the first one again, for ever. Usual: false. */
+  /** Repeats the list of commands forever. Default: false. */
   readonly repeat?: boolean;
-  /** After so many requests of one command it gives up: its outcome is unknown. Usual: never. */
+  /**
+   * Number of attempts after which the client gives up on a command, whose outcome is then unknown.
+   * Default: no limit.
+   */
   readonly attempts?: number;
-  /** What its operations are on, in histories. Usual: `state machine`. */
+  /** The key of the client's operations in histories. Default: `state machine`. */
   readonly key?: string;
-  /** Its reads are queries, which are not written into the log (thesis, 6.4). Usual: false. */
+  /** Sends reads as queries, which bypass the log (thesis, 6.4). Default: false. */
   readonly queries?: boolean;
-  /** It registers, for its session can expire (thesis, 6.3). Usual: false. */
+  /** Registers a session, which can expire (thesis, 6.3). Default: false. */
   readonly registers?: boolean;
-  /** So often it says that it is there, to keep its session. Usual: never. */
+  /** Interval of the keep-alives that preserve the session. Default: none are sent. */
   readonly keepAlive?: Micros;
 }
 
-/** One part, named `raft`. */
+/** A Raft server: a node with one part, named `raft`. */
 export function raftServer(name: NodeId, options: RaftOptions): NodeSpec {
   const { servers, members = servers, snapshotAfter, sessionTimeout } = options;
-  assert(servers.includes(name), 'a server is one of all servers');
+  assert(servers.includes(name), 'a server must be listed in servers');
   refuseSenseless(options);
   const settings = settingsOf(options);
   const first = members.includes(name) ? settings.first : NO_CONFIGURATION;
@@ -134,40 +143,43 @@ export function raftServer(name: NodeId, options: RaftOptions): NodeSpec {
   return defineNode(name, 'servers', [definePart(whole)]);
 }
 
-/** Throws a sentence for options that would not do what they say. */
+/** Throws if the options contradict each other. */
 function refuseSenseless(options: RaftOptions): void {
   const { reads, followersRead, lease, electionTimeout, snapshotAfter = 1 } = options;
   const { members, servers, changes, sessions, sessionTimeout, refusesVotesWhileLed } = options;
   const asks = reads === 'readIndex' || reads === 'lease';
   const isLeased = reads === 'lease';
-  assert(!followersRead || asks, 'a follower reads only if its leader asks a majority');
+  assert(!followersRead || asks, 'follower reads need readIndex or lease reads');
   assert(
     !isLeased || refusesVotesWhileLed !== false,
-    'a lease needs servers that refuse votes while they hear a leader',
+    'a lease needs servers that deny votes while they have a leader',
   );
-  assert(isLeased || lease === undefined, 'only reads by lease have a lease');
+  assert(isLeased || lease === undefined, 'a lease duration needs lease reads');
   assert(
     (lease ?? 0) < electionTimeout.low,
-    'a lease is over before another server can be elected',
+    'a lease must expire before another server can be elected',
   );
-  assert(snapshotAfter >= 1, 'a snapshot stands for one entry or more');
+  assert(snapshotAfter >= 1, 'a snapshot must cover at least one entry');
   assert(
     !members || changes !== undefined || members.length === servers.length,
-    'a server that is no member at first needs changes of members to become one',
+    'a server that is not an initial member needs membership changes',
   );
-  assert(sessions !== false || sessionTimeout === undefined, 'only sessions can expire');
+  assert(sessions !== false || sessionTimeout === undefined, 'a session timeout needs sessions');
 }
 
 /**
- * In the order of writing. A write that is torn leaves no snapshot without its term, no short log
- * without its snapshot, and no log without the index at which it begins.
+ * Durable fields in write order. A torn write never leaves a snapshot without its term, a compacted
+ * log without its snapshot, or a log without its first index.
  */
 const WITH_SNAPSHOT = {
   durable: ['currentTerm', 'votedFor', 'snapshot', 'log', 'firstIndex'],
   records: [['log', 'firstIndex']],
 };
 
-/** Whatever may lead to an entry comes with the steady clock, by which leaders stamp entries. */
+/**
+ * Every input that may append an entry reads the monotonic clock, with which leaders timestamp
+ * entries.
+ */
 const STEADY = Object.fromEntries(STAMPED.map((type) => [type, ['steady'] as const]));
 
 function timersOf(options: RaftOptions) {
@@ -185,7 +197,7 @@ function timersOf(options: RaftOptions) {
   };
 }
 
-/** One part, named `client`. */
+/** A Raft client: a node with one part, named `client`. */
 export function raftClient(name: NodeId, options: ClientOptions): NodeSpec {
   const { think, patience, repeat = false, attempts = Infinity, key = 'state machine' } = options;
   const { servers, commands, queries = false, registers = false, keepAlive } = options;
@@ -203,16 +215,19 @@ export function raftClient(name: NodeId, options: ClientOptions): NodeSpec {
 }
 
 export interface LibraryOptions extends Pick<ClientOptions, 'servers' | 'patience' | 'attempts'> {
-  /** What its operations are on, in histories. Usual: its commands are no operations. */
+  /**
+   * The key of the library's operations in histories. Default: commands are not recorded as
+   * operations.
+   */
   readonly key?: string;
-  /** What answers on each server. Usual: its part `raft`. */
+  /** The part that handles requests on each server. Default: `raft`. */
   readonly part?: string;
 }
 
 /**
- * A part named `client`, for a node whose other parts have something to ask of Raft: they call
- * `command {command}`, and are called `answered {command, response}`, or `unanswered {command}` if
- * it gives up.
+ * Client library: a part named `client`, through which a node's other parts submit commands to
+ * Raft. They call `command {command}` and are called back with `answered {command, response}`, or
+ * with `unanswered {command}` if the library gives up.
  */
 export function raftLibrary({
   servers,
@@ -226,7 +241,7 @@ export function raftLibrary({
   return definePart({ name: 'client', machine, timers, durable: ['sequenceNum'] });
 }
 
-/** What the options come to: the one place that knows what is usual. */
+/** Resolves options into settings. All defaults are defined here. */
 export function settingsOf(options: RaftOptions): Settings {
   const { servers, members = servers, machine, sessions = true, sessionTimeout } = options;
   const { snapshotAfter, mistake = null } = options;

@@ -43,7 +43,7 @@ export type Library = {
   readonly self: NodeId;
   /** Of the command underway, and so the number of commands it has taken up. */
   readonly sequenceNum: number;
-  /** The server that it asks. */
+  /** The server that the client currently contacts. */
   readonly server: NodeId;
   /** How often it asked for the command underway. */
   readonly asked: number;

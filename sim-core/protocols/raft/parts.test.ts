@@ -407,13 +407,16 @@ describe('a leader that hands over', () => {
 
 describe('options that do not go together are refused in a sentence:', () => {
   it.each([
-    ['a follower reads only if its leader asks a majority', { followersRead: true }],
-    ['a lease is over before another server can be elected', { reads: 'lease', lease: 1_000_000 }],
-    ['a snapshot stands for one entry or more', { snapshotAfter: 0 }],
+    ['follower reads need readIndex or lease reads', { followersRead: true }],
+    [
+      'a lease must expire before another server can be elected',
+      { reads: 'lease', lease: 1_000_000 },
+    ],
+    ['a snapshot must cover at least one entry', { snapshotAfter: 0 }],
     ['a lease needs servers that refuse votes', { reads: 'lease', refusesVotesWhileLed: false }],
-    ['only reads by lease have a lease', { reads: 'readIndex', lease: 1000 }],
+    ['a lease duration needs lease reads', { reads: 'readIndex', lease: 1000 }],
     ['a server that is no member at first needs changes', { members: ['S1'] }],
-    ['only sessions can expire', { sessions: false, sessionTimeout: 1000 }],
+    ['a session timeout needs sessions', { sessions: false, sessionTimeout: 1000 }],
   ])('%s', (sentence, options) => {
     expect(() => startServer(options)).toThrow(sentence);
   });

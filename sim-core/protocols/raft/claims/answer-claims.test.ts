@@ -1,4 +1,4 @@
-/** The claim about answers, on runs made by hand. */
+/** The claim about replies, on hand-written traces. */
 import { expect, it } from 'vitest';
 import { event, judged, type Said } from '../../../testing/told.ts';
 import { answeredForAnotherCommand } from './answer-claims.ts';
@@ -6,17 +6,17 @@ import { calls, ends, executes } from '../testing/told.ts';
 
 const asks = calls('A#1', 'write', { value: '1' });
 
-it('is violated where a client is told ok and its command was not carried out', () => {
+it('is violated if a command is acknowledged but not executed', () => {
   const story = [asks, appends('S1', 'A'), appends('S2', 'B'), executes('S1', 'B#1'), ends('A#1')];
   expect(judged(answeredForAnotherCommand(), story)).toMatchObject({
     outcome: 'violated',
-    sentence: 'A was told ok for A#1, entry 2 of term 1 at S1, which no server had carried out.',
+    sentence: 'A got an ack for A#1, entry 2 of term 1 at S1, which no server had executed.',
     premises: 1,
     witness: [1, 4],
   });
 });
 
-it('holds where it was carried out, on whichever server', () => {
+it('holds if any server has executed the command', () => {
   const story = [asks, appends('S1', 'A'), executes('S2', 'A#1'), ends('A#1')];
   expect(judged(answeredForAnotherCommand(), story)).toMatchObject({
     outcome: 'holds',
@@ -24,7 +24,7 @@ it('holds where it was carried out, on whichever server', () => {
   });
 });
 
-it('asks nothing of a read that is in no log', () => {
+it('ignores a read that is in no log', () => {
   const story = [calls('A#1', 'read'), ends('A#1', '1')];
   expect(judged(answeredForAnotherCommand(), story)).toMatchObject({
     outcome: 'holds',
@@ -32,7 +32,7 @@ it('asks nothing of a read that is in no log', () => {
   });
 });
 
-/** At index 2: the first command of this client. */
+/** Appends this client's first command at index 2. */
 function appends(node: string, clientId: string): Said {
   const command = { clientId, sequenceNum: 1, command: { op: 'write', value: '1' } };
   return event('fact', { node, type: 'appended', data: { index: 2, term: 1, command } });

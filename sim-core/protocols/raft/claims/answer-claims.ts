@@ -1,4 +1,4 @@
-/** A claim about what clients are told: an ok stands for their own command. */
+/** Claim about replies: an acknowledgement refers to the client's own command. */
 import type { Json } from '../../../base/json.ts';
 import { count } from '../../../base/numbers-in-words.ts';
 import {
@@ -22,9 +22,9 @@ export function answeredForAnotherCommand(): Claim {
   };
 }
 
-/** What is in no log is none of its business: a query, or what an operator asks. */
+/** Ignores requests that are in no log, such as queries and operator requests. */
 class AnsweredForAnotherCommand implements Monitor {
-  /** By request: the first entry that had it. */
+  /** The first entry that held each request. */
   private readonly entries = new Map<string, { readonly words: string; readonly event: number }>();
   private readonly executed = new Set<string>();
   private answered = 0;
@@ -42,12 +42,12 @@ class AnsweredForAnotherCommand implements Monitor {
 
   verdict(): Judgement {
     if (this.broken) return { ...this.broken, premises: this.answered };
-    const sentence = `${count(this.answered, 'command')} answered ok, and all carried out before.`;
-    return holds(this.answered ? sentence : 'No command was answered ok.', this.answered);
+    const sentence = `${count(this.answered, 'command')} acknowledged, each after it was executed.`;
+    return holds(this.answered ? sentence : 'No command was acknowledged.', this.answered);
   }
 
   private append(event: TraceEvent): void {
-    const command = fieldOf(event, 'command') as Command | null; // As servers state it.
+    const command = fieldOf(event, 'command') as Command | null; // Servers emit this shape.
     if (command === null) return;
     const request = requestId(command);
     if (this.entries.has(request)) return;
@@ -63,7 +63,7 @@ class AnsweredForAnotherCommand implements Monitor {
     this.answered++;
     if (this.executed.has(request)) return;
     const command = `${request}, ${entry.words}`;
-    const sentence = `${node} was told ok for ${command}, which no server had carried out.`;
+    const sentence = `${node} got an ack for ${command}, which no server had executed.`;
     this.broken ??= violated(sentence, [entry.event, index]);
   }
 }

@@ -1,7 +1,7 @@
 /**
- * The words of the claims about Raft: what a catalogue shows of them. How they are judged is in the
- * files beside it: the five properties of Figure 3 in `claims.ts`, the others by what they are
- * about.
+ * Descriptions of the Raft claims, as shown in the catalogue. The monitors are in the neighbouring
+ * files: `claims.ts` has the five safety properties of Figure 3, and the others are grouped by
+ * subject.
  */
 import type { ClaimWords } from '../../../checkers/claim.ts';
 import type { MeasureWords } from '../../../checkers/measure.ts';
@@ -9,12 +9,12 @@ import type { MeasureWords } from '../../../checkers/measure.ts';
 const PAPER = 'In Search of an Understandable Consensus Algorithm (Extended Version)';
 const THESIS = 'Ongaro, Consensus: Bridging Theory and Practice';
 
-// The five properties.
+// The five safety properties.
 
 export const ELECTION_SAFETY: ClaimWords = {
   name: 'election-safety',
   kind: 'always',
-  sentence: 'At most one server leads in a term, over the whole run.',
+  sentence: 'At most one leader is elected per term, over the whole run.',
   source: `${PAPER}, Figure 3 and section 5.2`,
 };
 
@@ -29,14 +29,14 @@ export const LOG_MATCHING: ClaimWords = {
   name: 'log-matching',
   kind: 'always',
   sentence:
-    'If two logs have an entry with the same index and term, they are the same up to there.',
+    'If two logs have an entry with the same index and term, they are identical up to that entry.',
   source: `${PAPER}, Figure 3 and section 5.3`,
 };
 
 export const LEADER_COMPLETENESS: ClaimWords = {
   name: 'leader-completeness',
   kind: 'always',
-  sentence: 'What was committed in a term is in the log of every leader of a later term.',
+  sentence: 'An entry committed in a term is in the log of every leader of a later term.',
   source: `${PAPER}, Figure 3 and section 5.4`,
 };
 
@@ -47,7 +47,7 @@ export const STATE_MACHINE_SAFETY: ClaimWords = {
   source: `${PAPER}, Figure 3 and section 5.4.3`,
 };
 
-/** What is asked of every server that keeps to the paper. */
+/** The safety properties that every correct Raft server must satisfy. */
 export const SAFETY: readonly ClaimWords[] = [
   ELECTION_SAFETY,
   LEADER_APPEND_ONLY,
@@ -61,14 +61,14 @@ export const SAFETY: readonly ClaimWords[] = [
 export const SPLIT_VOTE: ClaimWords = {
   name: 'split-vote',
   kind: 'never',
-  sentence: 'Several servers stand for election in the same term, and none of them wins.',
+  sentence: 'Several servers are candidates in the same term, and none of them wins.',
   source: `${PAPER}, section 5.2: votes could be split so that no candidate obtains a majority`,
 };
 
 export const ONE_LEADER: ClaimWords = {
   name: 'one-leader',
   kind: 'eventually',
-  sentence: 'A server wins an election, and leads.',
+  sentence: 'A server wins an election and becomes leader.',
   source: `${PAPER}, section 5.2: split votes are rare and are resolved quickly`,
 };
 
@@ -82,8 +82,8 @@ export const NO_LEADER: ClaimWords = {
 export const ELECTIONS_ARE_HELD: ClaimWords = {
   name: 'elections-are-held',
   kind: 'eventually',
-  sentence: 'Servers stand for election.',
-  source: 'so that no claim holds because nothing happened',
+  sentence: 'Servers start elections.',
+  source: 'ensures that the other claims do not hold vacuously',
 };
 
 export const TWO_LEADERS_IN_A_TERM: ClaimWords = {
@@ -98,90 +98,90 @@ export const TWO_LEADERS_IN_A_TERM: ClaimWords = {
 export const A_COMMAND_COMMITS: ClaimWords = {
   name: 'a-command-commits',
   kind: 'eventually',
-  sentence: 'A client’s command is committed, and applied.',
-  source: 'so that no claim holds because nothing happened',
+  sentence: 'A client’s command is committed and applied.',
+  source: 'ensures that the other claims do not hold vacuously',
 };
 
 export const COMMITTED_ENTRY_OVERWRITTEN: ClaimWords = {
   name: 'committed-entry-overwritten',
   kind: 'never',
-  sentence: 'A server replaces a committed entry by another one.',
+  sentence: 'A server replaces a committed entry with another.',
   source: `${PAPER}, Figure 8 and section 5.4.2`,
 };
 
 export const COMMITTED_ENTRY_LOST: ClaimWords = {
   name: 'committed-entry-lost',
   kind: 'never',
-  sentence: 'A client was told ok, and a later leader does not have its command.',
+  sentence: 'A command was acknowledged, and a later leader does not have it.',
   source: `${PAPER}, section 5.3: Raft guarantees that committed entries are durable`,
 };
 
 export const STILL_ANSWERS: ClaimWords = {
   name: 'still-answers',
   kind: 'eventually',
-  sentence: 'A command that is sent after the last server died is answered.',
+  sentence: 'A command sent after the last server crash gets a reply.',
   source: `${PAPER}, section 2: available while a majority of the servers is operational`,
 };
 
-// A leader behind a wall.
+// A partitioned leader.
 
 export const COMMITTED_WHILE_WALLED_OFF: ClaimWords = {
   name: 'committed-while-walled-off',
   kind: 'never',
-  sentence: 'An entry that the leader accepts behind the wall is committed while the wall stands.',
+  sentence: 'An entry that the partitioned leader accepts is committed during the partition.',
   source: `${PAPER}, section 5.3: committed once replicated on a majority of the servers`,
 };
 
 export const IT_IS_FORGOTTEN: ClaimWords = {
   name: 'it-is-forgotten',
   kind: 'eventually',
-  sentence: 'What the leader accepted behind the wall is deleted, and no server applies it.',
+  sentence: 'Entries that the partitioned leader accepted are deleted, and no server applies them.',
   source: `${PAPER}, section 5.3: conflicting entries will be overwritten by the leader’s log`,
 };
 
 export const ITS_CLIENT_WAS_NOT_TOLD_OK: ClaimWords = {
   name: 'its-client-was-not-told-ok',
   kind: 'always',
-  sentence: 'While the wall stands, no command that was sent behind it is answered with ok.',
+  sentence: 'No command sent in the minority is acknowledged during the partition.',
   source: `${PAPER}, section 5.3: the leader returns the result once the entry is applied`,
 };
 
 export const ITS_CLIENT_IS_TOLD_NOTHING: ClaimWords = {
   name: 'its-client-is-told-nothing',
   kind: 'never',
-  sentence: 'While the wall stands, the client behind it is told neither ok nor to ask elsewhere.',
+  sentence: 'During the partition, the minority’s client gets neither an ack nor a redirect.',
   source: `${THESIS}, section 6.2: a partitioned leader delays client requests indefinitely`,
 };
 
-// What the client finds.
+// Effects that clients observe.
 
 export const APPLIED_TWICE: ClaimWords = {
   name: 'applied-twice',
   kind: 'never',
-  sentence: 'A server carries out the same request twice.',
+  sentence: 'A server executes the same request twice.',
   source: `${PAPER}, section 8: as described so far Raft can execute a command multiple times`,
 };
 
 export const REFUSED_BY_OWN_LOCK: ClaimWords = {
   name: 'refused-by-own-lock',
   kind: 'never',
-  sentence: 'A client is refused the lock because it has the lock itself.',
+  sentence: 'A client is denied the lock because it holds the lock itself.',
   source: `${THESIS}, section 6.3: linearizable semantics`,
 };
 
 export const ANSWERED_FOR_ANOTHER_COMMAND: ClaimWords = {
   name: 'answered-for-another-command',
   kind: 'never',
-  sentence: 'A client is told ok, and no server has carried out its command.',
+  sentence: 'A client gets an ack, but no server has executed its command.',
   source: `${PAPER}, section 5.3: the leader returns the result once the entry is applied`,
 };
 
-// What servers make of their logs.
+// Replicated state.
 
 export const SAME_LOG_OTHER_STATE: ClaimWords = {
   name: 'same-log-other-state',
   kind: 'never',
-  sentence: 'Two servers have carried out the same log, and are not in the same state.',
+  sentence: 'Two servers have applied the same log but are in different states.',
   source: `${PAPER}, section 2: each state machine computes the same state`,
 };
 
@@ -212,9 +212,9 @@ export const NO_JOB_IS_LOST: ClaimWords = {
 
 export const STEPS_REDONE: MeasureWords = {
   name: 'steps-redone',
-  title: 'Steps done again',
+  title: 'Steps repeated',
   unit: 'step',
-  otherwise: 'the job did not change hands',
+  otherwise: 'the job was not reassigned',
 };
 
 // A leader that has to restart.
@@ -222,43 +222,43 @@ export const STEPS_REDONE: MeasureWords = {
 export const NO_LEADER_FOR_LONG: ClaimWords = {
   name: 'no-leader-for-long',
   kind: 'never',
-  sentence: 'After there was a leader, none leads for 100 ms or longer.',
+  sentence: 'After the first election, there is no leader for 100 ms or longer.',
   source: `${THESIS}, section 3.10: the cluster would be idle for an election timeout`,
 };
 
 export const LONGEST_WAIT: MeasureWords = {
   name: 'longest-wait',
-  title: 'The longest that a client waited',
+  title: 'Longest client wait',
   unit: 'µs',
 };
 
-// A leader that some servers do not hear.
+// A leader that some servers cannot hear.
 
 export const HEALTHY_LEADER_DEPOSED: ClaimWords = {
   name: 'healthy-leader-deposed',
   kind: 'never',
-  sentence: 'The leader has to resign because of one server, while all others follow it.',
+  sentence: 'One server forces the leader to step down while all others follow it.',
   source: `${THESIS}, section 4.2.3: disruptive servers`,
 };
 
 export const NO_LEADER_LASTS: ClaimWords = {
   name: 'no-leader-lasts',
   kind: 'never',
-  sentence: 'After the last connection broke, no server leads for two seconds.',
+  sentence: 'After the last link breaks, no server stays leader for two seconds.',
   source: `${PAPER}, section 5.6: Raft can elect and maintain a steady leader`,
 };
 
 export const LEADS_FOR_EVER_WITHOUT_A_MAJORITY: ClaimWords = {
   name: 'leads-for-ever-without-a-majority',
   kind: 'never',
-  sentence: 'A server leads until the end, and for more than a second it can commit nothing.',
+  sentence: 'A server stays leader until the end, but can commit nothing for over a second.',
   source: `${THESIS}, section 6.2: a leader steps down without a round of heartbeats to a majority`,
 };
 
 export const COMMITS_WITH_BROKEN_CONNECTIONS: ClaimWords = {
   name: 'commits-with-broken-connections',
   kind: 'eventually',
-  sentence: 'A command that is sent after the last connection broke is committed.',
+  sentence: 'A command sent after the last link breaks is committed.',
   source: `${PAPER}, section 2: available while a majority can communicate with each other`,
 };
 
@@ -268,42 +268,42 @@ export const NEW_LEADERS: MeasureWords = {
   unit: 'leader',
 };
 
-// Reads that are not written into the log.
+// Reads that bypass the log.
 
 export const READ_OLDER_THAN_ACKNOWLEDGED: ClaimWords = {
   name: 'read-older-than-acknowledged',
   kind: 'never',
-  sentence: 'A write has been answered, and a client that asks afterwards reads what was before.',
+  sentence: 'A read that starts after a write was acknowledged returns an older value.',
   source: `${THESIS}, section 6.4: linearizable reads must reflect a recent state`,
 };
 
-// Members that come and go.
+// Membership changes.
 
 export const COMMITTED_ON_BOTH_SIDES: ClaimWords = {
   name: 'committed-on-both-sides',
   kind: 'never',
-  sentence: 'While a wall stands, clients’ commands are committed on both sides of it.',
+  sentence: 'Client commands are committed on both sides of a partition.',
   source: `${THESIS}, section 4.1: the cluster must not split into two independent majorities`,
 };
 
 export const NOTHING_COMMITS_MEANWHILE: ClaimWords = {
   name: 'nothing-commits-meanwhile',
   kind: 'never',
-  sentence: 'A server dies, and a command is committed only once a new server has it, too.',
+  sentence: 'A server crashes, and a command is not committed until a new server has it too.',
   source: `${THESIS}, section 4.2.1: a new server without entries can leave a gap in availability`,
 };
 
-// A server that comes back, or another in its place.
+// A server that restarts or is replaced.
 
 export const UNTIL_THE_LOG_IS_BACK: MeasureWords = {
   name: 'until-the-log-is-back',
-  title: 'From its death until its log is there again',
+  title: 'Time from the crash until the log is restored',
   unit: 'µs',
   otherwise: 'not in this run',
 };
 
 export const APPLIED_AGAIN: MeasureWords = {
   name: 'applied-again',
-  title: 'Old entries that are applied again',
+  title: 'Old entries replayed',
   unit: 'entry',
 };

@@ -1,4 +1,4 @@
-/** Every claim, held and violated, on runs made by hand: the outcome and the exact witness. */
+/** The outcome and exact witness of every claim, holding and violated, on hand-written traces. */
 import { describe, expect, it } from 'vitest';
 import type { Claim } from '../../../checkers/claim.ts';
 import {
@@ -56,7 +56,7 @@ type Row = [
   witness?: number[],
 ];
 
-/** S1 commits x in term 1; S2 leads in term 2 and puts y in its place. */
+/** S1 commits x in term 1. S2 becomes leader in term 2 and overwrites it with y. */
 const overwritten = [
   leads('S1', 1), // 0
   appends('S1', '1/1 x'), // 1
@@ -69,7 +69,7 @@ const overwritten = [
   applies('S2', '1/2 y'), // 8
 ];
 
-/** The same, but S2 has x when it wins. */
+/** Like `overwritten`, but S2 has x when it wins. */
 const kept = [
   leads('S1', 1),
   appends('S1', '1/1 x'),
@@ -80,7 +80,7 @@ const kept = [
   applies('S2', '1/1 x'),
 ];
 
-/** S1 accepts x behind the wall. */
+/** S1 accepts x while partitioned. */
 const walledOff = [
   leads('S1', 1), // 0
   wallRises(), // 1
@@ -94,41 +94,41 @@ const committed = [leads('S1', 1), appends('S1', '1/1 x'), applies('S1', '1/1 x'
 
 describe('it holds that', () => {
   it.each<Row>([
-    ['one server leads a term', electionSafety(), [leads('S1', 1), leads('S2', 2)], 2],
+    ['each term has one leader', electionSafety(), [leads('S1', 1), leads('S2', 2)], 2],
     ['a leader appends', leaderAppendOnly(), kept, 2],
     [
-      'a leader that was deposed may be corrected',
+      'a deposed leader may truncate its log',
       leaderAppendOnly(),
       [leads('S1', 1), appends('S1', '1/1 x'), resigns('S1', 1), truncates('S1', 1)],
       1,
     ],
     [
-      'a leader that died may have lost something',
+      'a crashed leader may lose entries',
       leaderAppendOnly(),
       [leads('S1', 1), appends('S1', '1/1 x'), crashes('S1'), truncates('S1', 1)],
       1,
     ],
     ['logs match', logMatching(), kept, 1],
     [
-      'logs that differ have other terms there',
+      'logs may differ where their terms differ',
       logMatching(),
       [appends('S1', '1/1 x'), appends('S2', '1/2 y'), truncates('S1', 1), appends('S1', '1/2 y')],
       1,
     ],
-    ['later leaders have what was committed', leaderCompleteness(), kept, 1],
+    ['later leaders have all committed entries', leaderCompleteness(), kept, 1],
     [
-      'a later leader may have it as a snapshot',
+      'a later leader may have the entry in a snapshot',
       leaderCompleteness(),
       [...committed, installs('S2', '1/1'), leads('S2', 2)],
       1,
     ],
     [
-      'a late winner of an earlier term need not',
+      'a late winner of an earlier term need not have the entry',
       leaderCompleteness(),
       [appends('S1', '1/1 x'), leads('S1', 3), applies('S1', '1/1 x'), leads('S2', 2)],
       0,
     ],
-    ['the same is applied everywhere', stateMachineSafety(), kept, 1],
+    ['all servers apply the same entries', stateMachineSafety(), kept, 1],
     ['there is a leader', oneLeader(), [stands('S1', 1), leads('S1', 1)], 1, [1]],
     ['there is no leader', noLeader(), [stands('S1', 1), stands('S1', 2)], 2],
     ['elections are held', electionsAreHeld(), [stands('S1', 1), stands('S1', 2)], 2, [0, 1]],
@@ -139,95 +139,95 @@ describe('it holds that', () => {
       2,
     ],
     [
-      'nor one with a single candidate, nor one that is not over',
+      'a term with one candidate, or one still in progress, is not split',
       splitVote(),
       [stands('S1', 1), stands('S1', 2), stands('S2', 2)],
       2,
     ],
     ['a command commits', aCommandCommits(), kept, 1, [3]],
     [
-      'it is answered after a death',
+      'a command gets a reply after a crash',
       stillAnswers(),
       [crashes('S1'), calls('A#1', 'write'), ends('A#1', 'x')],
       1,
       [0, 2],
     ],
     [
-      'a death after which no command was sent is no test of that',
+      'a crash with no later command does not exercise still-answers',
       stillAnswers(),
       [crashes('S1'), calls('A#1', 'write'), ends('A#1', 'x'), crashes('S2')],
       0,
     ],
     [
-      'nor is a client that died before it was answered',
+      'a client that crashes before its reply does not exercise it either',
       stillAnswers(),
       [crashes('S1'), calls('A#1', 'write'), crashes('A')],
       0,
     ],
     [
-      'what was accepted behind no wall need not be forgotten',
+      'an entry accepted before the partition need not be deleted',
       itIsForgotten('S1'),
       [leads('S1', 1), appends('S1', '1/1 x'), wallRises(), wallFalls()],
       0,
     ],
     [
-      'what is replaced was not committed',
+      'an uncommitted entry may be replaced',
       committedEntryOverwritten(),
       overwritten.filter((_, index) => index !== 3),
       1,
     ],
     [
-      'what is cut off and comes again is not replaced',
+      'an entry that is truncated and appended again is not replaced',
       committedEntryOverwritten(),
       [appends('S1', '1/1 x'), applies('S1', '1/1 x'), truncates('S1', 1), appends('S1', '1/1 x')],
       1,
     ],
     [
-      'what was acknowledged is there',
+      'acknowledged commands survive',
       committedEntryLost(),
       [...kept.slice(0, 4), executes('S1', 'A#1'), ends('A#1'), ...kept.slice(4)],
       1,
     ],
     [
-      'what was never acknowledged may be lost',
+      'an unacknowledged command may be lost',
       committedEntryLost(),
       [...overwritten.slice(0, 4), executes('S1', 'A#1'), ...overwritten.slice(4)],
       0,
     ],
     [
-      'nothing is committed behind the wall',
+      'the minority commits nothing',
       committedWhileWalledOff('S1'),
       [...walledOff, wallFalls(), applies('S1', '1/1 x')],
       1,
     ],
     [
-      'it is forgotten',
+      'the minority’s entry is deleted',
       itIsForgotten('S1'),
       [...walledOff, wallFalls(), truncates('S1', 1)],
       1,
       [3, 5],
     ],
     [
-      'its client is not told ok before the wall falls',
+      'the minority’s client gets no ack before the partition heals',
       itsClientWasNotToldOk('A'),
       [...walledOff, wallFalls(), ends('A#1')],
       1,
     ],
     [
-      'its client is told to ask elsewhere',
+      'the minority’s client is redirected',
       itsClientIsToldNothing('A'),
       [...walledOff, notices('A', 'leader')],
       1,
       [2, 4],
     ],
     [
-      'a request is carried out once in a life',
+      'a request is executed once between restarts',
       appliedTwice(),
       [executes('S1', 'A#1'), executes('S2', 'A#1'), crashes('S1'), executes('S1', 'A#1')],
       3,
     ],
     [
-      'the lock is refused because another has it',
+      'the lock is denied because another client holds it',
       refusedByOwnLock(),
       [acquire, ends('A#1', { granted: false, owner: 'B' })],
       1,
@@ -240,8 +240,8 @@ describe('it holds that', () => {
 
 describe('it is violated that', () => {
   it.each<Row>([
-    ['one server leads a term', electionSafety(), [leads('S1', 1), leads('S2', 1)], 2, [0, 1]],
-    ['no two lead a term', twoLeadersInATerm(), [leads('S1', 1), leads('S2', 1)], 2, [0, 1]],
+    ['each term has one leader', electionSafety(), [leads('S1', 1), leads('S2', 1)], 2, [0, 1]],
+    ['no term has two leaders', twoLeadersInATerm(), [leads('S1', 1), leads('S2', 1)], 2, [0, 1]],
     [
       'a leader deletes nothing',
       leaderAppendOnly(),
@@ -257,7 +257,7 @@ describe('it is violated that', () => {
       [0, 3],
     ],
     [
-      'logs with one entry are the same before it',
+      'logs that share an entry match before it',
       logMatching(),
       [
         appends('S1', '1/1 x'),
@@ -269,15 +269,15 @@ describe('it is violated that', () => {
       [2, 3],
     ],
     [
-      'an entry is the same wherever it is',
+      'an index and a term identify one entry',
       logMatching(),
       [appends('S1', '1/1 x'), truncates('S1', 1), appends('S2', '1/1 y')],
       1,
       [0, 2],
     ],
-    ['later leaders have what was committed', leaderCompleteness(), overwritten, 1, [3, 4]],
+    ['later leaders have all committed entries', leaderCompleteness(), overwritten, 1, [3, 4]],
     [
-      'a snapshot of less is not enough',
+      'a snapshot must cover all committed entries',
       leaderCompleteness(),
       [
         ...committed,
@@ -292,13 +292,13 @@ describe('it is violated that', () => {
       [4, 8],
     ],
     [
-      'leaders of later terms that won earlier have it, too',
+      'leaders of later terms that won earlier have the entry too',
       leaderCompleteness(),
       [leads('S1', 1), appends('S1', '1/1 x'), leads('S2', 2), applies('S1', '1/1 x')],
       1,
       [2, 3],
     ],
-    ['the same is applied everywhere', stateMachineSafety(), overwritten, 1, [3, 8]],
+    ['all servers apply the same entries', stateMachineSafety(), overwritten, 1, [3, 8]],
     ['there is a leader', oneLeader(), [stands('S1', 1)], 0, []],
     ['there is no leader', noLeader(), [stands('S1', 1), leads('S1', 1)], 1, [1]],
     ['elections are held', electionsAreHeld(), [leads('S1', 1)], 0, []],
@@ -311,58 +311,64 @@ describe('it is violated that', () => {
     ],
     ['a command commits', aCommandCommits(), [appends('S1', '1/1'), applies('S1', '1/1')], 0, []],
     [
-      'it is answered after the last death: what was asked before does not count',
+      'a command sent after the last crash gets a reply',
       stillAnswers(),
       [calls('A#1', 'write'), crashes('S1'), ends('A#1', 'x'), calls('A#2', 'write')],
       1,
       [1],
     ],
-    ['committed entries stay', committedEntryOverwritten(), overwritten, 2, [3, 7]],
+    ['committed entries survive', committedEntryOverwritten(), overwritten, 2, [3, 7]],
     [
-      'acknowledged commands stay',
+      'acknowledged commands survive',
       committedEntryLost(),
       [...overwritten.slice(0, 4), executes('S1', 'A#1'), ends('A#1'), ...overwritten.slice(4)],
       1,
       [3, 5, 6],
     ],
     [
-      'nothing is committed behind the wall',
+      'the minority commits nothing',
       committedWhileWalledOff('S1'),
       [...walledOff, applies('S2', '1/1 x')],
       1,
       [1, 3, 4],
     ],
     [
-      'it is forgotten: it is committed after all',
+      'the minority’s entry is deleted: it is committed after all',
       itIsForgotten('S1'),
       [...walledOff, wallFalls(), applies('S2', '1/1 x')],
       1,
       [3, 5],
     ],
-    ['it is forgotten: it is still there', itIsForgotten('S1'), walledOff, 1, [3]],
     [
-      'its client is not told ok before the wall falls',
+      'the minority’s entry is deleted: it is still in the log',
+      itIsForgotten('S1'),
+      walledOff,
+      1,
+      [3],
+    ],
+    [
+      'the minority’s client gets no ack before the partition heals',
       itsClientWasNotToldOk('A'),
       [...walledOff, ends('A#1')],
       1,
       [2, 4],
     ],
     [
-      'its client is told something',
+      'the minority’s client gets some reply',
       itsClientIsToldNothing('A'),
       [...walledOff, ends('A#1', '?'), wallFalls(), ends('A#1')],
       1,
       [2, 5],
     ],
     [
-      'a request is carried out once in a life',
+      'a request is executed once between restarts',
       appliedTwice(),
       [executes('S1', 'A#1'), executes('S1', 'A#1')],
       2,
       [0, 1],
     ],
     [
-      'no client is refused by its own lock',
+      'no client is locked out by its own lock',
       refusedByOwnLock(),
       [acquire, ends('A#1', { granted: false, owner: 'A' })],
       1,
@@ -370,7 +376,7 @@ describe('it is violated that', () => {
     ],
   ])('%s', (...row) => {
     const [, claim, story, premises, witness = []] = row;
-    // What did not happen is seen at the end.
+    // If the violation is that something never happened, the witness is the last event.
     const seen = witness.length > 0 ? witness : [story.length - 1];
     expect(judged(claim, story)).toMatchObject({
       outcome: 'violated',
@@ -382,7 +388,7 @@ describe('it is violated that', () => {
 
 describe('it is unknown', () => {
   it.each([oneLeader(), electionsAreHeld(), aCommandCommits()])(
-    'whether $name may still come, when a run was cut off',
+    'whether $name may still hold if the run was cut short',
     (claim) => {
       expect(judged(claim, [], true).outcome).toBe('unknown');
       expect(judged(claim, [], false).outcome).toBe('violated');
@@ -404,11 +410,11 @@ describe('a claim', () => {
     itsClientIsToldNothing('A'),
     appliedTwice(),
     refusedByOwnLock(),
-  ])('that holds because nothing happened says so: $name', (claim) => {
+  ])('that holds vacuously reports no premises: $name', (claim) => {
     expect(judged(claim, [])).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 
-  it('judges every run anew', () => {
+  it('keeps no state between runs', () => {
     const claim = electionSafety();
     judged(claim, [leads('S1', 1)]);
     expect(judged(claim, [leads('S2', 1)]).outcome).toBe('holds');

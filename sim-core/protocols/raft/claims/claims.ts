@@ -1,6 +1,7 @@
 /**
- * The five properties of Figure 3, each over the whole run and not only over what is there at its
- * end. They see facts and crashes: what servers state about themselves, never their state.
+ * Monitors for the five safety properties of Figure 3. Each covers the whole run, not only its
+ * final state. They observe crashes and the facts that servers emit, never the servers' internal
+ * state.
  */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
@@ -26,7 +27,7 @@ import { entriesOf, hasEntry, keptOf, LOG_FACTS, Logs, type Branch } from './log
 import { count } from '../../../base/numbers-in-words.ts';
 import { entryWords, isFact, numberOf } from './stated.ts';
 
-/** What is asked of every server that keeps to the paper. */
+/** The safety properties that every correct Raft server must satisfy. */
 export function safety(): readonly Claim[] {
   return [
     electionSafety(),
@@ -42,7 +43,7 @@ export function electionSafety(words: ClaimWords = ELECTION_SAFETY): Claim {
 }
 
 class ElectionSafety implements Monitor {
-  /** By term: the server that won it first, and where. */
+  /** The first winner of each term, and the event in which it won. */
   private readonly winners = new Map<number, { node: NodeId; event: number }>();
   private wins = 0;
   private broken: Judgement | null = null;
@@ -54,7 +55,7 @@ class ElectionSafety implements Monitor {
     const first = this.winners.get(term);
     if (!first) this.winners.set(term, { node: event.node, event: event.index });
     else if (first.node !== event.node) {
-      const sentence = `${first.node} and ${event.node} both lead in term ${term}.`;
+      const sentence = `${first.node} and ${event.node} are both leader in term ${term}.`;
       this.broken ??= violated(sentence, [first.event, event.index]);
     }
   }
@@ -84,7 +85,7 @@ export function leaderAppendOnly(): Claim {
   };
 }
 
-/** A leader is one until it crashes, or states that it has stepped down. */
+/** A server counts as leader until it crashes or reports that it has stepped down. */
 class LeaderAppendOnly implements Monitor {
   private readonly logs = new Logs();
   private readonly leaders = new Map<NodeId, { term: number; event: number }>();
@@ -102,7 +103,7 @@ class LeaderAppendOnly implements Monitor {
     if (event.type === 'appended') this.appended++;
     if (!lost) return;
     const edit = event.type === 'appended' ? 'overwrites' : 'deletes';
-    const sentence = `${event.node} leads in term ${leader.term} and ${edit} its entry`;
+    const sentence = `${event.node} is leader in term ${leader.term} and ${edit} its entry`;
     this.broken ??= violated(`${sentence} ${lost.index}.`, [leader.event, event.index]);
   }
 
@@ -113,7 +114,7 @@ class LeaderAppendOnly implements Monitor {
   verdict(): Judgement {
     if (this.broken) return { ...this.broken, premises: this.appended };
     const entries = count(this.appended, 'entry');
-    const sentence = `Leaders appended ${entries}, and removed none.`;
+    const sentence = `Leaders appended ${entries} and removed none.`;
     return holds(this.appended ? sentence : 'No leader appended anything.', this.appended);
   }
 
@@ -126,10 +127,13 @@ export function logMatching(): Claim {
   return { ...LOG_MATCHING, memory: { looksAt: LOG_FACTS }, monitor: () => new LogMatching() };
 }
 
-/** Stronger than the paper's: logs are compared with all that ever were (its proof needs that). */
+/**
+ * Stronger than the paper's property: each log is compared with all past logs too, as the paper's
+ * proof requires.
+ */
 class LogMatching implements Monitor {
   private readonly logs = new Logs();
-  /** By index and term: what every log is up to there, and who showed it first. */
+  /** The first log prefix seen for each index and term, and the server that had it. */
   private readonly known = new Map<string, { log: Branch; node: NodeId; event: number }>();
   private compared = 0;
   private broken: Judgement | null = null;
@@ -157,7 +161,7 @@ class LogMatching implements Monitor {
   verdict(): Judgement {
     if (this.broken) return { ...this.broken, premises: this.compared };
     const times = count(this.compared, 'time');
-    const sentence = `${times} an entry reached a further log, the same up to there.`;
+    const sentence = `An entry reached another log ${times}, and the logs always matched up to it.`;
     return holds(this.compared ? sentence : 'No entry reached a second log.', this.compared);
   }
 }
@@ -167,7 +171,7 @@ function differ(event: TraceEvent, first: { log: Branch; node: NodeId; event: nu
     event.node === first.node
       ? `${event.node} has had`
       : `${first.node} and ${event.node} both have`;
-  const sentence = `${logs} an ${entryWords(event)}, and the logs are not the same up to there.`;
+  const sentence = `${logs} an ${entryWords(event)}, but the logs differ up to that entry.`;
   return violated(sentence, [first.event, event.index]);
 }
 
@@ -179,7 +183,7 @@ export function leaderCompleteness(): Claim {
   };
 }
 
-/** A win, and what the winner's log was. */
+/** An election win, with the winner's log at that time. */
 interface Win {
   readonly term: number;
   readonly node: NodeId;
@@ -188,8 +192,8 @@ interface Win {
 }
 
 /**
- * A win is compared with all that was committed in earlier terms. Late votes can make a leader of a
- * term that is already over: so a commit is compared with earlier wins of later terms as well.
+ * Compares each win with all entries committed in earlier terms. Late votes can elect a leader for
+ * a term that is already over, so each commit is also compared with earlier wins of later terms.
  */
 class LeaderCompleteness implements Monitor {
   private readonly logs = new Logs();
@@ -218,7 +222,7 @@ class LeaderCompleteness implements Monitor {
   verdict(): Judgement {
     if (this.broken) return { ...this.broken, premises: this.compared };
     const entries = count(this.compared, 'committed entry');
-    const sentence = `Later leaders were checked for ${entries}, and had them all.`;
+    const sentence = `Later leaders were checked for ${entries} and had them all.`;
     return holds(this.compared ? sentence : 'There was no leader after a commit.', this.compared);
   }
 
@@ -238,7 +242,7 @@ class LeaderCompleteness implements Monitor {
     if (has) return;
     const what = `entry ${commit.index} of term ${commit.term}, which ${commit.node} had applied`;
     const witness = [commit.event, event].sort((a, b) => a - b);
-    this.broken ??= violated(`${node} leads in term ${term} without ${what}.`, witness);
+    this.broken ??= violated(`${node} is leader in term ${term} without ${what}.`, witness);
   }
 }
 
@@ -255,7 +259,7 @@ export function stateMachineSafety(): Claim {
 }
 
 class StateMachineSafety implements Monitor {
-  /** By index: what was applied there first, by which server, and where. */
+  /** The first entry applied at each index, with its server and event. */
   private readonly first = new Map<number, Applied>();
   private compared = 0;
   private broken: Judgement | null = null;
@@ -273,7 +277,7 @@ class StateMachineSafety implements Monitor {
     this.compared++;
     if (first.text === text) return;
     const one = `${first.node} applied entry ${place} of term ${first.term}`;
-    const sentence = `${one}, and ${node} ${entryWords(event)}.`;
+    const sentence = `${one}, but ${node} applied ${entryWords(event)}.`;
     this.broken ??= violated(sentence, [first.event, event.index]);
   }
 
@@ -287,7 +291,7 @@ class StateMachineSafety implements Monitor {
   verdict(): Judgement {
     if (this.broken) return { ...this.broken, premises: this.compared };
     const times = count(this.compared, 'time');
-    const sentence = `${times} a server applied what another had applied: the same each time.`;
+    const sentence = `A server applied an index after another ${times}, always with the same entry.`;
     return holds(this.compared ? sentence : 'No entry was applied by two servers.', this.compared);
   }
 }

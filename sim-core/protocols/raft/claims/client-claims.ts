@@ -1,4 +1,4 @@
-/** Claims about what clients are told: by a leader behind a wall, and by a lock asked twice. */
+/** Claims about replies to clients: from a partitioned leader, and for a retried lock request. */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
 import {
@@ -28,7 +28,10 @@ import { entryWords, isCommand, isFact } from './stated.ts';
 
 const WALLS = ['partition', 'heal'] as const;
 
-/** Where the wall rose and fell: -1 if it did not. The first wall of the run is meant. */
+/**
+ * Tracks the events at which the run's first partition started and healed. Each is -1 until it
+ * happens.
+ */
 class Wall {
   rose = -1;
   fell = -1;
@@ -47,7 +50,7 @@ class Wall {
   }
 }
 
-/** @param leader the server on the wrong side of the wall */
+/** @param leader the leader on the minority side of the partition */
 export function committedWhileWalledOff(leader: NodeId): Claim {
   return {
     ...COMMITTED_WHILE_WALLED_OFF,
@@ -63,7 +66,7 @@ export function committedWhileWalledOff(leader: NodeId): Claim {
           if (isAccepted(event, leader)) accepted.set(event.text, event.index);
           const from = accepted.get(event.text);
           if (event.type !== 'applied' || from === undefined) return;
-          const sentence = `${event.node} applied ${entryWords(event)} while the wall stood.`;
+          const sentence = `${event.node} applied ${entryWords(event)} during the partition.`;
           broken ??= violated(sentence, [wall.rose, from, event.index], accepted.size);
         },
         kept: () => keptUntil(broken, [wall, keysOf(accepted)]),
@@ -75,11 +78,11 @@ export function committedWhileWalledOff(leader: NodeId): Claim {
 
 function acceptedWords(leader: NodeId, accepted: number): string {
   if (accepted === 0) return acceptedNothing(leader);
-  return `${leader} accepted ${count(accepted, 'command')} behind the wall, and committed none.`;
+  return `${leader} accepted ${count(accepted, 'command')} while partitioned and committed none.`;
 }
 
 function acceptedNothing(leader: NodeId): string {
-  return `${leader} accepted nothing behind the wall.`;
+  return `${leader} accepted nothing while partitioned.`;
 }
 
 function isAccepted(event: TraceEvent, leader: NodeId): boolean {
@@ -97,7 +100,7 @@ export function itIsForgotten(leader: NodeId): Claim {
 class ItIsForgotten implements Monitor {
   private readonly wall = new Wall();
   private readonly logs = new Logs();
-  /** What was accepted behind the wall: where, and where it was deleted. */
+  /** Entries accepted during the partition, with the events that appended and deleted them. */
   private readonly accepted = new Map<string, { readonly event: number; deleted: number }>();
   private applied: { readonly words: string; readonly event: number } | null = null;
 
@@ -135,11 +138,11 @@ class ItIsForgotten implements Monitor {
     if (accepted.length === 0) return holds(acceptedNothing(this.leader), 0);
     const deletions = accepted.map(({ deleted }) => deleted);
     if (deletions.includes(-1)) {
-      const sentence = `${this.leader} still has what it accepted behind the wall.`;
+      const sentence = `${this.leader} still has an entry that it accepted while partitioned.`;
       return notYet(sentence, run, { witness: places, premises: accepted.length });
     }
     const witness = [...new Set([...places, ...deletions])].sort((a, b) => a - b);
-    const sentence = `${this.leader} deleted what it had accepted behind the wall.`;
+    const sentence = `${this.leader} deleted the entries that it accepted while partitioned.`;
     return holds(sentence, accepted.length, witness);
   }
 
@@ -149,7 +152,7 @@ class ItIsForgotten implements Monitor {
   }
 }
 
-/** @param client the client on the wrong side of the wall */
+/** @param client the client on the minority side of the partition */
 export function itsClientWasNotToldOk(client: NodeId): Claim {
   return {
     ...ITS_CLIENT_WAS_NOT_TOLD_OK,
@@ -161,9 +164,9 @@ export function itsClientWasNotToldOk(client: NodeId): Claim {
         kept: () => behind.kept(),
         verdict() {
           const { calls, ok } = behind;
-          if (ok) return violated(`${client} was told ok behind the wall.`, ok, calls);
-          const sent = `${client} sent ${count(calls, 'command')} behind the wall`;
-          return holds(`${sent}: no ok while it stood.`, calls);
+          if (ok) return violated(`${client} got an ack during the partition.`, ok, calls);
+          const sent = `${client} sent ${count(calls, 'command')} during the partition`;
+          return holds(`${sent} and got no ack before it healed.`, calls);
         },
       };
     },
@@ -181,10 +184,14 @@ export function itsClientIsToldNothing(client: NodeId): Claim {
         kept: () => behind.kept(),
         verdict() {
           const { calls, told, begun, until } = behind;
-          const nothing = `${client} sent a command, and waited as long as the wall stood.`;
+          const nothing = `${client} sent a command and waited for the rest of the partition.`;
           if (calls > 0 && !told) return violated(nothing, [begun, until].filter(isEvent), calls);
-          const sentence = `${client} was told where it stands before the wall fell.`;
-          return holds(told ? sentence : `${client} sent nothing behind the wall.`, calls, told);
+          const sentence = `${client} got a reply before the partition healed.`;
+          return holds(
+            told ? sentence : `${client} sent nothing during the partition.`,
+            calls,
+            told,
+          );
         },
       };
     },
@@ -195,12 +202,12 @@ function isEvent(index: number): boolean {
   return index >= 0;
 }
 
-/** What a client behind the wall sends, and is told, while the wall stands. */
+/** Tracks the requests and replies of the minority's client during the partition. */
 class Behind {
   calls = 0;
-  /** Where the first call began. */
+  /** The event at which the first call began. */
   begun = -1;
-  /** A call and its ok; a call and what the client was told. */
+  /** Witnesses: a call with its ack, and a call with any reply. */
   ok: readonly number[] | null = null;
   told: readonly number[] | undefined;
   private readonly wall = new Wall();
@@ -240,7 +247,7 @@ class Behind {
   }
 }
 
-/** After a restart a server carries out its log again, and must: the claim is about one life. */
+/** The claim resets when a server restarts, because the server must then replay its log. */
 export function appliedTwice(): Claim {
   return executedAtMostOnce(APPLIED_TWICE, 'in one server’s life');
 }
@@ -263,8 +270,10 @@ export function refusedByOwnLock(): Claim {
         kept: () => keptUntil(broken, history),
         verdict() {
           if (broken) return { ...broken, premises: asked };
-          const sentence = `${count(asked, 'answer')} about the lock, none a refusal by oneself.`;
-          return holds(asked ? sentence : 'There was no answer about the lock.', asked);
+          const sentence =
+            `${count(asked, 'response')} to lock requests, and no client was locked out by ` +
+            'itself.';
+          return holds(asked ? sentence : 'No lock request got a response.', asked);
         },
       };
     },
@@ -277,6 +286,6 @@ function isOwnRefusal({ args, value }: HistoryOperation): boolean {
 }
 
 function refusedWords({ node, args, begun, ended }: HistoryOperation): Judgement {
-  const sentence = `${node} asked for the lock, and was refused: ${String(args['owner'])} has it.`;
+  const sentence = `${node} requested the lock and was denied because ${String(args['owner'])} holds it.`;
   return violated(sentence, [begun, ended]);
 }

@@ -1,4 +1,4 @@
-/** Claims about commits: that they come, that they stay, and that a client may trust an ok. */
+/** Claims about commits: commands are committed, stay committed, and survive once acknowledged. */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
 import {
@@ -48,7 +48,7 @@ export function stillAnswers(): Claim {
 
 class StillAnswers implements Monitor {
   private readonly clients = new Set<NodeId>();
-  /** Commands that were sent after the last death of a server, and by which client. */
+  /** The client of each command sent after the last server crash. */
   private readonly sent = new Map<string, NodeId>();
   private death: { readonly node: NodeId; readonly event: number } | null = null;
   private found: Judgement | null = null;
@@ -61,7 +61,7 @@ class StillAnswers implements Monitor {
       if (this.death) this.sent.set(request, node);
     }
     if (kind !== 'end' || event.why !== 'ok' || !this.death || !this.sent.has(request)) return;
-    const sentence = `${node} was answered after ${this.death.node} had died.`;
+    const sentence = `${node} got a reply after ${this.death.node} crashed.`;
     this.found ??= holds(sentence, 1, [this.death.event, index]);
   }
 
@@ -70,15 +70,15 @@ class StillAnswers implements Monitor {
   }
 
   verdict(run: RunEnd): Judgement {
-    if (!this.death) return holds('No server died.', 0);
+    if (!this.death) return holds('No server crashed.', 0);
     const { node, event } = this.death;
     if (this.found) return this.found;
-    if (this.sent.size === 0) return holds(`No command was sent after ${node} had died.`, 0);
-    const sentence = `After ${node} had died, no new command was answered.`;
+    if (this.sent.size === 0) return holds(`No command was sent after ${node} crashed.`, 0);
+    const sentence = `No new command got a reply after ${node} crashed.`;
     return notYet(sentence, run, { witness: [event], premises: this.sent.size });
   }
 
-  /** A client that dies is no server less, and waits for no answer. */
+  /** A crashed client does not count as a server crash, and no longer waits for a reply. */
   private crash(node: NodeId, event: number): void {
     if (this.clients.has(node)) {
       for (const [request, by] of this.sent) if (by === node) this.sent.delete(request);
@@ -98,11 +98,14 @@ export function committedEntryOverwritten(): Claim {
   };
 }
 
-/** An entry that is only cut off may come back; one with another in its place is gone. */
+/**
+ * A truncated entry may be appended again. It counts as overwritten only when another entry takes
+ * its index.
+ */
 class CommittedEntryOverwritten implements Monitor {
   private readonly logs = new Logs();
   private readonly commits = new Commits();
-  /** By server and index: the entry that was there last, while nothing is. */
+  /** The last entry at each server and index that is currently truncated. */
   private readonly cut = new Map<string, string>();
   private broken: Judgement | null = null;
 
@@ -121,7 +124,7 @@ class CommittedEntryOverwritten implements Monitor {
   verdict(): Judgement {
     const { count: committed } = this.commits;
     if (this.broken) return { ...this.broken, premises: committed };
-    const sentence = `${count(committed, 'entry')} committed, and none of them replaced.`;
+    const sentence = `${count(committed, 'entry')} committed and none replaced.`;
     return holds(committed ? sentence : 'Nothing was committed.', committed);
   }
 
@@ -145,15 +148,15 @@ export function committedEntryLost(): Claim {
   };
 }
 
-/** A server states that it applied an entry, and then which request it carried out by that. */
+/** A server first reports that it applied an entry, and then which request that executed. */
 class CommittedEntryLost implements Monitor {
   private readonly logs = new Logs();
   private readonly commits = new Commits();
-  /** By server: the entry that it applied last. */
+  /** The last entry that each server applied. */
   private readonly applied = new Map<NodeId, string>();
-  /** By request: the entries that carried it out. */
+  /** The entries that executed each request. */
   private readonly entries = new Map<string, Set<string>>();
-  /** Requests that were answered ok, and where. */
+  /** The event that acknowledged each request. */
   private readonly answered = new Map<string, number>();
   private compared = 0;
   private broken: Judgement | null = null;
@@ -176,8 +179,8 @@ class CommittedEntryLost implements Monitor {
   verdict(): Judgement {
     if (this.broken) return { ...this.broken, premises: this.compared };
     const commands = count(this.compared, 'acknowledged command');
-    const sentence = `Later leaders were asked for ${commands}, and had them all.`;
-    return holds(this.compared ? sentence : 'There was no leader after an ok.', this.compared);
+    const sentence = `Later leaders were checked for ${commands} and had them all.`;
+    return holds(this.compared ? sentence : 'No leader was elected after an ack.', this.compared);
   }
 
   private carryOut(event: TraceEvent): void {
@@ -197,8 +200,8 @@ class CommittedEntryLost implements Monitor {
       if (commits.length === 0) continue;
       this.compared++;
       if (commits.some(({ text }) => log.has(text))) continue;
-      const what = `${request}, which had been answered ok`;
-      const sentence = `${event.node} leads in term ${term} without the command ${what}.`;
+      const what = `${request}, which had been acknowledged`;
+      const sentence = `${event.node} is leader in term ${term} without the command ${what}.`;
       const [{ event: commit } = { event: told }] = commits;
       this.broken ??= violated(
         sentence,

@@ -1,6 +1,6 @@
 /**
- * What has been committed, and in which term. A server applies an entry because it is committed;
- * the first to do so is the leader that committed it.
+ * Tracks committed entries and the terms in which they were committed. A server applies only
+ * committed entries, and the first server to apply one is the leader that committed it.
  */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
@@ -12,25 +12,25 @@ export interface CommittedEntry {
   readonly index: number;
   /** The entry's own term. */
   readonly term: number;
-  /** The term in which it was committed: that of the leader, not of the entry. */
+  /** The term of the leader that committed the entry, which may be later than the entry's own. */
   readonly committedIn: number;
   /** The canonical text of index, term and command. */
   readonly text: string;
-  /** The server that applied it first, and where in the run. */
+  /** The server that applied the entry first, and the index of that event. */
   readonly node: NodeId;
   readonly event: number;
 }
 
-/** What tells of commits. */
+/** Events from which commits are derived. */
 export const COMMIT_EVENTS = ['leads', 'applied', 'crash'] as const;
 
 export class Commits {
   private readonly byText = new Map<string, CommittedEntry>();
-  /** By server: the term in which it leads, or last led since it started. */
+  /** The latest term that each server has led since it started. */
   private readonly led = new Map<NodeId, number>();
   private newest = 0;
 
-  /** Takes an event in. Returns what was committed by it, if something was. */
+  /** Processes an event. Returns the entry that it committed, or null. */
   see(event: TraceEvent): CommittedEntry | null {
     if (event.kind === 'crash') this.led.delete(event.node);
     if (isFact(event, 'leads')) this.lead(event.node, numberOf(event, 'term'));

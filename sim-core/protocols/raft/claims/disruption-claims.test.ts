@@ -1,4 +1,4 @@
-/** Claims about leaders that some servers do not hear, on runs made by hand. */
+/** Claims about leaders that some servers cannot hear, on hand-written traces. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../../base/time.ts';
 import type { Claim } from '../../../checkers/claim.ts';
@@ -31,7 +31,7 @@ type Row = [
   witness?: number[],
 ];
 
-/** The event comes so many milliseconds after the run's start, and not as its number says. */
+/** Sets an event's time in milliseconds, instead of deriving it from the event's index. */
 function later(time: number, said: Said): Said {
   return (index) => ({ ...said(index), at: ms(time) });
 }
@@ -44,49 +44,49 @@ const commits = commitsWithBrokenConnections();
 describe('it holds that', () => {
   it.each<Row>([
     ['nothing happened', deposed, [], 0],
-    ['a server stands in vain', deposed, [leads('S1', 1), stands('S3', 2)], 1],
+    ['a candidate loses', deposed, [leads('S1', 1), stands('S3', 2)], 1],
     ['a leader steps down by itself', deposed, [leads('S1', 1), resigns('S1', 1)], 1],
     [
-      'others want another leader, too',
+      'another server is a candidate too',
       deposed,
       [leads('S1', 1), stands('S3', 2), stands('S2', 3), resigns('S1', 1)],
       1,
     ],
     [
-      'a leader that died is no leader',
+      'a crashed leader cannot be deposed',
       deposed,
       [leads('S1', 1), crashes('S1'), stands('S3', 2), resigns('S1', 1)],
       1,
     ],
-    ['no connection broke', lasts, [leads('S1', 1), resigns('S1', 1)], 0],
-    ['the old leader leads on', lasts, [leads('S1', 1), wallRises(), later(1200, wallFalls())], 1],
+    ['no link broke', lasts, [leads('S1', 1), resigns('S1', 1)], 0],
+    ['the old leader stays', lasts, [leads('S1', 1), wallRises(), later(1200, wallFalls())], 1],
     [
-      'a later one lasts',
+      'a later leader lasts',
       lasts,
       [wallRises(), leads('S1', 1), resigns('S1', 1), leads('S2', 2), later(1200, wallFalls())],
       1,
     ],
     [
-      'a leader commits what it takes',
+      'a leader commits what it accepts',
       stuck,
       [leads('S1', 1), appends('S1', '1/1 x'), applies('S1', '1/1 x'), later(2000, wallFalls())],
       1,
     ],
     [
-      'a leader gives up, in the end',
+      'a leader eventually steps down',
       stuck,
       [leads('S1', 1), appends('S1', '1/1 x'), later(2000, resigns('S1', 1))],
       1,
     ],
     [
-      'an entry has not had the time',
+      'an entry is too recent to count as stuck',
       stuck,
       [leads('S1', 1), later(1500, appends('S1', '1/1 x')), later(2000, wallFalls())],
       1,
     ],
     ['no command was sent', commits, [calls('A#1', 'write'), wallRises()], 0],
     [
-      'a command is carried out',
+      'a command is executed',
       commits,
       [wallRises(), calls('A#1', 'write'), executes('S1', 'A#1')],
       1,
@@ -100,21 +100,21 @@ describe('it holds that', () => {
 describe('it is violated when', () => {
   it.each<Row>([
     [
-      'one server deposes the leader of all others',
+      'one server deposes a leader that all others follow',
       deposed,
       [leads('S1', 1), stands('S3', 2), stands('S3', 3), resigns('S1', 1)],
       1,
       [0, 2, 3],
     ],
     [
-      'it has begun its later term long before',
+      'the disruptive server started its higher term long before',
       deposed,
       [stands('S3', 2), leads('S1', 1), resigns('S1', 1)],
       1,
       [0, 1, 2],
     ],
     [
-      'a leader had long enough only before',
+      'a leader was stable only before the links broke',
       lasts,
       [leads('S1', 1), later(2000, wallRises()), later(2100, resigns('S1', 1))],
       1,
@@ -128,14 +128,14 @@ describe('it is violated when', () => {
       [0, 1, 3],
     ],
     [
-      'a leader waits for ever',
+      'a leader waits forever',
       stuck,
       [leads('S1', 1), appends('S1', '1/1 x'), later(2000, wallFalls())],
       1,
       [0, 1],
     ],
     [
-      'only a command of before is carried out',
+      'only a command sent before the break is executed',
       commits,
       [calls('A#1', 'write'), wallRises(), calls('A#2', 'write'), executes('S1', 'A#1')],
       1,
@@ -146,7 +146,7 @@ describe('it is violated when', () => {
   });
 });
 
-it('new leaders are counted from the moment when connections broke', () => {
+it('new leaders are counted from the moment when the links broke', () => {
   expect(measured(newLeaders(), [leads('S1', 1)])).toBe(null);
   expect(measured(newLeaders(), [leads('S1', 1), wallRises(), leads('S2', 2)])).toBe(1);
 });

@@ -1,6 +1,6 @@
 /**
- * Claims about leaders that some servers do not hear: deposed though all others follow them, one
- * after the other, or never.
+ * Claims about leaders that some servers cannot hear: a healthy leader is deposed, leaders change
+ * endlessly, or a leader without a majority never steps down.
  */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
@@ -28,7 +28,7 @@ import {
 } from './claim-words.ts';
 import { fieldOf, isFact, numberOf } from './stated.ts';
 
-/** @param disturber the server that the leader has lost, or that is no member any more */
+/** @param disturber the server that lost contact with the leader or was removed */
 export function healthyLeaderDeposed(disturber: NodeId): Claim {
   return {
     ...HEALTHY_LEADER_DEPOSED,
@@ -45,7 +45,7 @@ interface Stated {
 
 class HealthyLeaderDeposed implements Monitor {
   private leader: Stated | null = null;
-  /** The newest election that each server has wanted. */
+  /** The latest election that each server started. */
   private readonly stood = new Map<NodeId, Stated>();
   private led = 0;
   private broken: Judgement | null = null;
@@ -76,25 +76,25 @@ class HealthyLeaderDeposed implements Monitor {
     return holds(this.led ? sentence : 'There was no leader.', this.led);
   }
 
-  /** Where another server wants to lead as well, not all of them were content. */
+  /** The deposal counts only if the disruptive server was the only candidate. */
   private resign(leader: Stated, event: number): void {
     this.leader = null;
     const later = [...this.stood.values()].filter(({ term }) => leader.term < term);
     const [by, ...others] = later;
     if (by?.node !== this.disturber || others.length > 0) return;
-    const sentence = `${by.node} wanted to lead in term ${by.term}, and ${leader.node} resigned.`;
+    const sentence = `${by.node} became a candidate in term ${by.term}, and ${leader.node} stepped down.`;
     const witness = [leader.event, by.event, event].sort((a, b) => a - b);
     this.broken ??= violated(sentence, witness);
   }
 }
 
-/** @param longEnough a leader that leads for so long lasts */
+/** @param longEnough minimum tenure of a stable leader */
 export function noLeaderLasts(longEnough: Micros): Claim {
   return { ...NO_LEADER_LASTS, memory: NEEDS_TIME, monitor: () => new NoLeaderLasts(longEnough) };
 }
 
 class NoLeaderLasts implements Monitor {
-  /** When each leader began; those that led when connections broke begin then. */
+  /** Start time of each leader. For existing leaders it is reset when links break. */
   private readonly since = new Map<NodeId, number>();
   private broke: number | null = null;
   private elected: number[] = [];
@@ -117,12 +117,12 @@ class NoLeaderLasts implements Monitor {
 
   verdict(): Judgement {
     for (const node of [...this.since.keys()]) this.end(node);
-    if (this.broke === null) return holds('No connection broke.', 0);
+    if (this.broke === null) return holds('No link broke.', 0);
     if (!this.hasCampaigned) return holds('No server started an election.', 0);
-    if (this.lasting) return holds(`${this.lasting} led for long enough.`, 1);
+    if (this.lasting) return holds(`${this.lasting} stayed leader for long enough.`, 1);
     const leaders = count(this.elected.length, 'new leader');
-    const sentence = `${leaders} since connections broke, and none of them lasted.`;
-    // The third is enough to see that it goes on.
+    const sentence = `${leaders} since the links broke, and none of them lasted.`;
+    // Three elections are enough to show the pattern.
     return violated(sentence, [this.broke, ...this.elected.slice(0, 3)]);
   }
 
@@ -154,7 +154,7 @@ export function newLeaders(): Measure {
   };
 }
 
-/** @param longer than any commit takes, however bad the luck */
+/** @param longer a duration that no commit exceeds, even in the worst case */
 export function leadsForEverWithoutAMajority(longer: Micros): Claim {
   return {
     ...LEADS_FOR_EVER_WITHOUT_A_MAJORITY,
@@ -164,7 +164,9 @@ export function leadsForEverWithoutAMajority(longer: Micros): Claim {
 }
 
 interface Leadership extends Stated {
-  /** The oldest entry of its own that is not committed, by its text; and when it was taken. */
+  /**
+   * The event that appended each of the leader's uncommitted entries, by entry text, oldest first.
+   */
   readonly open: Map<string, TraceEvent>;
 }
 
@@ -200,10 +202,10 @@ class LeadsForEver implements Monitor {
       const waited = oldest ? this.last - oldest.at : 0;
       if (!oldest || waited <= this.longer) continue;
       const since = `${timeWords(waited)} for entry ${numberOf(oldest, 'index')}`;
-      const sentence = `${node} leads to the end, and has waited ${since}.`;
+      const sentence = `${node} is still leader at the end and has waited ${since}.`;
       return violated(sentence, [event, oldest.index], this.led);
     }
-    return holds('No leader went on without a majority.', this.led);
+    return holds('No server stayed leader without a majority.', this.led);
   }
 }
 
@@ -231,10 +233,11 @@ class Commits implements Monitor {
     if (!isFact(event, 'executed')) return;
     const begun = this.sent.get(String(fieldOf(event, 'request')));
     if (begun === undefined) return;
-    this.found ??= holds(`${event.node} carried out a command that was sent since.`, 1, [
-      begun,
-      index,
-    ]);
+    this.found ??= holds(
+      `${event.node} executed a command that was sent after the links broke.`,
+      1,
+      [begun, index],
+    );
   }
 
   kept(): Json {
@@ -243,9 +246,9 @@ class Commits implements Monitor {
 
   verdict(run: RunEnd): Judgement {
     if (this.found) return { ...this.found, premises: this.sent.size };
-    if (this.sent.size === 0) return holds('No command was sent after a connection broke.', 0);
+    if (this.sent.size === 0) return holds('No command was sent after a link broke.', 0);
     const [first = 0] = this.sent.values();
-    const sentence = `${count(this.sent.size, 'command')} sent since, and none carried out.`;
+    const sentence = `${count(this.sent.size, 'command')} sent after the links broke, and none executed.`;
     return notYet(sentence, run, { witness: [first], premises: this.sent.size });
   }
 }

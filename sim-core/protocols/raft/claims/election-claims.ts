@@ -22,7 +22,7 @@ import { electionSafety } from './claims.ts';
 import { count } from '../../../base/numbers-in-words.ts';
 import { isFact, numberOf } from './stated.ts';
 
-/** Election Safety, in the words of the lesson that breaks it. */
+/** Election Safety, under the name used by the lesson that violates it. */
 export function twoLeadersInATerm(): Claim {
   return electionSafety(TWO_LEADERS_IN_A_TERM);
 }
@@ -54,7 +54,7 @@ export function noLeader(): Claim {
 }
 
 function winWords(event: TraceEvent): string {
-  return `${event.node} leads in term ${numberOf(event, 'term')}.`;
+  return `${event.node} is leader in term ${numberOf(event, 'term')}.`;
 }
 
 export function electionsAreHeld(): Claim {
@@ -71,7 +71,7 @@ export function electionsAreHeld(): Claim {
         },
         kept: () => held.size > 0,
         verdict(run) {
-          const sentence = `Servers stood in ${count(held.size, 'term')}.`;
+          const sentence = `There were candidates in ${count(held.size, 'term')}.`;
           if (held.size === 0) return notYet(sentence, run);
           return holds(sentence, held.size, [...held.values()]);
         },
@@ -88,9 +88,12 @@ export function splitVote(): Claim {
   };
 }
 
-/** A term is over, won or not, once a server stands in a later one; late votes may still win it. */
+/**
+ * A term is over once a server is a candidate in a later one, although late votes may still elect a
+ * leader for it.
+ */
 class SplitVote implements Monitor {
-  /** By term: where each server stood, and whether one won. */
+  /** The candidacy events of each term, and the terms that were won. */
   private readonly stood = new Map<number, number[]>();
   private readonly won = new Set<number>();
 
@@ -115,7 +118,7 @@ class SplitVote implements Monitor {
       return holds(terms.length ? sentence : 'No election was held.', terms.length);
     }
     const candidates = this.candidates(split);
-    const sentence = `${candidates.length} servers stood in term ${split}, and none won it.`;
+    const sentence = `${candidates.length} servers were candidates in term ${split}, and none won.`;
     const next = terms.find((term) => term > split) ?? newest;
     const witness = [...candidates, ...this.candidates(next).slice(0, 1)];
     return violated(

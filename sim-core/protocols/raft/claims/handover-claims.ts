@@ -1,4 +1,7 @@
-/** Claims about a cluster whose leader goes: for how long none leads, and how long clients wait. */
+/**
+ * Claims and measures about a change of leader: the time without a leader, and how long clients
+ * wait.
+ */
 import { timeWords } from '../../../base/time.ts';
 import { violated, type Claim } from '../../../checkers/claim.ts';
 import { firstBreach } from '../../../checkers/first-breach.ts';
@@ -8,14 +11,14 @@ import { stated } from '../../../checkers/stated.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { LONGEST_WAIT, NO_LEADER_FOR_LONG } from './claim-words.ts';
 
-/** In microseconds: as the claim says. */
+/** The claim's 100 ms, in microseconds. */
 const LONG = 100_000;
 
 export function noLeaderForLong(): Claim {
   return aboutTime(
-    firstBreach(NO_LEADER_FOR_LONG, 'The next leader was there within 100 ms', () => {
+    firstBreach(NO_LEADER_FOR_LONG, 'The next leader was elected within 100 ms', () => {
       const leading = new Set<string>();
-      /** The last one that led, and where it ceased to. */
+      /** The event in which the last leader crashed or stepped down. */
       let before: TraceEvent | null = null;
       return (event) => {
         const { kind, node, at } = event;
@@ -26,8 +29,8 @@ export function noLeaderForLong(): Claim {
         leading.add(node);
         if (isFirst) return null;
         if (!isAlone || before === null || at - before.at < LONG) return 'fine';
-        const until = `${before.node} led until ${timeWords(before.at)}`;
-        const sentence = `${until}, and the next leader, ${node}, from ${timeWords(at)} on.`;
+        const until = `${before.node} was leader until ${timeWords(before.at)}`;
+        const sentence = `${until}, and the next leader, ${node}, was elected at ${timeWords(at)}.`;
         return violated(sentence, [before.index, event.index]);
       };
     }),
@@ -35,8 +38,8 @@ export function noLeaderForLong(): Claim {
 }
 
 /**
- * What comes before the first leader does not count.
- * @param client whose commands are meant
+ * Measures a client's longest wait, ignoring the time before the first election.
+ * @param client the client whose commands are measured
  */
 export function longestWaitOf(client: string): Measure {
   return {

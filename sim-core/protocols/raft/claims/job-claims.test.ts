@@ -1,4 +1,4 @@
-/** Claims about jobs and about leaders that go, held and violated, on runs made by hand. */
+/** Claims about jobs and about changes of leader, holding and violated, on hand-written traces. */
 import { describe, expect, it } from 'vitest';
 import type { Claim } from '../../../checkers/claim.ts';
 import { event, judged, measured, type Said } from '../../../testing/told.ts';
@@ -22,12 +22,12 @@ type Row = [name: string, claim: Claim, story: readonly Said[], outcome: string,
 
 const rows: readonly Row[] = [
   ['two workers', executedTwice(), [step('W1', 1), step('W2', 1)], 'violated', [0, 1]],
-  ['other steps', executedTwice(), [step('W1', 1), step('W2', 2)], 'holds', []],
+  ['different steps', executedTwice(), [step('W1', 1), step('W2', 2)], 'holds', []],
   ['servers', executedTwice(), [serves('S1', 'W1#1'), serves('S2', 'W1#1')], 'holds', []],
   ['two results', resultRecordedTwice(unfenced), [...handedOn, result, late], 'violated', [4, 5]],
-  ['one refused', resultRecordedTwice(fenced), [...handedOn, result, late], 'holds', []],
+  ['one result rejected', resultRecordedTwice(fenced), [...handedOn, result, late], 'holds', []],
   [
-    'one result, applied by two servers, and asked for twice',
+    'one result, applied by two servers and submitted twice',
     resultRecordedTwice(unfenced),
     [...handedOn, result, result, at(result, 7)],
     'holds',
@@ -43,19 +43,19 @@ describe('claims about jobs', () => {
     expect(judged(claim, story)).toMatchObject({ outcome, witness });
   });
 
-  it('count steps that were done before, if the job was given away again', () => {
+  it('count repeated steps if the job was reassigned', () => {
     const steps = [step('W1', 1), step('W1', 2), step('W2', 1), step('W2', 2), step('W2', 3)];
     expect(measured(stepsRedone(fenced), [...handedOn, ...steps])).toBe(2);
     expect(measured(stepsRedone(fenced), [add, first, ...steps])).toBeNull();
   });
 });
 
-describe('a cluster without a leader', () => {
+describe('a period without a leader', () => {
   const late = (said: Said, at: number): Said => {
     return (index) => ({ ...said(index), at: at as ReturnType<Said>['at'] }); // A time is a number.
   };
 
-  it('is told of after 100 ms, and not before', () => {
+  it('is reported after 100 ms, and not before', () => {
     const gone = [leads('S1', 1), crashes('S1')];
     const soon = judged(noLeaderForLong(), [...gone, late(leads('S2', 2), 100_000)]);
     const long = judged(noLeaderForLong(), [...gone, late(leads('S2', 2), 100_001)]);
@@ -63,13 +63,13 @@ describe('a cluster without a leader', () => {
     expect(long).toMatchObject({ outcome: 'violated', witness: [1, 2] });
   });
 
-  it('is none if the next one leads before the last one resigns', () => {
+  it('does not occur if the next leader is elected before the last steps down', () => {
     const story = [leads('S1', 1), leads('S2', 2), resigns('S1', 1), late(crashes('S1'), 1)];
     const more = [...story, late(leads('S3', 3), 900_000)];
     expect(judged(noLeaderForLong(), more)).toMatchObject({ outcome: 'holds', premises: 2 });
   });
 
-  it('makes clients wait, though not before there was one', () => {
+  it('counts as a client wait only after the first election', () => {
     const story = [calls('A#1', 'add'), leads('S1', 1), late(ends('A#1'), 50)];
     const more = [...story, late(calls('A#2', 'add'), 60), late(ends('A#2'), 90)];
     expect(measured(longestWaitOf('A'), story)).toBeNull();
@@ -98,7 +98,7 @@ function applies(index: number, request: string, command: JobCommand): Said {
   return event('fact', { node: 'S1', part: 'raft', type: 'applied', data });
 }
 
-/** The same command in another place of the log. */
+/** Moves the same command to another log index. */
 function at(said: Said, index: number): Said {
   return (number) => {
     const made = said(number);

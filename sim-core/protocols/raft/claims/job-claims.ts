@@ -1,6 +1,6 @@
 /**
- * Claims about jobs whose progress and results are in the log. Raft knows nothing of jobs, so what
- * is recorded is found by carrying out the log once more, each command once.
+ * Claims about jobs whose progress and results are in the log. Raft knows nothing about jobs, so
+ * the monitors replay the log, executing each command once, to find what is recorded.
  */
 import { eachOf } from '../../../base/numbers-in-words.ts';
 import { holds, violated, type Claim } from '../../../checkers/claim.ts';
@@ -41,8 +41,9 @@ export function executedTwice(): Claim {
   });
 }
 
-/** @param machine what is replicated */
-export function resultRecordedTwice(machine: StateMachine): Claim {
+/** @param machine the replicated state machine */ export function resultRecordedTwice(
+  machine: StateMachine,
+): Claim {
   return firstBreach(
     RESULT_RECORDED_TWICE,
     (times) => `${eachOf(times, 'result', 'the only one of its job')}.`,
@@ -67,8 +68,9 @@ export function resultRecordedTwice(machine: StateMachine): Claim {
   );
 }
 
-/** @param machine what is replicated */
-export function noJobIsLost(machine: StateMachine): Claim {
+/** @param machine the replicated state machine */ export function noJobIsLost(
+  machine: StateMachine,
+): Claim {
   return {
     ...NO_JOB_IS_LOST,
     memory: { looksAt: ['applied'] },
@@ -85,7 +87,7 @@ export function noJobIsLost(machine: StateMachine): Claim {
         kept: () => asData([carriedOut.kept(), keysOf(added), keysOf(results)]),
         verdict(run) {
           const missing = [...added.keys()].filter((job) => !results.has(job));
-          if (added.size === 0) return notYet('No job was handed in.', run);
+          if (added.size === 0) return notYet('No job was submitted.', run);
           const witness = inOrder([...added.values(), ...results.values()]);
           const premises = added.size;
           if (missing.length === 0) {
@@ -99,7 +101,7 @@ export function noJobIsLost(machine: StateMachine): Claim {
   };
 }
 
-/** Null where no worker but the first ever got the job: nothing was to be done again. */
+/** Counts repeated steps. The value is null if the job was never reassigned. */
 export function stepsRedone(machine: StateMachine): Measure {
   return {
     ...STEPS_REDONE,
@@ -122,7 +124,7 @@ export function stepsRedone(machine: StateMachine): Measure {
   };
 }
 
-/** Workers do steps; what servers carry out are commands. */
+/** Returns the step that a worker executed, or null. Commands that servers execute are ignored. */
 function stepIn(event: TraceEvent): string | null {
   return event.part === 'work' ? (stated(event, 'executed')?.request ?? null) : null;
 }
@@ -130,7 +132,7 @@ function stepIn(event: TraceEvent): string | null {
 interface CarriedOut {
   readonly command: JobCommand;
   readonly response: unknown;
-  /** '' where the command names none. */
+  /** Empty if the command names no job. */
   readonly job: string;
   readonly whose: string;
 }
@@ -139,7 +141,10 @@ function isRecorded({ command, response }: CarriedOut): boolean {
   return command.op === 'finish' && (response as Accepted).accepted;
 }
 
-/** The command that is carried out for the first time with an event, and what it is answered. */
+/**
+ * Replays the log. For an event that executes a command for the first time, returns the command and
+ * its response.
+ */
 function commandsOf(machine: StateMachine): Look<CarriedOut | null> {
   let state = machine.initial;
   let last = 0;
@@ -149,10 +154,10 @@ function commandsOf(machine: StateMachine): Look<CarriedOut | null> {
     kept: () => [state, last, known],
     see(event) {
       const applied = stated(event, 'applied');
-      // Every server applies every entry: the first that does is enough.
+      // Every server applies every entry, so only the first to do so counts.
       if (!applied || applied.index <= last) return null;
       last = applied.index;
-      const asked = applied.command as Command | null; // As a server has it in its log.
+      const asked = applied.command as Command | null; // Log entries have this shape.
       if (!asked || asked.sequenceNum <= (known.get(asked.clientId) ?? 0)) return null;
       known.set(asked.clientId, asked.sequenceNum);
       const [next, response] = machine.apply(state, asked.command);

@@ -1,11 +1,11 @@
 /**
- * The servers' logs, kept up by what they state. All logs are branches of one tree:
+ * The servers' logs, reconstructed from their facts. All logs are branches of one tree:
  *
  *     (empty) --- 1/1 --- 2/1 --- 3/3        S1, S2
  *                            `--- 3/2        S3
  *
- * so that two logs are the same up to a place exactly if they have the same branch there, and what
- * a log was at some moment costs nothing to remember.
+ * Two logs are therefore equal up to an index exactly if they share the branch at that index, and
+ * keeping a past version of a log costs nothing.
  */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
@@ -13,42 +13,42 @@ import { asData, byKey } from '../../../checkers/kept.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
 import { isFact, numberOf } from './stated.ts';
 
-/** One place of a log, and all before it. */
+/** A log prefix: one entry, linked to all entries before it. */
 export interface Branch {
   readonly index: number;
-  /** The canonical text of index, term and command: two entries are the same if theirs are. */
+  /** The canonical text of index, term and command. Equal texts mean equal entries. */
   readonly text: string;
   readonly before: Branch | null;
   readonly next: Map<string, Branch>;
 }
 
-/** Entries that a server no longer has, the last one first. */
+/** Entries that a server has removed, last first. */
 export type RemovedEntries = readonly Branch[];
 
 const NOTHING: RemovedEntries = [];
 
-/** What servers state of their logs. */
+/** Facts that change a log. */
 export const LOG_FACTS = ['appended', 'truncated', 'installed'] as const;
 
 export class Logs {
   private readonly empty: Branch = branchOf(0, '', null);
   private readonly ends = new Map<NodeId, Branch>();
-  /** By index and term: the first entry that any log had there. */
+  /** The first entry that any log had at each index and term. */
   private readonly known = new Map<string, Branch>();
 
-  /** The last entry of a server's log, and with it the log. */
+  /** Returns a server's log, represented by its last entry. */
   of(server: NodeId): Branch {
     return this.ends.get(server) ?? this.empty;
   }
 
-  /** The same up to an index; null if it ends before that. */
+  /** Returns a server's log up to an index, or null if the log is shorter. */
   upTo(server: NodeId, index: number): Branch | null {
     let at: Branch | null = this.of(server);
     while (at !== null && at.index > index) at = at.before;
     return at?.index === index ? at : null;
   }
 
-  /** Takes in what a server states. Returns what its log lost by it. */
+  /** Processes a server's fact. Returns the entries that it removed from the log. */
   see(event: TraceEvent): RemovedEntries {
     if (isFact(event, 'truncated')) return this.cut(event.node, numberOf(event, 'index'));
     if (isFact(event, 'installed')) return this.install(event);
@@ -60,7 +60,7 @@ export class Logs {
     return asData([ends, byKey(this.known, keptOf)]);
   }
 
-  /** A snapshot stands for all up to an entry: the log is as if it had come entry by entry. */
+  /** Treats a snapshot as if the entries that it covers had arrived one by one. */
   private install(event: TraceEvent): RemovedEntries {
     const branch = this.known.get(placeOf(event));
     if (!branch) return NOTHING;
@@ -82,7 +82,7 @@ export class Logs {
     return removed;
   }
 
-  /** From this place on the log is empty. */
+  /** Truncates the log from this index on. */
   private cut(server: NodeId, from: number): RemovedEntries {
     let end = this.of(server);
     if (end.index < from) return NOTHING;
@@ -93,21 +93,21 @@ export class Logs {
   }
 }
 
-/** Whether a log has this entry at this place. */
+/** True if the log has this entry at this index. */
 export function hasEntry(log: Branch, index: number, text: string): boolean {
   let at: Branch | null = log;
   while (at !== null && at.index > index) at = at.before;
   return at?.index === index && at.text === text;
 }
 
-/** Every entry of a log, the last one first. */
+/** Returns every entry of a log, last first. */
 export function entriesOf(log: Branch): readonly Branch[] {
   const entries: Branch[] = [];
   for (let at: Branch | null = log; at !== null && at.index > 0; at = at.before) entries.push(at);
   return entries;
 }
 
-/** A log as data. */
+/** Returns a log as JSON. */
 export function keptOf(log: Branch): Json {
   return entriesOf(log).map(({ text }) => text);
 }

@@ -1,4 +1,4 @@
-/** Clusters whose members change, judged on runs made by hand. */
+/** Claims about membership changes, on hand-written traces. */
 import { describe, expect, it } from 'vitest';
 import { event, judged, measured } from '../../../testing/told.ts';
 import { committedOnBothSides, nothingCommitsMeanwhile } from './membership-claims.ts';
@@ -19,15 +19,16 @@ describe('committed-on-both-sides', () => {
   const left = [appends('S1', '1/3 x'), applies('S1', '1/3 x')];
   const right = [appends('S2', '1/2 y'), applies('S2', '1/2 y')];
 
-  it('is violated where both sides of a wall commit something', () => {
+  it('is violated if both sides of a partition commit', () => {
     expect(judged(committedOnBothSides(), [wall, ...left, ...right])).toMatchObject({
       outcome: 'violated',
-      sentence: 'S1 committed entry 1 of term 3, and S2 beyond the wall entry 1 of term 2.',
+      sentence:
+        'S1 committed entry 1 of term 3, and S2 committed entry 1 of term 2 on the other side.',
       witness: [0, 2, 4],
     });
   });
 
-  it('holds where one of them commits before the wall, or after it', () => {
+  it('holds if one side commits before or after the partition', () => {
     for (const told of [
       [...left, wall, ...right],
       [wall, ...left, wallFalls(), ...right],
@@ -36,12 +37,12 @@ describe('committed-on-both-sides', () => {
     }
   });
 
-  it('does not take what a server hears of later for a second commit', () => {
+  it('does not count a later apply of the same entry as a second commit', () => {
     const told = [wall, ...left, applies('S2', '1/3 x')];
     expect(judged(committedOnBothSides(), told)).toMatchObject({ outcome: 'holds', premises: 1 });
   });
 
-  it('does not count what leaders append for themselves', () => {
+  it('does not count no-ops', () => {
     const told = [wall, ...left, appends('S2', '1/2'), applies('S2', '1/2')];
     expect(judged(committedOnBothSides(), told).outcome).toBe('holds');
   });
@@ -55,23 +56,23 @@ describe('nothing-commits-meanwhile', () => {
   ];
   const dies = [...before, crashes('S3'), appends('S1', '2/1 y')]; // 3, 4
 
-  it('is violated where a command has to wait for the new server', () => {
+  it('is violated if a command has to wait for the new server', () => {
     const told = [...dies, appends('S4', '1/1 x'), appends('S4', '2/1 y'), applies('S1', '2/1 y')];
     expect(judged(nothingCommitsMeanwhile(), told)).toMatchObject({
       outcome: 'violated',
-      sentence: 'S3 had died, and a command waited 0.003 ms for S4.',
+      sentence: 'S3 crashed, and a command waited 0.003 ms for S4.',
       witness: [3, 4, 7],
     });
   });
 
-  it('is violated where no command is committed any more', () => {
+  it('is violated if no more commands are committed', () => {
     expect(judged(nothingCommitsMeanwhile(), dies)).toMatchObject({
       outcome: 'violated',
       witness: [3],
     });
   });
 
-  it('holds where the others do without it', () => {
+  it('holds if the others commit without the new server', () => {
     const told = [...dies, applies('S1', '2/1 y')];
     expect(judged(nothingCommitsMeanwhile(), told)).toMatchObject({
       outcome: 'holds',
@@ -79,7 +80,7 @@ describe('nothing-commits-meanwhile', () => {
     });
   });
 
-  it('is not tested where the new server has the log before one dies', () => {
+  it('is not exercised if the new server has the log before the crash', () => {
     const told = [...before, appends('S4', '1/1 x'), crashes('S3'), appends('S1', '2/1 y')];
     expect(judged(nothingCommitsMeanwhile(), told)).toMatchObject({
       outcome: 'holds',
@@ -88,7 +89,7 @@ describe('nothing-commits-meanwhile', () => {
   });
 });
 
-describe('a server that comes back', () => {
+describe('a recovering server', () => {
   const [x, y] = ['1/1 x', '2/1 y'];
   const dies = [
     leads('S1', 1),
@@ -103,22 +104,22 @@ describe('a server that comes back', () => {
   const until = untilTheLogIsBack('S2', ['S2', 'S4']);
   const again = appliedAgain('S2', ['S2', 'S4']);
 
-  it('has its log at once, and applies it again', () => {
+  it('has its log at once and replays it', () => {
     const told = [...dies, truncates('S2', 3), applies('S2', x), applies('S2', y)];
     expect([measured(until, told), measured(again, told)]).toEqual([1, 2]);
   });
 
-  it('gets it entry by entry if the disk was empty', () => {
+  it('receives the log entry by entry if its disk was empty', () => {
     const told = [...dies, truncates('S2', 1), appends('S2', x), appends('S2', y)];
     expect(measured(until, told)).toBe(3);
   });
 
-  it('can be another server', () => {
+  it('can be a replacement server', () => {
     const told = [...dies, appends('S4', x), applies('S4', x), appends('S4', y)];
     expect([measured(until, told), measured(again, told)]).toEqual([3, 1]);
   });
 
-  it('has nothing to measure where it does not die', () => {
+  it('is not measured if it never crashes', () => {
     const told = dies.slice(0, -1);
     expect([measured(until, told), measured(again, told)]).toEqual([null, null]);
   });

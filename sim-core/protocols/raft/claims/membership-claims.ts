@@ -1,4 +1,7 @@
-/** Claims about clusters whose members change: one majority at a time, and always one. */
+/**
+ * Claims about membership changes: there is at most one majority at a time, and always at least
+ * one.
+ */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
 import { count } from '../../../base/numbers-in-words.ts';
@@ -27,11 +30,11 @@ export function committedOnBothSides(): Claim {
   };
 }
 
-/** The first to apply an entry has committed it: what others apply later is no new commit. */
+/** The first server to apply an entry has committed it. Later applications are not new commits. */
 class CommittedOnBothSides implements Monitor {
   private readonly commits = new Commits();
   private wall: StandingWall | null = null;
-  /** Commands that came into a log while a wall stood. */
+  /** Commands that were appended during a partition. */
   private readonly taken = new Set<string>();
   private broken: Judgement | null = null;
 
@@ -53,8 +56,10 @@ class CommittedOnBothSides implements Monitor {
   verdict(): Judgement {
     const taken = this.taken.size;
     if (this.broken) return { ...this.broken, premises: Math.max(1, taken) };
-    const sentence = `${count(taken, 'command')} behind a wall, committed on one side at most.`;
-    return holds(taken ? sentence : 'No server took a command behind a wall.', taken);
+    const sentence =
+      `${count(taken, 'command')} accepted during a partition, with commits on at most one ` +
+      'side.';
+    return holds(taken ? sentence : 'No server accepted a command during a partition.', taken);
   }
 
   private commit(event: TraceEvent, { rose, sides }: StandingWall): void {
@@ -64,7 +69,7 @@ class CommittedOnBothSides implements Monitor {
     const first = sides.find((one) => one !== side && one.first)?.first;
     if (!first) return;
     const one = `${first.node} committed ${entryWords(first)}`;
-    const sentence = `${one}, and ${event.node} beyond the wall ${entryWords(event)}.`;
+    const sentence = `${one}, and ${event.node} committed ${entryWords(event)} on the other side.`;
     this.broken ??= violated(sentence, [rose, first.index, event.index]);
   }
 }
@@ -79,7 +84,7 @@ function sidesOf(event: TraceEvent): StandingWall['sides'] {
   return groups.map((nodes) => ({ nodes, first: null }));
 }
 
-/** What operators ask for is in the log as well. */
+/** True for a client's command. Operator requests are in the log too, but do not count. */
 function isOfClient(event: TraceEvent): boolean {
   return isCommand(event) && fieldOf(event, 'configuration') === null;
 }
@@ -93,17 +98,18 @@ export function nothingCommitsMeanwhile(): Claim {
 }
 
 /**
- * Commands are looked at that are open when a server dies, or come before the new one has the log.
+ * Checks commands that are pending when a server crashes, or that arrive before the new server has
+ * the log.
  */
 class NothingCommitsMeanwhile implements Monitor {
   private readonly commits = new Commits();
   private readonly logs = new Logs();
   private newServer: NodeId | null = null;
-  /** What was committed when it was added. */
+  /** The commit index when the new server was added. */
   private lacked = 0;
   private committed = 0;
   private death: TraceEvent | null = null;
-  /** Commands by their entries: when the leader took them. */
+  /** The event in which the leader accepted each command, by entry text. */
   private readonly taken = new Map<string, TraceEvent>();
   private readonly open = new Set<string>();
   private without = 0;
@@ -129,12 +135,12 @@ class NothingCommitsMeanwhile implements Monitor {
 
   verdict(run: RunEnd): Judgement {
     const { death, without, open } = this;
-    if (!death) return holds('No server died while a new one was without the log.', 0);
+    if (!death) return holds('No server crashed while a new one lacked the log.', 0);
     if (this.broken) return this.broken;
     const words = count(without, 'command');
-    const done = `With ${death.node} dead, ${words} went through without ${this.newServer ?? ''}.`;
+    const done = `With ${death.node} down, ${words} committed without ${this.newServer ?? ''}.`;
     if (without > 0 || open.size === 0) return holds(done, without);
-    const sentence = `After ${death.node} had died no command was committed.`;
+    const sentence = `No command was committed after ${death.node} crashed.`;
     return notYet(sentence, run, { witness: [death.index], premises: open.size });
   }
 
@@ -147,7 +153,7 @@ class NothingCommitsMeanwhile implements Monitor {
     return this.newServer !== null && this.logs.of(this.newServer).index < this.lacked;
   }
 
-  /** The others append it later: then it is not new. */
+  /** Records only the first append, which is the leader's. */
   private take(event: TraceEvent): void {
     if (this.taken.has(event.text)) return;
     this.taken.set(event.text, event);
@@ -162,7 +168,7 @@ class NothingCommitsMeanwhile implements Monitor {
     if (!hasEntry(this.logs.of(newServer), index, event.text)) this.without++;
     else {
       const time = timeWords(event.at - taken.at);
-      const sentence = `${death.node} had died, and a command waited ${time} for ${newServer}.`;
+      const sentence = `${death.node} crashed, and a command waited ${time} for ${newServer}.`;
       const witness = [death.index, taken.index, event.index].sort((a, b) => a - b);
       this.broken ??= violated(sentence, witness);
     }

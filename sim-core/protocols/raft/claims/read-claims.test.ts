@@ -1,4 +1,4 @@
-/** Reads that are older than a write which was answered, and others, in runs made by hand. */
+/** Stale and valid reads, on hand-written traces. */
 import { describe, expect, it } from 'vitest';
 import { judged } from '../../../testing/told.ts';
 import { readOlderThanAcknowledged } from './read-claims.ts';
@@ -9,22 +9,22 @@ const written = (request, value) => [calls(request, 'write', { value }), ends(re
 const read = (request, value) => [calls(request, 'read'), ends(request, value)];
 
 describe('read-older-than-acknowledged', () => {
-  it('is violated by a read of what was before a write that had been answered', () => {
+  it('is violated by a read of the value before an acknowledged write', () => {
     const verdict = judged(claim, [
       ...written('A#1', '1'),
       ...written('B#1', '2'),
       ...read('A#2', '1'),
     ]);
     expect(verdict).toMatchObject({ outcome: 'violated', premises: 1, witness: [2, 3, 4, 5] });
-    expect(verdict.sentence).toBe('B had been told that it wrote 2. Then A asked, and was told 1.');
+    expect(verdict.sentence).toBe('B’s write of 2 was acknowledged. Then A read 1.');
   });
 
-  it('is violated by a read of nothing once something is written', () => {
+  it('is violated by a read of null after a write', () => {
     const verdict = judged(claim, [...written('A#1', '1'), ...read('B#1', null)]);
     expect(verdict).toMatchObject({ outcome: 'violated', witness: [0, 1, 2, 3] });
   });
 
-  it('holds of what was written last, and of what may have been written later', () => {
+  it('holds for the last write and for one that may have happened later', () => {
     const open = calls('C#1', 'write', { value: '3' });
     for (const value of ['2', '3']) {
       const story = [...written('A#1', '1'), open, ...written('B#1', '2'), ...read('A#2', value)];
@@ -32,13 +32,13 @@ describe('read-older-than-acknowledged', () => {
     }
   });
 
-  it('takes a write without an answer for one that may be carried out at any time', () => {
+  it('assumes that an unacknowledged write may be executed at any time', () => {
     const unknown = [calls('A#1', 'write', { value: '1' }), ends('A#1', '?')];
     const story = [...unknown, ...written('B#1', '2'), ...read('C#1', '1')];
     expect(judged(claim, story)).toMatchObject({ outcome: 'holds', premises: 1 });
   });
 
-  it('says nothing of a read that began before the answer, or was never answered', () => {
+  it('ignores a read that began before the ack or never got a reply', () => {
     const [asks, answer] = read('A#1', null);
     const early = judged(claim, [asks, ...written('B#1', '2'), answer]);
     expect(early).toMatchObject({ outcome: 'holds', premises: 0 });

@@ -1,4 +1,4 @@
-/** Claims about what clients read: whether a write that was answered is in it. */
+/** Claim about stale reads: a read must reflect every write acknowledged before it began. */
 import { count } from '../../../base/numbers-in-words.ts';
 import { aboutHistory } from '../../../checkers/about-history.ts';
 import { holds, violated, type Claim, type Judgement } from '../../../checkers/claim.ts';
@@ -6,14 +6,17 @@ import type { HistoryOperation } from '../../../checkers/history.ts';
 import { shown } from '../../../checkers/models/shown.ts';
 import { READ_OLDER_THAN_ACKNOWLEDGED } from './claim-words.ts';
 
-/** Of one register: clients `write` values and `read` them, by the log or beside it. */
+/**
+ * Checks a single register that clients `write` and `read`, whether or not reads go through the
+ * log.
+ */
 export function readOlderThanAcknowledged(): Claim {
   const { monitor } = aboutHistory(READ_OLDER_THAN_ACKNOWLEDGED, judgeAttempts);
   return aboutHistory(READ_OLDER_THAN_ACKNOWLEDGED, judge, { looksAt: ['begin', 'end'], monitor });
 }
 
 /**
- * A search tries every way in which a read can end. A read that was sent after a write therefore
+ * Model checking tries every way in which a read can end. A read sent after a write therefore
  * exercises the claim, even if a deposed leader can never reply to it.
  */
 function judgeAttempts(operations: readonly HistoryOperation[]): Judgement {
@@ -31,16 +34,16 @@ function judge(operations: readonly HistoryOperation[]): Judgement {
   });
   const broken = pairs.find(({ read, newest }) => isOlder(read, newest, writes));
   if (!broken)
-    return holds(`${count(pairs.length, 'read')} after a write, none older.`, pairs.length);
+    return holds(`${count(pairs.length, 'read')} after a write, none stale.`, pairs.length);
   const { read, newest } = broken;
   const sentence =
-    `${newest.node} had been told that it wrote ${shown(newest.args['value'] ?? null)}. ` +
-    `Then ${read.node} asked, and was told ${shown(read.value)}.`;
+    `${newest.node}’s write of ${shown(newest.args['value'] ?? null)} was acknowledged. Then ` +
+    `${read.node} read ${shown(read.value)}.`;
   const witness = [newest.begun, newest.ended, read.begun, read.ended];
   return violated(sentence, witness, pairs.length);
 }
 
-/** Of the writes that had been answered when this read began, the one that began last. */
+/** Returns the latest-starting write among those acknowledged before this read began. */
 function newestBefore(
   read: HistoryOperation,
   writes: readonly HistoryOperation[],
@@ -48,7 +51,7 @@ function newestBefore(
   return writes.filter(({ ended }) => ended < read.begun).at(-1);
 }
 
-/** All that ever wrote what was read were over before that write began. */
+/** True if every write of the value that was read ended before the newest write began. */
 function isOlder(
   { value }: HistoryOperation,
   newest: HistoryOperation,

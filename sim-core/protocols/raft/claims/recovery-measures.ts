@@ -1,4 +1,4 @@
-/** What it costs until a server that died is replaced: by itself, or by another. */
+/** Recovery measures: the cost of restarting or replacing a crashed server. */
 import type { NodeId } from '../../../base/names.ts';
 import type { Measure } from '../../../checkers/measure.ts';
 import type { TraceEvent } from '../../../trace/event.ts';
@@ -7,8 +7,8 @@ import { Logs } from './logs.ts';
 import { isFact, numberOf } from './stated.ts';
 
 /**
- * Until it, or another in its place, has as many entries as were committed when it died.
- * @param places the servers that may have them
+ * Time until the server or its replacement has as many entries as were committed at the crash.
+ * @param places the server itself and its possible replacements
  */
 export function untilTheLogIsBack(server: NodeId, places: readonly NodeId[]): Measure {
   return {
@@ -31,7 +31,9 @@ export function untilTheLogIsBack(server: NodeId, places: readonly NodeId[]): Me
   };
 }
 
-/** Entries that were committed when it died: a snapshot stands for some of them. */
+/**
+ * Counts replayed entries that were committed before the crash. A snapshot reduces their number.
+ */
 export function appliedAgain(server: NodeId, places: readonly NodeId[]): Measure {
   return {
     ...APPLIED_AGAIN,
@@ -51,7 +53,7 @@ export function appliedAgain(server: NodeId, places: readonly NodeId[]): Measure
   };
 }
 
-/** The first death of a server, and how many entries were committed by then. */
+/** Tracks a server's first crash and the number of entries committed by then. */
 class Death {
   at: number | null = null;
   committed = 0;

@@ -1,4 +1,4 @@
-/** What servers make of their logs, judged on runs made by hand. */
+/** The claim about replicated state, on hand-written traces. */
 import { describe, expect, it } from 'vitest';
 import { judged } from '../../../testing/told.ts';
 import { sameLogOtherState } from './state-claims.ts';
@@ -7,33 +7,33 @@ import { appends, becomes, installs, truncates } from '../testing/told.ts';
 describe('same-log-other-state', () => {
   const [one, two] = ['S1', 'S2'].map((name) => [appends(name, '1/1 x'), becomes(name, 1, 5)]);
 
-  it('holds where the same log has led to the same state', () => {
+  it('holds if the same log produces the same state', () => {
     const verdict = judged(sameLogOtherState(), [...one, ...two]);
     expect(verdict).toMatchObject({ outcome: 'holds', premises: 1 });
   });
 
-  it('is violated where it has not, and says who has what', () => {
+  it('is violated if the states differ, and names both', () => {
     const told = [...one, appends('S2', '1/1 x'), becomes('S2', 1, 6)];
     expect(judged(sameLogOtherState(), told)).toMatchObject({
       outcome: 'violated',
-      sentence: 'S1 and S2 have the same log: after entry 1 they have 5 and 6.',
+      sentence: 'S1 and S2 have the same log, but after entry 1 they have 5 and 6.',
       witness: [1, 3],
     });
   });
 
-  it('does not mind other states after other logs', () => {
+  it('allows different states after different logs', () => {
     const told = [...one, appends('S2', '1/2 y'), becomes('S2', 1, 6)];
     expect(judged(sameLogOtherState(), told)).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 
-  it('counts a server that carries out its own log again', () => {
+  it('compares a server with itself when it replays its log', () => {
     const told = [...one, truncates('S1', 2), becomes('S1', 1, 6)];
     expect(judged(sameLogOtherState(), told).sentence).toBe(
-      'S1 carried out the same log twice: after entry 1 it had 5 and 6.',
+      'S1 applied the same log twice, but after entry 1 it had 5 and 6.',
     );
   });
 
-  it('takes what a snapshot stands for as part of the log', () => {
+  it('treats the entries that a snapshot covers as part of the log', () => {
     const told = [
       ...one,
       appends('S1', '2/1 y'),

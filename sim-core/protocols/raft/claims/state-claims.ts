@@ -1,4 +1,4 @@
-/** Whether servers with the same log are in the same state: what replication is for. */
+/** Claim about replicated state: servers with the same log are in the same state. */
 import type { Json } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
 import { count } from '../../../base/numbers-in-words.ts';
@@ -23,7 +23,7 @@ export function sameLogOtherState(): Claim {
   };
 }
 
-/** The state that a server was in after an entry, as it said so. */
+/** The state that a server reported after applying an entry. */
 interface Said {
   readonly node: NodeId;
   readonly state: string;
@@ -32,7 +32,7 @@ interface Said {
 
 class SameLogOtherState implements Monitor {
   private readonly logs = new Logs();
-  /** By the log up to an entry: the first state that a server was in after it. */
+  /** The first state reported after each log prefix. */
   private readonly first = new Map<Branch, Said>();
   private compared = 0;
   private broken: Judgement | null = null;
@@ -63,19 +63,19 @@ class SameLogOtherState implements Monitor {
   verdict(): Judgement {
     if (this.broken) return { ...this.broken, premises: this.compared };
     const times = count(this.compared, 'time');
-    const sentence = `${times} servers were compared after an entry: the same state each time.`;
-    return holds(
-      this.compared ? sentence : 'No two servers carried out the same log.',
-      this.compared,
-    );
+    const sentence = `States were compared after an entry ${times} and were always equal.`;
+    return holds(this.compared ? sentence : 'No two servers applied the same log.', this.compared);
   }
 }
 
-/** A server that has restarted carries out its log again, and may end up elsewhere itself. */
+/**
+ * Reports two different states. Both may come from one server that replayed its log after a
+ * restart.
+ */
 function differ(place: number, first: Said, last: Said): Judgement {
   const sentence =
     first.node === last.node
-      ? `${last.node} carried out the same log twice: after entry ${place} it had`
-      : `${first.node} and ${last.node} have the same log: after entry ${place} they have`;
+      ? `${last.node} applied the same log twice, but after entry ${place} it had`
+      : `${first.node} and ${last.node} have the same log, but after entry ${place} they have`;
   return violated(`${sentence} ${first.state} and ${last.state}.`, [first.event, last.event]);
 }

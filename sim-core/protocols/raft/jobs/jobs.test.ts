@@ -1,4 +1,4 @@
-/** Jobs as a state machine: who has which, and whose word counts. */
+/** Job assignment and fencing in the job state machine. */
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../base/json.ts';
 import { jobs, type JobCommand, type JobOptions } from './jobs.ts';
@@ -15,7 +15,7 @@ const finish = (assignment: number, result: string) =>
 const handedOn = [add, claims('W1'), progress(1, 4), suspect('W1'), claims('W2')];
 
 describe('a job', () => {
-  it('is given to one worker at a time, and once more when that is suspected', () => {
+  it('is assigned to one worker, and reassigned when that worker is suspected', () => {
     expect(answers([add, claims('W1'), claims('W2')]).at(-1)).toEqual({ job: null });
     expect(answers(handedOn).slice(-2)).toEqual([
       { reopened: ['J1'] },
@@ -23,12 +23,12 @@ describe('a job', () => {
     ]);
   });
 
-  it('is given back to a worker that has died and asks again', () => {
+  it('is returned to a worker that restarts and claims again', () => {
     const again = answers([add, claims('W1'), progress(1, 4), claims('W1')]).at(-1);
     expect(again).toEqual({ job: 'J1', assignment: 2, step: 4 });
   });
 
-  it('is handed in once, and stays finished', () => {
+  it('is submitted once and stays finished', () => {
     const after = [add, claims('W1'), finish(1, 'a'), add, suspect('W1'), claims('W2')];
     expect(answers(after).slice(-3)).toEqual([
       { accepted: false },
@@ -39,7 +39,7 @@ describe('a job', () => {
 });
 
 describe('a worker that has lost its job', () => {
-  it('is refused: neither its progress nor its result counts', () => {
+  it('has its progress and its result rejected', () => {
     const late = [...handedOn, progress(1, 5), finish(1, 'a'), finish(2, 'b'), finish(2, 'c')];
     expect(answers(late).slice(-4)).toEqual([
       { accepted: false },
@@ -50,7 +50,7 @@ describe('a worker that has lost its job', () => {
     expect(stateAfter(late)).toMatchObject({ J1: { step: 4, result: 'b' } });
   });
 
-  it('is heeded where the log does not ask whose job it is', () => {
+  it('is accepted if fencing is off', () => {
     const late = [...handedOn, finish(2, 'b'), finish(1, 'a')];
     expect(answers(late, { fences: false }).slice(-2)).toEqual([
       { accepted: true },

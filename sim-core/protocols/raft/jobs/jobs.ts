@@ -1,7 +1,7 @@
 /**
- * Jobs, as a state machine: which there are, who has each, how far it has come, and its result.
- * Each time that a job is given away its assignment grows, so a worker that was taken for dead can
- * be told from the one that has the job now.
+ * Job queue as a replicated state machine. It records each job's worker, progress and result. The
+ * assignment number increases each time a job is assigned. It is a fencing token that distinguishes
+ * a worker presumed crashed from the current owner.
  *
  *     add --> open --claim--> given, assignment 1 --finish--> has a result
  *              ^                      |
@@ -12,13 +12,13 @@ import type { NodeId } from '../../../base/names.ts';
 import type { StateMachine } from '../state-machine.ts';
 
 type Job = {
-  /** Null: it is open. */
+  /** The worker that owns the job, or null if the job is open. */
   readonly worker: NodeId | null;
-  /** How often it has been given away. */
+  /** Number of times that the job has been assigned. */
   readonly assignment: number;
-  /** Up to this step it is done, as far as its workers have said. */
+  /** The last step that a worker has reported. */
   readonly step: number;
-  /** Null as long as there is none. */
+  /** Null until the job is finished. */
   readonly result: Json;
 };
 
@@ -39,32 +39,32 @@ export type JobCommand =
       readonly assignment: number;
       readonly result: Json;
     }
-  /** The jobs of this worker are open again. */
+  /** Reopens this worker's jobs. */
   | { readonly op: 'suspect'; readonly worker: NodeId };
 
-/** To `claim`: the job that it gets, with the last step that is known to be done. */
+/** Response to `claim`: the assigned job and its last reported step. */
 export type Claimed = {
   readonly job: string | null;
   readonly assignment?: number;
   readonly step?: number;
 };
 
-/** To `add`, `progress` and `finish`. */
+/** Response to `add`, `progress` and `finish`. */
 export type Accepted = { readonly accepted: boolean };
 
-/** To `suspect`. */
+/** Response to `suspect`. */
 export type Reopened = { readonly reopened: readonly string[] };
 
 export interface JobOptions {
   /**
-   * Progress and results count only from the worker that has the job now, and only one result does.
-   * Usual: true.
+   * Accepts progress and results only from the job's current owner, and accepts only one result.
+   * Default: true.
    */
   readonly fences?: boolean;
 }
 
 export function jobs({ fences = true }: JobOptions = {}): StateMachine {
-  /** What a worker says of its job, if it is heeded. */
+  /** Applies a worker's report unless it is fenced off. */
   function report(state: Jobs, name: string, assignment: number, news: Partial<Job>) {
     const job = state[name];
     const isHeeded = job && (!fences || (job.assignment === assignment && isUnfinished(job)));
@@ -74,7 +74,7 @@ export function jobs({ fences = true }: JobOptions = {}): StateMachine {
   return {
     initial: {},
     apply(before, given) {
-      // Clients of this machine give it no other commands.
+      // Clients of this state machine send only job commands.
       const [state, command] = [before as Jobs, given as JobCommand];
       switch (command.op) {
         case 'add':
@@ -108,7 +108,10 @@ function refused(state: Jobs): readonly [Jobs, Accepted] {
   return [state, { accepted: false }];
 }
 
-/** A worker that asks has no job in hand: what it had before it died, it can have again. */
+/**
+ * Assigns a job. A worker that claims is idle, so it may get back the job that it had before a
+ * crash.
+ */
 function claim(state: Jobs, worker: NodeId): readonly [Jobs, Claimed] {
   const found = Object.entries(state).find(([, job]) => {
     return isUnfinished(job) && (job.worker === null || job.worker === worker);

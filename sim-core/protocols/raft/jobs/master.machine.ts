@@ -1,12 +1,12 @@
 /**
- * A Master that hands in a job, and listens to the workers. If one is silent for too long, it takes
- * it for dead, and says so to the log, which decides whose the job is from then on. It may be
- * wrong.
+ * The Master submits a job and monitors the workers. If a worker is silent for too long, the Master
+ * suspects a crash, possibly wrongly, and records that in the log. The log then decides who owns
+ * the job.
  *
- *                begin / add              alive: silence begins anew
+ *                begin / add              alive: resets the silence timer
  *     starting --------------> watching
  *                                         silence / suspect: its jobs are open again
- *                                         answered: another worker is told that there is work
+ *                                         answered: another worker is notified of the work
  */
 import { address, type NodeId } from '../../../base/names.ts';
 import { call, chartOf, fact, send, setTimer, update, when } from '../../../kernel/chart.ts';
@@ -16,12 +16,12 @@ import type { JobCommand, Reopened } from './jobs.ts';
 
 export interface MasterProgram {
   readonly job: string;
-  /** In the order in which it tells them that there is work. */
+  /** The workers, in the order in which the Master notifies them of work. */
   readonly workers: readonly NodeId[];
 }
 
 export type Master = {
-  /** Those that it takes for dead. */
+  /** Workers that are suspected to have crashed. */
   readonly suspected: readonly NodeId[];
 };
 

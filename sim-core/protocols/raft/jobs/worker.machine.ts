@@ -1,13 +1,13 @@
 /**
- * A worker: it claims a job from the log and does it step by step. What it says of it goes through
- * the client library of its node.
+ * A worker claims a job from the log and executes it step by step. It sends its reports through its
+ * node's client library.
  *
  *            work             a job                 last step            answered
  *     idle -------> claiming ------> working --------------> finishing ---------> claiming
- *      ^               | no job         | progress refused: the job is another worker's now
+ *      ^               | no job         | progress rejected: another worker owns the job
  *      +---------------+                +--------------> claiming
  *
- * Whatever it does, it says `alive` now and then, so that it is not taken for dead.
+ * In every state it sends periodic `alive` heartbeats, so that the Master does not suspect it.
  */
 import { address, type NodeId } from '../../../base/names.ts';
 import { call, chartOf, fact, send, setTimer, update, when } from '../../../kernel/chart.ts';
@@ -17,22 +17,22 @@ import type { PartInput } from '../../../kernel/part.ts';
 import type { Accepted, Claimed, JobCommand } from './jobs.ts';
 
 export interface WorkerProgram {
-  /** Who wants to hear that it is alive. */
+  /** The node that receives the worker's heartbeats. */
   readonly master: NodeId;
-  /** Of every job. */
+  /** Number of steps in each job. */
   readonly steps: number;
-  /** After so many steps it says how far it has come; 0: never. */
+  /** Number of steps between progress reports, or 0 for none. */
   readonly reportsEvery: number;
 }
 
 export type Worker = {
   readonly self: NodeId;
-  /** It was dead, and may have had a job before. */
+  /** True after a restart, when the worker may have had a job before. */
   readonly isBack: boolean;
-  /** '' as long as it has had none. */
+  /** Empty until the worker gets its first job. */
   readonly job: string;
   readonly assignment: number;
-  /** The last one that is done. */
+  /** The last completed step. */
   readonly step: number;
 };
 
@@ -99,7 +99,7 @@ export function workerChart({ master, steps, reportsEvery }: WorkerProgram) {
   });
 }
 
-/** `step 4 of J1`: what a step is called in facts. */
+/** Returns the name of a step in facts, such as `step 4 of J1`. */
 function stepName(job: string, step: number): string {
   return `step ${step} of ${job}`;
 }
@@ -120,7 +120,7 @@ function isBack({ isBack }: Worker): boolean {
   return isBack;
 }
 
-/** Answers come in the order of the commands, so one to an earlier report may still come. */
+/** Replies arrive in command order, so the reply to an earlier report may still be pending. */
 function isAnswerTo(op: JobCommand['op']) {
   return (_worker: Worker, { command }: Answered) => command.op === op;
 }
@@ -138,7 +138,7 @@ function isFinishRefused(worker: Worker, answered: Answered): boolean {
 }
 
 function takeUp(_worker: Worker, { response }: Answered): Partial<Worker> {
-  const { job, assignment = 0, step = 0 } = response as Claimed; // It is an answer to `claim`.
+  const { job, assignment = 0, step = 0 } = response as Claimed; // This is the response to `claim`.
   return { job: job ?? '', assignment, step };
 }
 

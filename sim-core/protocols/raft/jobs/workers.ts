@@ -1,4 +1,4 @@
-/** Nodes that work on the jobs of a replicated log, and the one that watches them. */
+/** Nodes for the job queue: workers, and the Master that monitors them. */
 import type { Range } from '../../../base/integers.ts';
 import type { NodeId } from '../../../base/names.ts';
 import type { Micros } from '../../../base/time.ts';
@@ -10,13 +10,13 @@ import { workerChart, type WorkerProgram } from './worker.machine.ts';
 type Asks = Pick<LibraryOptions, 'servers' | 'patience'>;
 
 export interface WorkerOptions extends WorkerProgram, Asks {
-  /** How long a step takes. */
+  /** Duration of a step. */
   readonly step: Range;
-  /** So often it says that it is alive. */
+  /** Interval of the worker's heartbeats. */
   readonly alive: Micros;
 }
 
-/** Its parts: `work` and `client`. */
+/** A worker node with the parts `work` and `client`. */
 export function worker(name: NodeId, { step, alive, ...options }: WorkerOptions): NodeSpec {
   const machine = workerChart(options);
   const timers = { step, alive: { low: alive, high: alive } };
@@ -25,13 +25,13 @@ export function worker(name: NodeId, { step, alive, ...options }: WorkerOptions)
 }
 
 export interface MasterOptions extends MasterProgram, Asks {
-  /** When it hands in its job. */
+  /** Time at which the Master submits its job. */
   readonly begins: Range;
-  /** A worker that is silent for longer is taken for dead. */
+  /** Time without a heartbeat after which a worker is suspected. */
   readonly silence: Micros;
 }
 
-/** Its parts: `master` and `client`. */
+/** A Master node with the parts `master` and `client`. */
 export function master(name: NodeId, { begins, silence, ...options }: MasterOptions): NodeSpec {
   const machine = masterChart(options);
   const timers = { begin: begins, silence: { low: silence, high: silence } };
