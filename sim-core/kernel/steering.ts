@@ -1,7 +1,7 @@
 /**
- * What steers a run from outside, and when: the scenario's script, what swarms drew, the viewer's
- * interventions. Set up once; what is due goes on the agenda, by the clock or in answer to an
- * event. What a fault then does is in `strike.ts`.
+ * Fault scheduling. It combines the scenario's script, the faults that swarms drew and the user's
+ * interventions. Each is added to the event queue at a fixed time or when an event triggers it.
+ * `inject-fault.ts` applies the faults.
  */
 import { happens } from '../base/integers.ts';
 import { canonical, type Loose } from '../base/json.ts';
@@ -18,20 +18,20 @@ import type { Recorder } from './recorder.ts';
 import type { CrashAfter, ScriptedFault, TimedFault, TriggeredFault } from './script.ts';
 import type { World, WorldSpec } from './world.ts';
 
-/** What steers a run from outside. */
+/** The faults and interventions of a run, with their progress. */
 export interface Steering {
   readonly timed: readonly (TimedFault & Origin)[];
   readonly triggers: readonly Trigger[];
   readonly boundaries: readonly PendingCrash[];
   readonly collisions: readonly Extract<Intervention, { readonly do: 'collide' }>[];
   readonly timedInterventions: readonly TimedIntervention['intervention'][];
-  /** Triggered by events of the current step, planned when it is over. */
+  /** Triggers that fired in the current step. Their faults are scheduled when it ends. */
   readonly due: { readonly trigger: Trigger; readonly event: TraceEvent }[];
-  /** Interventions that found what they name. */
+  /** Interventions that took effect. */
   readonly acted: Set<Intervention>;
-  /** How often each kind of drawn fault was drawn. */
+  /** Number of draws so far for each kind of random fault. */
   readonly drawn: Map<string, number>;
-  /** The recorder, and the faults that wait for an event. */
+  /** Wraps a recorder so that the triggers also see every event. */
   watchedBy(recorder: Recorder | null): Recorder | null;
 }
 
@@ -41,20 +41,20 @@ interface Origin {
 
 interface Trigger extends Origin {
   readonly script: TriggeredFault;
-  /** Events that its pattern has counted since it last struck. */
+  /** Pattern matches since the trigger last fired. */
   counted: number;
-  /** How often it is still waited for. */
+  /** Number of times that it may still fire. */
   left: number;
-  /** What it says, as text. */
+  /** Canonical text of its pattern and fault. */
   readonly same: string;
-  /** Luck's key, and how often it was asked. */
+  /** The RNG key. The next field is the RNG counter. */
   key: string;
   asked: number;
 }
 
 export interface PendingCrash extends Origin {
   readonly script: CrashAfter;
-  /** Effects of this kind, of this part, so far. */
+  /** Number of matching effects so far. */
   seen: number;
 }
 
@@ -66,7 +66,7 @@ export function newSteering(spec: WorldSpec, drawn: readonly TimedFault[]): Stee
     'when' in script ? [newTrigger(script, by)] : [],
   );
   triggers.forEach((trigger, place) => {
-    // Two that say the same have luck of their own.
+    // Identical triggers get distinct RNG keys.
     const twins = triggers.slice(0, place).filter(({ same }) => same === trigger.same).length;
     if (twins > 0) trigger.key = `${trigger.same} again ${twins}`;
   });
@@ -82,7 +82,7 @@ export function newSteering(spec: WorldSpec, drawn: readonly TimedFault[]): Stee
       one.do === 'hurry' || one.do === 'deliver' ? [one] : [],
     ),
     due,
-    // A swarm finds its nodes whatever the run does.
+    // A swarm always counts as having taken effect.
     acted: new Set(spec.interventions.filter((one) => one.do === 'swarm')),
     drawn: new Map(),
     watchedBy: (recorder) => (triggers.length === 0 ? recorder : watching(recorder, triggers, due)),
@@ -108,7 +108,7 @@ function newTrigger(script: TriggeredFault, by: Intervention | null): Trigger {
   return { script, by, counted: 0, left: script.times ?? 1, same, key: same, asked: 0 };
 }
 
-/** Tells the recorder of every event, and triggers the faults that waited for it. */
+/** Forwards every event to the recorder and matches it against the triggers. */
 function watching(
   recorder: Recorder | null,
   triggers: readonly Trigger[],
@@ -130,7 +130,7 @@ function watching(
   };
 }
 
-/** Puts the faults by the clock, and what the viewer does at moments, on the agenda. */
+/** Schedules the timed faults and timed interventions. */
 export function planScript(world: World): void {
   const { timed, timedInterventions } = world.steering;
   timed.forEach(({ at, fault, by }, n) => {
@@ -155,7 +155,7 @@ const SLOT = {
   cancelled: false,
 };
 
-/** Plans the faults that the step just over has triggered. */
+/** Schedules the faults that the last step triggered. */
 export function planTriggered(world: World): void {
   for (const { trigger, event } of world.steering.due.splice(0)) {
     const { script, by, key } = trigger;
@@ -187,7 +187,7 @@ export function planFault(world: World, { fault, by, cause, at, n, name }: Plan)
   });
 }
 
-/** A fault that names the node of the event it answers to. */
+/** Replaces `THAT_NODE` and `THAT_PEER` with the nodes of the triggering event. */
 function aimed(fault: Fault, { node, peer }: TraceEvent): Fault {
   const name = (one: NodeId): NodeId => (one === THAT_NODE ? node : one === THAT_PEER ? peer : one);
   return rename(fault, name) as Fault;
@@ -202,7 +202,7 @@ function rename(data: unknown, name: (one: NodeId) => NodeId): unknown {
   );
 }
 
-/** When a swarm is over, so is what it made of the network. */
+/** Schedules the removal of a swarm's network rules. */
 export function planSwarmEnd(
   world: World,
   { rules, until }: { readonly rules: readonly Rule[]; readonly until: Micros },

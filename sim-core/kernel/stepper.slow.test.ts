@@ -29,7 +29,7 @@ const writes: readonly Write[] = [
 ];
 const ways = ['update', 'get_update', 'compare_and_swap'] as const;
 
-describe(`over ${STEPS} random steps the standard stepper does what XState does, with`, () => {
+describe(`over ${STEPS} random steps the standard stepper matches XState for`, () => {
   it.each<[string, AnyStateMachine, Walker['input']]>([
     ['the server', serverChart({ car: 'roadster' }), requestFor],
     ['the client library', clientChart('server'), libraryInput],
@@ -52,7 +52,7 @@ describe(`over ${STEPS} random steps the standard stepper does what XState does,
 });
 
 describe('a step', () => {
-  it('leaves the state it was given alone', () => {
+  it('does not mutate the state it is given', () => {
     const stepper = standardStepper();
     const machine = serverChart({});
     const { state } = stepper.start(machine, input);
@@ -61,7 +61,7 @@ describe('a step', () => {
     expect(textOf(state)).toBe(before);
   });
 
-  it('makes a snapshot with all that XState’s has', () => {
+  it('produces a snapshot with the same fields as XState’s', () => {
     const stepper = standardStepper();
     const machine = serverChart({});
     const { state } = stepper.start(machine, input);
@@ -71,20 +71,22 @@ describe('a step', () => {
     expect(Object.keys(next)).toEqual(Object.keys(state));
   });
 
-  it('gives back the very state if the input changes nothing', () => {
+  it('returns the same state object if the input changes nothing', () => {
     const stepper = standardStepper();
     const machine = clientChart('server');
     const { state } = stepper.start(machine, input);
     expect(stepper.step(machine, state, { type: 'reply', request: 'A#9' }).state).toBe(state);
   });
 
-  it('of a chart that was never started is a bug of ours', () => {
+  it('throws if the state machine was never started', () => {
     const stepper = standardStepper();
     const { state } = referenceStepper().start(serverChart({}), input);
-    expect(() => stepper.step(serverChart({}), state, { type: 'get' })).toThrow('starts before');
+    expect(() => stepper.step(serverChart({}), state, { type: 'get' })).toThrow(
+      'must start before',
+    );
   });
 
-  it('takes a transition for any input after those that name theirs', () => {
+  it('prefers named transitions to a state’s wildcard', () => {
     const chart = chartOf<{ said: string }, { type: string }>()();
     const says = (word: string) => update(({ said }: { said: string }) => ({ said: said + word }));
     const isFirst = when(({ said }: { said: string }) => said === '');
@@ -105,7 +107,7 @@ describe('a step', () => {
     }
   });
 
-  it('in which a rule throws, throws', () => {
+  it('propagates an error thrown by a rule', () => {
     const rule = update((): { left: number } => {
       throw new Error('a rule that throws');
     });

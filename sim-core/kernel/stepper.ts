@@ -1,11 +1,11 @@
 /**
- * The local transition: (chart state, input) -> (chart state, effects), pure. The only file that
- * knows XState's own words for things, and translates them into ours.
+ * Steppers: the pure transition (state, input) -> (state, effects). This file translates XState's
+ * actions into effects. Code outside `kernel/` does not know which stepper runs.
  *
- * *standard* takes the fast path where there is one, and calls `machine.transition` with one inert
- * scope that collects actions where there is none. *reference* calls XState's public `transition`,
- * which builds an actor for every call: five to fifty times slower, and the truth the other one is
- * tested against.
+ * The *standard* stepper uses the fast path where it can. Otherwise it calls `machine.transition`
+ * with one reused inert scope that collects actions. The *reference* stepper calls XState's public
+ * `transition`, which creates an actor per call and is 5 to 50 times slower. Random walks over
+ * every state machine check that the two agree.
  */
 import {
   createActor,
@@ -26,23 +26,25 @@ import type { ChartTimer, Effect, KeyedTimer, Payload } from './effects.ts';
 import type { PartInput } from './part.ts';
 import { fastPathOf, type FastPath } from './short-way.ts';
 
-/** Whether an input may have this type: some names XState takes for its own. */
+/** False for input types that XState reserves. */
 export function isInputType(type: string): boolean {
   return type !== '' && type !== '*' && !type.startsWith('xstate.');
 }
 
-/** What a chart takes. XState calls it an event; we keep that word for the trace. */
+/**
+ * An input to a state machine. XState calls it an event, but we reserve that word for the trace.
+ */
 export interface Input {
   readonly type: string;
-  /** The node it comes from; the caller's part for a call. */
+  /** The sending node, or the calling part for a call. */
   readonly from?: NodeId;
   readonly request?: string;
-  /** Where its answer goes: to be kept by a chart that parks a request. */
+  /** The reply address. A state machine that parks a request must store it. */
   readonly replyTo?: Address;
   readonly [field: string]: Json | undefined;
 }
 
-/** Opaque: a chart's configuration and context. Never put in a trace as it is. */
+/** An opaque snapshot of a state machine's active states and context. Never store it in a trace. */
 export type ChartState = AnyMachineSnapshot;
 
 export interface Stepper {
@@ -53,7 +55,7 @@ export interface Stepper {
 
 export interface Stepped {
   readonly state: ChartState;
-  /** In the order in which the chart names them. */
+  /** In the order in which the state machine lists them. */
   readonly effects: readonly Effect[];
 }
 
@@ -87,7 +89,7 @@ export function standardStepper(): Stepper {
     },
     step(machine, before, input) {
       const known = scopes.get(machine);
-      assert(known !== undefined, 'a chart starts before it steps');
+      assert(known !== undefined, 'a state machine must start before it steps');
       const { scope, collected, shortWay } = known;
       const short = shortWay === null ? null : shortWay(before, input);
       if (short !== null) return short;
@@ -97,26 +99,23 @@ export function standardStepper(): Stepper {
   };
 }
 
-/** One of the small steps of which a step is made: its transitions, and what they led to. */
+/** One microstep, with its transitions and resulting state. */
 export interface RawMicrostep {
   readonly input: string;
   readonly taken: readonly unknown[];
   readonly state: ChartState;
 }
 
-/** A step to be explained: the start of a chart, if it had no state before. */
+/** A step to explain. If `before` is null, the step is the state machine's start. */
 export interface StepToExplain {
   readonly machine: AnyStateMachine;
-  /** What the chart was started with. */
+  /** The input that the state machine was started with. */
   readonly partInput: PartInput;
   readonly before: ChartState | null;
   readonly input: Input | null;
 }
 
-/**
- * A step taken again, slowly: the transitions of each microstep, as XState's inspection reports
- * them.
- */
+/** Replays a step under XState's inspection and returns the transitions of each microstep. */
 export function rawMicrostepsOf({
   machine,
   partInput,
@@ -125,14 +124,14 @@ export function rawMicrostepsOf({
 }: StepToExplain): readonly RawMicrostep[] {
   const steps: RawMicrostep[] = [];
   const { scope } = inertScope(machine, partInput, (step) => steps.push(step));
-  steps.length = 0; // XState has reported the start of the inert actor, too.
+  steps.length = 0; // Discard the start of the inert actor, which XState also reported.
   if (before !== null && input !== null) {
     machine.transition(before, input, scope);
     return steps;
   }
-  // Of a start, inspection reports only what follows it.
+  // For a start, inspection reports only the microsteps after the first.
   const [first] = getInitialMicrosteps(machine, partInput);
-  assert(first !== undefined, 'a start is a step');
+  assert(first !== undefined, 'a start must have a microstep');
   machine.getInitialSnapshot(scope, partInput);
   return [{ input: 'xstate.init', taken: [], state: first[0] }, ...steps];
 }
@@ -143,9 +142,7 @@ interface Scope {
   readonly shortWay: FastPath | null;
 }
 
-/**
- * A scope in which nothing runs. The actor in it is never started; XState wants one to point at.
- */
+/** Creates a scope that executes nothing. XState requires an actor, but it is never started. */
 function inertScope(
   machine: AnyStateMachine,
   input: PartInput,
@@ -188,7 +185,10 @@ function stepped(state: ChartState, actions: readonly ExecutableActionObject[]):
 
 const NONE: readonly Effect[] = [];
 
-/** XState's actions in our words. What it resolved inside the step (assign, raise) is no effect. */
+/**
+ * Converts an XState action to an effect. Returns null for actions that XState resolves within the
+ * step (assign, immediate raise).
+ */
 function translate(action: { readonly type: string; readonly params: unknown }): Effect | null {
   switch (action.type) {
     case 'xstate.raise': {
@@ -207,7 +207,7 @@ function translate(action: { readonly type: string; readonly params: unknown }):
     case 'xstate.assign':
       return null;
     default:
-      return action as Effect; // `effectsOnly` has let nothing else through
+      return action as Effect; // `validateMachine` has rejected everything else
   }
 }
 
@@ -219,36 +219,39 @@ interface RaiseParams {
 
 const AFTER = 'xstate.after.';
 
-/** Ids of delays, read before: there are a few in every chart. */
+/** Cache of parsed delay ids. Each state machine has only a few. */
 const DELAYS = new Map<string, ChartTimer>();
 
-/** `xstate.after.timeout.store.waiting`: the timer `timeout` of the state `store.waiting`. */
+/**
+ * Parses a delay id. `xstate.after.timeout.store.waiting` is the timer `timeout` of the state
+ * `store.waiting`.
+ */
 function timerOf(id: string, fires: string): ChartTimer {
   const known = DELAYS.get(id);
   if (known) return known;
-  assert(id.startsWith(AFTER), 'only `after` delays an input');
+  assert(id.startsWith(AFTER), 'only `after` may delay an input');
   const dot = id.indexOf('.', AFTER.length);
   const timer = { name: id.slice(AFTER.length, dot), key: id.slice(dot + 1), fires };
   DELAYS.set(id, timer);
   return timer;
 }
 
-/** Whether any state has a transition that names this type, in full or as a prefix: `link.*`. */
+/** True if any state handles this input type, by name or by a prefix such as `link.*`. */
 export function takes(machine: AnyStateMachine, type: string): boolean {
   return machine.events.some((name: string) =>
     name.endsWith('.*') ? type.startsWith(name.slice(0, -1)) : name === type,
   );
 }
 
-/** The tag of a state in which a part's thread takes only what the state awaits. */
+/** Tag of a state in which the part's thread accepts only awaited inputs. */
 const BLOCKING = 'blocking';
 
-/** Whether a chart has a state that lets nothing through but what it awaits. */
+/** True if the machine has a blocking state. */
 export function mayBlock(machine: AnyStateMachine): boolean {
   return statesOf(machine.root).some(({ tags }) => tags.includes(BLOCKING));
 }
 
-/** A state and all that are in it. */
+/** Returns a state and all its descendants. */
 export function statesOf(node: AnyStateNode): AnyStateNode[] {
   return [node, ...Object.values(node.states).flatMap((child) => statesOf(child as AnyStateNode))];
 }
@@ -257,10 +260,10 @@ export function isBlocking(state: ChartState): boolean {
   return state.hasTag(BLOCKING);
 }
 
-/** The rule of a blocking state: which inputs it lets through. */
+/** A blocking state's rule for which inputs it accepts. */
 type Awaits = (context: Payload, input: Input) => boolean;
 
-/** Whether a blocking state lets this input through. */
+/** True if the current blocking state accepts this input. */
 export function awaits(state: ChartState, input: Input): boolean {
   const metas = Object.values(state.getMeta()) as readonly (
     | { readonly awaits?: Awaits }
@@ -269,7 +272,7 @@ export function awaits(state: ChartState, input: Input): boolean {
   return metas.some((meta) => meta?.awaits?.(state.context as Payload, input) ?? false);
 }
 
-/** The states that a chart is in, by their paths, and was not in before. */
+/** Returns the paths of the states that are active in `after` but not in `before`. */
 export function statesEntered(before: ChartState | null, after: ChartState): readonly string[] {
   const [was, is] = [before?.value as Json | undefined, after.value as Json];
   if (was === is) return NOWHERE;
@@ -279,7 +282,7 @@ export function statesEntered(before: ChartState | null, after: ChartState): rea
 
 const NOWHERE: readonly string[] = [];
 
-/** `{ serving: { busy: 'reading' } }` is in serving, serving.busy and serving.busy.reading. */
+/** `{ serving: { busy: 'reading' } }` gives serving, serving.busy and serving.busy.reading. */
 function pathsOf(value: Json): readonly string[] {
   if (typeof value === 'string') return [value];
   const regions = value as { readonly [state: string]: Json };
@@ -289,13 +292,13 @@ function pathsOf(value: Json): readonly string[] {
   ]);
 }
 
-/** Where a chart's history states would lead back to, by their ids. */
+/** Returns the ids of the states that each history state would restore. */
 export function historyOf({ historyValue }: ChartState): Json {
   const kept = Object.entries(historyValue as Record<string, readonly AnyStateNode[]>);
   return Object.fromEntries(kept.map(([id, states]) => [id, states.map((state) => state.id)]));
 }
 
-/** What may leave the kernel of a chart's state: its value and context, as plain data. */
+/** Returns a state's value and context as plain data. Nothing else of it may leave the kernel. */
 export function readState(state: ChartState): { value: Json; context: Payload } {
   return { value: state.value as Json, context: state.context as Payload };
 }

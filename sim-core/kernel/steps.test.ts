@@ -1,4 +1,4 @@
-/** What follows a step that has to wait, starts an instance, or is cut off. */
+/** Tests of steps that block, open an instance or are interrupted by a crash. */
 import { describe, expect, it } from 'vitest';
 import type { AnyStateMachine } from 'xstate';
 import { ratio, type Range } from '../base/integers.ts';
@@ -17,7 +17,7 @@ type Nothing = Record<never, never>;
 const words = chartOf<Nothing, Word>()('nap');
 const DISK: Range = { low: 3000, high: 3000 };
 
-describe('a process that ends itself', () => {
+describe('a process that exits', () => {
   const ends = words.createMachine({ context: {}, on: { stop: { actions: exit(() => 3) } } });
   const lives = (respawns: object) => {
     const node = { ...defineNode('A', 'all', [partOf('a', ends)]), ...respawns };
@@ -25,12 +25,12 @@ describe('a process that ends itself', () => {
     return inShort(events, 'crash', 'restart');
   };
 
-  it('is started again by its supervisor, if it has one', () => {
+  it('is restarted by its supervisor, if it has one', () => {
     expect(lives({})).toEqual(['1000 A/ crash']);
     expect(lives({ respawns: 5000 })).toEqual(['1000 A/ crash', '6000 A/ restart']);
   });
 
-  it('stays dead if it was started by hand meanwhile, and killed', () => {
+  it('stays down if it was restarted manually and crashed in the meantime', () => {
     const node = { ...defineNode('A', 'all', [partOf('a', ends)]), respawns: 5000 };
     const script = [at(2000, restart('A')), at(3000, { type: 'crash', node: 'A' } as const)];
     const { events } = watch({ nodes: [node, tells('A/a', 'stop')], script });
@@ -42,7 +42,7 @@ describe('a process that ends itself', () => {
 describe('parts that persist as they start', () => {
   const kept = words.createMachine({ context: {}, entry: [persist(), says('kept')] });
 
-  it('start one after the other, each when the disk has what the one before wrote', () => {
+  it('start in turn, each after the previous part’s write has synced', () => {
     const node = defineNode('A', 'all', [partOf('a', kept), partOf('b', kept)]);
     const { events } = watch({ nodes: [node], disks: DISK });
     expect(inShort(events, 'step', 'persist', 'synced', 'fact')).toEqual([
@@ -69,7 +69,7 @@ describe('parts that persist as they start', () => {
     ]);
   });
 
-  it('as instances begin when the step that opened them is over, with all its writes', () => {
+  it('as instances start after the opening step and its writes complete', () => {
     const guest = { ...partOf('guest', kept), instances: true };
     const desk = words.createMachine({
       context: {},
@@ -96,7 +96,7 @@ describe('an instance', () => {
   });
   const guest = { ...partOf('guest', napper), instances: true };
 
-  it('that is opened and closed in one step never begins', () => {
+  it('that is opened and closed in one step never starts', () => {
     const both = [open(() => GUEST), close(() => GUEST)];
     const desk = words.createMachine({ context: {}, on: { go: { actions: both } } });
     const nodes = [defineNode('A', 'all', [partOf('desk', desk), guest]), tells('A/desk', 'go')];
@@ -109,7 +109,7 @@ describe('an instance', () => {
     ]);
   });
 
-  it('that is opened again does not get the timer of its earlier life', () => {
+  it('that is reopened does not receive its predecessor’s timer', () => {
     const reopen = [close(() => GUEST), open(() => GUEST)];
     const desk = words.createMachine({
       context: {},
@@ -117,7 +117,7 @@ describe('an instance', () => {
       on: { go: { actions: reopen } },
     });
     const busy = { ...partOf('desk', desk), service: { go: { low: 2000, high: 2000 } } };
-    // The nap is over at 2 ms, while the desk works; at 3 ms the guest is another one.
+    // The timer fires at 2 ms while the desk is busy. At 3 ms the guest is replaced.
     const nodes = [defineNode('A', 'all', [busy, guest]), tells('A/desk', 'go')];
     const { events } = watch({ nodes });
     expect(inShort(ofA(events), 'timerFired', 'open', 'fact')).toEqual([
@@ -129,7 +129,7 @@ describe('an instance', () => {
     ]);
   });
 
-  it('that is closed at work leaves nothing of it to the next one under its key', () => {
+  it('that is closed while busy leaves no input to its successor', () => {
     const idle = words.createMachine({ context: {}, on: { go: { actions: says('worked') } } });
     const worker = {
       ...partOf('guest', idle),
@@ -155,8 +155,8 @@ describe('an instance', () => {
   });
 });
 
-describe('two faults that say the same', () => {
-  it('each have luck of their own', () => {
+describe('two identical triggered faults', () => {
+  it('draw independently', () => {
     const chart = words.createMachine({ context: {}, on: { go: { actions: says('said') } } });
     const nodes = [defineNode('A', 'all', [partOf('a', chart)]), tells('A/a', 'go')];
     const jump = when({ kind: 'fact' }, clockStep, { chance: ratio(1, 2) });
@@ -170,7 +170,7 @@ describe('two faults that say the same', () => {
 
 const clockStep = { type: 'clockStep', node: 'A', by: 1000 } as const;
 
-describe('boundaries', () => {
+describe('effect boundaries', () => {
   const twice = words.createMachine({
     context: {},
     on: { go: { actions: [persist(), says('said'), persist()] } },
@@ -183,7 +183,7 @@ describe('boundaries', () => {
       script: [...script, at(1500, { type: 'restart', node: 'A' })],
     }).events;
 
-  it('are counted each on its own, though one is deadly before another', () => {
+  it('are counted independently, even if one crashes the node first', () => {
     const events = crashes(crashAfter('A', 'a', 'persist', 0), crashAfter('A', 'a', 'persist', 1));
     expect(inShort(events, 'persist', 'crash')).toEqual([
       '1000 A/a persist',
@@ -193,7 +193,7 @@ describe('boundaries', () => {
     ]);
   });
 
-  it('behind a write are there before the disk has it', () => {
+  it('after a write are reached before the disk syncs', () => {
     const events = crashes(crashAfter('A', 'a', 'persist', 0));
     expect(inShort(events, 'crash', 'synced').slice(0, 1)).toEqual(['1000 A/ crash']);
   });
@@ -210,7 +210,7 @@ describe('a torn write', () => {
   const durable = ['first', 'second', 'third'];
   const script = [at(2000, crash('A', 'torn')), at(3000, restart('A'))];
 
-  /** What the fields may be after it, by many seeds. */
+  /** Returns the field values observed after the crash, over many seeds. */
   function found(records: Pick<Part, 'records'>): ReadonlySet<string> {
     const part = definePart({ name: 'a', machine, timers: {}, durable, ...records });
     const nodes = [defineNode('A', 'all', [part]), tells('A/a', 'go')];
@@ -225,7 +225,7 @@ describe('a torn write', () => {
     return new Set(after);
   }
 
-  it('leaves the fields that were never written as they began', () => {
+  it('leaves unwritten fields at their initial values', () => {
     expect(found({})).toEqual(new Set(['aaa', 'baa', 'bba', 'bbb']));
   });
 
@@ -235,13 +235,13 @@ describe('a torn write', () => {
     expect(found({ records: [durable] })).toEqual(new Set(['aaa', 'bbb']));
   });
 
-  it('has records of durable fields, each in one of them', () => {
-    expect(() => found({ records: [['first', 'fourth']] })).toThrow('not "fourth"');
+  it('requires record fields to be durable and in only one record', () => {
+    expect(() => found({ records: [['first', 'fourth']] })).toThrow('"fourth" is not durable');
     expect(() => found({ records: [['first'], ['first', 'third']] })).toThrow('in two records');
   });
 });
 
-it('an empty disk has nothing for a part, nor for an instance that is opened again', () => {
+it('an empty disk restores nothing, for parts and for reopened instances', () => {
   type Found = { readonly restored: Payload | null; readonly kept: string };
   const chart = chartOf<Found, Word>()();
   const machine = (...then: readonly ReturnType<typeof open>[]) =>
@@ -284,7 +284,7 @@ function partOf(name: string, machine: AnyStateMachine): Part {
   return definePart({ name, machine, timers: { nap }, durable: [] });
 }
 
-/** Says these words, a millisecond apart. */
+/** Creates a node that sends these inputs one millisecond apart. */
 function tells(to: string, ...said: readonly Word['type'][]): NodeSpec {
   return voice(
     'U',

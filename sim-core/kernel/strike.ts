@@ -1,4 +1,7 @@
-/** What a fault does when it strikes. */
+/**
+ * Fault injection. A fault that does not apply, such as crashing a crashed node, changes nothing
+ * and is reported as not applied.
+ */
 import { unreachable } from '../base/assert.ts';
 import { canonical, type Loose } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
@@ -19,13 +22,15 @@ import { breakConnection } from './connections.ts';
 import { clogsChanged, deliverNow, healCore, rulesChanged, wallsFell } from './transport.ts';
 import type { NodeState, PartState, World } from './world.ts';
 
-/** The rules anew, after something in front of the network's own has changed. */
+/**
+ * Rebuilds the active rules from the network conditions, the swarms and the network's own rules.
+ */
 export function changeRules(world: World): void {
   world.rules = [...world.weather, ...world.swarms.flat(), ...world.spec.network.rules];
   rulesChanged(world);
 }
 
-/** What a swarm made of the network is over. In liveness mode everything stays as it is. */
+/** Removes a swarm's network rules. Does nothing in liveness mode. */
 export function endSwarm(world: World, rules: readonly Rule[]): void {
   if (world.core !== null) return;
   world.swarms = world.swarms.filter((one) => one !== rules);
@@ -33,7 +38,7 @@ export function endSwarm(world: World, rules: readonly Rule[]): void {
   changeRules(world);
 }
 
-/** Whether a part's node dies here, just after an effect of this kind. */
+/** Crashes the part's node if a mid-step crash is due after this effect. Returns true if it did. */
 export function crashesAfter(world: World, part: PartState, effect: string): boolean {
   let deadly: PendingCrash | null = null;
   for (const boundary of world.steering.boundaries) {
@@ -49,7 +54,7 @@ export function crashesAfter(world: World, part: PartState, effect: string): boo
   return died;
 }
 
-/** An intervention at this moment; it is noted if it finds what it names. */
+/** Applies a timed intervention, and marks it as applied if its target exists. */
 export function intervene(world: World, intervention: TimedIntervention['intervention']): void {
   if (world.core !== null) return;
   const found =
@@ -57,7 +62,7 @@ export function intervene(world: World, intervention: TimedIntervention['interve
   if (found) world.steering.acted.add(intervention);
 }
 
-/** A fault strikes. False if there is nothing for it to do: a crash of what does not run. */
+/** Injects a fault. Returns false if it does not apply, or in liveness mode. */
 export function strike(world: World, fault: Fault, cause = -1): boolean {
   if (world.core !== null) return false;
   switch (fault.type) {
@@ -133,7 +138,7 @@ function tell(world: World, kind: EventKind, { cause, data = null, node = '' }: 
   return record(world, event);
 }
 
-// Walls and clogs.
+// Partitions and clogs.
 
 function wallOf(world: World, wall: Extract<Fault, { type: 'partition' }>['wall']): Wall {
   if (wall.type !== 'drawn') return wall;
@@ -197,7 +202,7 @@ function swizzle(
   return true;
 }
 
-/** Liveness mode: the core is whole again, and what else is broken stays so. */
+/** Enters liveness mode. The core is healed, and all other faults become permanent. */
 function converge(world: World, core: readonly NodeId[], cause: number): boolean {
   const event = tell(world, 'liveness', { cause, data: { core } });
   world.core = core;

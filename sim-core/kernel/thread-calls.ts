@@ -1,17 +1,17 @@
 /**
- * Calls between threads of one node go over the agenda: they take no time, none is lost and they
- * keep their order, but other things can happen in between.
+ * Calls between the threads of a node. They go through the event queue, so other actions can happen
+ * in between. They take no time, are never lost and keep their order.
  */
 import { draftForPart, record } from './emit.ts';
 import { CLASS } from './order.ts';
 import { count, receive } from './inbox.ts';
 import type { Mail, World } from './world.ts';
 
-/** A call on its way from one thread to another. */
+/** An in-flight call from one thread to another. */
 export interface ThreadCall {
   readonly happens: 'threadCall';
   readonly mail: Mail;
-  /** Its number on this node. */
+  /** Sequence number on this node. */
   readonly n: number;
   readonly life: number;
   readonly name: string;

@@ -15,7 +15,7 @@ const FIXED = { low: 1000, high: 1000 };
 const TIMERS = ['timerSet', 'timerFired', 'timerCancelled'] as const;
 
 describe('a timer', () => {
-  it('is set on the way in and fires when its time is over', () => {
+  it('is set on entry and fires after its duration', () => {
     const run = watch(sleeper({ after: { doze: 'awake' } }));
     expect(inShort(run.events, ...TIMERS, 'step')).toEqual([
       '0 A/bed step start',
@@ -26,7 +26,7 @@ describe('a timer', () => {
     expect(run.states.map(({ text }) => timersIn(text))).toEqual([['bed/doze'], []]);
   });
 
-  it('is cancelled on the way out, and never fires', () => {
+  it('is cancelled on exit and never fires', () => {
     const run = watch(poked(sleeper({ after: { doze: 'awake' }, on: { poke: 'awake' } })));
     expect(inShort(run.events, ...TIMERS)).toEqual([
       '0 A/bed timerSet doze',
@@ -36,7 +36,7 @@ describe('a timer', () => {
     expect(timersIn(run.states.at(-1)?.text)).toEqual([]);
   });
 
-  it('fires at once if it takes no time, however slow the clock', () => {
+  it('with zero duration fires immediately, however slow the clock', () => {
     const again = { target: 'asleep', reenter: true, actions: once };
     const doze: TimerRange = ({ rounds }) => (rounds === 0 ? FIXED : { low: 0, high: 0 });
     const bed = sleeper({ after: { doze: 'awake' }, on: { poke: again } }, { doze, nap: FIXED });
@@ -45,7 +45,7 @@ describe('a timer', () => {
     expect(inShort(events, 'timerFired')).toEqual(['501 A/bed timerFired doze']);
   });
 
-  it('starts again when its state is entered again', () => {
+  it('restarts when its state is re-entered', () => {
     const again = { target: 'asleep', reenter: true, guard: isFresh, actions: once };
     const run = watch(poked(sleeper({ after: { doze: 'awake' }, on: { poke: again } })));
     expect(inShort(run.events, ...TIMERS)).toEqual([
@@ -58,7 +58,7 @@ describe('a timer', () => {
     expect(sets.map(({ n }) => n)).toEqual([0, 1]);
   });
 
-  it('runs on when an input leaves its state alone', () => {
+  it('keeps running when an input does not change the state', () => {
     const run = watch(
       poked(sleeper({ after: { doze: 'awake' }, on: { poke: { actions: once } } })),
     );
@@ -68,14 +68,14 @@ describe('a timer', () => {
     ]);
   });
 
-  it('is caused by its setting, and causes the step that it fires', () => {
+  it('has its setting as cause, and causes the resulting step', () => {
     const { events } = watch(sleeper({ after: { doze: 'awake' } }));
     const [set, fired] = events.filter(({ kind }) => kind === 'timerSet' || kind === 'timerFired');
     expect(fired?.cause).toBe(set?.index);
     expect(events.at(-1)).toMatchObject({ kind: 'step', type: 'doze', cause: fired?.index });
   });
 
-  it('does not stop another of the same state', () => {
+  it('does not cancel another timer of the same state', () => {
     const both = { after: { doze: { actions: once }, nap: 'awake' } };
     const run = watch(sleeper(both, { doze: FIXED, nap: { low: 3000, high: 3000 } }));
     expect(inShort(run.events, 'timerFired', 'timerCancelled')).toEqual([
@@ -85,8 +85,8 @@ describe('a timer', () => {
   });
 });
 
-describe('its length', () => {
-  it('is drawn under its own key: node, part, timer, state, and number', () => {
+describe('a timer’s duration', () => {
+  it('is keyed by node, part, timer, state and count', () => {
     const again = { target: 'asleep', reenter: true, guard: isFresh, actions: once };
     const run = watch(
       sleeper({ after: { doze: again } }, { doze: { low: 0, high: 9 }, nap: FIXED }),
@@ -94,11 +94,11 @@ describe('its length', () => {
     expect(run.draws).toEqual(['timer A/bed:doze@bed.asleep 0', 'timer A/bed:doze@bed.asleep 1']);
   });
 
-  it('is not drawn where there is nothing to choose', () => {
+  it('is not drawn if the range has one value', () => {
     expect(watch(sleeper({ after: { doze: 'awake' } })).draws).toEqual([]);
   });
 
-  it('stays within its range, seed by seed, and uses all of it', () => {
+  it('stays within its range and covers all of it across seeds', () => {
     const range = { low: 3, high: 6 };
     const lengths = Array.from({ length: 60 }, (_, seed) => {
       const tiny = sleeper({ after: { doze: 'awake' } }, { doze: range, nap: FIXED });
@@ -107,7 +107,7 @@ describe('its length', () => {
     expect(new Set(lengths)).toEqual(new Set([3, 4, 5, 6]));
   });
 
-  it('is worked out from the context as the step leaves it', () => {
+  it('is computed from the context after the step', () => {
     const ofRounds: TimerRange = ({ rounds }) => ({
       low: 1000 * Number(rounds),
       high: 1000 * Number(rounds),
@@ -119,7 +119,7 @@ describe('its length', () => {
 
 type Config = NonNullable<Parameters<typeof chart.createMachine>[0]['states']>[string];
 
-/** A sleeps: in this state, with these timers. */
+/** Creates node A with this `asleep` state and these timers. */
 function sleeper(
   asleep: Config,
   timers: Readonly<Record<string, TimerRange>> = { doze: FIXED, nap: FIXED },
@@ -133,7 +133,7 @@ function sleeper(
   return { nodes: [nodeOf('A', 'bed', machine, timers)] };
 }
 
-/** The same, and B pokes A after half a millisecond. */
+/** Adds node B, which pokes A after 0.5 ms by default. */
 function poked(tiny: Tiny, micros = 500): Tiny {
   const machine = chartOf<Record<never, never>, Input>()().createMachine({
     context: {},

@@ -1,7 +1,7 @@
 /**
- * Timers. A chart names one, the kernel draws its length and keeps it on the agenda. They run on
- * the node's monotonic clock: drift stretches them, jumps of the wall clock do not, and a pause
- * makes them late.
+ * Timers. A state machine names a timer, and the kernel draws its duration and schedules it. Timers
+ * run on the node's monotonic clock. Drift stretches them, wall clock jumps do not affect them, and
+ * a pause makes them late.
  */
 import { assert } from '../base/assert.ts';
 import { between } from '../base/integers.ts';
@@ -25,21 +25,21 @@ export interface TimerSlot {
   readonly part: PartState;
   readonly name: string;
   readonly key: string;
-  /** The input that the chart waits for. */
+  /** The input type that the timer fires. */
   fires: string;
-  /** Without a time and a number in it: `S1/raft/electionTimeout@follower`. */
+  /** A name without times or numbers, such as `S1/raft/electionTimeout@follower`. */
   readonly label: string;
-  /** Luck's key. */
+  /** The RNG key. */
   readonly luck: string;
-  /** How often it was set. */
+  /** Number of times that the timer has been set. */
   times: number;
-  /** Its place on the agenda while it runs. */
+  /** Its entry in the event queue while it is running. */
   entry: AgendaEntry<PendingAction> | null;
-  /** Its firing, while it waits in the inbox. */
+  /** Its input, after it has fired and until the input is handled. */
   fired: Mail | null;
-  /** The event that set it last. */
+  /** The latest `timerSet` event. */
   set: number;
-  /** When it is due, by the node's monotonic clock. */
+  /** The deadline on the node's monotonic clock. */
   due: Micros;
 }
 
@@ -62,7 +62,7 @@ export function clearTimer(world: World, { part }: StepContext, timer: ChartTime
   if (slot && isArmed(slot)) clearSlot(world, slot);
 }
 
-/** Its time has come: the firing goes through the inbox like a message. */
+/** Fires a timer. Its input goes through the inbox like a message. */
 export function fire(world: World, slot: TimerSlot): void {
   const { part, name, fires, key } = slot;
   slot.entry = null;
@@ -74,7 +74,7 @@ export function fire(world: World, slot: TimerSlot): void {
   receive(world, part.thread, mail);
 }
 
-/** Nothing of a part's timers is left: it crashed, or was closed. */
+/** Discards all timers of a part that crashed or was closed. */
 export function dropTimers(part: PartState): void {
   for (const slot of armedTimers(part)) {
     if (slot.entry) slot.entry.cancelled = true;
@@ -83,7 +83,7 @@ export function dropTimers(part: PartState): void {
   }
 }
 
-/** The clock runs at another rate from now on: when timers are due is worked out anew. */
+/** Reschedules a node's timers after its clock drift has changed. */
 export function replan(world: World, node: NodeState): void {
   for (const part of node.parts) {
     for (const slot of armedTimers(part)) {
@@ -95,7 +95,7 @@ export function replan(world: World, node: NodeState): void {
   }
 }
 
-/** Fires an armed timer now. False if it is not armed, or has been set another time. */
+/** Fires an armed timer now. Returns false if that setting of the timer is not armed. */
 export function hurry(world: World, name: TimerName): boolean {
   const slot = findArmed(world, name);
   if (!slot?.entry) return false;
@@ -105,12 +105,12 @@ export function hurry(world: World, name: TimerName): boolean {
   return true;
 }
 
-/** Armed timers, their firings that wait in the inbox included. */
+/** Returns the armed timers, including those that have fired and still wait in the inbox. */
 export function armedTimers(part: PartState): TimerSlot[] {
   return [...part.timers.values()].flatMap((keys) => [...keys.values()].filter(isArmed));
 }
 
-/** `part/timer`, and the key of one that was set under a key. */
+/** Returns `part/timer`, or `part/timer#key` for a keyed timer. */
 export function labelOf({ part, name, key, fires }: TimerSlot): string {
   return fires === name && key !== '' ? `${part.name}/${name}#${key}` : `${part.name}/${name}`;
 }
@@ -145,14 +145,14 @@ function slotOf(part: PartState, { name, key, fires }: ChartTimer): TimerSlot {
 function drawLength(world: World, slot: TimerSlot): Micros {
   const { part, name, luck, times } = slot;
   const range = part.spec.timers[name];
-  assert(range !== undefined && part.chart !== null, `a timer has a range: ${name}`);
+  assert(range !== undefined && part.chart !== null, `a timer must have a range: ${name}`);
   const { low, high } = typeof range === 'function' ? range(readState(part.chart).context) : range;
   return low === high ? low : between({ low, high }, world.choices.u32('timer', luck, times));
 }
 
 /**
- * A slow clock says the same for several moments of true time, and a timer that takes none was due
- * at the first of them.
+ * A slow clock shows the same reading for several true instants, so the deadline of a zero-length
+ * timer can be in the past. It is clamped to now.
  */
 function armWhenDue(world: World, slot: TimerSlot): void {
   const moment = timeWhenClockReads(slot.part.node.clock, slot.due);
@@ -188,7 +188,7 @@ function clearSlot(world: World, slot: TimerSlot): void {
   record(world, event);
 }
 
-/** It has fired and its part has not taken it yet: it never will. */
+/** Removes a fired timer's input from the inbox before it is handled. */
 function takeBack({ thread }: PartState, fired: Mail): void {
   const place = thread.inbox.indexOf(fired);
   if (place >= 0) thread.inbox.splice(place, 1);
@@ -216,7 +216,7 @@ function tellFired(world: World, slot: TimerSlot): number {
   return record(world, event);
 }
 
-/** Two timers fire at one instant, the later one with the earlier. */
+/** Applies `collide` interventions by moving the later timer to the earlier one's instant. */
 function collide(world: World, slot: TimerSlot): void {
   if (world.core !== null) return;
   for (const intent of world.steering.collisions) {

@@ -1,4 +1,4 @@
-/** Messages underway: what always holds of them, and the special cases one by one. */
+/** Tests of message transport: general properties first, then special cases. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ratio } from '../base/integers.ts';
@@ -19,8 +19,8 @@ import { BOUNDS } from './world.ts';
 
 const slow: Rule = { type: 'latency', latency: { shape: 'fixed', micros: ms(5) } };
 
-describe('whatever happens to it, a message', () => {
-  it('arrives once, or is lost once, or is still underway', () => {
+describe('under any faults, a message', () => {
+  it('is delivered once, lost once or still in flight', () => {
     fc.assert(
       fc.property(anyTrouble(), (tiny) => {
         const { events } = watchTwice(tiny);
@@ -38,7 +38,7 @@ describe('whatever happens to it, a message', () => {
     );
   });
 
-  it('keeps its place on a connection', () => {
+  it('keeps its order on a connection', () => {
     fc.assert(
       fc.property(anyTrouble('ordered'), (tiny) => {
         const { events } = watchTwice(tiny);
@@ -56,7 +56,7 @@ describe('whatever happens to it, a message', () => {
     );
   });
 
-  it('is not delivered on a connection that is down, nor to a node that is', () => {
+  it('is not delivered over a broken connection or to a crashed node', () => {
     fc.assert(
       fc.property(anyTrouble(), (tiny) => {
         const down = new Set<string>();
@@ -74,7 +74,7 @@ describe('whatever happens to it, a message', () => {
     );
   });
 
-  it('has the same fate without a recorder', () => {
+  it('has the same outcome without a recorder', () => {
     fc.assert(
       fc.property(anyTrouble(), (tiny) => {
         const { outcome } = watchTwice(tiny);
@@ -98,7 +98,7 @@ describe('whatever happens to it, a message', () => {
 describe('an intervention', () => {
   const a = { from: 'A', to: 'B', type: 'a', n: 0, copy: 0 };
 
-  it('delivers what a wall or a clog holds, and it comes no second time', () => {
+  it('delivers a held message exactly once', () => {
     const deliver: Intervention = { do: 'deliver', at: ms(8), ...a };
     for (const links of ['ordered', 'unordered'] as const) {
       const run = watch({
@@ -115,7 +115,7 @@ describe('an intervention', () => {
     }
   });
 
-  it('delivers nothing before it was sent, or after it arrived', () => {
+  it('cannot deliver a message before it is sent or after it has arrived', () => {
     for (const time of [0, 12]) {
       const run = watch({
         nodes: [pal('A', ['1 B a']), pal('B')],
@@ -127,7 +127,7 @@ describe('an intervention', () => {
     }
   });
 
-  it('lets two that are both to be last wait for the others, and then for each other', () => {
+  it('makes two last messages wait for the others, then for each other', () => {
     const last = (from: string): Intervention => ({ do: 'last', ...a, from });
     const nodes = ['A', 'C', 'D'].map((name, i) => pal(name, [`${i} B a`, `${i + 4} B b`]));
     const run = watch({
@@ -146,7 +146,7 @@ describe('an intervention', () => {
     ]);
   });
 
-  it('lets a last one wait for nothing that a wall or clog holds', () => {
+  it('does not make a last message wait for held messages', () => {
     const run = watch({
       nodes: [pal('A', ['0 B a']), pal('C', ['0 B b']), pal('D', ['1 B c']), pal('B')],
       network: { links: 'unordered', rules: [slow] },
@@ -161,7 +161,7 @@ describe('an intervention', () => {
     ]);
   });
 
-  it('loses every reply of its time, and no message that is none', () => {
+  it('drops every reply in its interval, and no other message', () => {
     const replyLoss: Intervention = { do: 'loseReplies', from: ms(10), until: ms(25), to: 'A' };
     const run = watch({
       nodes: [pal('A', ['0 B ask', '5 B ask', '12 B ask', '16 B ask']), pal('B', ['6 A x'])],
@@ -181,14 +181,14 @@ describe('an intervention', () => {
   });
 });
 
-describe('where fates are chosen', () => {
+describe('when the scheduler chooses delivery outcomes', () => {
   const nodes = [pal('A', ['0 B a', '0 B b']), pal('B')];
   const everything: Rule[] = [
     { type: 'loss', chance: ratio(1, 1) },
     { type: 'duplication', chance: ratio(1, 1) },
   ];
 
-  it('no rule decides, and no intervention acts', () => {
+  it('rules and interventions are ignored', () => {
     const intervention: Intervention = { do: 'drop', from: 'A', to: 'B', type: 'a', n: 0, copy: 0 };
     for (const links of ['ordered', 'unordered'] as const) {
       const network: Network = { links, rules: everything };
@@ -198,7 +198,7 @@ describe('where fates are chosen', () => {
     }
   });
 
-  it('a message is lost alone on datagrams, and with its connection otherwise', () => {
+  it('losing a message breaks an ordered link but not a datagram link', () => {
     const lose = { 'A>B:a#0~0': 'lose' } as const;
     const alone = chosen({ nodes, network: { links: 'unordered', rules: [] } }, lose);
     expect(typesOf(alone, 'lose', 'deliver')).toEqual(['a', 'b']);
@@ -210,7 +210,7 @@ describe('where fates are chosen', () => {
     ]);
   });
 
-  it('a duplicate is another entry', () => {
+  it('a duplicate becomes a separate entry', () => {
     const network: Network = { links: 'unordered', rules: [] };
     const run = chosen({ nodes, network }, { 'A>B:a#0~0': 'duplicate' });
     expect(typesOf(run, 'deliver').toSorted()).toEqual(['a', 'a', 'b']);
@@ -300,7 +300,7 @@ function anyTrouble(kind?: Network['links']): fc.Arbitrary<Tiny> {
     }));
 }
 
-/** Takes the soonest entry each time; messages that are named have these fates. */
+/** Always takes the earliest entry, and applies the given outcomes to the named messages. */
 function chosen(tiny: Tiny, fates: Readonly<Record<string, 'lose' | 'duplicate'>>): Watched {
   const next = (pending: readonly Pending[]): Chosen | null => {
     const [first] = pending;
@@ -313,7 +313,7 @@ function isFate({ kind }: TraceEvent): boolean {
   return kind === 'deliver' || kind === 'lose';
 }
 
-/** The message that an event is about. */
+/** Identifies the message copy that an event refers to. */
 function nameOf({ kind, node, peer, type, n, copy }: TraceEvent): string {
   return `${kind === 'send' ? `${node}>${peer}` : `${peer}>${node}`} ${type} ${n} ${copy}`;
 }

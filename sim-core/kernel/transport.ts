@@ -1,9 +1,11 @@
 /**
- * Messages underway: numbered when they leave, judged when they would arrive.
+ * Message transport. A message is numbered when it is sent, and its delivery outcome is decided
+ * when it would arrive. An ordered link delivers in send order, and a broken connection loses
+ * everything in flight on it.
  *
  *     post --> (link full: drop, or wait) --> (bandwidth) --> travels --> arrives --> received
  *                                                                ^           |
- *                                                                +-- kept back by a rule, a wall,
+ *                                                                +-- held by a rule, a partition,
  *                                                                    a clog, an intervention
  */
 import { assert } from '../base/assert.ts';
@@ -60,8 +62,8 @@ import { receive } from './inbox.ts';
 import type { Mailbox, NodeState, PartState, World } from './world.ts';
 
 /**
- * Sends a message. False if its link is full and blocks the sender: then nothing was sent, and the
- * thread is told when there is room.
+ * Sends a message. Returns false without sending if a full link blocks the sender. The thread then
+ * resumes when there is room.
  */
 export function post(
   world: World,
@@ -89,7 +91,7 @@ export function post(
   return true;
 }
 
-/** Decides what happens to a message whose time has come. */
+/** Decides and applies the delivery outcome of a message that is due. */
 export function arrive(world: World, flight: Flight): void {
   const { link } = flight;
   flight.entry = null;
@@ -116,7 +118,7 @@ export function arrive(world: World, flight: Flight): void {
   }
 }
 
-/** The same where its fate was chosen: no rule decides, and no intervention acts. */
+/** Applies an outcome chosen by the scheduler, bypassing rules and interventions. */
 export function arriveAs(world: World, flight: Flight, fate: ChosenFate): void {
   flight.entry = null;
   refresh(world, flight.link);
@@ -129,8 +131,8 @@ const PASS: Fate = { type: 'pass' };
 const DOUBLED: Fate = { type: 'duplicate', why: '' };
 
 /**
- * An intervention delivers a message at this moment, whatever is in its way; on an ordered link
- * with all before it. False if no such message is underway.
+ * Delivers a message now for an intervention, ignoring partitions and clogs. On an ordered link,
+ * earlier messages are delivered first. Returns false if the message is not in flight.
  */
 export function deliverNow(world: World, name: MessageName): boolean {
   const [from, to] = [world.byName.get(name.from), world.byName.get(name.to)];
@@ -148,18 +150,18 @@ export function deliverNow(world: World, name: MessageName): boolean {
   return true;
 }
 
-/** Walls have fallen: what they alone held back arrives now. */
+/** Releases the messages that only the partitions were holding, and reconnects. */
 export function wallsFell(world: World, cause: number): void {
   for (const link of everyLink(world)) release(world, link);
   reconnect(world, cause);
 }
 
-/** Links were clogged, or are so no longer. */
+/** Releases the messages on links that are no longer clogged. */
 export function clogsChanged(world: World): void {
   for (const link of everyLink(world)) release(world, link);
 }
 
-/** Rules have changed: where a link has more room than before, waiting senders go on. */
+/** Unblocks waiting senders on links whose capacity has grown. */
 export function rulesChanged(world: World): void {
   for (const link of everyLink(world)) {
     if (link.waiting.length === 0) continue;
@@ -168,7 +170,7 @@ export function rulesChanged(world: World): void {
   }
 }
 
-/** Liveness mode: within the core nothing stops or loses a message any more. */
+/** Releases all messages and senders within the core when liveness mode starts. */
 export function healCore(world: World, cause: number): void {
   for (const link of everyLink(world)) {
     release(world, link);
@@ -177,7 +179,7 @@ export function healCore(world: World, cause: number): void {
   reconnectCore(world, cause);
 }
 
-/** A process is gone: so are its connections, and its threads that waited for room. */
+/** Breaks a crashed node's connections and forgets its blocked senders. */
 export function nodeDied(world: World, node: NodeState, cause: number): void {
   for (const link of everyLink(world)) if (link.from === node) link.waiting.length = 0;
   severAll(world, node, cause);
@@ -187,7 +189,7 @@ export function nodeRestarted(world: World, _node: NodeState, cause: number): vo
   reconnect(world, cause);
 }
 
-// Leaving.
+// Sending.
 
 function newFlight(
   world: World,
@@ -239,7 +241,7 @@ function tellSent(world: World, flight: Flight, cause: number): number {
   return record(world, event);
 }
 
-/** Draws how long a copy travels, and plans its arrival. */
+/** Draws a copy's latency and schedules its arrival. */
 function depart(world: World, flight: Flight): void {
   const { link } = flight;
   const { behaviour } = link;
@@ -250,7 +252,10 @@ function depart(world: World, flight: Flight): void {
   if (!behaviour.ordered || link.first === flight) planArrival(world, flight, flight.due);
 }
 
-/** A link sends one message after the other. Its bytes: its payload's canonical text, its type. */
+/**
+ * Returns the time at which transmission ends. A link transmits one message at a time. A message's
+ * size is its canonical payload plus its type.
+ */
 function leavesAt(world: World, { link, text, type }: Flight): Instant {
   const { bytesPerSecond } = link.behaviour;
   if (bytesPerSecond === null) return world.now;
@@ -268,9 +273,9 @@ function getLost(world: World, flight: Flight, why: Reason): void {
   leave(world, flight);
 }
 
-// Arriving.
+// Delivery.
 
-/** A message reaches its node, which may be down. */
+/** Delivers a message to its node, or drops it if the node is down or the instance is closed. */
 function land(
   world: World,
   flight: Flight,
@@ -286,9 +291,10 @@ function land(
     if (fate.why === 'you') noteIntervention(world, flight, intervention);
     double(world, flight, fate.why);
   }
-  leave(world, flight); // Only now: a copy takes the room that a blocked sender would get.
+  // After duplicating, so that the copy takes the room before a blocked sender does.
+  leave(world, flight);
   const { type, payload, replyTo, request } = flight;
-  // The fields of the message last: the other way round costs V8 fifty times as much.
+  // Spread the payload last. The opposite order is 50 times slower in V8.
   const input = {
     type,
     from: link.from.name,
@@ -299,10 +305,10 @@ function land(
   receive(world, part.thread, { part, input, type, cause, replyTo, request, timer: null });
 }
 
-/** Who takes it; null for an instance that is not open. */
+/** Returns the receiving part, or null for an instance that is not open. */
 function partOf(node: NodeState, name: string): PartState | null {
   for (const part of node.parts) if (part.name === name) return part;
-  assert(name.includes('#'), `a message has a receiver: ${node.name}/${name}`);
+  assert(name.includes('#'), `a message must have an existing receiver: ${node.name}/${name}`);
   return null;
 }
 
@@ -310,7 +316,7 @@ function addressOf({ node, part }: Mailbox, sender: PartState): string {
   return node === sender.node && part === sender.name ? sender.address : `${node.name}/${part}`;
 }
 
-/** A further copy of a message that has just arrived is sent, with a travel time of its own. */
+/** Sends a duplicate of a message that has just arrived, with its own latency. */
 function double(world: World, flight: Flight, why: '' | 'you'): void {
   const copies = (flight.kind.copies ??= new Map());
   const copy = (copies.get(flight.n) ?? 0) + 1;
@@ -323,7 +329,7 @@ function double(world: World, flight: Flight, why: '' | 'you'): void {
   depart(world, twin);
 }
 
-/** On an ordered link one message cannot be lost alone: the connection breaks with it. */
+/** An ordered link cannot lose a single message, so dropping one breaks the connection. */
 function breakAt(world: World, flight: Flight, why: 'you' | 'loss'): void {
   remove(world, flight);
   severLink(world, flight.link, lose(world, flight, why));
@@ -348,7 +354,7 @@ function keepBack(
   for (const one of link.behaviour.ordered ? underwayOn(link) : [flight]) forget(world, one);
 }
 
-/** Held messages that nothing stops any longer arrive now, in the order of sending. */
+/** Releases held messages that nothing blocks any longer, in send order. */
 function release(world: World, link: LinkState): void {
   refresh(world, link);
   const { ordered } = link.behaviour;
@@ -369,8 +375,9 @@ function noteIntervention(
 }
 
 /**
- * "Last": it waits for all that is underway to its receiver and can still arrive before it. What is
- * held by a wall or a clog is not waited for, nor what itself waits to be last.
+ * Implements `last`. The message waits for all in-flight messages to its receiver that can still
+ * arrive first. It does not wait for messages that a partition or clog holds, or that are
+ * themselves waiting to be last.
  */
 function awaitOthers(world: World, flight: Flight): void {
   const awaits = everyLink(world).flatMap((link) => rivalsOn(link, flight));

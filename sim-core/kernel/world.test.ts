@@ -1,4 +1,4 @@
-/** A run as a whole: how it ends, what does not matter to it, and what happens to operations. */
+/** Tests of whole runs: determinism, termination and operations. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { AnyStateMachine } from 'xstate';
@@ -27,7 +27,7 @@ describe('the same spec', () => {
     );
   });
 
-  it('with its nodes listed in another order gives the same run, but for the lanes', () => {
+  it('with its nodes in another order gives the same run except for lanes', () => {
     fc.assert(
       fc.property(anyGossip(), (tiny) => {
         const one = watchTwice(tiny);
@@ -62,13 +62,13 @@ describe('a run', () => {
     );
   });
 
-  it('ends when nothing is left to happen', () => {
+  it('ends when the event queue is empty', () => {
     const run = watch({ nodes: [nodeOf('A', words.createMachine({ context: {} }))] });
     expect(run.outcome).toMatchObject({ ended: 'quiet', at: 0, events: 2, happened: 1 });
     expect(inShort(run.events, 'bound')).toEqual([]);
   });
 
-  it('lets no node take a message before it has started', () => {
+  it('delivers no message before the receiver has started', () => {
     const early = words.createMachine({
       context: {},
       entry: send(() => ({ to: 'Z/all', type: 'hello' })),
@@ -82,13 +82,13 @@ describe('a run', () => {
     ]);
   });
 
-  it('past its time ends with an event that says so', () => {
+  it('ends with a bound event at its time limit', () => {
     const run = watch({ ...forEver(), bounds: { time: ms(10) } });
     expect(run.outcome).toMatchObject({ ended: 'time', at: ms(10) });
     expect(run.events.at(-1)).toMatchObject({ kind: 'bound', why: 'time', node: '', cause: -1 });
   });
 
-  it('past its number of events ends with an event that says so', () => {
+  it('ends with a bound event at its event limit', () => {
     const run = watch({ ...forEver(), bounds: { events: 50 } });
     expect(run.outcome.ended).toBe('events');
     expect(run.events.at(-1)).toMatchObject({ kind: 'bound', why: 'events' });
@@ -96,13 +96,13 @@ describe('a run', () => {
     expect(run.events.length).toBeLessThan(60);
   });
 
-  it('past its number of bytes ends with an event that says so', () => {
+  it('ends with a bound event at its byte limit', () => {
     const run = watch({ ...forEver(), bounds: { bytes: 200 } });
     expect(run.outcome.ended).toBe('bytes');
     expect(run.events.at(-1)).toMatchObject({ kind: 'bound', why: 'bytes' });
   });
 
-  it('ends though two parts call each other in a circle', () => {
+  it('ends even if two parts call each other in a cycle', () => {
     const next = (part: string) => call(() => ({ part, type: 'next' }));
     const one = words.createMachine({
       context: {},
@@ -117,7 +117,7 @@ describe('a run', () => {
 });
 
 describe('an operation', () => {
-  it('that ends is told with its number, its arguments and its result', () => {
+  it('is recorded with its number, arguments and result', () => {
     const run = watch({ nodes: [nodeOf('A', caller(['ok']))] });
     const told = run.events.filter(({ kind }) => kind === 'begin' || kind === 'end');
     expect(told.map(({ kind, type, n, why, text }) => [kind, type, n, why, text])).toEqual([
@@ -144,7 +144,7 @@ describe('an operation', () => {
     ]);
   });
 
-  it('still open when the run is cut off ends after the cut', () => {
+  it('still open at a bound ends after the bound event', () => {
     const { nodes } = forEver();
     const open = words.createMachine({ context: {}, entry: begin(get) });
     const run = watch({ nodes: [...nodes, nodeOf('C', open)], bounds: { time: ms(10) } });
@@ -154,15 +154,15 @@ describe('an operation', () => {
     ]);
   });
 
-  it('begins when the one before has ended, and ends when it has begun', () => {
+  it('cannot overlap another, or end without having begun', () => {
     const twice = words.createMachine({ context: {}, entry: [begin(get), begin(get)] });
     expect(() => watch({ nodes: [nodeOf('A', twice)] })).toThrow('one operation at a time');
     const never = words.createMachine({ context: {}, entry: end(() => ({ outcome: 'ok' })) });
-    expect(() => watch({ nodes: [nodeOf('A', never)] })).toThrow('that ends has begun');
+    expect(() => watch({ nodes: [nodeOf('A', never)] })).toThrow('must begin before it ends');
   });
 });
 
-/** A wakes up every millisecond and says so to itself. */
+/** Node A wakes up every millisecond and sends itself a message. */
 function forEver(): Tiny {
   const machine = words.createMachine({
     context: {},
@@ -177,7 +177,7 @@ function forEver(): Tiny {
   return { nodes: [nodeOf('A', machine)] };
 }
 
-/** Calls and answers itself, one operation after the other, with these outcomes. */
+/** Begins and ends one operation for each outcome, in order. */
 function caller(outcomes: readonly ('ok' | 'fail' | 'info')[]): AnyStateMachine {
   const steps = outcomes.flatMap((outcome) => [
     begin(get),
@@ -199,14 +199,14 @@ function partOf(name: string, machine: AnyStateMachine) {
   return definePart({ name, machine, timers: { soon }, durable: [] });
 }
 
-/** Lanes are in the order in which nodes were listed; nothing else may be. */
+/** Normalises the lane order, the only thing that may depend on how nodes were listed. */
 function withoutLanes({ nodes, states, ...rest }: TraceData): TraceData {
   const inOrder = nodes.toSorted((a, b) => compareNames(a.name, b.name));
   const place = (lane: number) => inOrder.findIndex(({ name }) => name === nodes[lane]?.name);
   return { ...rest, nodes: inOrder, states: { ...states, node: states.node.map(place) } };
 }
 
-/** All there is in a trace, as one text. */
+/** Serializes a whole trace as one string. */
 function bytesOf(data: TraceData): string {
   const names = JSON.stringify([data.nodes, data.places, data.types, data.length, data.ends]);
   const columns = buffersOf(data).map((buffer) => Buffer.from(buffer as ArrayBuffer));

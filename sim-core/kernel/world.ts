@@ -1,7 +1,4 @@
-/**
- * The whole world of a run. Everything that changes while a run goes on is in here, and only the
- * kernel changes it.
- */
+/** The world: all mutable state of a run. Only the kernel changes it. */
 import type { Choices } from '../base/choices.ts';
 import type { Range } from '../base/integers.ts';
 import type { Json } from '../base/json.ts';
@@ -24,15 +21,15 @@ import type { Steering } from './steering.ts';
 import type { ChartState, Input, Stepper } from './stepper.ts';
 import type { TimerSlot } from './timers.ts';
 
-/** Where a run ends whatever happens. Past one of these it ends with an event that says so. */
+/** Hard limits on a run. A run that reaches one ends with a `bound` event. */
 export interface Bounds {
   readonly time: Micros;
   readonly events: number;
-  /** Of all recorded data, as `estimateBytes` counts them. */
+  /** Total size of recorded data, as counted by `estimateBytes`. */
   readonly bytes: number;
-  /** Instances of parts that are open at once. */
+  /** Part instances that are open at the same time. */
   readonly instances: number;
-  /** Answers in a row that say nothing new, in a run that has no planned end (`repeats.ts`). */
+  /** Consecutive repeated results, in a run without a planned end (`repeats.ts`). */
   readonly repeats: number;
 }
 
@@ -50,25 +47,25 @@ export interface WorldSpec {
   readonly script: readonly ScriptedFault[];
   readonly interventions: readonly Intervention[];
   readonly bounds: Bounds;
-  /** When the run is over, if it does not end by itself. */
+  /** Planned end time, unless the run goes quiet earlier. */
   readonly ends?: Micros;
-  /** How long it is watched even if nothing more happens: those who wait go on waiting. */
+  /** Minimum duration of a run that goes quiet. Blocked parties keep waiting until then. */
   readonly lasts?: Micros;
-  /** How long a disk takes to sync; left out: no time. */
+  /** Disk sync latency. Defaults to zero. */
   readonly disks?: Range;
-  /** Whether luck decides the order of what happens at one instant; left out: names do. */
+  /** True to break ties between simultaneous actions at random. By default names break them. */
   readonly ties?: boolean;
   readonly choices: Choices;
-  /** Which entry is next; left out: the soonest. */
+  /** Picks the next entry. Defaults to the earliest. */
   readonly order?: Order;
-  /** Whether a step that finds nothing of its name takes the soonest of its kind. */
+  /** True if a step whose name matches nothing takes the earliest entry of the same kind. */
   readonly isLoose?: boolean;
   readonly stepper: Stepper;
-  /** Null: no event is built, and the run is the same. */
+  /** If null, no events are built. The run is otherwise the same. */
   readonly recorder: Recorder | null;
-  /** Shown the world after each entry of a run by the clock; false ends the run. */
+  /** Called after each entry of a time-ordered run. Returning false ends the run. */
   readonly afterStep?: (world: World) => boolean;
-  /** Its recorder reads no message's `text`, which is left empty: a tenth less to do. */
+  /** Leaves message `text` empty, for a recorder that does not read it. This saves about 10%. */
   readonly isTerse?: boolean;
 }
 
@@ -77,42 +74,42 @@ export interface World {
   /** Sorted by name. */
   readonly nodes: readonly NodeState[];
   readonly byName: ReadonlyMap<NodeId, NodeState>;
-  /** Every node's name, in that order: what charts are given when they start. */
+  /** Sorted node names, passed to each state machine when it starts. */
   readonly peers: readonly NodeId[];
-  /** Addresses that were looked up before. */
+  /** Cache of resolved addresses. */
   readonly addresses: Map<Address, Mailbox>;
   readonly agenda: Agenda<PendingAction>;
-  /** Threads with something to do, when what happens now is over. */
+  /** Threads to run after the current action. */
   readonly awake: ThreadState[];
   readonly transport: Transport;
   readonly steering: Steering;
-  /** Walls that stand. */
+  /** Active partitions. */
   walls: readonly Wall[];
-  /** Links that are clogged. */
+  /** Clogged links. */
   clogs: readonly Between[];
-  /** The rules as they are now: those of the weather, of swarms, and the network's own. */
+  /** Active rules: the current network conditions, then swarms, then the network's own. */
   rules: readonly Rule[];
   weather: readonly Rule[];
-  /** What each swarm that goes on has drawn. */
+  /** The rules of each active swarm. */
   swarms: readonly (readonly Rule[])[];
-  /** In liveness mode, the nodes that were healed: nothing more is done to the run. */
+  /** The healed nodes in liveness mode, during which no more faults are injected. */
   core: readonly NodeId[] | null;
   now: Instant;
-  /** Events so far: the next one's number. */
+  /** Number of events so far, which is the next event's index. */
   events: number;
   bytes: number;
-  /** Instances that are open. */
+  /** Number of open instances. */
   instances: number;
-  /** Agenda entries that happened. */
+  /** Number of queue entries performed. */
   happened: number;
   readonly repeats: Repeats;
-  /** What is told of events: the recorder, and the faults that wait for one. Null: neither. */
+  /** Passes events to the spec's recorder and to fault triggers. Null if there are neither. */
   readonly recorder: Recorder | null;
-  /** The recorder's view of the luck: every draw passes here. */
+  /** The RNG, wrapped to report every draw to the recorder. */
   readonly choices: Choices;
 }
 
-/** A place that an address names. */
+/** A resolved address. */
 export interface Mailbox {
   readonly node: NodeState;
   readonly part: string;
@@ -121,54 +118,54 @@ export interface Mailbox {
 export interface NodeState {
   readonly name: NodeId;
   readonly spec: NodeSpec;
-  /** Place among all nodes in order of name. */
+  /** Index among all nodes sorted by name. */
   readonly place: number;
-  /** In order of name; an instance comes and goes. */
+  /** Sorted by name. Changes as instances open and close. */
   parts: readonly PartState[];
   readonly threads: readonly ThreadState[];
-  /** Started, and not crashed since. */
+  /** True if the node has started and not crashed since. */
   running: boolean;
   paused: boolean;
-  /** Work that came to its end while it stood still: it is done when the node is resumed. */
+  /** Service times that ended during a pause. They complete when the node resumes. */
   readonly late: PendingService[];
-  /** Instances that were ever opened, by name: their counters survive. */
+  /** All instances ever opened, by name, so that their counters survive. */
   readonly opened: Map<string, PartState>;
-  /** Crashes so far: what was planned in an earlier life can tell that it is over. */
+  /** Number of crashes so far. Pending actions compare it to detect that they are stale. */
   lives: number;
   clock: Clock;
-  /** How long its disk takes to sync. */
+  /** Disk sync latency. */
   sync: Range;
-  /** Operations begun so far. */
+  /** Number of operations begun. */
   operations: number;
-  /** Jepsen's process: a new one after every operation whose outcome is unknown. */
+  /** Jepsen's process number. It increases after each operation with an unknown outcome. */
   process: number;
-  /** Counters of this node, by what they count. They survive crashes. */
+  /** Named counters. They survive crashes. */
   readonly counters: Map<string, number>;
 }
 
-/** A reactor: takes one input at a time. */
+/** A thread, which handles one input at a time. */
 export interface ThreadState {
   readonly name: string;
   readonly node: NodeState;
-  /** Parts that are to start: before anything else is taken. */
+  /** Parts waiting to start. They take priority over all inputs. */
   readonly starts: PendingStart[];
-  /** Inputs between parts of this thread, first in first out: never held. */
+  /** FIFO queue of calls between this thread's parts. Blocking states do not hold them. */
   readonly calls: Mail[];
-  /** What has arrived and waits, in order. */
+  /** Waiting inputs, in arrival order. */
   readonly inbox: Mail[];
-  /** The input it works on until its service time is over. */
+  /** The input whose service time is running. */
   busy: Mail | null;
-  /** A step that cannot go on yet: the disk has not synced, or a link is full. */
+  /** A step that blocks the thread until the disk syncs or a link has room. */
   waiting: SuspendedStep | null;
-  /** Steps that wait for the disk and hold back nothing but what they lock, in order. */
+  /** Steps that wait for the disk and block only the inputs that need their locks, in order. */
   syncing: readonly SuspendedStep[];
-  /** Parts whose states let nothing through but what they await, and the events that say so. */
+  /** Parts in blocking states, with their `blocked` events. */
   readonly blocking: { readonly part: PartState; readonly event: number }[];
-  /** Whether it is in the list of woken threads. */
+  /** True if the thread is in `World.awake`. */
   awake: boolean;
 }
 
-/** A part that is to start, with its node or as an instance of its own. */
+/** A part waiting to start, either with its node or as a new instance. */
 export interface PendingStart {
   readonly part: PartState;
   readonly cause: number;
@@ -176,62 +173,62 @@ export interface PendingStart {
   readonly opened: Payload;
 }
 
-/** The rest of a step. */
+/** The remaining effects of a step. */
 export interface RestOfStep {
   readonly asking: StepContext;
   readonly effects: readonly Effect[];
-  /** The next effect; for one with many messages, the next of these. */
+  /** Index of the next effect. `within` is the index of the next message in that effect. */
   readonly next: number;
   readonly within: number;
 }
 
-/** The rest of a step, and what it waits for. */
+/** A suspended step and the resource that it waits for. */
 export interface SuspendedStep extends RestOfStep {
   readonly for: 'disk' | 'room';
-  /** It waits only for its node, which is paused. */
+  /** True once the resource is ready. The step then waits only if its node is paused. */
   readonly freed: boolean;
 }
 
-/** The step whose effects are carried out, and where its answer would go. */
+/** The step whose effects are running, with its reply address. */
 export interface StepContext {
   readonly node: NodeState;
   readonly part: PartState;
   readonly step: number;
   readonly replyTo: Mailbox | null;
   readonly request: string;
-  /** What its input locks; null: the thread. */
+  /** The locks of its input, or null if it locks the whole thread. */
   readonly locks: Locks | null;
 }
 
 export interface PartState {
   readonly spec: Part;
-  /** Its spec's name, or `watcher#7` for an instance. */
+  /** The spec's name, or a name such as `watcher#7` for an instance. */
   readonly name: string;
   readonly node: NodeState;
   readonly thread: ThreadState;
   readonly address: Address;
   readonly place: number;
-  /** Whether its chart has a state that holds the thread. */
+  /** True if the state machine has a blocking state. */
   readonly mayBlock: boolean;
   chart: ChartState | null;
-  /** The durable fields as the disk has them. */
+  /** The durable fields on disk. */
   durable: Image | null;
-  /** The durable fields as the part began with them, before anything was on the disk. */
+  /** Initial values of the durable fields, before anything was written. */
   blank: Image | null;
-  /** On their way to the disk, the oldest first. Only a part with `locks` has more than one. */
+  /** Pending writes, oldest first. Only a part with `locks` can have more than one. */
   unsynced: readonly Image[];
-  /** By timer name, then by key. Their counters survive everything. */
+  /** Timers by name, then by key. Their counters are never reset. */
   readonly timers: Map<string, Map<string, TimerSlot>>;
   operation: OpenOperation | null;
 }
 
 export type Image = { readonly [field: string]: Json };
 
-/** A client's operation that has begun and not ended. */
+/** A client operation that has begun but not ended. */
 export interface OpenOperation {
   readonly n: number;
   readonly type: string;
-  /** Of the object that it is about; '' if it says none. */
+  /** The key that the operation accesses, or ''. */
   readonly key: string;
   readonly begun: number;
   readonly request: string;
@@ -240,46 +237,49 @@ export interface OpenOperation {
 export interface Mail {
   readonly part: PartState;
   readonly input: Input;
-  /** The input's name in the trace, in our words. */
+  /** The input's name in the trace. For a timer this is its name, not XState's event type. */
   readonly type: string;
   readonly cause: number;
-  /** Where a `reply` goes; null for timers and calls. */
+  /** Destination of a `reply`. Null for timers and calls. */
   readonly replyTo: Mailbox | null;
   readonly request: string;
-  /** The timer whose firing this is. */
+  /** The timer that fired this input, if any. */
   readonly timer: TimerSlot | null;
 }
 
-/** Why a run was over. *steps*: it was stopped after its last step, with more to come. */
+/**
+ * The reason that a run ended. `steps` means that it stopped after its last step with actions still
+ * pending.
+ */
 export type EndReason = 'quiet' | 'planned' | keyof Bounds | 'order' | 'steps';
 
 export interface RunOutcome {
   readonly ended: EndReason;
-  /** The event that says by which bound it was ended, or -1. */
+  /** Index of the `bound` event, or -1. */
   readonly bound: number;
   readonly at: Instant;
   readonly events: number;
-  /** Agenda entries that happened: the unit of the kernel's speed. */
+  /** Number of queue entries performed. The kernel's speed is measured in this unit. */
   readonly happened: number;
-  /** Interventions that found what they name; the others changed nothing. */
+  /** Interventions that took effect. The others changed nothing. */
   readonly acted: ReadonlySet<Intervention>;
-  /** Of a run that goes by steps. */
+  /** Present for a run that follows explicit steps. */
   readonly followed?: Followed;
 }
 
 export interface Followed {
-  /** Step by step, as far as the run's bounds let it come; null for one that found nothing. */
+  /** One item per step, until a bound was reached. Null for a step that matched nothing. */
   readonly taken: readonly (TakenStep | null)[];
-  /** What was still to come after the last one, by name, the soonest first. */
+  /** Names of the actions pending after the last step, earliest first. */
   readonly pending: readonly string[];
 }
 
 export interface TakenStep {
-  /** With the name of what it found. */
+  /** The step, with the exact name of the action that it matched. */
   readonly step: Step;
-  /** The number of its first event. */
+  /** Index of its first event. */
   readonly event: number;
   readonly at: Micros;
-  /** How long after its time it happened, since the steps before it took so long. */
+  /** Delay past its due time, caused by the preceding steps. */
   readonly late: Micros;
 }

@@ -1,11 +1,11 @@
 /**
- * An order by luck. Each name has a draw of its own, by which it is sorted: the order in which they
- * were listed means nothing, and one that is added or left out moves no other.
+ * Random node order. Names are sorted by one keyed draw each. The input order therefore does not
+ * matter, and adding or removing a name does not reorder the others.
  */
 import type { Choices } from '../base/choices.ts';
 import { compareNames, type NodeId } from '../base/names.ts';
 
-/** What a draw is for: luck's domain, key and counter. */
+/** The RNG domain, key and counter of a draw. */
 export interface DrawKey {
   readonly domain: string;
   readonly key: string;

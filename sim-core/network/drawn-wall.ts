@@ -1,4 +1,6 @@
-/** Walls whose members luck chooses when they rise: the n-th of a key. */
+/**
+ * Random partitions. The members are drawn when the partition starts, as the n-th draw of a key.
+ */
 import { unreachable } from '../base/assert.ts';
 import type { Choices } from '../base/choices.ts';
 import { below, majorityOf } from '../base/integers.ts';

@@ -32,12 +32,12 @@ const lostPackets: Rule = { type: 'loss', chance: always };
 const doubled: Rule = { type: 'duplication', chance: always };
 
 describe('on datagrams, a message', () => {
-  it('passes where no rule is', () => {
+  it('passes if no rule applies', () => {
     expect(fate(datagrams())).toEqual({ type: 'pass' });
     expect(travel(datagrams(), noLuck)).toBe(0);
   });
 
-  it('is lost, or doubled, or stopped by a wall, or held by a clog', () => {
+  it('can be lost, duplicated, dropped by a partition or held by a clog', () => {
     expect(fate(datagrams(lostPackets))).toEqual({ type: 'lose', why: 'loss' });
     expect(fate(datagrams(doubled))).toEqual({ type: 'duplicate', why: '' });
     expect(fate(datagrams(), { walled: true })).toEqual({ type: 'lose', why: 'partition' });
@@ -45,13 +45,13 @@ describe('on datagrams, a message', () => {
     expect(fate(datagrams(), { walled: true, clogged: true })).toEqual(held('clog'));
   });
 
-  it('has the fate of the first rule that does not pass', () => {
+  it('gets its outcome from the first rule that hits', () => {
     expect(fate(datagrams(doubled, lostPackets)).type).toBe('duplicate');
     expect(fate(datagrams(lostPackets, doubled)).type).toBe('lose');
     expect(fate(datagrams({ type: 'loss', chance: never }, doubled)).type).toBe('duplicate');
   });
 
-  it('is not concerned by a rule about another link', () => {
+  it('is not affected by a rule for another link', () => {
     expect(fate(datagrams({ ...lostPackets, to: 'C' }))).toEqual({ type: 'pass' });
     expect(fate(datagrams({ ...lostPackets, from: 'B' }))).toEqual({ type: 'pass' });
     expect(fate(datagrams({ ...lostPackets, from: 'A', to: 'B' })).type).toBe('lose');
@@ -59,7 +59,7 @@ describe('on datagrams, a message', () => {
 });
 
 describe('on a connection, a message', () => {
-  it('is sent again 200 ms after it was lost, then after twice as long each time', () => {
+  it('is retransmitted after 200 ms, with exponential backoff', () => {
     const waits = Array.from({ length: 12 }, (_, attempts) =>
       fate(connections(lostPackets), { attempts }),
     );
@@ -67,12 +67,12 @@ describe('on a connection, a message', () => {
     expect(waits).toEqual([...doubling, 120_000, 120_000].map((wait) => sentAgain(ms(wait))));
   });
 
-  it('waits at a wall or a clog until it is gone', () => {
+  it('is held by a partition or a clog until that ends', () => {
     expect(fate(connections(), { walled: true })).toEqual(held('partition'));
     expect(fate(connections(), { clogged: true })).toEqual(held('clog'));
   });
 
-  it('is never doubled by the network, nor overtaken', () => {
+  it('is never duplicated or reordered by the network', () => {
     const overtaken: Rule = { type: 'reordering', chance: always, by: { low: 9, high: 9 } };
     expect(fate(connections(doubled))).toEqual({ type: 'pass' });
     expect(travel(connections(overtaken), noLuck)).toBe(0);
@@ -81,7 +81,7 @@ describe('on a connection, a message', () => {
 });
 
 describe('a connection', () => {
-  it('costs and ends nothing where no rule says so, in whichever direction', () => {
+  it('is instant and never times out unless a rule names either direction', () => {
     const rule = { type: 'connection', connect: { low: 1, high: 2 }, patience: 3 } as const;
     const free = { connect: { low: 0, high: 0 }, patience: null };
     expect(connectionSettingsOf([], 'A', 'B')).toEqual(free);
@@ -96,7 +96,7 @@ describe('an intervention', () => {
   const twice: MessageIntervention = { ...drop, do: 'duplicate' };
   const envelope: Envelope = { ...link, type: 'ping', n: 0, copy: 0, reply: false, applied: 0 };
 
-  it('takes, keeps back or doubles a message', () => {
+  it('drops, delays or duplicates a message', () => {
     const by = (intervention: NetworkIntervention) =>
       fate(datagrams(), { intervention: intervention });
     expect(by(drop)).toEqual({ type: 'lose', why: 'you' });
@@ -105,7 +105,7 @@ describe('an intervention', () => {
     expect(by(twice)).toEqual({ type: 'duplicate', why: 'you' });
   });
 
-  it('breaks the connection that it takes a message from: it cannot be lost alone', () => {
+  it('that drops a message on a connection breaks the connection', () => {
     expect(fate(connections(), { intervention: drop })).toEqual({ type: 'reset' });
     expect(
       fate(connections(), { intervention: { do: 'loseReplies', from: 0, until: 1 } }).type,
@@ -113,7 +113,7 @@ describe('an intervention', () => {
     expect(fate(connections(), { intervention: twice })).toEqual({ type: 'duplicate', why: 'you' });
   });
 
-  it('doubles only what arrives: it saves nothing from a wall or from loss', () => {
+  it('duplicates only messages that survive partitions and loss', () => {
     expect(fate(datagrams(lostPackets), { intervention: twice })).toEqual({
       type: 'lose',
       why: 'loss',
@@ -122,7 +122,7 @@ describe('an intervention', () => {
     expect(fate(connections(), { intervention: twice, walled: true }).type).toBe('delay');
   });
 
-  it('acts before any wall, clog or rule', () => {
+  it('takes priority over partitions, clogs and rules', () => {
     const around = { intervention: drop, walled: true, clogged: true };
     expect(fate(datagrams(lostPackets), around)).toEqual({ type: 'lose', why: 'you' });
   });
@@ -134,12 +134,12 @@ describe('an intervention', () => {
     { n: 1 },
     { copy: 1 },
     { applied: 1 },
-  ])('leaves every other one alone: %j', (other) => {
+  ])('ignores other messages: %j', (other) => {
     expect(interventionOn(indexInterventions([drop]), { ...envelope, ...other }, 0)).toBe(null);
     expect(interventionOn(indexInterventions([drop]), envelope, 0)).toBe(drop);
   });
 
-  it('acts once, one after the other, in the order of the spec', () => {
+  it('applies once, in spec order', () => {
     const delay: MessageIntervention = { ...drop, do: 'delay', by: 7 };
     const index = indexInterventions([delay, { ...drop, n: 1 }, drop]);
     const found = [0, 1, 2].map((acted) =>
@@ -148,13 +148,13 @@ describe('an intervention', () => {
     expect(found).toEqual([delay, drop, null]);
   });
 
-  it('that delivers at a moment is not on the message when it would arrive', () => {
+  it('that delivers at a fixed time is not applied on arrival', () => {
     const index = indexInterventions([{ ...drop, do: 'deliver', at: 5 }]);
     expect(interventionOn(index, envelope, 5)).toBe(null);
     expect(mayIntervene(index, 'A', 'B')).toBe(false);
   });
 
-  it('on replies takes those of its time and place, and no other message', () => {
+  it('on replies drops only those in its interval and to its node', () => {
     const replyLoss: NetworkIntervention = { do: 'loseReplies', from: 10, until: 20, to: 'B' };
     const reply = { ...envelope, reply: true };
     const on = (one: Envelope, now: number) =>
@@ -176,8 +176,8 @@ describe('an intervention', () => {
   });
 });
 
-describe('luck', () => {
-  it('is not asked by a fault that is off, nor by a fixed latency', () => {
+describe('the RNG', () => {
+  it('is not used by a disabled fault or a fixed latency', () => {
     const usual = { low: 5, high: 5 };
     const off: Rule[] = [
       { type: 'loss', chance: never },
@@ -192,13 +192,13 @@ describe('luck', () => {
     expect(drawOffset(behaviourIn(datagrams()), noLuck, 'A>B')).toBe(0);
   });
 
-  it('is not asked where a wall, clog or viewer decides, nor for duplicates on connections', () => {
+  it('is not used on partitioned or clogged links, or to duplicate on TCP', () => {
     expect(fate(datagrams(lostPackets), { walled: true, luck: noLuck }).type).toBe('lose');
     expect(fate(datagrams(lostPackets), { clogged: true, luck: noLuck }).type).toBe('delay');
     expect(fate(connections(doubled), { luck: noLuck }).type).toBe('pass');
   });
 
-  it('is asked under the link, the type and the number, and nothing else', () => {
+  it('is keyed only by link, type and number', () => {
     const { asked, luck } = listening();
     const bimodal: Latency = {
       shape: 'bimodal',
@@ -225,7 +225,7 @@ describe('luck', () => {
     ]);
   });
 
-  it('has another key for every copy and every further attempt', () => {
+  it('uses a distinct key for every copy and retransmission', () => {
     const keys = [0, 1, 2].flatMap((copy) =>
       [0, 1, 2].map((attempts) => luckKey('A>B:ping', copy, attempts)),
     );
@@ -233,7 +233,7 @@ describe('luck', () => {
     expect(keys[0]).toBe('A>B:ping');
   });
 
-  it('strikes as often as the rule says', () => {
+  it('drops messages at the rule’s rate', () => {
     const quarter = datagrams({ type: 'loss', chance: ratio(1, 4) });
     const luck = keyedLuck(4);
     let lost = 0;
@@ -241,7 +241,7 @@ describe('luck', () => {
     expect(Math.abs(lost - 2000)).toBeLessThan(155); // four standard deviations
   });
 
-  it('gives the tail of a bimodal latency as often as it says', () => {
+  it('draws the tail of a bimodal latency at the stated rate', () => {
     const latency: Latency = {
       shape: 'bimodal',
       usual: { low: 0, high: 10 },
@@ -256,7 +256,7 @@ describe('luck', () => {
     expect(times.filter((time) => time > 10 && time < 100)).toEqual([]);
   });
 
-  it('gives lengths within the shape that was asked for', () => {
+  it('draws latencies within the bounds of their distribution', () => {
     fc.assert(
       fc.property(fc.nat(), fc.nat(10_000), fc.nat(10_000), (n, low, more) => {
         const uniform = { shape: 'uniform', low, high: low + more } as const;
@@ -271,7 +271,7 @@ describe('luck', () => {
     );
   });
 
-  it('uses the first latency rule that concerns the link', () => {
+  it('uses the first latency rule that matches the link', () => {
     const rule = (micros: number, to: string): Rule => ({
       type: 'latency',
       latency: { shape: 'fixed', micros },
@@ -282,13 +282,13 @@ describe('luck', () => {
 });
 
 describe('a link', () => {
-  it('is busy for as long as its bytes take, rounded up to a microsecond', () => {
+  it('is busy for the transmission time, rounded up to a microsecond', () => {
     expect(transmissionTime(1000, 1_000_000)).toBe(1000);
     expect(transmissionTime(1, 3)).toBe(333_334);
     expect(transmissionTime(0, 3)).toBe(0);
   });
 
-  it('of a healed core is left only what makes it slow', () => {
+  it('in a healed core keeps only its latency and bandwidth rules', () => {
     const slow: Rule[] = [
       { type: 'latency', latency: { shape: 'fixed', micros: 1 } },
       { type: 'offset', range: { low: 1, high: 2 } },

@@ -1,6 +1,6 @@
 /**
- * A message in, a fate out. How long it travels is drawn when it leaves; whether it arrives is
- * decided when it would, so that a wall which rose meanwhile still stops it.
+ * Delivery outcomes. A message's latency is drawn when it is sent. Its outcome is decided when it
+ * would arrive, so a partition that starts in the meantime still stops it.
  */
 import { unreachable } from '../base/assert.ts';
 import type { Choices } from '../base/choices.ts';
@@ -11,20 +11,20 @@ import type { LinkBehaviour } from './link-behaviour.ts';
 import type { NetworkIntervention } from './interventions.ts';
 import type { Latency } from './rules.ts';
 
-/** An attempt to deliver a message, with what its draws depend on. */
+/** An attempt to deliver a message, with the keys for its random draws. */
 export interface DeliveryAttempt {
-  /** Luck's key, by `luckKey`. */
+  /** The RNG key, from `messageRngKey`. */
   readonly luck: string;
-  /** Its number among messages of its type on its link: luck's counter. */
+  /** Sequence number among the link's messages of this type. Used as the RNG counter. */
   readonly n: number;
-  /** Times it was already lost and sent again, on an ordered link. */
+  /** Number of retransmissions so far, on an ordered link. */
   readonly attempts: number;
 }
 
-/** What a message meets on its link. */
+/** The current conditions on a link. */
 export interface LinkConditions {
   readonly behaviour: LinkBehaviour;
-  /** A wall stands in it. */
+  /** True if a partition cuts the link. */
   readonly walled: boolean;
   readonly clogged: boolean;
 }
@@ -32,17 +32,17 @@ export interface LinkConditions {
 export type Fate =
   | { readonly type: 'pass' }
   | { readonly type: 'lose'; readonly why: 'loss' | 'partition' | 'you' }
-  /** It cannot be lost alone: its connection breaks here. */
+  /** The connection breaks, because an ordered link cannot lose a single message. */
   | { readonly type: 'reset' }
-  /** It arrives, and a further copy sets out. */
+  /** The message arrives and a duplicate is sent. */
   | { readonly type: 'duplicate'; readonly why: '' | 'you' }
-  /** Kept back this long; null: until what stops it is gone. */
+  /** Delayed for `by`, or until the partition or clog ends if that is null. */
   | {
       readonly type: 'delay';
       readonly why: 'retransmission' | 'partition' | 'clog' | 'you';
       readonly by: Micros | null;
     }
-  /** Kept back until all that is underway to its receiver has arrived. */
+  /** Delayed until all other in-flight messages to its receiver have arrived. */
   | { readonly type: 'last' };
 
 const PASS: Fate = { type: 'pass' };
@@ -56,18 +56,16 @@ const HELD_BY_WALL: Fate = { type: 'delay', why: 'partition', by: null };
 const HELD_BY_CLOG: Fate = { type: 'delay', why: 'clog', by: null };
 const LAST: Fate = { type: 'last' };
 
-/**
- * The first wait before a lost packet is sent again, then twice as long each time (Linux: 200 ms).
- */
+/** Initial retransmission timeout (200 ms, as in Linux). It doubles on each retry. */
 const RETRANSMISSION = ms(200);
 const LONGEST_RETRANSMISSION = ms(120_000);
 
-/** Luck's key of a message: link and type, with copies and further attempts apart. */
+/** Returns a message's RNG key. Duplicates and retransmissions get distinct keys. */
 export function luckKey(linkAndType: string, copy: number, attempts: number): string {
   return copy === 0 && attempts === 0 ? linkAndType : `${linkAndType}~${copy}!${attempts}`;
 }
 
-/** Draws how long a message is on its way. Without a rule it takes no time. */
+/** Draws a message's latency. It is zero if no rule applies. */
 export function travelTime(
   behaviour: LinkBehaviour,
   choices: Choices,
@@ -82,13 +80,13 @@ export function travelTime(
   return time;
 }
 
-/** What a link's messages take longer than those of others, for good. */
+/** Draws a link's permanent extra latency. */
 export function drawOffset({ offset }: LinkBehaviour, choices: Choices, link: string): Micros {
   if (offset === null) return 0;
   return offset.low === offset.high ? offset.low : between(offset, choices.u32('offset', link, 0));
 }
 
-/** How long so many bytes occupy a link. */
+/** Returns the time needed to transmit this many bytes. */
 export function transmissionTime(bytes: number, bytesPerSecond: number): Micros {
   return Math.ceil((bytes * 1_000_000) / bytesPerSecond);
 }
@@ -116,9 +114,9 @@ function isTail(chance: Ratio, choices: Choices, { luck, n }: Pick<DeliveryAttem
 }
 
 /**
- * Decides what happens to a message that is about to arrive. An intervention comes first, but for
- * one that duplicates: it duplicates only what does arrive. Then what holds it, then the rules in
- * their order.
+ * Decides the outcome of a message that is about to arrive. Interventions take priority, then clogs
+ * and partitions, then the rules in order. The exception is a `duplicate` intervention, which
+ * applies only to a message that does arrive.
  */
 export function fateOf(
   conditions: LinkConditions,

@@ -1,6 +1,8 @@
 /**
- * What an operator, or bad luck, can do to a run at a moment: faults, as data. The network's
- * lasting behaviour (latency, loss ...) is in its rules; `weather` changes them for a while.
+ * Faults as data: things that an operator or a failure does to a run at one instant. Lasting
+ * network behaviour, such as latency and loss, is set by rules, which a `weather` fault overrides
+ * temporarily. A fault comes from a scenario's script or a spec's interventions, and its schema is
+ * in `run/fault-schema.ts`.
  */
 import type { Range } from '../base/integers.ts';
 import type { NodeId } from '../base/names.ts';
@@ -9,55 +11,60 @@ import type { Between, Rule } from './rules.ts';
 import type { DrawnWall, Wall } from './walls.ts';
 
 export type Fault =
-  /** A wall rises, and stands until all walls fall. */
+  /** Starts a partition, which lasts until the next heal. */
   | { readonly type: 'partition'; readonly wall: Wall | DrawnWall }
-  /** All walls fall. */
+  /** Heals all partitions. */
   | { readonly type: 'heal' }
-  /** Messages of these links are held, none is lost. */
+  /** Holds the messages on these links without losing any. */
   | ({ readonly type: 'clog' } & Between)
-  /** What was held by clogs of just these links arrives; without ends, everything. */
+  /** Removes the clogs with exactly these ends, or all clogs if no end is given. */
   | ({ readonly type: 'unclog' } & Between)
   /**
-   * Swizzle-clogging (FoundationDB): one node after the other is clogged, both ways, in a drawn
-   * order, and unclogged in another, the whole within this time.
+   * Swizzle-clogging (FoundationDB). Nodes are clogged one by one, in both directions and in random
+   * order, then unclogged in another order. The whole sequence takes `over`.
    */
   | { readonly type: 'swizzle'; readonly nodes: readonly NodeId[]; readonly over: Micros }
-  /** The connection between two nodes breaks: what was in flight on it is lost, both ways. */
+  /** Breaks the connection between two nodes. In-flight messages in both directions are lost. */
   | { readonly type: 'reset'; readonly between: readonly [NodeId, NodeId] }
-  /** These rules come before the network's own, in the place of any earlier weather. */
+  /**
+   * Sets the network conditions. These rules take priority over the network's own, and replace
+   * those of any earlier `weather` fault.
+   */
   | { readonly type: 'weather'; readonly rules: readonly Rule[] }
   /**
-   * A process dies, with all its parts and threads. Of a write that the disk had not yet synced the
-   * old image stays (`lost`), or a beginning of the changed fields is on it (`torn`).
+   * Crashes a process with all its parts and threads. An unsynced write leaves the old image
+   * (`lost`) or a prefix of the changed fields (`torn`).
    */
   | { readonly type: 'crash'; readonly node: NodeId; readonly unsynced?: 'lost' | 'torn' }
   /**
-   * A crashed process starts again, with what its disk has. With `disk: 'empty'` that is nothing:
-   * the disk was replaced, or wiped.
+   * Restarts a crashed process from its disk. With `disk: 'empty'`, the disk was replaced or wiped.
    */
   | { readonly type: 'restart'; readonly node: NodeId; readonly disk?: 'empty' }
-  /** A process stands still without noticing: its timers are late, its inbox fills. */
+  /** Pauses a process without its knowledge. Its timers are late and its inbox fills. */
   | { readonly type: 'pause'; readonly node: NodeId }
   | { readonly type: 'resume'; readonly node: NodeId }
-  /** The node's clock jumps; timers do not notice. Before the start of a run: its offset. */
+  /**
+   * Steps the node's wall clock without affecting timers. Before the run starts, it sets the
+   * offset.
+   */
   | { readonly type: 'clockStep'; readonly node: NodeId; readonly by: Micros }
-  /** The node's clock and timers gain this many microseconds a second, from now on. */
+  /** Makes the node's clock and timers gain this many microseconds per second. */
   | { readonly type: 'clockDrift'; readonly node: NodeId; readonly ppm: number }
-  /** From now on the node's disk takes this long to sync; 0 to 0 is at once. */
+  /** Sets the node's disk sync latency. A range of 0 to 0 means instant syncs. */
   | { readonly type: 'slowSync'; readonly node: NodeId; readonly range: Range }
   /**
-   * Liveness mode (TigerBeetle): these nodes are healed, every other fault is permanent, and
-   * nothing more is done to the run, which must converge.
+   * Liveness mode (TigerBeetle). These nodes are healed, all other faults become permanent, and no
+   * more faults are injected. The run must then converge.
    */
   | { readonly type: 'liveness'; readonly core: readonly NodeId[] };
 
 /**
- * The `ppm` of a clock that stands still, as a virtual machine’s does while it is moved: at a
- * thousandth of its speed no timer runs out.
+ * The `ppm` of a frozen clock, as in a virtual machine during migration. At a thousandth of normal
+ * speed, no timer fires.
  */
 export const STANDING_STILL = -999_000;
 
-/** Of the event that a `when` waited for: its node, and its peer. */
+/** Placeholders for the node and peer of the event that triggered a `when`. */
 export const THAT_NODE = '$node';
 export const THAT_PEER = '$peer';
 

@@ -1,4 +1,4 @@
-/** The viewer's interventions on messages, indexed so that a message finds its own. */
+/** Index of the user's interventions on messages, for lookup by message. */
 import type { Micros } from '../base/time.ts';
 import {
   messageKey,
@@ -8,21 +8,21 @@ import {
   type MessageName,
 } from './interventions.ts';
 
-/** A message as interventions see it. */
+/** The message fields that interventions match on. */
 export interface Envelope extends MessageName {
-  /** It answers another message. */
+  /** True if the message is a reply. */
   readonly reply: boolean;
-  /** Interventions that have acted on it: each acts once, in the order of the spec. */
+  /** Number of interventions applied so far. Each applies once, in spec order. */
   readonly applied: number;
 }
 
 export interface InterventionIndex {
-  /** Those that act on a message when it is about to arrive, by its name. */
+  /** Interventions that apply on arrival, by message key. */
   readonly onMessages: ReadonlyMap<string, readonly MessageIntervention[]>;
   readonly onReplies: readonly LoseReplies[];
 }
 
-/** Without those that deliver a message at a moment: they act at that moment. */
+/** Builds the index. `deliver` interventions are omitted, because they apply at a fixed time. */
 export function indexInterventions(
   interventions: readonly NetworkIntervention[],
 ): InterventionIndex {
@@ -38,7 +38,10 @@ export function indexInterventions(
   return { onMessages, onReplies };
 }
 
-/** The next intervention on a message that would arrive now. Losing comes before duplicating. */
+/**
+ * Returns the next intervention for a message that would arrive now. Dropping takes priority over
+ * duplicating.
+ */
 export function interventionOn(
   interventions: InterventionIndex,
   envelope: Envelope,
@@ -52,7 +55,7 @@ export function interventionOn(
   return replyLoss ?? own;
 }
 
-/** Whether any intervention may concern a message from one node to another. */
+/** True if any intervention may apply to a message on this link. */
 export function mayIntervene(interventions: InterventionIndex, from: string, to: string): boolean {
   if (interventions.onReplies.some((one) => (one.to ?? to) === to)) return true;
   return [...interventions.onMessages.values()].some((each) =>

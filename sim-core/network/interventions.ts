@@ -1,13 +1,11 @@
 /**
- * What a viewer does to messages. Each names one message exactly: its link, type, number and copy.
- * One that finds nothing keeps its place in the link and changes nothing.
+ * The user's interventions on messages. Each identifies one message by link, type, number and copy.
+ * An intervention that matches nothing stays in the shared link and has no effect.
  */
 import type { NodeId } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
 
-/**
- * The n-th message of a type on a link (from 0), and which of its copies (0: the message itself).
- */
+/** The n-th message of a type on a link (from 0), and its copy (0 for the original). */
 export interface MessageName {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -17,20 +15,22 @@ export interface MessageName {
 }
 
 export type MessageIntervention =
-  /** On an ordered link one message cannot be lost alone: the connection breaks there. */
+  /** Drops the message. On an ordered link this breaks the connection. */
   | ({ readonly do: 'drop' } & MessageName)
-  /** Delivered this much later than it would have been. */
+  /** Delays the message by this much. */
   | ({ readonly do: 'delay'; readonly by: Micros } & MessageName)
   | ({ readonly do: 'duplicate' } & MessageName)
-  /** Delivered at this moment, whatever is in its way; on an ordered link with all before it. */
+  /**
+   * Delivers the message at this time, ignoring partitions and clogs. On an ordered link, earlier
+   * messages are delivered first.
+   */
   | ({ readonly do: 'deliver'; readonly at: Micros } & MessageName)
   /**
-   * "Let the slowest go last": when it would arrive, it waits for all that is underway to its
-   * receiver.
+   * Holds the message on arrival until all other in-flight messages to its receiver have arrived.
    */
   | ({ readonly do: 'last' } & MessageName);
 
-/** Every answer that would arrive in this time, at this node or at any, is lost. */
+/** Drops every reply that would arrive in this interval, at one node or at all nodes. */
 export interface LoseReplies {
   readonly do: 'loseReplies';
   readonly from: Micros;
@@ -38,16 +38,16 @@ export interface LoseReplies {
   readonly to?: NodeId;
 }
 
-/** What acts on a message when it is about to arrive. */
+/** An intervention that applies when a message is about to arrive. */
 export type NetworkIntervention = MessageIntervention | LoseReplies;
 
-/** "put 1 from A to server", counting from one as people do. */
+/** Returns text such as "put 1 from A to server", counting from 1. */
 export function describeMessage({ from, to, type, n, copy }: MessageName): string {
   const which = copy === 0 ? '' : `, copy ${copy}`;
   return `${type} ${n + 1}${which} from ${from} to ${to}`;
 }
 
-/** Two names of one message are equal. */
+/** Returns a unique string key for a message. */
 export function messageKey({ from, to, type, n, copy }: MessageName): string {
   return `${from}>${to}:${type}#${n}~${copy}`;
 }

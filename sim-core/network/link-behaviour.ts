@@ -1,7 +1,4 @@
-/**
- * What a link does to its messages: the rules that concern it, sorted out once and not for every
- * message.
- */
+/** Link behaviour: the rules that apply to a link, resolved once instead of per message. */
 import type { Range } from '../base/integers.ts';
 import type { Micros } from '../base/time.ts';
 import { concerns, type Between, type Latency, type LinkKind, type Rule } from './rules.ts';
@@ -15,22 +12,22 @@ export interface LinkBehaviour {
   readonly latency: Latency | null;
   readonly offset: Range | null;
   readonly reordering: readonly RuleOf<'reordering'>[];
-  /** What may happen to a message when it arrives, in the order of the rules. */
+  /** Loss and duplication rules, evaluated in order on arrival. */
   readonly odds: readonly Odds[];
   readonly bytesPerSecond: number | null;
   readonly capacity: RuleOf<'capacity'> | null;
 }
 
-/** How long a connection takes to be set up, and how long a stall it bears. */
+/** A connection's setup time and stall timeout. */
 export interface ConnectionSettings {
   readonly connect: Range;
-  /** Endless, if null. */
+  /** The stall timeout, or null for none. */
   readonly patience: Micros | null;
 }
 
 type Ends = Required<Between>;
 
-/** Of each kind of rule, the first that concerns the link applies. */
+/** Resolves a link's behaviour. For each kind of rule, the first match applies. */
 export function behaviourOf(links: LinkKind, rules: readonly Rule[], link: Ends): LinkBehaviour {
   const concerning = rules.filter((rule) => concerns(rule, link));
   const all = <Type extends Rule['type']>(type: Type) =>
@@ -48,7 +45,8 @@ export function behaviourOf(links: LinkKind, rules: readonly Rule[], link: Ends)
 }
 
 /**
- * The rule may name either direction. Without one a connection takes no time and never times out.
+ * Finds the connection rule for either direction. Without one, connecting takes no time and the
+ * connection never times out.
  */
 export function connectionSettingsOf(
   rules: readonly Rule[],
@@ -63,19 +61,19 @@ export function connectionSettingsOf(
   return rule ?? { connect: { low: 0, high: 0 }, patience: null };
 }
 
-/** In liveness mode a link of the core keeps only the rules that make it slow. */
+/** Keeps only the rules that slow a link down. Used for the core in liveness mode. */
 export function withoutFaults(rules: readonly Rule[]): Rule[] {
   return rules.filter(
     ({ type }) => type === 'latency' || type === 'offset' || type === 'bandwidth',
   );
 }
 
-/** A connection doubles nothing. */
+/** An ordered link never duplicates messages. */
 function isOdds(rule: Rule, ordered: boolean): rule is Odds {
   return (rule.type === 'loss' || (rule.type === 'duplication' && !ordered)) && isOn(rule);
 }
 
-/** A fault that is off draws nothing. */
+/** A rule with probability zero must not draw. */
 function isOn({ chance }: RuleOf<'reordering' | 'loss' | 'duplication'>): boolean {
   return chance.num > 0;
 }

@@ -1,4 +1,4 @@
-/** Links as the kernel works them: fates over time, one message behind the other. */
+/** Tests of links in running worlds: delivery outcomes over time, and ordering. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ratio } from '../base/integers.ts';
@@ -19,7 +19,7 @@ const slow: Rule = { type: 'latency', latency: { shape: 'fixed', micros: 1000 } 
 const uniform: Rule = { type: 'latency', latency: { shape: 'uniform', low: 0, high: 50_000 } };
 
 describe('a loss', () => {
-  it('is decided when the message would arrive, with its reason', () => {
+  it('is decided at arrival time and records its reason', () => {
     const run = watch({ nodes: letters('a'), network: datagrams(loss(100), slow) });
     expect(inShort(run.events, 'send', 'deliver', 'lose')).toEqual([
       '0 A/post send a',
@@ -27,13 +27,13 @@ describe('a loss', () => {
     ]);
   });
 
-  it('by a wall that rose while the message was underway', () => {
+  it('is caused by a partition that starts while the message is in flight', () => {
     const script = [at(500, partition(['A'], ['B'])), at(1500, heal())];
     const run = watch({ nodes: letters('a'), network: datagrams(slow), script });
     expect(inShort(run.events, 'lose', 'deliver')).toEqual(['1000 B/box lose a partition']);
   });
 
-  it('not by a wall that fell before, nor by one of the other way', () => {
+  it('is not caused by a healed partition or one in the other direction', () => {
     for (const script of [
       [at(0, partition(['A'], ['B'])), at(900, heal())],
       [at(0, partition(['A'], ['B'])), at(1000, heal())],
@@ -47,7 +47,7 @@ describe('a loss', () => {
 });
 
 describe('a duplicate', () => {
-  it('has a journey and a fate of its own, and may be doubled again', () => {
+  it('has its own latency and outcome, and can be duplicated again', () => {
     const run = watch({ nodes: letters('a'), network: datagrams(duplication(50), slow), seed: 12 });
     const copies = (kind: string) => copiesOf(run.events, kind);
     expect(copies('deliver')).toEqual([0, ...copies('duplicate')]);
@@ -60,7 +60,7 @@ describe('a duplicate', () => {
 });
 
 describe('a connection', () => {
-  it('is first in, first out, whatever happens to what it carries', () => {
+  it('is FIFO under any network rules', () => {
     fc.assert(
       fc.property(fc.array(letter, { maxLength: 12 }), anyNetwork, fc.nat(), (types, net, seed) => {
         const network: Network = { ...net, links: 'ordered' };
@@ -70,7 +70,7 @@ describe('a connection', () => {
     );
   });
 
-  it('keeps the order and loses nothing among talkers and walls that fall', () => {
+  it('keeps order and loses nothing if all partitions heal', () => {
     const healed = anyGossip().map((tiny) => ({
       ...tiny,
       interventions: [],
@@ -89,7 +89,7 @@ describe('a connection', () => {
     );
   });
 
-  it('sends a lost packet again after 200 ms, 400 ms, … and what follows waits behind it', () => {
+  it('retransmits after 200 ms, 400 ms, … and holds later messages back', () => {
     const twice = ['A>B:a', 'A>B:a~0!1'];
     const choices = { u32: (_: string, key: string) => (twice.includes(key) ? 0 : 0xffffffff) };
     const network = connections(loss(50), slow);
@@ -102,7 +102,7 @@ describe('a connection', () => {
     ]);
   });
 
-  it('holds what a wall stops until the wall falls, then delivers it in order', () => {
+  it('holds messages during a partition, then delivers them in order', () => {
     const script = [at(0, partition(['A'], ['B'])), at(ms(70), heal())];
     const types = ['a', 'b', 'c'];
     const run = watch({ nodes: letters(...types), network: connections(slow), script });
@@ -114,21 +114,21 @@ describe('a connection', () => {
     ]);
   });
 
-  it('holds it for good behind a wall that never falls', () => {
+  it('holds messages forever if the partition never heals', () => {
     const script = [at(0, partition(['A'], ['B']))];
     const run = watch({ nodes: letters('a', 'b'), network: connections(slow), script });
     expect(inShort(run.events, 'deliver', 'lose')).toEqual([]);
     expect(run.outcome.ended).toBe('quiet');
   });
 
-  it('is one direction: what goes the other way is not held', () => {
+  it('still delivers on links that a one-way partition does not cut', () => {
     const script = [at(0, oneWay(['A'], ['B']))];
     const nodes = [...letters('a'), poster('C', 'B', ['c'])];
     const run = watch({ nodes, network: connections(slow), script });
     expect(inShort(run.events, 'deliver')).toEqual(['1000 B/box deliver c']);
   });
 
-  it('doubles nothing', () => {
+  it('never duplicates messages', () => {
     const run = watch({ nodes: letters('a', 'b'), network: connections(duplication(100), slow) });
     expect(arrived(run)).toEqual(['a', 'b']);
     expect(run.draws).toEqual([]);
@@ -157,7 +157,7 @@ describe('an intervention', () => {
     ]);
   });
 
-  it('that finds nothing changes nothing', () => {
+  it('that matches nothing has no effect', () => {
     const network = datagrams(loss(50), uniform);
     const without = watch({ nodes: letters('a', 'b'), network });
     const run = watch({ nodes: letters('a', 'b'), network, interventions: [on('drop', 9)] });
@@ -165,7 +165,7 @@ describe('an intervention', () => {
     expect(run.outcome.acted.size).toBe(0);
   });
 
-  it('that delays keeps back what follows on a connection, and nothing on datagrams', () => {
+  it('that delays holds later messages on a connection but not on datagrams', () => {
     const interventions = [on('delay', 0)];
     const nodes = letters('a', 'b');
     expect(arrived(watch({ nodes, network: connections(slow), interventions }))).toEqual([
@@ -176,8 +176,8 @@ describe('an intervention', () => {
   });
 });
 
-describe('the third `a` of a link', () => {
-  it('has one latency, whatever number of `b` were sent', () => {
+describe('the n-th `a` on a link', () => {
+  it('has the same latency however many `b` were sent', () => {
     fc.assert(
       fc.property(fc.nat(), fc.array(fc.nat(5), { minLength: 4, maxLength: 4 }), (seed, counts) => {
         const types = counts.flatMap((b) => [...new Array<string>(b).fill('b'), 'a']);
@@ -192,7 +192,7 @@ describe('the third `a` of a link', () => {
     );
   });
 
-  it('has one fate, whatever number of `b` were sent', () => {
+  it('has the same outcome however many `b` were sent', () => {
     fc.assert(
       fc.property(fc.nat(), fc.nat(6), (seed, b) => {
         const network = datagrams(loss(50), slow);
@@ -209,7 +209,7 @@ type InterventionKind = 'drop' | 'delay' | 'duplicate';
 
 const letter = fc.constantFrom('a', 'b', 'c');
 
-/** A sends these to B, all at once. */
+/** Creates node A, which sends all these messages to B at once. */
 function letters(...types: readonly string[]): NodeSpec[] {
   return [poster('A', 'B', types), receiver('B')];
 }

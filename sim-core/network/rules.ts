@@ -1,19 +1,19 @@
 /**
- * What a network does to messages, as data: it can be shown on the screen, saved in a link and
- * replayed. Probabilities are ratios, times whole microseconds.
+ * Network rules as data, so that they can be displayed, saved in a link and replayed. Probabilities
+ * are ratios and times are integer microseconds.
  */
 import type { Range, Ratio } from '../base/integers.ts';
 import type { NodeId } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
 
-/** How long a message is on its way. */
+/** A latency distribution. */
 export type Latency =
   | { readonly shape: 'fixed'; readonly micros: Micros }
-  /** Every length from low to high is as likely as the others. */
+  /** Uniform from `low` to `high`. */
   | ({ readonly shape: 'uniform' } & Range)
-  /** `least`, and on top of it an exponential length of this mean. */
+  /** `least` plus an exponential duration with this mean. */
   | { readonly shape: 'exponential'; readonly least: Micros; readonly mean: Micros }
-  /** Mostly `usual`; with this chance, `tail`. */
+  /** Drawn from `tail` with probability `chance`, otherwise from the other range. */
   | {
       readonly shape: 'bimodal';
       readonly usual: Range;
@@ -21,51 +21,51 @@ export type Latency =
       readonly chance: Ratio;
     };
 
-/** Which links a rule is about; an end that is left out stands for every node. */
+/** Selects links by their ends. An omitted end matches every node. */
 export interface Between {
   readonly from?: NodeId;
   readonly to?: NodeId;
 }
 
-/** What a full link does with one more message. */
+/** The policy for a message that is sent on a full link. */
 export type WhenFull = 'drop newest' | 'drop oldest' | 'block sender';
 
 export type Rule =
   | ({ readonly type: 'latency'; readonly latency: Latency } & Between)
-  /** A length of time that every message of a link takes longer, drawn once for each link. */
+  /** Permanent extra latency, drawn once per link. */
   | ({ readonly type: 'offset'; readonly range: Range } & Between)
   | ({ readonly type: 'loss'; readonly chance: Ratio } & Between)
   | ({ readonly type: 'duplication'; readonly chance: Ratio } & Between)
-  /** With this chance a datagram is so much later than it would have been, and is overtaken. */
+  /** Delays a datagram by `by` with this probability, so that later ones overtake it. */
   | ({ readonly type: 'reordering'; readonly chance: Ratio; readonly by: Range } & Between)
-  /** Messages leave one after the other, each in the time that its bytes take. */
+  /** Messages are transmitted one at a time at this rate. */
   | ({ readonly type: 'bandwidth'; readonly bytesPerSecond: number } & Between)
-  /** So many messages may be underway on a link, its waiting ones included. */
+  /** Maximum number of in-flight messages on a link, including those that are waiting. */
   | ({
       readonly type: 'capacity';
       readonly messages: number;
       readonly whenFull: WhenFull;
     } & Between)
   /**
-   * Ordered links: how long it takes until a connection that was reset stands again, and how long
-   * traffic may be held up before an end gives the connection up.
+   * For ordered links, the time to reconnect after a reset (`connect`) and the stall timeout after
+   * which the connection breaks (`patience`).
    */
   | ({ readonly type: 'connection'; readonly connect: Range; readonly patience: Micros } & Between);
 
 /**
- * `unordered`: datagrams, each with its own fate. `ordered`: a connection (TCP): first in, first
- * out; a lost packet is sent again and what follows waits behind it; a wall holds it back; nothing
- * is doubled.
+ * `unordered` links carry datagrams, each with its own delivery outcome. `ordered` links behave
+ * like TCP. They are FIFO, retransmit a lost packet while later ones wait, hold messages during a
+ * partition and never duplicate.
  */
 export type LinkKind = 'ordered' | 'unordered';
 
 export interface Network {
   readonly links: LinkKind;
-  /** The first rule that matches and does not pass decides. */
+  /** The first rule that matches the link and does not pass the message decides its outcome. */
   readonly rules: readonly Rule[];
 }
 
-/** Whether a rule is about the link from one node to another. */
+/** True if a rule applies to this link. */
 export function concerns(
   { from, to }: Between,
   link: { readonly from: NodeId; readonly to: NodeId },

@@ -10,7 +10,7 @@ const NODES = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const all: Swarm = { kinds: SWARM_KINDS, on: ratio(1, 1), until: seconds(10) };
 
 describe('a swarm', () => {
-  it('is a function of its seed, whatever the order of nodes and kinds', () => {
+  it('depends on the seed but not on the order of nodes and kinds', () => {
     fc.assert(
       fc.property(
         seed,
@@ -24,7 +24,7 @@ describe('a swarm', () => {
     );
   });
 
-  it('leaves the other kinds as they are when one is left out', () => {
+  it('leaves the other kinds unchanged when one is omitted', () => {
     const apart: SwarmKind[] = ['partition', 'clock', 'slowSync', 'clog'];
     for (const kind of apart) {
       const kinds = SWARM_KINDS.filter((other) => other !== kind);
@@ -35,7 +35,7 @@ describe('a swarm', () => {
     }
   });
 
-  it('draws nothing for a kind that is off but whether it is on', () => {
+  it('makes only one draw for a disabled kind', () => {
     const asked: string[] = [];
     const luck = { u32: (_: string, key: string) => asked.push(key) && 0xffffffff };
     const drawn = swarmOf({ ...all, on: ratio(1, 2) }, luck, NODES);
@@ -43,7 +43,7 @@ describe('a swarm', () => {
     expect(asked).toEqual([...SWARM_KINDS]);
   });
 
-  it('does its faults in order of time, and none after its end', () => {
+  it('lists its faults in time order, with none after its end', () => {
     fc.assert(
       fc.property(seed, fc.integer({ min: 1, max: seconds(60) }), (seed, until) => {
         const { faults } = swarmOf({ ...all, until }, keyedLuck(seed), NODES);
@@ -58,7 +58,7 @@ describe('a swarm', () => {
     );
   });
 
-  it('asks nothing impossible, and leaves nothing broken', () => {
+  it('has only applicable faults, and undoes all of them', () => {
     fc.assert(
       fc.property(seed, (seed) => {
         const broken = new Set<string>();
@@ -68,13 +68,13 @@ describe('a swarm', () => {
     );
   });
 
-  it('strikes only the nodes it may', () => {
+  it('affects only the listed nodes', () => {
     const some = swarmOf({ ...all, nodes: ['S2', 'S4'] }, keyedLuck(5), NODES).faults;
     expect(some.length).toBeGreaterThan(0);
     expect(JSON.stringify(some)).not.toMatch(/S[135]/);
   });
 
-  it('is sometimes mild and sometimes bad', () => {
+  it('varies in intensity between seeds', () => {
     const runs = Array.from({ length: 60 }, (_, seed) =>
       swarmOf({ ...all, kinds: ['crash', 'loss'] }, keyedLuck(seed), NODES),
     );
@@ -97,7 +97,7 @@ const OPPOSITES = {
   clog: 'unclog',
 } as const;
 
-/** Breaks and mends, and complains of what cannot be done. */
+/** Tracks the active faults and fails on one that does not apply. */
 function happen(fault: Fault, broken: Set<string>): void {
   const name = nameOf(fault);
   if (fault.type in OPPOSITES) {

@@ -1,10 +1,10 @@
 /**
- * Random fault profiles, after the swarm testing of TigerBeetle's VOPR: for each kind of fault it
- * is drawn first whether it happens in this run at all, then how badly. What a profile draws is a
- * list of rules and of faults by the clock: data, like those of a script.
+ * Swarm testing with random fault profiles, after TigerBeetle's VOPR. For each kind of fault, one
+ * draw decides whether it is enabled in this run and further draws decide its intensity. The result
+ * is plain data, like a script: a list of rules and timed faults.
  *
- * VOPR's rates are per tick of an endless run; a run of ours is short, so that ours are per run: a
- * kind that is on strikes a node (or the network) up to `MOST` times before `until`.
+ * The VOPR's rates are per tick of an endless run. Our runs are short, so our rates are per run. An
+ * enabled kind hits a node (or the network) up to about `MAX_FREQUENCY` times before `until`.
  */
 import type { Choices } from '../base/choices.ts';
 import { exponential } from '../base/exponential.ts';
@@ -32,19 +32,19 @@ export const SWARM_KINDS = [
 export type SwarmKind = (typeof SWARM_KINDS)[number];
 
 export interface Swarm {
-  /** Which kinds may be on. */
+  /** The kinds that may be enabled. */
   readonly kinds: readonly SwarmKind[];
-  /** How likely each is on. */
+  /** Probability that each kind is enabled. */
   readonly on: Ratio;
-  /** Which nodes may crash, pause, be walled off; left out: all. */
+  /** Nodes that may be crashed, paused or partitioned. Defaults to all. */
   readonly nodes?: readonly NodeId[];
-  /** Faults happen up to this time; then all is healed, restarted and resumed. */
+  /** Faults end at this time, when everything is healed, restarted and resumed. */
   readonly until: Micros;
 }
 
 export interface SwarmPlan {
   readonly rules: readonly Rule[];
-  /** In order of time. */
+  /** Sorted by time. */
   readonly faults: readonly TimedFault[];
 }
 
@@ -53,10 +53,10 @@ interface TimedFault {
   readonly fault: Fault;
 }
 
-/** How often a kind that is on strikes at most. */
+/** Upper limit on the drawn number of episodes to aim for, per enabled kind. */
 const MOST = 6;
 
-/** What a swarm does to a run of these nodes. */
+/** Draws a swarm's rules and faults for these nodes. */
 export function swarmOf(swarm: Swarm, choices: Choices, nodes: readonly NodeId[]): SwarmPlan {
   const draw: Draw = (key, n) => choices.u32('swarm', key, n);
   const on = new Set(
@@ -83,7 +83,10 @@ interface Plan {
   readonly names: readonly NodeId[];
 }
 
-/** Intensities as VOPR's network has them: a third lost at worst, half doubled, 30 to 100 ms. */
+/**
+ * Intensities follow the VOPR's network: up to a third lost, up to half duplicated, and a mean
+ * latency of 30 to 100 ms.
+ */
 function networkRules({ on, draw }: Plan): Rule[] {
   const percent = (kind: SwarmKind, most: number) => ratio(1 + below(most, draw(kind, 1)), 100);
   const rules: Rule[] = [];
@@ -110,8 +113,8 @@ interface Episode {
 }
 
 /**
- * Trouble that comes and goes, one after the other. How often and for how long on average is drawn
- * first; the last one ends with the swarm.
+ * Draws consecutive fault episodes. Their mean frequency and duration are drawn first. The last
+ * episode ends no later than the swarm.
  */
 function episodes({ draw, swarm: { until } }: Plan, key: string): Episode[] {
   const often = 1 + below(MOST, draw(`${key} often`, 0));
@@ -128,7 +131,7 @@ function episodes({ draw, swarm: { until } }: Plan, key: string): Episode[] {
   return found;
 }
 
-/** What happens at the beginning and at the end of each episode. */
+/** Converts each episode into a fault at its start and a fault at its end. */
 function strikes(
   found: readonly Episode[],
   both: (episode: Episode) => [Fault, Fault],
@@ -155,7 +158,7 @@ function partitions(plan: Plan, choices: Choices): TimedFault[] {
   });
 }
 
-/** A ring needs four: among three each reaches a majority only if it reaches all. */
+/** A majority ring needs four nodes. With three, every node would still reach all the others. */
 function shapesFor(nodes: number): DrawnWall['shape'][] {
   if (nodes < 2) return [];
   if (nodes === 2) return ['isolate', 'reaches'];
@@ -174,7 +177,7 @@ function clogs(plan: Plan, node: NodeId): TimedFault[] {
   });
 }
 
-/** A process that is dead cannot stand still: crashes and pauses of a node take turns. */
+/** Crashes and pauses share a node's episodes, because a crashed process cannot be paused. */
 function deathsAndSleep(plan: Plan, node: NodeId): TimedFault[] {
   const { on, draw } = plan;
   const [dies, sleeps] = [on.has('crash'), on.has('pause')];
@@ -194,7 +197,7 @@ function deathsAndSleep(plan: Plan, node: NodeId): TimedFault[] {
   });
 }
 
-/** Up to half a second off from the beginning, and up to 500 ppm fast or slow until the end. */
+/** Draws an initial offset of up to 0.5 s, and a drift of up to 500 ppm until the swarm ends. */
 function clocks({ draw, swarm: { until } }: Plan, node: NodeId): TimedFault[] {
   const by = below(ms(1000) + 1, draw(`clock ${node}`, 0)) - ms(500);
   const ppm = below(1001, draw(`clock ${node}`, 1)) - 500;

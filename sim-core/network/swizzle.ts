@@ -1,6 +1,6 @@
 /**
- * Swizzle-clogging, after FoundationDB's workload of that name: nodes are cut off one by one and
- * come back one by one in another order, so that every partial view of the others occurs.
+ * Swizzle-clogging, after FoundationDB's workload of that name. Nodes are cut off one by one and
+ * restored one by one in a different order, so that they get many partial views of each other.
  *
  *     A  ──┤                 ├──────      clogged in the order A, C, B,
  *     B  ────────┤     ├────────────      unclogged in the order B, C, A
@@ -12,12 +12,12 @@ import { drawnOrder } from './drawn-order.ts';
 import type { Fault } from './faults.ts';
 
 export interface SwizzleStep {
-  /** So long after the beginning. */
+  /** Time since the swizzle began. */
   readonly at: Micros;
   readonly fault: Fault;
 }
 
-/** What the n-th swizzle of a run does, step by step. The last step is at its end. */
+/** Draws the steps of a run's n-th swizzle. The last step is at the end of its duration. */
 export function swizzleOf(
   { nodes, over }: Extract<Fault, { readonly type: 'swizzle' }>,
   choices: Choices,

@@ -1,4 +1,4 @@
-/** Every rule, fault and intervention of the network, seen at work: a golden transcript each. */
+/** Golden transcripts, one for each network rule, fault and intervention. */
 import { expect, it } from 'vitest';
 import { ratio } from '../base/integers.ts';
 import { ms } from '../base/time.ts';
@@ -19,7 +19,7 @@ const range = (low: number, high: number) => ({ low: ms(low), high: ms(high) });
 const datagrams = on('unordered');
 const connected = on('ordered');
 
-/** Three pairs that write to each other all the time. */
+/** Three nodes that keep sending to each other. */
 const busy = ['A', 'B', 'C'].map((name, i) => {
   const others = ['A', 'B', 'C'].filter((other) => other !== name).join(',');
   return pal(
@@ -63,7 +63,7 @@ const STORIES: Readonly<Record<string, Tiny>> = {
     seed: 3,
   }),
   bandwidth: datagrams([pal('A', ['0 B ping*4', '30 B ping']), pal('B')], {
-    // "{}" and "ping" are six bytes: six milliseconds each.
+    // "{}" plus "ping" is six bytes, so each message takes 6 ms.
     rules: [slow, { type: 'bandwidth', bytesPerSecond: 1000 }],
   }),
   'capacity-drop-newest': datagrams([pal('A', ['0 B a', '1 B b', '2 B c', '9 B d']), pal('B')], {
@@ -83,7 +83,7 @@ const STORIES: Readonly<Record<string, Tiny>> = {
     ],
   }),
 
-  // Walls and clogs.
+  // Partitions and clogs.
   partition: datagrams(busy, {
     rules: [slow],
     faults: [
@@ -207,8 +207,9 @@ const STORIES: Readonly<Record<string, Tiny>> = {
   'hand-lose-replies': intervened('unordered', { do: 'loseReplies', from: ms(13), until: ms(16) }),
 };
 
-// A file is its own expectation. `vitest -u` rewrites it; the diff is the change in behaviour.
-it.each(Object.entries(STORIES))('%s goes on as written', async (name, story) => {
+// The golden file is the expectation. `vitest -u` rewrites it, and the diff shows the change in
+// behaviour.
+it.each(Object.entries(STORIES))('%s matches its transcript', async (name, story) => {
   const { trace, outcome } = watch(story);
   const idle = (story.interventions ?? []).filter((one) => !outcome.acted.has(one));
   const told = [
@@ -220,10 +221,10 @@ it.each(Object.entries(STORIES))('%s goes on as written', async (name, story) =>
   await expect(`${told.join('\n')}\n`).toMatchFileSnapshot(`testdata/${name}.txt`);
 });
 
-/** How the nodes start, when pens move, and that what was delivered is taken. */
+/** Filters out node starts, the senders' internal events and the steps that follow deliveries. */
 const NOISE = /^ +0\.000  \w +(?:\w+: )?start\b|  \w +pen: |  \w +album: (?!link)/;
 
-/** A writes twice, C once a little later, and A asks. */
+/** A sends two pings, C sends one slightly later, and then A sends a request. */
 function intervened(links: LinkKind, intervention: Intervention): Tiny {
   const nodes = [pal('A', ['0 B ping', '1 B ping', '5 B ask']), pal('B'), pal('C', ['4 B ping'])];
   return { ...on(links)(nodes, { rules: [slow] }), interventions: [intervention] };
@@ -231,7 +232,7 @@ function intervened(links: LinkKind, intervention: Intervention): Tiny {
 
 interface Trouble {
   readonly rules: readonly Rule[];
-  /** By milliseconds. */
+  /** Times are in milliseconds. */
   readonly faults?: readonly (readonly [number, Fault])[];
   readonly seed?: number;
 }

@@ -9,8 +9,8 @@ import { nodesOf, separates, type DrawnWall, type Wall } from './walls.ts';
 
 const FIVE = ['A', 'B', 'C', 'D', 'E'];
 
-describe('a wall', () => {
-  it('stands between groups, and a node in no group reaches all others', () => {
+describe('a partition', () => {
+  it('separates groups, and a node in no group reaches all others', () => {
     const wall: Wall = { type: 'groups', groups: [['A', 'B'], ['C']] };
     expect(separates(wall, 'A', 'C')).toBe(true);
     expect(separates(wall, 'C', 'A')).toBe(true);
@@ -19,14 +19,14 @@ describe('a wall', () => {
     expect(separates(wall, 'D', 'C')).toBe(false);
   });
 
-  it('of one way stops only what goes that way', () => {
+  it('that is one-way blocks only that direction', () => {
     const stops: Wall = { type: 'oneWay', from: ['A'], to: ['B', 'C'] };
     expect(separates(stops, 'A', 'C')).toBe(true);
     expect(separates(stops, 'C', 'A')).toBe(false);
     expect(separates(stops, 'B', 'C')).toBe(false);
   });
 
-  it('around one node stops all but what it sends itself', () => {
+  it('that isolates a node blocks all but its messages to itself', () => {
     const wall: Wall = { type: 'isolate', node: 'C' };
     expect(drawing(wall)).toEqual(['AB.DE', 'AB.DE', '..C..', 'AB.DE', 'AB.DE']);
   });
@@ -43,12 +43,12 @@ describe('a wall', () => {
     expect(drawing(wall)).toEqual(['ABC..', 'ABC..', 'ABCDE', '..CDE', '..CDE']);
   });
 
-  it('of a ring shows each node a majority, and each another one', () => {
+  it('in a ring gives each node a different majority', () => {
     const wall: Wall = { type: 'majorityRing', ring: FIVE };
     expect(drawing(wall)).toEqual(['AB..E', 'ABC..', '.BCD.', '..CDE', 'A..DE']);
   });
 
-  it.each([3, 4, 5, 6, 7, 8, 9])('of a ring of %i leaves a majority within reach', (size) => {
+  it.each([3, 4, 5, 6, 7, 8, 9])('in a ring of %i leaves a majority within reach', (size) => {
     const ring = Array.from({ length: size }, (_, i) => `n${i}`);
     const reached = ring.map((from) =>
       ring.filter((to) => !separates({ type: 'majorityRing', ring }, from, to)),
@@ -58,7 +58,7 @@ describe('a wall', () => {
     if (size > 3) expect(new Set(reached.map(String)).size).toBe(size);
   });
 
-  it('is raised and falls in the words of a script', () => {
+  it('is started and healed by the script helpers', () => {
     const groups = { type: 'groups', groups: [['A'], ['B']] };
     expect(partition(['A'], ['B'])).toEqual({ type: 'partition', wall: groups });
     expect(oneWay(['A'], ['B'])).toMatchObject({ wall: { type: 'oneWay', from: ['A'] } });
@@ -67,8 +67,8 @@ describe('a wall', () => {
   });
 });
 
-describe('a drawn wall', () => {
-  it('has a majority and a minority, a bridge between halves, a ring of all', () => {
+describe('a random partition', () => {
+  it('has the requested shape and covers its nodes', () => {
     fc.assert(
       fc.property(names, fc.nat(), (of, seed) => {
         const draw = (shape: DrawnWall['shape']) => draws({ shape, of }, seed);
@@ -106,15 +106,15 @@ describe('a drawn wall', () => {
     );
   });
 
-  it('is another one the next time it rises', () => {
+  it('differs each time it starts', () => {
     const drawn: DrawnWall = { type: 'drawn', shape: 'majorityRing', of: FIVE };
     const walls = [0, 1, 2, 3].map((n) => drawnWall(drawn, keyedLuck(1), 'script', n));
     expect(new Set(walls.map((wall) => JSON.stringify(wall))).size).toBe(4);
   });
 });
 
-describe('a drawn order', () => {
-  it('keeps its order when a name is left out', () => {
+describe('a random node order', () => {
+  it('is preserved when a name is omitted', () => {
     fc.assert(
       fc.property(fc.subarray(FIVE), fc.nat(), (some, seed) => {
         const order = (of: readonly string[]) =>
@@ -128,7 +128,7 @@ describe('a drawn order', () => {
 describe('a swizzle', () => {
   const swizzle = { type: 'swizzle', nodes: ['A', 'B', 'C'], over: 6000 } as const;
 
-  it('clogs one node after the other, and unclogs them in another order', () => {
+  it('clogs nodes one by one and unclogs them in another order', () => {
     const orders = Array.from({ length: 40 }, (_, seed) => {
       const steps = swizzleOf(swizzle, keyedLuck(seed), 0);
       expect(steps.map(({ at }) => at)).toEqual(
@@ -142,7 +142,7 @@ describe('a swizzle', () => {
     expect(orders.some((order) => order.slice(0, 3) !== order.slice(3))).toBe(true);
   });
 
-  it('opens just what it shut, both ways', () => {
+  it('unclogs exactly the links that it clogged, in both directions', () => {
     const steps = swizzleOf(swizzle, keyedLuck(1), 3).map(({ fault }) => fault);
     const shut = steps.filter(({ type }) => type === 'clog').map((each) => ({ ...each, type: '' }));
     const open = steps
@@ -162,7 +162,7 @@ function draws(wall: Omit<DrawnWall, 'type'>, seed: number): Wall {
   return drawnWall({ type: 'drawn', ...wall }, keyedLuck(seed), 'script', 0);
 }
 
-/** Whom each of the five reaches. */
+/** Returns the reachability matrix of the five nodes. */
 function drawing(wall: Wall): string[] {
   return FIVE.map((from) => FIVE.map((to) => (separates(wall, from, to) ? '.' : to)).join(''));
 }

@@ -1,32 +1,35 @@
-/** Walls: which nodes cannot reach which while a partition stands. */
+/** Network partitions, which define the nodes that cannot reach each other. */
 import { unreachable } from '../base/assert.ts';
 import type { NodeId } from '../base/names.ts';
 
 export type Wall =
-  /** Nodes of different groups cannot reach each other; a node in no group reaches all others. */
+  /** Nodes in different groups cannot reach each other. A node in no group reaches all others. */
   | { readonly type: 'groups'; readonly groups: readonly (readonly NodeId[])[] }
-  /** Nothing passes from these to those; the other way it does. */
+  /** A one-way partition that blocks messages from `from` to `to`. */
   | { readonly type: 'oneWay'; readonly from: readonly NodeId[]; readonly to: readonly NodeId[] }
-  /** One node alone. */
+  /** Isolates one node. */
   | { readonly type: 'isolate'; readonly node: NodeId }
-  /** Two sides that only the node between them can reach (Jepsen's *bridge*). */
+  /** Two sides that are connected only through one node (Jepsen's *bridge*). */
   | {
       readonly type: 'bridge';
       readonly node: NodeId;
       readonly sides: readonly [readonly NodeId[], readonly NodeId[]];
     }
   /**
-   * Every node reaches a majority, each another one: itself and its nearest on the ring in this
-   * order (Jepsen's *majorities ring*).
+   * Each node reaches a different majority, made of itself and its nearest neighbours on the ring
+   * (Jepsen's *majorities ring*).
    */
   | { readonly type: 'majorityRing'; readonly ring: readonly NodeId[] };
 
-/** A wall whose members are drawn when it rises. */
+/** A partition whose members are drawn at random when it starts. */
 export interface DrawnWall {
   readonly type: 'drawn';
   /**
-   * `isolate`: one of them alone. `halves`: a majority and a minority. `bridge`, `majorityRing`: in
-   * a drawn order. `reaches`: what `node` sends reaches none, some or all but one of them.
+   * The kind of partition:
+   * - `isolate`: one node is cut off.
+   * - `halves`: a majority and a minority.
+   * - `bridge`, `majorityRing`: with the nodes in random order.
+   * - `reaches`: messages from `node` reach none, some or all but one of the others.
    */
   readonly shape: 'isolate' | 'halves' | 'bridge' | 'majorityRing' | 'reaches';
   readonly of: readonly NodeId[];
@@ -51,7 +54,7 @@ export function separates(wall: Wall, from: NodeId, to: NodeId): boolean {
   }
 }
 
-/** Every node that a wall names. */
+/** Returns every node that a partition names. */
 export function nodesOf(wall: Wall | DrawnWall): readonly NodeId[] {
   switch (wall.type) {
     case 'groups':
@@ -77,11 +80,11 @@ function inTwoGroups(groups: readonly (readonly NodeId[])[], from: NodeId, to: N
   return a >= 0 && b >= 0 && a !== b;
 }
 
-/** Farther along the ring than the nearest that make a majority with oneself. */
+/** True if two nodes are farther apart on the ring than the neighbours needed for a majority. */
 function farApart(ring: readonly NodeId[], from: NodeId, to: NodeId): boolean {
   const [a, b] = [ring.indexOf(from), ring.indexOf(to)];
   if (a < 0 || b < 0) return false;
   const apart = a < b ? b - a : a - b;
-  const others = ring.length >> 1; // a majority, less oneself
+  const others = ring.length >> 1; // a majority minus the node itself
   return Math.min(apart, ring.length - apart) > (others + 1) >> 1;
 }

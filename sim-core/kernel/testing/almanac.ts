@@ -1,6 +1,6 @@
 /**
- * An almanac is told the time when it is asked, the steady clock when it measures, a number when it
- * tosses, and nothing when read.
+ * Test node for `reads`. It gets the wall clock on `ask`, the monotonic clock on `measure`, a
+ * random number on `toss`, and nothing on `read`.
  */
 import { chartOf, update } from '../chart.ts';
 import { defineNode, definePart, type NodeSpec } from '../part.ts';
@@ -38,7 +38,7 @@ export function almanac(name: string): NodeSpec {
   ]);
 }
 
-/** What it was not told is -1. */
+/** Missing readings are stored as -1. */
 function told(_: Page, { clock = -1, steady = -1, luck = -1 }: Question) {
   return { clock, steady, luck };
 }

@@ -1,6 +1,6 @@
 /**
- * A busybody does everything that a chart can ask for: it asks and is asked, reads clock and luck,
- * takes its time, blocks while it waits, keeps a diary on another thread and receives visitors.
+ * Test node that uses nearly every kernel feature: requests and replies, clocks and random numbers,
+ * service times, blocking states, a second thread (`diary`) and instances (`visitor`).
  *
  *              tick / ask, begin           echo / end (ok)
  *   talking --------------------> asking -----------------> talking

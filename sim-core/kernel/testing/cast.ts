@@ -1,4 +1,4 @@
-/** The nodes of the kernel's stories, by the name of their world. */
+/** Test worlds for the kernel's stories, by name. */
 import { chartOf } from '../chart.ts';
 import { defineNode, definePart, type NodeSpec } from '../part.ts';
 import { almanac } from './almanac.ts';
@@ -15,7 +15,7 @@ const WORLDS: Readonly<Record<string, () => readonly NodeSpec[]>> = {
   clerk: () => [clerk('S')],
   clerks: () => ['S', 'A', 'B', 'C'].map(clerk),
   sleeper: () => [sleeper('S', TEN)],
-  // B dozes longer than A.
+  // B's timer is longer than A's.
   sleepers: () => [sleeper('A', TEN), sleeper('B', { low: 14_000, high: 14_000 })],
   almanac: () => [almanac('S')],
   hotel: () => [hotel('S')],

@@ -1,6 +1,6 @@
 /**
- * A clerk writes words into a book of which three fields are on the disk. It writes and then says
- * so, or says so and then writes, or only remembers.
+ * Test node for persistence, with three durable fields. It persists and then replies (`write`),
+ * replies and then persists (`boast`), or does not persist (`jot`).
  */
 import type { Json } from '../../base/json.ts';
 import { broadcast, chartOf, fact, persist, reply, update } from '../chart.ts';
@@ -29,7 +29,6 @@ const machine = chart.createMachine({
   },
 });
 
-/** A node with a clerk, by this name. */
 export function clerk(name: string): NodeSpec {
   const durable = ['words', 'count', 'last'];
   return defineNode(name, 'clerks', [definePart({ name: 'clerk', machine, timers: {}, durable })]);

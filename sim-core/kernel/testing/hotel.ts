@@ -1,4 +1,7 @@
-/** A hotel: its desk opens and closes guests, each under a key; a guest naps, answers, leaves. */
+/**
+ * Test node for instances. The desk opens and closes keyed guests. A guest sets a timer, replies to
+ * `hello` and can close itself.
+ */
 import { chartOf, close, note, open, reply, update } from '../chart.ts';
 import { defineNode, definePart, type NodeSpec } from '../part.ts';
 

@@ -1,10 +1,10 @@
 /**
- * A client library that lets nothing through while it waits, the program above it, and the server
- * that keeps a request until it is released.
+ * Test nodes for blocking states: a client library that blocks while it waits, the program that
+ * calls it, and a server that parks requests until it is asked to release them.
  *
  *            get / ask                   answer, patience
  *     idle --------------> waiting  --------------------------> idle
- *                          (blocking: awaits its answer and its patience)
+ *                          (blocking: awaits its reply or its timeout)
  */
 import { call, chartOf, reply, send, update } from '../chart.ts';
 import type { Payload } from '../effects.ts';
@@ -56,7 +56,7 @@ const program = chartOf<Program, Told>()('tick').createMachine({
   },
 });
 
-/** The client's program and its two libraries, on one thread. */
+/** The client: a program and two libraries on one thread. */
 export function reader(name: string): NodeSpec {
   const patience = { low: 20_000, high: 20_000 };
   const tick = { low: 3000, high: 3000 };
@@ -96,14 +96,14 @@ const shelf = chartOf<{ readonly parked: readonly Parked[] }, Asked>()().createM
   },
 });
 
-/** The server: when told to, it answers the first that asked. */
+/** The server. On `release` it replies to the first parked request. */
 export function bookshelf(name: string): NodeSpec {
   return defineNode(name, 'shelves', [
     definePart({ name: 'shelf', machine: shelf, timers: {}, durable: [] }),
   ]);
 }
 
-/** Its own answer, or that its patience is over. */
+/** Accepts only the matching reply or the timeout. */
 function awaits({ asked }: Payload, { type, request }: Input): boolean {
   return type === 'patience' || (type === 'answer' && request === String(asked));
 }

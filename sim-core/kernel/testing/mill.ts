@@ -1,4 +1,7 @@
-/** A mill that grinds for five milliseconds, and a broker that sends its customers on to it. */
+/**
+ * Test nodes for service times and forwarding: a mill that takes 5 ms per request, and a broker in
+ * front of it.
+ */
 import { chartOf, forward, reply, update } from '../chart.ts';
 import { defineNode, definePart, type NodeSpec } from '../part.ts';
 
@@ -33,7 +36,7 @@ interface Wanted extends Grain {
   readonly replyTo: string;
 }
 
-/** What it is asked to grind it sends on to M: the flour goes to the customer. */
+/** Forwards `grind` to M, which replies directly to the client. */
 export function broker(name: string): NodeSpec {
   const chart = chartOf<Record<never, never>, Wanted>()().createMachine({
     context: {},

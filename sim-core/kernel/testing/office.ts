@@ -1,6 +1,6 @@
 /**
- * An office of two threads: the front hands papers to the archive, which takes its time and hands
- * them back. What the front is asked meanwhile it does meanwhile.
+ * Test node with two threads. The front passes papers to the archive, which returns them after a
+ * service time. The front keeps handling inputs in the meantime.
  */
 import { call, chartOf, update } from '../chart.ts';
 import { defineNode, definePart, type NodeSpec } from '../part.ts';
@@ -25,7 +25,7 @@ const archive = chartOf<Desk, Paper>()().createMachine({
   on: { file: { actions: [update(noted('')), call(handing('front', 'filed'))] } },
 });
 
-/** The archive takes so long for a paper. */
+/** Creates the node with the given service time per paper. */
 export function office(name: string, takes: number): NodeSpec {
   const service = { file: { low: takes, high: takes } };
   const common = { timers: {}, durable: [] };

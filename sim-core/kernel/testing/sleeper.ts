@@ -1,10 +1,10 @@
 /**
- * A sleeper dozes until its time is over or it is shaken, and sets alarms under keys.
+ * Test node for timers. It sleeps until `doze` fires or it gets `shake`, and it sets keyed alarms.
  *
  *             doze, shake
  *     asleep -------------> awake
  *        ^      sing          |
- *        +--------------------+        sing starts the doze anew, in either state
+ *        +--------------------+        sing restarts the doze timer, in either state
  */
 import { chartOf, clearTimer, note, setTimer, update } from '../chart.ts';
 import { defineNode, definePart, type NodeSpec, type TimerRange } from '../part.ts';
@@ -32,7 +32,7 @@ const machine = chart.createMachine({
   },
 });
 
-/** A node with a sleeper, whose doze and alarms are so long. */
+/** Creates the node with these timer ranges. */
 export function sleeper(name: string, doze: TimerRange, alarm: TimerRange = doze): NodeSpec {
   return defineNode(name, 'sleepers', [
     definePart({ name: 'bed', machine, timers: { doze, alarm }, durable: [] }),

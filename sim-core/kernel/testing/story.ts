@@ -1,17 +1,18 @@
 /**
- * Stories about the kernel: a world, what is done to it, and after the dashes what happened.
+ * Data-driven tests of the kernel. A story lists a world and its inputs, then the resulting
+ * transcript after a line of dashes.
  *
- *     world clerks seed=3 disks=2..4 ends=50      nodes of `cast.ts`; times are milliseconds
- *     1 tell S/clerk write word=a request=r1      a message from outside, which arrives at once
- *     4 crash S torn                              a fault by the clock
+ *     world clerks seed=3 disks=2..4 ends=50      nodes of `story-worlds.ts`; times in ms
+ *     1 tell S/clerk write word=a request=r1      an external message, with zero latency
+ *     4 crash S torn                              a timed fault
  *     5 restart S empty
  *     when fact executed nth=2: crash $node, after=1 chance=1/2 times=3
  *     crashAfter S/clerk persist 0 torn
- *     you 4 crash S                               an intervention of the viewer
+ *     you 4 crash S                               a user's intervention
  *     you 4 hurry S/bed doze@bed.asleep 0
  *     you collide A/bed doze@bed.asleep 0, B/bed doze@bed.asleep 0
  *
- * A fault's further fields are written as JSON: `4 clockStep {"node":"S","by":500}`.
+ * Other fault fields are written as JSON: `4 clockStep {"node":"S","by":500}`.
  */
 import { ratio, type Range } from '../../base/integers.ts';
 import type { Fault } from '../../network/faults.ts';
@@ -24,7 +25,7 @@ import type { EffectBoundary, ScriptedFault, TriggeredFault } from '../script.ts
 import { nodesOf } from './cast.ts';
 import { voice, type OutsideMessage } from './voice.ts';
 
-/** A story with what happens in it: the text that its file should have. */
+/** Runs a story and returns the text that its file should contain. */
 export function tell(story: string): string {
   return `${story
     .trim()
@@ -66,7 +67,7 @@ function happenings([first = '', ...lines]: readonly string[]): string[] {
   ];
 }
 
-/** How the nodes start, and what goes on outside. */
+/** Filters out node starts and the events of the external sender. */
 const NOISE = /^ +0\.000 .*\bstart$|^ +[\d.]+ {2}U /;
 
 const RULES = [
@@ -82,7 +83,7 @@ function outside(lines: readonly string[]): NodeSpec[] {
   return said.length === 0 ? [] : [voice('U', said)];
 }
 
-// Lines.
+// Line parsers.
 
 function settings(line: string): Readonly<Record<string, string>> {
   const [, world = '', ...rest] = line.split(' ');

@@ -1,6 +1,6 @@
 /**
- * Random worlds of busybodies, with everything done to them that can be done to a run: by a script
- * (`troubled`), and by a viewer besides (`handled`).
+ * Generators of random worlds of busybody nodes, with every kind of scripted fault
+ * (`anyFaultyWorld`) and also with user interventions (`anyEditedWorld`).
  */
 import fc from 'fast-check';
 import { ratio } from '../../base/integers.ts';
@@ -18,7 +18,7 @@ const name = fc.constantFrom('A', 'B', 'C');
 const unsynced = fc.constantFrom<'lost' | 'torn'>('lost', 'torn');
 const micros = fc.nat(80_000);
 
-/** What can happen to processes. */
+/** Process faults. */
 export const nodeFault: fc.Arbitrary<Fault> = fc.oneof(
   fc.record({ type: fc.constant('crash' as const), node: name, unsynced }),
   fc.record({ type: fc.constantFrom('restart', 'restart', 'pause', 'resume'), node: name }),
@@ -128,7 +128,7 @@ function timed(fault: fc.Arbitrary<Fault>): fc.Arbitrary<ScriptedFault> {
   return fc.record({ at: micros, fault });
 }
 
-/** Faults of nodes, walls, and crashes in the middle of a step. */
+/** Node faults, partitions and mid-step crashes. */
 const common = fc.array(
   fc.oneof(
     { weight: 6, arbitrary: timed(nodeFault) },
@@ -139,7 +139,7 @@ const common = fc.array(
   { maxLength: 14 },
 );
 
-/** The same, and all that can happen to the network. */
+/** The common faults plus all other network faults. */
 const anyScript = fc
   .tuple(common, fc.array(timed(rareFault), { maxLength: 3 }))
   .map(([script, rare]): ScriptedFault[] => [...script, ...rare]);
@@ -158,7 +158,7 @@ export function troubled(): fc.Arbitrary<Tiny> {
       nodes: names.map(busybody),
       bounds: { events: 20_000 },
       ...rest,
-      // A chart is pages long; in a counterexample the names are enough.
+      // A state machine prints as pages of text, so counterexamples show only the node names.
       [fc.toStringMethod]: () => fc.stringify({ names, ...rest }),
     }));
 }
@@ -197,7 +197,7 @@ const anyHand: fc.Arbitrary<Intervention> = fc.oneof(
   }),
 ) as fc.Arbitrary<Intervention>;
 
-/** The same worlds, with interventions on their messages and timers, and swarms. */
+/** Faulty worlds with swarms and interventions on messages and timers. */
 export function handled(): fc.Arbitrary<Tiny> {
   return fc
     .tuple(troubled(), fc.array(anyHand, { minLength: 1, maxLength: 5 }))

@@ -1,4 +1,4 @@
-/** A node outside that sends what a story says, when it says so. */
+/** External test node that sends a story's messages at the given times. */
 import type { Micros } from '../../base/time.ts';
 import { chartOf, send } from '../chart.ts';
 import type { Payload } from '../effects.ts';
@@ -9,7 +9,7 @@ export interface OutsideMessage {
   /** `node/part` */
   readonly to: string;
   readonly type: string;
-  /** The message's own; a `request` among them is its request. */
+  /** The payload. A `request` field becomes the request id. */
   readonly fields: Payload;
 }
 

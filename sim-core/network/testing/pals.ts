@@ -1,13 +1,16 @@
 /**
- * Pen pals: each writes what it is told to, when it is told to, and keeps what it gets. A question
- * (`ask`) is answered; what it hears of its connections it writes down too. A pal that is asked to
- * `open` or `close` a letter-box has it as an instance, `pal#key`.
+ * Test nodes ("pen pals") that send scripted messages and log what they receive, including
+ * connection events. A pal replies to `ask`. On `open` or `close` it opens or closes an instance,
+ * addressed as `pal#key`.
  */
 import { chartOf, close, open, reply, send, update } from '../../kernel/chart.ts';
 import type { Outgoing } from '../../kernel/effects.ts';
 import { defineNode, definePart, type NodeSpec } from '../../kernel/part.ts';
 
-/** `10 B ping` `10 B ping*3` `10 B,C ping` `0 B#7 ping`: when (in milliseconds), to whom, what. */
+/**
+ * Time in milliseconds, receivers and type: `10 B ping`, `10 B ping*3`, `10 B,C ping`, `0 B#7
+ * ping`.
+ */
 export type Letter = string;
 
 type Album = { readonly got: string };
