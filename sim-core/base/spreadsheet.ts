@@ -1,6 +1,6 @@
 /**
  * Cells of CSV and tab-separated text. A spreadsheet evaluates text that starts with `=`, `+`, `-`
- * or `@`, so such text gets a leading apostrophe (the usual defence against CSV injection).
+ * or `@`, so such text gets a leading apostrophe (the standard defence against CSV injection).
  */
 
 export interface CellOptions {

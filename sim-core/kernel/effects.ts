@@ -48,7 +48,7 @@ export interface Open {
   readonly payload?: Payload;
 }
 
-/** Closes an instance and cancels its timers. An empty key means the calling instance. */
+/** Closes an instance and discards its timers. An instance may close itself. */
 export interface Close {
   readonly part: string;
   readonly key: string;
