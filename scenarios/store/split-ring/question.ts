@@ -65,7 +65,7 @@ function askersIn(run: Played) {
 
 function whyIn(run: Played, loser: string): string {
   if (run.first({ kind: 'end', type: 'put', why: 'info' })) {
-    return 'But one client never got a reply, because its side could not reach enough nodes in time.';
+    return 'But one client got no reply, because its side could not reach enough nodes in time.';
   }
   if (run.variant === 'quorum') {
     return prose`Only a majority of the nodes can grant the lock. It therefore has one owner, and

@@ -1,4 +1,4 @@
-/** Every claim about a hive, held and violated, on histories made by hand. */
+/** Tests each hive claim, holding and violated, on handwritten histories. */
 import { describe, expect, it } from 'vitest';
 import { at, ms, type Instant } from '../../base/time.ts';
 import type { Claim } from '../../checkers/claim.ts';
@@ -21,7 +21,7 @@ import { calls, ends } from './testing/told.ts';
 
 const contents = { car: 'roadster', bike: 'tandem' };
 
-/** A call and its end, one after the other. */
+/** A call followed immediately by its end. */
 function does(request: string, call: string, result: string | null = null): Said[] {
   const [type = '', key = '', content] = call.split(' ');
   return [calls(request, type, key, content ? { content } : {}), ends(request, result)];
@@ -33,7 +33,7 @@ const putsLock = does('A#1', 'put lock A');
 
 type Row = [name: string, claim: Claim, story: readonly Said[], witness?: readonly number[]];
 
-describe('it is violated that', () => {
+describe('a violation is found for the claim that', () => {
   it.each<Row>([
     [
       'a call finds the right node or fails',
@@ -41,19 +41,19 @@ describe('it is violated that', () => {
       does('A#1', 'get car', '!alias_not_found'),
     ],
     [
-      'no client is sent away three times',
+      'no client is rejected three times',
       threeStrikes(contents),
       does('A#1', 'get car', '!wrong_peer'),
       [1],
     ],
     [
-      'what is there is found',
+      'an initial entry is found',
       presentEntryNotFound(contents),
       does('A#1', 'get car', '!alias_not_found'),
       [1],
     ],
     [
-      'what was written is found',
+      'a written entry is found',
       presentEntryNotFound({}),
       [...putsLock, ...does('B#1', 'get lock', '!alias_not_found')],
       [1, 3],
@@ -65,38 +65,38 @@ describe('it is violated that', () => {
       [1, 3],
     ],
     [
-      'no put of an entry that is there succeeds',
+      'no put of an existing entry succeeds',
       neverTwoSuccessfulPuts(contents),
       does('A#1', 'put car coupe'),
       [1],
     ],
     [
-      'what was put stays',
+      'a value that was put stays',
       acknowledgedPutOverwritten(),
       [...putsLock, ...does('B#1', 'put lock B'), ...does('A#2', 'get lock', 'B')],
       [1, 5],
     ],
     [
-      'a call is done as a whole',
+      'a multi-entry write is atomic',
       halfDone(contents),
       [...does('B#1', 'get car', 'blue'), ...does('B#2', 'get bike', 'tandem')],
       [1, 3],
     ],
     [
-      'what is gone is gone as a whole',
+      'a multi-entry removal is atomic',
       halfDone(contents),
       [...does('B#1', 'get car', '!alias_not_found'), ...does('B#2', 'get bike', 'tandem')],
       [1, 3],
     ],
     [
-      'ok means done',
+      'a call that returned ok is complete',
       okAndNotDone(contents, 'remove_all'),
       [...does('A#1', 'remove_all'), ...does('B#1', 'get bike', 'tandem')],
       [1, 3],
     ],
-    ['a client reads it', found(['A']), does('A#1', 'get car', '!alias_not_found'), [1]],
+    ['a client reads the entry', found(['A']), does('A#1', 'get car', '!alias_not_found'), [1]],
     ['a put succeeds', aPutSucceeds(), does('A#1', 'put lock A', '!alias_already_exists'), [1]],
-    ['everyone is answered', everyoneIsAnswered({ A: 2 }), updatesSedan, [1]],
+    ['every call gets a reply', everyoneIsAnswered({ A: 2 }), updatesSedan, [1]],
   ])('%s', (_, claim, story, witness) => {
     const { outcome, witness: shown } = judged(claim, story);
     expect(outcome).toBe('violated');
@@ -104,7 +104,7 @@ describe('it is violated that', () => {
   });
 });
 
-describe('it holds that', () => {
+describe('a claim holds when', () => {
   it.each<Row>([
     [
       'a call finds the right node or fails',
@@ -112,27 +112,27 @@ describe('it holds that', () => {
       [...does('A#1', 'get car', '!wrong_peer'), ...does('A#2', 'get car', 'roadster')],
     ],
     [
-      'no client is sent away from an entry that was never there',
+      'a ring error is for an entry that never existed',
       threeStrikes(contents),
       does('A#1', 'get boat', '!wrong_peer'),
     ],
     [
-      'what was removed need not be found',
+      'a removed entry is not found',
       presentEntryNotFound(contents),
       [...does('B#1', 'remove car'), ...does('A#1', 'get car', '!alias_not_found')],
     ],
     [
-      '... nor what was removed with all others',
+      'an entry is not found after remove_all',
       presentEntryNotFound(contents),
       [...does('B#1', 'remove_all'), ...does('A#1', 'get car', '!alias_not_found')],
     ],
     [
-      'what may have been removed can be put',
+      'a put succeeds after a possible removal',
       neverTwoSuccessfulPuts(contents),
       [...does('B#1', 'remove_all'), ...does('A#1', 'put car coupe')],
     ],
     [
-      'what was removed and put again is another one',
+      'an entry is removed and put again',
       acknowledgedPutOverwritten(),
       [
         ...putsLock,
@@ -142,7 +142,7 @@ describe('it holds that', () => {
       ],
     ],
     [
-      'an update that is still open need not be read',
+      'a read misses a pending update',
       acknowledgedUpdateLost(contents),
       [
         calls('A#1', 'update', 'car', { content: 'sedan' }),
@@ -151,7 +151,7 @@ describe('it holds that', () => {
       ],
     ],
     [
-      'of two updates at one time either may be read',
+      'a read returns either of two concurrent updates',
       acknowledgedUpdateLost(contents),
       [
         calls('A#1', 'update', 'car', { content: 'sedan' }),
@@ -161,7 +161,7 @@ describe('it holds that', () => {
       ],
     ],
     [
-      'what a client writes again when it restarts is read',
+      'a read returns a value that a restarted client wrote again',
       acknowledgedUpdateLost(contents),
       [
         ...updatesSedan,
@@ -171,27 +171,27 @@ describe('it holds that', () => {
       ],
     ],
     [
-      'an entry that is there cannot be put',
+      'a put of an existing entry is rejected',
       neverTwoSuccessfulPuts(contents),
       does('A#1', 'put car coupe', '!alias_already_exists'),
     ],
     [
-      'what was put stays',
+      'a value that was put stays',
       acknowledgedPutOverwritten(),
       [...putsLock, ...does('A#2', 'get lock', 'A')],
     ],
     [
-      'who looks too early sees all of it as before',
+      'an old value is read before a changed one',
       halfDone(contents),
       [...does('B#1', 'get car', 'roadster'), ...does('B#2', 'get bike', 'blue')],
     ],
     [
-      'before the answer nothing need be done',
+      'an old value is read before the call returns',
       okAndNotDone(contents, 'remove_all'),
       [...does('B#1', 'get bike', 'tandem'), ...does('A#1', 'remove_all')],
     ],
     [
-      'a batch of which an operation failed was not answered ok as a whole',
+      'an old value is read after a partly failed batch',
       okAndNotDone(contents, 'run_batch'),
       [
         calls('A#1', 'run_batch', ''),
@@ -199,10 +199,10 @@ describe('it holds that', () => {
         ...does('B#1', 'get bike', 'tandem'),
       ],
     ],
-    ['a client reads it', found(['A']), does('A#1', 'get car', 'roadster')],
+    ['a client reads the entry', found(['A']), does('A#1', 'get car', 'roadster')],
     ['a put succeeds', aPutSucceeds(), putsLock],
     [
-      'everyone is answered, whatever the answer is',
+      'every call gets a reply, even an error',
       everyoneIsAnswered({ A: 2 }),
       [...updatesSedan, ...does('A#2', 'get car', '!alias_not_found')],
     ],
@@ -211,11 +211,11 @@ describe('it holds that', () => {
   });
 });
 
-it('a call that has timed out is not said to wait', () => {
+it('does not count a timeout as a reply', () => {
   const story = [...updatesSedan, ...does('A#2', 'get car', '?')];
   expect(judged(everyoneIsAnswered({ A: 2, B: 1 }), story)).toMatchObject({
     outcome: 'violated',
-    sentence: 'Not every call of A and B was answered.',
+    sentence: 'Not every call of A and B got a reply.',
   });
 });
 
@@ -227,12 +227,12 @@ it.each([
   acknowledgedPutOverwritten(),
   halfDone({}),
   okAndNotDone(contents, 'remove_all'),
-])('has no premise where there was nothing to judge: $name', (claim) => {
+])('has no premises when no call is relevant: $name', (claim) => {
   const story = [...does('A#1', 'get car', '!alias_not_found'), ...does('A#2', 'put car coupe')];
   expect(judged(claim, story)).toMatchObject({ outcome: 'holds', premises: 0 });
 });
 
-it('is not known whether calls about several entries find the right nodes', () => {
+it('makes right-node-or-error unknown after a multi-entry call', () => {
   const story = [...does('B#1', 'remove_all'), ...does('A#1', 'get car', '!alias_not_found')];
   expect(judged(rightNodeOrError(contents), story).outcome).toBe('unknown');
 });
@@ -250,7 +250,7 @@ describe('a write does not wait', () => {
     expect(monitor.verdict({ events: 2, cut: false }).outcome).toBe(outcome);
   });
 
-  it('a get may', () => {
+  it('ignores gets', () => {
     expect(judged(writesDoNotWait(), does('A#1', 'get car')).premises).toBe(0);
   });
 });

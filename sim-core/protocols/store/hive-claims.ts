@@ -104,7 +104,7 @@ export function neverTwoSuccessfulPuts(contents: Contents): Claim {
     const there = call.name === 'put' && writeBefore(call, before, contents);
     if (!there) return null;
     if (call.outcome !== 'ok') return 'fine';
-    const sentence = `${call.node}'s put of ${call.key} succeeded, but it already held ${there.value}.`;
+    const sentence = `${call.node}'s put of ${call.key} succeeded, but it held ${there.value}.`;
     return { sentence, witness: eventsOf(there) };
   });
 }

@@ -1,7 +1,7 @@
 /**
- * The client library where the store is a hive (manual, "Protocol"): it finds the node that has the
- * entry, and then asks that one. The ring may have changed in between; then it looks again, and the
- * third failure in a row is the program's.
+ * The client library for a hive (manual, "Protocol"). It looks up the node that owns the entry and
+ * sends the request there. If the ring has changed in between, it repeats the lookup. The third
+ * consecutive failure is returned to the program.
  *
  *          invoke                successor                reply
  *   idle ----------> locating --------------> sent ----------------> idle
@@ -10,7 +10,7 @@
  *                       |
  *                    resting                  with a backoff: some time between two attempts
  *
- * What it shares with the library of a single server is in `client.machine.ts`.
+ * The code shared with the single-server library is in `client.machine.ts`.
  */
 import { idOf } from '../../base/circle.ts';
 import { address, type NodeId } from '../../base/names.ts';
@@ -28,26 +28,26 @@ import {
 } from './messages.ts';
 
 export type Finder = library.Library & {
-  /** Nodes that it knows; it asks the first of them where an entry is. */
+  /** Known nodes. Lookups go to the first. */
   readonly known: readonly NodeId[];
-  /** Searches so far. */
+  /** Number of lookups so far. */
   readonly searches: number;
-  /** The node that has the entry, and those that follow it. */
+  /** The entry's owner and its successors. */
   readonly found: readonly NodeId[];
-  /** Attempts in a row that have failed. */
+  /** Number of consecutive failed attempts. */
   readonly failures: number;
-  /** What is left of a batch; null for a call by itself. */
+  /** The batch in progress, or null for a single call. */
   readonly batch: batch.Batch | null;
 };
 
 export interface FinderSettings {
-  /** Addresses that it was given. */
+  /** The node addresses that the client starts with. */
   readonly nodes: readonly NodeId[];
   /** "Three consecutive errors will result in a definitive error returned to the user." */
   readonly attempts: number;
-  /** It waits a while before it tries again. */
+  /** True if the client backs off before it retries. */
   readonly rests: boolean;
-  /** So many nodes have an entry, and it reads from each of them in turn. */
+  /** Number of nodes that hold each entry. Reads go to each of them in turn. */
   readonly replicas: number;
 }
 
@@ -62,7 +62,7 @@ export function hiveClientChart({ nodes, attempts, rests, replicas }: FinderSett
   const again = { target: next, reenter: true, actions: update(fail) } as const;
   const onward = { target: 'locating', reenter: true } as const;
 
-  /** What an answer comes to, in whatever state: another attempt, the next of a batch, the end. */
+  /** Transitions on a reply: retry, continue the batch, or finish. */
   function answered(isMine: (finder: Finder, reply: Answerable<Reply>) => boolean) {
     const isRefused = (finder: Finder, reply: Answerable<Reply>) =>
       isMine(finder, reply) && ELSEWHERE.includes(reply.error) && mayTryAgain(finder);
@@ -79,7 +79,7 @@ export function hiveClientChart({ nodes, attempts, rests, replicas }: FinderSett
     ] as const;
   }
 
-  /** What it comes to if there is none. */
+  /** Transitions on a timeout. */
   function unanswered(outcome: 'fail' | 'info') {
     const ended = (finder: Finder): End =>
       finder.batch ? batch.endWithout(finder) : { outcome, error: 'timeout' };
@@ -108,7 +108,7 @@ export function hiveClientChart({ nodes, attempts, rests, replicas }: FinderSett
       idle,
       locating: {
         entry: [update(search), send(findSuccessor)],
-        // Nothing has been sent to the node that has the entry.
+        // The request was never sent to the entry's owner, so the outcome is `fail`.
         after: { timeout: [{ guard: when(mayTryAgain), ...again }, ...unanswered('fail')] },
         on: {
           successor: { guard: when(isSearched), target: 'sent', actions: update(find) },
@@ -145,7 +145,7 @@ const idle = finder.createStateConfig({
   },
 });
 
-/** The node that takes the call answers for all; one without a place in the ring refuses it. */
+/** The node that receives the call replies for all. A node outside the ring rejects it. */
 function removing(mayTryAgain: (finder: Finder) => boolean) {
   const isRefused = (finder: Finder, reply: Answerable<Reply>) =>
     library.isAwaited(finder, reply) && reply.error !== null && mayTryAgain(finder);
@@ -174,7 +174,7 @@ function beginAnew(): Partial<Finder> {
   return { failures: 0, batch: null };
 }
 
-// locating
+// Rules of the `locating` state.
 
 function search({ searches }: Finder): Partial<Finder> {
   return { searches: searches + 1 };
@@ -190,7 +190,7 @@ function findSuccessor(finder: Finder): Outgoing {
   };
 }
 
-/** `A?3`: the third search of A. Its requests have ids of their own. */
+/** Returns the current lookup's id. `A?3` is A's third lookup. Requests have separate ids. */
 function searchId({ self, searches }: Finder): string {
   return `${self}?${searches}`;
 }
@@ -210,12 +210,12 @@ function fail({ known, failures }: Finder): Partial<Finder> {
   return { failures: failures + 1, known: [...known.slice(1), ...known.slice(0, 1)] };
 }
 
-// sent
+// Rules of the `sent` state.
 
 function askHolder(finder: Finder, replicas: number): Outgoing | readonly Outgoing[] {
   const { request, found, sent, failures } = finder;
   if (request === null) return [];
-  // What failed once is asked of the node whose entry it is.
+  // After a failure, a read goes to the entry's owner instead of a replica.
   const isShared = request.type === 'get' && failures === 0;
   const holders = found.slice(0, isShared ? replicas : 1);
   return {
@@ -226,10 +226,10 @@ function askHolder(finder: Finder, replicas: number): Outgoing | readonly Outgoi
   };
 }
 
-/** Errors with which a node says that it has not carried the call out, and that another might. */
+/** Errors that mean this node did not execute the call and another node might. */
 const ELSEWHERE: readonly Reply['error'][] = ['unstable_hive', 'wrong_peer', 'try_again'];
 
-// removing
+// Rules of the `removing` state.
 
 function takeUpRemoval({ sent }: Finder): Partial<Finder> {
   return { sent: sent + 1, failures: 0 };

@@ -1,4 +1,4 @@
-/** A hive's client library: which nodes it asks, how often, and how it does several operations. */
+/** Tests the hive client library: lookups, retries, batches and `remove_all`. */
 import { describe, expect, it } from 'vitest';
 import { ms, seconds, type Micros } from '../../base/time.ts';
 import type { TraceEvent } from '../../kernel/event.ts';
@@ -18,11 +18,11 @@ interface Case {
   readonly client?: Partial<HiveClientOptions>;
   readonly hive?: Partial<HiveOptions>;
   readonly script?: readonly ScriptedFault[];
-  /** When N4 begins to join; usually after the end. */
+  /** Time at which N4 starts to join. The default is after the end of the run. */
   readonly joins?: Micros;
 }
 
-/** What client A of a hive of three did, and what was done for it. */
+/** Runs client A against a hive of three nodes and returns the events. */
 function run({
   errands: list,
   client,
@@ -46,14 +46,14 @@ function run({
   }).events;
 }
 
-/** "2.0 get N1": what A has sent, when, and to whom. */
+/** Lists A's messages as time, type and recipient: "2.0 get N1". */
 function sent(events: readonly TraceEvent[]): string[] {
   return events
     .filter(({ kind, node }) => kind === 'send' && node === 'A')
     .map(({ at, type, peer }) => `${(at / 1000).toFixed(1)} ${type} ${peer}`);
 }
 
-/** "4.0 get fail timeout": what A's program was told, and when. */
+/** Lists A's results as time, operation and outcome: "4.0 get fail timeout". */
 function ended(events: readonly TraceEvent[]): string[] {
   return events
     .filter(({ kind }) => kind === 'end')
@@ -72,7 +72,7 @@ const update = (alias: string, content: string): StoreRequest => ({
 const put = (alias: string, content: string): StoreRequest => ({ type: 'put', alias, content });
 
 describe('a call', () => {
-  it('goes to the node that has the entry, and is looked for each time', () => {
+  it('goes to the entry’s owner, which is looked up each time', () => {
     const events = run({ errands: [get('bus'), get('car')] });
     expect(sent(events)).toEqual([
       '0.0 find_successor N1',
@@ -82,7 +82,7 @@ describe('a call', () => {
     ]);
   });
 
-  it('is read from all that have a replica, in turn, and written at its own node', () => {
+  it('reads from the replicas in turn and writes to the owner', () => {
     const events = run({
       errands: [get('bus'), get('bus'), update('bus', 'green'), get('bus')],
       client: { replicas: 2 },
@@ -97,7 +97,7 @@ describe('a call', () => {
     ]);
   });
 
-  it('that was refused by a replica is asked of its own node', () => {
+  it('goes to the owner after a replica rejects it', () => {
     const events = run({
       errands: [get('bus')],
       client: { replicas: 2 },
@@ -112,16 +112,16 @@ describe('a call', () => {
   });
 });
 
-describe('a node that joins', () => {
-  it('says so, and another one is asked', () => {
+describe('a joining node', () => {
+  it('rejects the lookup, and the client asks another node', () => {
     const events = run({ errands: [get('car')], client: { nodes: ['N4', 'N1'] }, joins: 0 });
     expect(sent(events)).toEqual(['0.0 find_successor N4', '2.0 find_successor N1', '4.0 get N1']);
     expect(ended(events)).toEqual(['6.0 get ok']);
   });
 });
 
-describe('a node that does not answer', () => {
-  it('is not asked for the way again; after three searches the call has failed', () => {
+describe('a node that does not reply', () => {
+  it('gets no second lookup, and the call fails after three lookups', () => {
     const dead = [at(0, isolate('A'))];
     const events = run({ errands: [get('car')], script: dead });
     expect(sent(events)).toEqual([
@@ -132,7 +132,7 @@ describe('a node that does not answer', () => {
     expect(ended(events)).toEqual(['150.0 get fail timeout']);
   });
 
-  it('may answer after all: by then another one was asked, and only that one counts', () => {
+  it('is ignored if it replies after another node was asked', () => {
     const events = run({
       errands: [get('car')],
       script: [at(500, pause('N1')), at(50_500, resume('N1'))],
@@ -144,13 +144,13 @@ describe('a node that does not answer', () => {
     ]);
   });
 
-  it('may have carried the call out: that is unknown, and it is not sent again', () => {
+  it('leaves the outcome unknown, and the request is not sent again', () => {
     const events = run({ errands: [update('bus', 'green')], script: [at(ms(1), crash('N2'))] });
     expect(sent(events)).toEqual(['0.0 find_successor N1', '2.0 update N2']);
     expect(ended(events)).toEqual(['52.0 update info timeout']);
   });
 
-  it('is not asked for a while, with a backoff', () => {
+  it('makes the client wait before it retries, if it has a backoff', () => {
     const backoff = { low: ms(7), high: ms(7) };
     const script = [at(0, isolate('A'))];
     const events = run({ errands: [get('car')], client: { backoff, attempts: 2 }, script });
@@ -163,7 +163,7 @@ describe('run_batch', () => {
   const batch = (...operations: readonly StoreRequest[]) =>
     ({ type: 'run_batch', operations }) as const;
 
-  it('does one operation after the other, and has a result for each', () => {
+  it('runs the operations in order and has a result for each', () => {
     const operations = [put('bus', 'green'), get(''), get('car'), get('van'), get('')];
     const events = run({ errands: [batch(...operations)] });
     expect(sent(events)).toEqual([
@@ -184,7 +184,7 @@ describe('run_batch', () => {
     ]);
   });
 
-  it('has a result for one without an answer, too, and goes on', () => {
+  it('records a timeout as a result and continues', () => {
     const operations = [put('van', 'white'), get('bus'), put('van', 'black')];
     const script = [at(ms(3), crash('N2'))];
     const events = run({ errands: [batch(...operations)], script });
@@ -196,7 +196,7 @@ describe('run_batch', () => {
     ]);
   });
 
-  it('does not go anywhere with nothing but malformed ones', () => {
+  it('sends nothing if all operations are malformed', () => {
     const events = run({ errands: [batch(get(''), put('', 'x')), get('car')] });
     expect(sent(events)).toEqual(['0.0 find_successor N1', '2.0 get N1']);
     expect(resultsOf(events)).toEqual([
@@ -214,7 +214,7 @@ describe('run_batch', () => {
 describe('remove_all', () => {
   const removes = [{ type: 'remove_all' }, get('bus'), get('bike'), get('car')] as const;
 
-  it('goes round, and is answered when all nodes have done it', () => {
+  it('goes round the ring and returns when all nodes have executed it', () => {
     const events = run({ errands: removes });
     const answers = ended(events);
     expect(answers[0]).toBe('6.0 remove_all ok');
@@ -227,13 +227,13 @@ describe('remove_all', () => {
     expect(removals.map(({ node }) => node)).toEqual(['N1', 'N2', 'N3']);
   });
 
-  it('is asked of another node if the first has no place in the ring', () => {
+  it('goes to another node if the first is not in the ring', () => {
     const events = run({ errands: [{ type: 'remove_all' }], client: { nodes: ['N4', 'N1'] } });
     expect(sent(events)).toEqual(['0.0 remove_all N4', '2.0 remove_all N1']);
     expect(ended(events)).toEqual(['8.0 remove_all ok']);
   });
 
-  it('may have been done by a node that does not answer; the next call goes to another', () => {
+  it('has an unknown outcome on a timeout, and the next call goes elsewhere', () => {
     const script = [at(ms(1), crash('N1'))];
     const events = run({ errands: [{ type: 'remove_all' }, get('bus')], script });
     expect(ended(events)[0]).toBe('50.0 remove_all info timeout');
@@ -241,17 +241,17 @@ describe('remove_all', () => {
   });
 
   it.each<[string, readonly ScriptedFault[]]>([
-    ['was dead before', [at(0, crash('N2'))]],
-    // At 2 ms N2 is given the call.
-    ['dies before it has answered', [at(ms(3), crash('N2'))]],
-  ])('leaves a node out that %s, and says ok all the same', (_, script) => {
+    ['has already crashed', [at(0, crash('N2'))]],
+    // The call is sent to N2 at 2 ms.
+    ['crashes before it replies', [at(ms(3), crash('N2'))]],
+  ])('skips a node that %s, and still returns ok', (_, script) => {
     const events = run({ errands: removes, script });
     expect(ended(events)[0]).toMatch(/remove_all ok$/);
     const removals = events.filter(({ type }) => type === 'committed');
     expect(new Set(removals.map(({ node }) => node))).toContain('N3');
   });
 
-  it('has no answer while a node behind a wall has not done it', () => {
+  it('gets no reply while a partitioned node has not executed it', () => {
     const events = run({ errands: removes, script: [at(0, isolate('N2'))] });
     expect(ended(events)[0]).toBe('50.0 remove_all info timeout');
     const removals = events.filter(({ type }) => type === 'committed');

@@ -1,7 +1,7 @@
 /**
- * Laws of a hive, over lives drawn by luck: however it was shaken, it comes to rest with every node
- * in its place and every entry at its node; and as long as it only grows, or has replicas and loses
- * one node, its clients cannot tell it from a single server.
+ * Property tests of a hive over random runs. After any faults it converges, with every node in its
+ * ring position and every entry on its owner. While it only grows, or has replicas and loses one
+ * node, clients cannot distinguish it from a single server.
  */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
@@ -21,24 +21,24 @@ const RUNS = 10;
 const refuses = { migration: 'join, refuse, pull' } as const;
 const handsOver = { migration: 'copy, hand over, join' } as const;
 
-describe(`a hive is in order over ${RUNS} lives, some time after`, () => {
+describe(`in ${RUNS} random runs, a hive converges after`, () => {
   it.each<[string, Omit<Life, 'seed'>]>([
-    ['nodes have joined it', { options: {} }],
-    ['nodes have joined it with their entries', { options: handsOver }],
-    ['one has left it', { options: { replication: 2 }, faults: 'one leaves' }],
-    ['one has died, and there were three copies', of(3, 'one death')],
-    ['one has died, and there were four', of(4, 'one death')],
-    ['nodes have died and come back', { options: {}, faults: 'deaths' }],
-    ['nodes with replicas have died and come back', of(3, 'deaths')],
-    ['walls have stood in it', of(2, 'walls')],
-    ['walls have stood between three copies', of(3, 'walls')],
+    ['nodes join', { options: {} }],
+    ['nodes copy their entries and join', { options: handsOver }],
+    ['a node leaves', { options: { replication: 2 }, faults: 'one leaves' }],
+    ['a node crashes, with three copies', of(3, 'one death')],
+    ['a node crashes, with four copies', of(4, 'one death')],
+    ['nodes crash and restart', { options: {}, faults: 'deaths' }],
+    ['nodes with replicas crash and restart', of(3, 'deaths')],
+    ['partitions, with two copies', of(2, 'walls')],
+    ['partitions, with three copies', of(3, 'walls')],
   ])('%s', (_, life) => {
     const stepper = standardStepper();
     for (let seed = 1; seed <= RUNS; seed++) expectOrder({ ...life, seed }, stepper);
   });
 });
 
-it('is in order, too, after four nodes that could all wait for each other have joined it', () => {
+it('converges after four nodes join that could all wait for each other', () => {
   const joins = { low: ms(100), high: ms(110) };
   expectOrder({ seed: 22, options: refuses, newcomers: 4, joins }, standardStepper());
 });
@@ -53,12 +53,12 @@ function of(replication: number, faults: Life['faults'] & string): Omit<Life, 's
 }
 
 // "A node will not remove an entry until the peer has fully acknowledged the migration."
-describe('no entry leaves a node before another has it on its disk', () => {
+describe('no entry leaves a node before another has it on disk', () => {
   it.each<[Migration, boolean]>([
     ['join, then pull', true],
     ['join, refuse, pull', true],
     ['copy, hand over, join', true],
-    // Here a node assumes that an old copy is as good.
+    // This mode treats a stale copy as good enough.
     ['copy, then join', false],
   ])('%s: %s', (migration, isSafe) => {
     const disks = watchDisks();
@@ -71,7 +71,7 @@ describe('no entry leaves a node before another has it on its disk', () => {
   });
 });
 
-/** What every node knows of entries, step by step. */
+/** Tracks every node's entry versions at each step. */
 function watchDisks() {
   const lost: string[] = [];
   const known = new Map<string, Versions>();
@@ -87,7 +87,7 @@ function watchDisks() {
       left++;
       const others = [...disks].filter(([node]) => node !== name);
       const isSafe = others.some(([, disk]) => version <= (disk[alias] ?? 0));
-      if (!isSafe) lost.push(`${name} has forgotten ${alias}, and no other node has it`);
+      if (!isSafe) lost.push(`${name} deleted ${alias}, and no other node has it`);
     }
     known.set(name, now);
     disks.set(name, (store.durable as { versions: Versions } | null)?.versions ?? now);
@@ -101,27 +101,30 @@ function watchDisks() {
 
 const oneDeath = { faults: 'one death', founders: 4, newcomers: 0 } as const;
 
-describe('to its clients a hive is like one server', () => {
+describe('clients cannot distinguish a hive from a single server', () => {
   it.each<[string, Omit<Life, 'seed'>]>([
-    ['it grows, and newcomers refuse until they have everything', { options: refuses }],
-    ['it grows, and newcomers are handed over to', { options: handsOver }],
-    ['it grows, and has replicas', { options: { ...handsOver, replication: 3 } }],
-    ['one of its nodes dies, and it has two copies', { options: { replication: 2 }, ...oneDeath }],
-    ['one of its nodes dies, and it has four', { options: { replication: 4 }, ...oneDeath }],
+    ['it grows and new nodes reject calls until they have their entries', { options: refuses }],
+    ['it grows and new nodes get a handover', { options: handsOver }],
+    ['it grows and has replicas', { options: { ...handsOver, replication: 3 } }],
+    ['a node crashes, with two copies', { options: { replication: 2 }, ...oneDeath }],
+    ['a node crashes, with four copies', { options: { replication: 4 }, ...oneDeath }],
   ])('while %s', (_, life) => {
     expect(judgeLives(life)).toEqual({});
   });
 
   it.each<[string, Omit<Life, 'seed'>]>([
-    ['newcomers join before they have their entries', { options: {} }],
-    ['they copy them, and never look again', { options: { migration: 'copy, then join' } }],
-    ['a node dies, and there are no replicas', { options: {}, ...oneDeath }],
+    ['new nodes join before they have their entries', { options: {} }],
+    [
+      'new nodes copy their entries and miss later changes',
+      { options: { migration: 'copy, then join' } },
+    ],
+    ['a node crashes and there are no replicas', { options: {}, ...oneDeath }],
   ])('but not if %s', (_, life) => {
     expect(judgeLives(life)).toHaveProperty('store-is-linearizable');
   });
 });
 
-/** By claim: the first seed with which it does not hold. */
+/** Returns the first failing seed of each claim. */
 function judgeLives(life: Omit<Life, 'seed'>): Record<string, string> {
   const claims = [
     storeIsLinearizable(CONTENTS),

@@ -1,71 +1,71 @@
 /**
- * What the nodes of a hive say to each other: their `ring` parts to keep the ring (with Chord's own
- * names), their `store` parts to move entries and to copy them.
+ * Messages between the nodes of a hive. The `ring` parts maintain the ring, using Chord's names.
+ * The `store` parts migrate and replicate entries.
  */
 import type { Arc, Peer } from '../../base/circle.ts';
 import type { NodeId } from '../../base/names.ts';
 import type { StoreRequest } from './messages.ts';
 
-// From ring to ring.
+// Messages between `ring` parts.
 
-/** "Who comes after this id?" Clients ask it, too. */
+/** Asks for the successor of an id. Clients send it too. */
 export type FindSuccessor = { readonly type: 'find_successor'; readonly id: number };
 
-/** The node that was asked for, and those that follow it. */
+/** The requested node and its successors. */
 export type Successor = { readonly type: 'successor'; readonly successors: readonly Peer[] };
 
-/** "You are my successor": from a node that takes itself to be the predecessor. */
+/** "You are my successor." Sent by a node that considers itself the predecessor. */
 export type Notify = { readonly type: 'notify'; readonly id: number };
 
 /** "You are my predecessor. Are you there?" */
 export type CheckPredecessor = { readonly type: 'check_predecessor'; readonly id: number };
 
-/** The answer to both: it is there, and between these. */
+/** The reply to both, with the sender's neighbours. */
 export type Neighbours = {
   readonly type: 'neighbours';
   readonly predecessor: Peer | null;
   readonly successors: readonly Peer[];
 };
 
-// What a program may ask of a hive besides: calls about more than one entry, none of them atomic.
+// Additional calls that a program can make on a hive. They span entries and are not atomic.
 
-/** Every entry of every node that can be reached. */
+/** Removes every entry from every reachable node. */
 export type RemoveAll = { readonly type: 'remove_all' };
 
-/** One operation after the other, each by itself. */
+/** Runs the operations one at a time, each independently. */
 export type RunBatch = { readonly type: 'run_batch'; readonly operations: readonly StoreRequest[] };
 
-// Between the two parts of a node.
+// Calls between the two parts of a node.
 
-/** Where the node stands; said anew whenever a neighbour is another one. */
+/** The node's position in the ring. Sent again whenever a neighbour changes. */
 export type Placed = {
   readonly type: 'placed';
-  /** The ids whose entries are its own. Null: it joins, or looks for a neighbour. */
+  /** The range of ids that the node owns. Null while it joins or looks for a neighbour. */
   readonly owns: Arc | null;
   readonly predecessor: Peer | null;
   readonly successors: readonly Peer[];
 };
 
-/** "Fetch what is ours from there"; the answer is `migrated`, when all of it has come. */
+/** Fetches a range from its holders. The reply is `migrated`, once all entries have arrived. */
 export type Pull = {
   readonly type: 'pull';
   readonly range: Arc;
   readonly holders: readonly NodeId[];
-  /** Whether it is in the ring already; if not, it only wants copies. */
+  /** True if the node is already in the ring. Otherwise it only wants copies. */
   readonly joined: boolean;
 };
 
-// From store to store: `remove_all` goes round.
+// Messages between `store` parts: `remove_all`.
 
 /**
- * With the nodes that need not be asked: they have done it, or cannot be reached. None where it
- * comes from a client. The answer is `removed`, when all others have done it.
+ * `done` lists the nodes to skip, because they have executed the call or are unreachable. It is
+ * empty when a client sends the call. The reply is `removed`, once all other nodes are done.
  */
 export type RemoveAllFrom = { readonly type: 'remove_all'; readonly done: readonly NodeId[] };
 
-// From store to store: migration.
+// Messages between `store` parts: migration.
 
-/** "Send me what you have of this range." With what the newcomer has of it, by version. */
+/** Requests the entries in a range. `known` has the versions that the new node already holds. */
 export type Migrate = {
   readonly type: 'migrate';
   readonly range: Arc;
@@ -73,7 +73,7 @@ export type Migrate = {
   readonly joined: boolean;
 };
 
-/** One entry; without content, one that was removed. */
+/** A migrating entry. Its content is null if it was removed. */
 export type Migrant = {
   readonly type: 'migrant';
   readonly alias: string;
@@ -81,15 +81,15 @@ export type Migrant = {
   readonly version: number;
 };
 
-/** "It is on my disk": only now may the other forget it. */
+/** Acknowledges that an entry is on disk. Only then may the previous owner delete it. */
 export type Stored = { readonly type: 'stored'; readonly alias: string };
 
-/** "That was all." */
+/** Marks the end of a migration. */
 export type Migrated = { readonly type: 'migrated' };
 
-// From store to store: replication.
+// Messages between `store` parts: replication.
 
-/** Replicas of the sender's entries: those that have changed, or all that it has. */
+/** Replicas of the sender's entries, either the changed ones or all. */
 export type Replicate = {
   readonly type: 'replicate';
   readonly entries: { readonly [alias: string]: Replica };
@@ -105,8 +105,8 @@ export type Replicated = {
   readonly all: boolean;
 };
 
-/** By alias. */
+/** Versions by alias. */
 export type Versions = { readonly [alias: string]: number };
 
-/** From the network: a connection is broken, or stands again. */
+/** Network notification that a connection broke or was restored. */
 export type LinkChange = { readonly type: 'link.down' | 'link.up'; readonly peer: NodeId };

@@ -1,6 +1,6 @@
 /**
- * What a server does besides when it is one of a hive: it refuses calls that are not for it, moves
- * entries, and copies them. `server.machine.ts` puts it into its chart.
+ * Extra transitions of a server in a hive. It rejects calls for entries that it does not own, and
+ * migrates and replicates entries. `server.machine.ts` adds these to its state machine.
  */
 import { call, fact, persist, reply, send, update, when } from '../../kernel/chart.ts';
 import type { OperationName } from './messages.ts';
@@ -12,19 +12,23 @@ import * as rules from './rules.ts';
 import * as shard from './shard.ts';
 
 export interface ShardSettings extends shard.ShardOptions {
-  /** While some of its entries are still with others, a newcomer says *try again*. */
+  /** True if a new node replies `try_again` until all its entries have arrived. */
   readonly refusesMeanwhile: boolean;
-  /** A newcomer has copied its range before it joins; then only the rest is asked for. */
+  /**
+   * True if a new node copies its range before it joins, and afterwards requests only the changes.
+   */
   readonly copiesFirst: boolean;
-  /** The mistake: what a newcomer has copied once is not sent again, changed since or not. */
+  /**
+   * The deliberate bug: an entry that was copied once is not sent again, even if it has changed.
+   */
   readonly forgetsChanges: boolean;
   readonly readsReplicas: ReadsReplicas;
 }
 
-/** Whether a node answers a `get` for which it has only a replica. */
+/** Policy for serving a `get` from a replica. */
 export type ReadsReplicas = 'never' | 'once restabilised' | 'always';
 
-/** Before the server's own way with a call: the first that applies is taken. */
+/** Transitions tried before the server's normal handling of a call. The first enabled one wins. */
 export function beforeCalls(settings: ShardSettings, operation: OperationName) {
   const { refusesMeanwhile, byMajority, readsReplicas } = settings;
   const notNow = { guard: when(shard.isIncomplete), actions: reply(shard.sayTryAgain) };
@@ -62,7 +66,7 @@ const majority = [
   { guard: when(rules.changes), actions: [send(quorum.askForVotes), update(quorum.propose)] },
 ] as const;
 
-/** What reaches it from its own ring, and from the stores of other nodes. */
+/** Transitions for inputs from the node's own `ring` part and from other nodes' stores. */
 export function betweenNodes(settings: ShardSettings) {
   const copying = settings.byMajority ? votes : copies;
   const place = [update(shard.place), ...copying.placed];
@@ -101,7 +105,7 @@ export function betweenNodes(settings: ShardSettings) {
 const found = [update(migration.forgetPeer), update(removing.reach)] as const;
 const lost = [update(migration.forgetPeer), update(removing.leaveOut)] as const;
 
-/** A newcomer gets what is its own. */
+/** Transitions of a new node that fetches its entries. */
 function pulling({ copiesFirst }: ShardSettings) {
   const ask = send(copiesFirst ? migration.askForTheRest : migration.askForAll);
   return {
@@ -120,7 +124,7 @@ function pulling({ copiesFirst }: ShardSettings) {
   };
 }
 
-/** Everything has come. Now it can also give to others what is theirs. */
+/** Actions once all entries have arrived. The node can now serve postponed migrations. */
 const complete = [
   call(migration.tellRing),
   update(migration.packForAll),
@@ -129,7 +133,7 @@ const complete = [
   update(migration.nonePostponed),
 ] as const;
 
-/** Its neighbour gives it away. */
+/** Transitions of the neighbour that hands the entries over. */
 function sending({ forgetsChanges }: ShardSettings) {
   const pack = forgetsChanges ? migration.packWithoutChanges : migration.pack;
   return {
@@ -153,7 +157,7 @@ const removeAll = [
   update(removing.awaitOthers),
 ] as const;
 
-/** Replicas as the manual has them: on all followers before a call is answered. */
+/** Replication as in the manual. All followers have a write before the client gets its reply. */
 const answerDue = [send(replicas.answersDue), update(replicas.dropAnswers)] as const;
 const copies = {
   placed: answerDue,

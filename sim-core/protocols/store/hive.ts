@@ -1,6 +1,6 @@
 /**
- * A hive: several `wrpmed` on one ring, and clients that find their way to the right one. Each node
- * has two parts: its `ring` knows who is next to it, its `store` keeps the entries.
+ * A hive: several `wrpmed` daemons on one ring, and clients that locate the right one. Each node
+ * has two parts. Its `ring` tracks its neighbours, and its `store` holds the entries.
  */
 import { assert } from '../../base/assert.ts';
 import { idOf, type Peer } from '../../base/circle.ts';
@@ -15,14 +15,15 @@ import { ringChart } from './ring.machine.ts';
 import { entriesOf, serverChart } from './server.machine.ts';
 
 /**
- * In which order a newcomer joins and gets its entries.
+ * The order in which a new node joins and fetches its entries.
  *
- * - `join, then pull`: version 0.7. Until an entry has come, the newcomer does not find it.
- * - `copy, then join`: it downloads first. What changes in the meantime is lost.
- * - `copy, hand over, join`: as the manual of version 2 has it. What has changed comes after it has
- *   joined, and until then it says *try again*.
- * - `join, refuse, pull`: as 0.7, but it says *try again* until everything has come. Since 2.0
- *   (2014) the manual has writes refused as "unavailable" while entries move.
+ * - `join, then pull`: version 0.7. The new node does not find an entry until it has arrived.
+ * - `copy, then join`: the node downloads first. Changes in the meantime are lost.
+ * - `copy, hand over, join`: as in the manual of version 2. The changes arrive after the node has
+ *   joined, and it replies `try_again` until then.
+ * - `join, refuse, pull`: like 0.7, but the node replies `try_again` until all entries have
+ *   arrived. Since 2.0 (2014) the manual says that writes are rejected as "unavailable" during
+ *   migration.
  */
 export type Migration =
   | 'join, then pull'
@@ -31,49 +32,51 @@ export type Migration =
   | 'join, refuse, pull';
 
 export interface HiveOptions {
-  /** Nodes that are a ring when the run begins. */
+  /** Nodes that form the ring at the start of the run. */
   readonly founders: readonly NodeId[];
-  /** Places on the ring, from 0 to 65 535. A node that is not here has that of its name. */
+  /** Ring positions, from 0 to 65,535. A node that is not listed gets the id of its name. */
   readonly ids?: Readonly<Record<NodeId, number>>;
-  /** Nodes that are stopped for good: how long after their start. */
+  /** Nodes that are stopped permanently, with the time from their start. */
   readonly leaves?: Readonly<Record<NodeId, Range>>;
-  /** What the entries of the hive hold when the run begins, by alias. */
+  /** Initial values of the entries, by alias. */
   readonly contents: Readonly<Record<string, string>>;
-  /** How long a node waits between checks: the least while things change, the most when calm. */
+  /**
+   * Interval between neighbour checks: `least` while the ring changes, `most` when it is stable.
+   */
   readonly stabilization?: { readonly least: Micros; readonly most: Micros };
   readonly migration?: Migration;
-  /** How many nodes have an entry: 1 to 4. Usual: 1, that is, there are no replicas. */
+  /** Number of copies of each entry, 1 to 4. The default is 1, which means no replicas. */
   readonly replication?: number;
-  /** Not in the product: every node has every entry, and a write needs more than half of them. */
+  /** Majority writes, which the product does not have. Every node holds every entry. */
   readonly byMajority?: boolean;
-  /** Whether a node answers a `get` for which it has only a replica. Usual: never. */
+  /** Policy for serving a `get` from a replica. The default is `never`. */
   readonly readsReplicas?: ReadsReplicas;
 }
 
-/** A node that is not a founder joins the ring by one that is in it. */
+/** A node that is not a founder. It joins through a contact in the ring. */
 export interface Newcomer {
   readonly contact: NodeId;
-  /** When it is started. */
+  /** Start time. */
   readonly joins: Range;
 }
 
 export interface HiveClientOptions {
-  /** Nodes whose addresses it was given: one that is in the ring is enough. */
+  /** The node addresses that the client starts with. One node in the ring is enough. */
   readonly nodes: readonly NodeId[];
-  /** How long it waits for an answer. Usual: "one minute". */
+  /** Request timeout. The default is "one minute". */
   readonly timeout?: Micros;
-  /** After so many failures in a row the program is told. Usual: 3. */
+  /** Number of consecutive failures after which the program gets the error. The default is 3. */
   readonly attempts?: number;
-  /** How long it rests between two attempts. Usual: not at all. */
+  /** Delay between attempts. The default is none. */
   readonly backoff?: Range;
-  /** Its gets go to the nodes with the entry in turn: so many have it. Usual: 1, its own. */
+  /** Number of nodes that gets rotate through. The default is 1, the entry's owner. */
   readonly replicas?: number;
 }
 
 /** "Between 1 second and 2 minutes." */
 const STABILIZATION = { least: seconds(1), most: seconds(120) };
 
-/** A `wrpmed`, with its parts `ring` and `store`. */
+/** Creates a `wrpmed` node with its `ring` and `store` parts. */
 export function hiveNode(name: NodeId, options: HiveOptions, newcomer?: Newcomer): NodeSpec {
   const {
     founders,
@@ -85,8 +88,8 @@ export function hiveNode(name: NodeId, options: HiveOptions, newcomer?: Newcomer
   } = options;
   const { replication = byMajority ? founders.length : 1, readsReplicas = 'never' } = options;
   const isFounder = founders.includes(name);
-  assert(isFounder === (newcomer === undefined), `${name} is a founder, or joins`);
-  assert(1 <= replication && replication <= 4, 'an entry is on one node, and on four at most');
+  assert(isFounder === (newcomer === undefined), `${name} must either be a founder or join`);
+  assert(1 <= replication && replication <= 4, 'replication must be between 1 and 4');
   const peer = (node: NodeId): Peer => ({ node, id: ids[node] ?? idOf(node) });
   const peers = founders.map(peer);
   const ways = WAYS[options.migration ?? 'join, then pull'];
@@ -125,7 +128,7 @@ const WAYS = {
   'join, refuse, pull': { copiesFirst: false, refusesMeanwhile: true, forgetsChanges: false },
 } as const;
 
-/** Twice as long each time that nothing has changed; up to a quarter more, so that nodes differ. */
+/** Doubles the interval after each check without a change, and adds up to 25% jitter. */
 function checks({ least, most }: { least: Micros; most: Micros }, calm: number): Range {
   let low = least;
   for (let check = 1; check < calm && low < most; check++) low *= 2;
@@ -133,7 +136,7 @@ function checks({ least, most }: { least: Micros; most: Micros }, calm: number):
   return { low, high: low + Math.floor(low / 4) };
 }
 
-/** @param program what it does, over the client library */
+/** @param program the application, which calls the client library */
 export function hiveClient(name: NodeId, program: Part, options: HiveClientOptions): NodeSpec {
   const { nodes, timeout = TIMEOUT, attempts = 3, backoff, replicas = 1 } = options;
   const library = definePart({

@@ -1,6 +1,6 @@
 /**
- * wrpme's entry store: one daemon, or a hive of them (`hive.ts`), the client library, and the
- * programs that use it. Names are those of the C API, less the prefix.
+ * wrpme's entry store: a single daemon or a hive of them (`hive.ts`), the client library, and the
+ * programs that use it. Names come from the C API, without the prefix.
  */
 import type { Micros } from '../../base/time.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
@@ -37,7 +37,7 @@ export function storeServer(name: string, contents: Contents, care: Care = {}): 
   return defineNode(name, 'servers', [store]);
 }
 
-/** @param timeout how long the library waits for an answer */
+/** @param timeout the library's request timeout */
 export function writingClient(
   name: string,
   server: string,
@@ -48,9 +48,9 @@ export function writingClient(
 }
 
 /**
- * A client that does what the programs in `programs/` say.
- * @param parts its program, and what else it is made of besides the client library
- * @param timeout how long the library waits for an answer
+ * Creates a client that runs a program from `programs/`.
+ * @param parts the program and any other parts besides the client library
+ * @param timeout the library's request timeout
  */
 export function storeClient(
   name: string,
@@ -73,13 +73,13 @@ export interface CountingThreads {
   readonly threads: readonly string[];
   readonly alias: string;
   readonly how: Increment;
-  /** Whether a thread locks the others out while it reads and writes. */
+  /** True if a thread holds a mutex while it reads and writes. */
   readonly mutex: boolean;
-  /** Each begins within this time. */
+  /** Maximum delay before a thread starts. */
   readonly think: Micros;
 }
 
-/** A process whose threads add one each, over one handle that they share. */
+/** Creates a process whose threads share a handle and each add one. */
 export function countingThreads(
   name: string,
   server: string,
@@ -93,13 +93,13 @@ export function countingThreads(
   return defineNode(name, 'clients', [...counting, ...locks, ...manyHandles(server)]);
 }
 
-/** It waits for each answer, or has a handle for every call. */
+/** Creates a client that either waits for each reply or opens a handle for each call. */
 export function tickingClient(name: string, server: string, ticker: Ticker): NodeSpec {
   const asking = ticker.waits ? [library(server)] : manyHandles(server);
   return defineNode(name, 'clients', [tick(ticker), ...asking]);
 }
 
-/** For calls that do not wait for each other. */
+/** Creates the library parts for concurrent calls. */
 function manyHandles(server: string): readonly Part[] {
   const handle = { ...library(server), name: 'handle', instances: true };
   const pipeline = definePart({
@@ -111,7 +111,7 @@ function manyHandles(server: string): readonly Part[] {
   return [pipeline, definePart(handle)];
 }
 
-/** It streams what it shows. A piece has at most `bufferSize` characters. */
+/** Creates a client that streams an entry in chunks of at most `bufferSize` characters. */
 export function playingClient(
   name: string,
   server: string,

@@ -1,4 +1,4 @@
-/** The words of the claims about an entry that is used as a lock; judged in `lock-claims.ts`. */
+/** Descriptions of the claims about an entry used as a lock. The checks are in `lock-claims.ts`. */
 import type { ClaimWords } from '../../checkers/claim.ts';
 
 const MANUAL =
@@ -7,27 +7,27 @@ const MANUAL =
 export const TWO_HOLDERS: ClaimWords = {
   name: 'two-holders',
   kind: 'never',
-  sentence: 'Two clients act as if they had the lock, at the same time.',
+  sentence: 'Two clients act as the lock holder at the same time.',
   source: MANUAL,
 };
 
 export const REMOVED_ANOTHERS_LOCK: ClaimWords = {
   name: 'removed-anothers-lock',
   kind: 'never',
-  sentence: 'A client wants to give its lock back, and removes another client’s.',
+  sentence: 'A client tries to release its lock and removes another client’s.',
   source: MANUAL,
 };
 
 export const LOCK_NEVER_FREE: ClaimWords = {
   name: 'lock-never-free',
   kind: 'never',
-  sentence: 'In the end a client still waits for the lock, and no living client has it.',
+  sentence: 'At the end a client is still waiting for the lock, and no running client holds it.',
   source: 'Gray and Cheriton, Leases (1989): what a failed client holds',
 };
 
 export const REFUSED_BY_OWN_PUT: ClaimWords = {
   name: 'refused-by-own-put',
   kind: 'never',
-  sentence: 'A client is refused the lock because it already has it, and does not know.',
+  sentence: 'A client is denied the lock because it already holds it without knowing.',
   source: MANUAL,
 };

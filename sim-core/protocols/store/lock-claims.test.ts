@@ -1,4 +1,4 @@
-/** The claims about an entry as a lock, held and violated, on histories made by hand. */
+/** Tests the lock claims, holding and violated, on handwritten histories. */
 import { describe, expect, it } from 'vitest';
 import { crashes } from '../../testing/posted.ts';
 import { judged, type Said } from '../../testing/told.ts';
@@ -7,10 +7,10 @@ import { lockNeverFree, removedAnothersLock } from './lock-claims.ts';
 import { commits } from './testing/told.ts';
 
 describe('a client removes another’s lock', () => {
-  it('when what it removes was put there by another', () => {
+  it('when it removes an entry that another client put', () => {
     const story = [
       commits('A#1', 'lock=A1', 1),
-      commits('', 'lock=', 2), // It has expired.
+      commits('', 'lock=', 2), // The lock expires.
       commits('B#1', 'lock=B1', 3),
       commits('A#2', 'lock=', 4),
     ];
@@ -24,7 +24,11 @@ describe('a client removes another’s lock', () => {
 
   it.each<[string, Said[], number]>([
     ['its own', [commits('A#1', 'lock=A1', 1), commits('A#2', 'lock=', 2)], 1],
-    ['nothing: it has expired', [commits('A#1', 'lock=A1', 1), commits('', 'lock=', 2)], 0],
+    [
+      'nothing, because the lock has expired',
+      [commits('A#1', 'lock=A1', 1), commits('', 'lock=', 2)],
+      0,
+    ],
   ])('not when it removes %s', (_, story, premises) => {
     expect(judged(removedAnothersLock(), story)).toMatchObject({ outcome: 'holds', premises });
   });
@@ -33,11 +37,11 @@ describe('a client removes another’s lock', () => {
 describe('a lock is never free again', () => {
   const taken = [wants('A', 'lock'), has('A', 'lock'), wants('B', 'lock')];
 
-  it('when its owner dies and another client still wants it', () => {
+  it('when its owner crashes and another client still wants it', () => {
     const story = [...taken, crashes('A')];
     expect(judged(lockNeverFree(), story)).toEqual({
       outcome: 'violated',
-      sentence: 'B has wanted lock since 0.002 ms, and no living client has it.',
+      sentence: 'B has wanted lock since 0.002 ms, and no running client holds it.',
       witness: [2],
       premises: 2,
     });
@@ -45,11 +49,11 @@ describe('a lock is never free again', () => {
   });
 
   it.each<[string, Said[]]>([
-    ['its owner is alive', taken],
-    ['the other one gets it', [...taken, crashes('A'), has('B', 'lock')]],
-    ['the other one dies as well', [...taken, crashes('A'), crashes('B')]],
+    ['its owner is running', taken],
+    ['the other client gets it', [...taken, crashes('A'), has('B', 'lock')]],
+    ['the other client also crashes', [...taken, crashes('A'), crashes('B')]],
     ['it is no longer wanted', [...taken, releases('A', 'lock'), releases('B', 'lock')]],
-  ])('not while %s', (_, story) => {
+  ])('but not if %s', (_, story) => {
     expect(judged(lockNeverFree(), story).outcome).toBe('holds');
   });
 });

@@ -1,7 +1,4 @@
-/**
- * Claims about an entry that is used as a lock: what clients state about it, and what the store
- * does.
- */
+/** Claims about an entry used as a lock, checked against the facts of the clients and the store. */
 import { timeWords } from '../../base/time.ts';
 import { count } from '../../base/numbers-in-words.ts';
 import { holds, unknown, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
@@ -38,7 +35,7 @@ export function removedAnothersLock(): Claim {
         see(event) {
           const removed = authors.see(event);
           const by = clientOf(event.request);
-          // What has expired was removed by no client.
+          // An expired entry was not removed by any client.
           if (!removed || by === '' || stated(event, 'committed')?.value !== null) return;
           removals++;
           if (removed.by === by) return;
@@ -56,7 +53,7 @@ export function removedAnothersLock(): Claim {
   };
 }
 
-/** A dead client holds nothing: for the others its lock is an entry that is never removed. */
+/** A crashed client holds nothing. To the others, its lock is an entry that is never removed. */
 export function lockNeverFree(): Claim {
   return {
     ...LOCK_NEVER_FREE,
@@ -74,12 +71,12 @@ export function lockNeverFree(): Claim {
             ({ resource }) => graph.holdersOf(resource).length === 0,
           );
           if (!waiting) {
-            const sentence = `${count(requests, 'request')} for a lock, none in vain.`;
+            const sentence = `${count(requests, 'request')} for a lock, none stuck.`;
             return holds(requests === 0 ? 'No lock was requested.' : sentence, requests);
           }
           const { by, resource, at, event } = waiting;
           const since = `${by} has wanted ${resource} since ${timeWords(at)}`;
-          const sentence = `${since}, and no living client has it.`;
+          const sentence = `${since}, and no running client holds it.`;
           return cut ? unknown(sentence, [event]) : violated(sentence, [event], requests);
         },
       };

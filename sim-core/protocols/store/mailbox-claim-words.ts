@@ -1,4 +1,4 @@
-/** The words of the claims about an entry that is a mailbox; judged in `mailbox-claims.ts`. */
+/** Descriptions of the claims about a mailbox entry. The checks are in `mailbox-claims.ts`. */
 import type { ClaimWords } from '../../checkers/claim.ts';
 
 export const LETTER_LOST: ClaimWords = {
@@ -12,6 +12,6 @@ export const LETTER_LOST: ClaimWords = {
 export const EVERY_LETTER_IS_POSTED: ClaimWords = {
   name: 'every-letter-is-posted',
   kind: 'eventually',
-  sentence: 'Every writer is told that its letter is in the mailbox.',
+  sentence: 'Every sender gets confirmation that its letter is in the mailbox.',
   source: 'ensures that the other claims do not hold vacuously',
 };

@@ -1,4 +1,4 @@
-/** Where letters are, on histories made by hand. */
+/** Tests the mailbox claims on handwritten histories. */
 import { describe, expect, it } from 'vitest';
 import { judged, type Said } from '../../testing/told.ts';
 import { everyLetterArrives, letterLost } from './mailbox-claims.ts';
@@ -12,7 +12,7 @@ const took = (content: string | null) => [
 ];
 
 describe('a letter is lost', () => {
-  it('that is neither in the box nor with its owner', () => {
+  it('if it is neither in the box nor with its owner', () => {
     const story = [posts, ...took('x'), empties];
     expect(judged(letterLost('A', []), story)).toEqual({
       outcome: 'violated',
@@ -22,24 +22,24 @@ describe('a letter is lost', () => {
     });
   });
 
-  it('that another has seen only', () => {
+  it('if only another client has seen it', () => {
     const story = [posts, calls('C#1', 'get', 'mailbox'), ends('C#1', 'x, y'), empties];
     expect(judged(letterLost('A', []), story).outcome).toBe('violated');
   });
 
-  it('that was there before the first client', () => {
+  it('even if it was in the box from the start', () => {
     expect(judged(letterLost('A', ['z']), [empties])).toMatchObject({ witness: [0], premises: 1 });
   });
 
   it.each<[string, Said[], premises: number]>([
     ['is still in the box', [posts], 0],
-    ['has come to its owner', [posts, ...took('x, y'), empties], 2],
-  ])('not one that %s', (_, story, premises) => {
+    ['has reached its owner', [posts, ...took('x, y'), empties], 2],
+  ])('but not if it %s', (_, story, premises) => {
     expect(judged(letterLost('A', []), story)).toMatchObject({ outcome: 'holds', premises });
   });
 });
 
-it('every letter is posted once each writer says so', () => {
+it('every letter counts as posted once each sender confirms it', () => {
   const said = [believes('B', 'mailbox', 'x')];
   expect(judged(everyLetterArrives(['B']), said).outcome).toBe('holds');
   expect(judged(everyLetterArrives(['B', 'C']), said)).toMatchObject({

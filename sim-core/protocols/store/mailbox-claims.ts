@@ -1,4 +1,4 @@
-/** Claims about an entry that is a mailbox: where the letters are that were in it. */
+/** Claims about an entry used as a mailbox. They track the location of every letter. */
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { gatherHistory } from '../../checkers/history.ts';
 import { asData, keysOf } from '../../checkers/kept.ts';
@@ -9,7 +9,7 @@ import { EVERY_LETTER_IS_POSTED, LETTER_LOST } from './mailbox-claim-words.ts';
 import { lettersIn } from './programs/mailbox.ts';
 
 /**
- * @param owner whatever it was answered, it has
+ * @param owner the mailbox's owner, which has every letter that appears in its replies
  * @param before letters that are in the box at the start
  */
 export function letterLost(owner: string, before: readonly string[]): Claim {
@@ -18,7 +18,7 @@ export function letterLost(owner: string, before: readonly string[]): Claim {
     memory: { looksAt: ['begin', 'end', 'committed'], isAboutTheEnd: true },
     monitor() {
       const history = gatherHistory();
-      /** By letter: where it was posted, and where it was taken out last. */
+      /** The events at which each letter was posted and last taken out. */
       const posted = new Map<string, number>(before.map((letter) => [letter, -1]));
       const taken = new Map<string, number>();
       const had = new Set<string>();
@@ -53,7 +53,7 @@ export function letterLost(owner: string, before: readonly string[]): Claim {
   };
 }
 
-/** @param writers clients that say of a letter that it is in the box, once they know */
+/** @param writers clients that record a fact once they know that their letter is in the box */
 export function everyLetterArrives(writers: readonly string[]): Claim {
   return {
     ...EVERY_LETTER_IS_POSTED,

@@ -1,4 +1,4 @@
-/** A daemon serves many calls at once: what waits for what while its disk is slow. */
+/** Tests which concurrent calls wait for each other while the daemon's disk is slow. */
 import { describe, expect, it } from 'vitest';
 import type { Micros } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';
@@ -13,7 +13,7 @@ const DISK = { low: 44, high: 44 };
 
 type Request = StoreRequest | RemoveAllFrom | Migrate;
 
-/** Each call at its moment, and when it was answered with what. */
+/** Creates a client that sends each request at its given time. */
 const calls = (...said: readonly (readonly [at: Micros, request: Request])[]) =>
   voice(
     'U',
@@ -26,8 +26,8 @@ const putCar = { type: 'put', alias: 'car', content: 'roadster' } as const;
 const getCar = { type: 'get', alias: 'car' } as const;
 const getBike = { type: 'get', alias: 'bike' } as const;
 
-describe('while car is on its way to the disk', () => {
-  it('a get of bike is answered at once, and one of car with what the disk has then', () => {
+describe('while car is being written to disk', () => {
+  it('a get of bike returns immediately, and a get of car waits for the disk', () => {
     expect(answers({}, [1, putCar], [2, getBike], [3, getCar], [4, getCar])).toEqual([
       '2 U#1 tandem',
       '45 U#0 ok',
@@ -36,7 +36,7 @@ describe('while car is on its way to the disk', () => {
     ]);
   });
 
-  it('another entry is written beside it', () => {
+  it('other entries are written concurrently', () => {
     const van = { type: 'put', alias: 'van', content: 'transit' } as const;
     const bike = { type: 'update', alias: 'bike', content: 'tricycle' } as const;
     const all = [
@@ -53,7 +53,7 @@ describe('while car is on its way to the disk', () => {
     ]);
   });
 
-  it('with the write cache not even car itself has to wait', () => {
+  it('even calls for car do not wait if the write cache is on', () => {
     const again = { type: 'update', alias: 'car', content: 'sedan' } as const;
     expect(answers({ disk: 'write cache' }, [1, putCar], [2, getCar], [3, again])).toEqual([
       '1 U#0 ok',
@@ -62,26 +62,26 @@ describe('while car is on its way to the disk', () => {
     ]);
   });
 
-  it('a node of a hive does the same', () => {
+  it('a hive node behaves the same', () => {
     const { events } = ofHive([1, putCar], [2, getBike], [3, getCar]);
     expect(answered(events)).toEqual(['2 U#1 tandem', '45 U#0 ok', '45 U#2 roadster']);
   });
 });
 
-describe('what is about all entries of a node', () => {
+describe('a call for all entries of a node', () => {
   const removeAll = { type: 'remove_all', done: [] } as const;
 
-  it('holds up every get until the disk has it', () => {
+  it('blocks every get until it is on disk', () => {
     const { events } = ofHive([1, removeAll], [2, getBike]);
     expect(answered(events)).toEqual(['45 U#0 ok', '45 U#1 alias_not_found']);
   });
 
-  it('waits for each entry that is on its way to the disk', () => {
+  it('waits for every pending disk write', () => {
     const { events } = ofHive([1, putCar], [2, removeAll]);
     expect(answered(events)).toEqual(['45 U#0 ok', '89 U#1 ok']);
   });
 
-  it('gives no entry to another node before its own disk has it', () => {
+  it('migrates no entry before it is on the local disk', () => {
     const range = { after: idOf('car') - 1, upto: idOf('car') };
     const migrate = { type: 'migrate', range, known: {}, joined: false } as const;
     const { events } = ofHive([1, putCar], [2, migrate]);
@@ -93,12 +93,12 @@ describe('what is about all entries of a node', () => {
 describe('after a power failure', () => {
   const van = { type: 'put', alias: 'van', content: 'transit' } as const;
 
-  /** `car` is written at 1 µs and `van` at 20; the disk has them at 45 and 64. */
+  /** `car` is written at 1 µs and `van` at 20 µs. They reach the disk at 45 and 64 µs. */
   it.each([
     [44, []],
     [50, ['car']],
     [70, ['car', 'van']],
-  ])('at %i µs the disk has what was answered: %j', (moment, left) => {
+  ])('at %i µs the disk has the acknowledged writes: %j', (moment, left) => {
     const { states } = watch({
       nodes: [storeServer('server', {}), calls([1, putCar], [20, van])],
       disks: DISK,
@@ -114,7 +114,7 @@ const RESTART = { type: 'restart', node: 'server' } as const;
 
 type Kept = { parts: { store: { context: { entries: Record<string, unknown> } } } };
 
-/** A hive of one node, which has a bike. */
+/** Runs a hive of one node that holds a bike. */
 function ofHive(...said: Parameters<typeof calls>) {
   const founders = ['server'];
   const hive = { founders, ids: { server: idOf('car') }, contents: { bike: 'tandem' } };

@@ -1,14 +1,14 @@
 /**
- * The wrpme entry store's calls and answers, with their names in the C API (less the prefix): that
- * of 2012, and of 1.0.0 (2013) for `remove_if` and `get_remove`. Aliases name entries; contents are
- * texts.
+ * Requests and replies of the wrpme entry store. Names come from the C API of 2012, without the
+ * prefix, and from 1.0.0 (2013) for `remove_if` and `get_remove`. An alias is an entry's key.
+ * Contents are strings.
  */
 import type { Micros } from '../../base/time.ts';
 import type { Payload } from '../../kernel/effects.ts';
 import type { ErrorName } from './errors.ts';
 import type { StreamOpened, StreamRequest } from './streaming.ts';
 
-/** What a client can ask of an entry. */
+/** Operations on a single entry. */
 export const OPERATIONS = [
   'put',
   'get',
@@ -30,24 +30,24 @@ export type StoreError = Extract<
   | 'alias_not_found'
   | 'unmatched_content'
   | 'no_memory'
-  // Of a stream only.
+  // Stream errors.
   | 'conflict'
   | 'out_of_bounds'
   | 'invalid_handle'
-  // Of a hive only: the call was not carried out.
+  // Hive errors. The call was not executed.
   | 'unstable_hive'
   | 'wrong_peer'
   | 'try_again'
   | 'skipped'
 >;
 
-/** A request, as it travels from the client library to the server. */
+/** A request from the client library to the server. */
 export type StoreRequest =
   | {
       readonly type: 'put';
       readonly alias: string;
       readonly content: string;
-      /** How long the entry is to last, from now; for good, if left out. See `expiry.ts`. */
+      /** The entry's lifetime from now. If omitted, it never expires. See `expiry.ts`. */
       readonly expires?: Micros;
     }
   | { readonly type: 'get'; readonly alias: string }
@@ -64,32 +64,32 @@ export type StoreRequest =
   | { readonly type: 'get_remove'; readonly alias: string }
   | StreamRequest;
 
-/** An answer: an error's name or none, and the content where the call returns one. */
+/** A reply, with an error name or null, and the content if the call returns one. */
 export interface Reply {
   readonly type: 'reply';
   readonly error: StoreError | null;
-  /** The entry's content: read, or as it was before. Null where the call returns none. */
+  /** The content that was read or replaced. Null if the call returns none. */
   readonly content: string | null;
-  /** Of `open_stream` only. */
+  /** Only in replies to `open_stream`. */
   readonly opened?: StreamOpened;
 }
 
-/** A message as it arrives, with its sender, its request, and where its answer goes. */
+/** A received message, with its sender, request id and reply address. */
 export type Answerable<M> = M & {
   readonly from: string;
   readonly request: string;
   readonly replyTo: string;
 };
 
-/** What the program asks of the client library, by a call within the node. */
+/** A program's call to the client library on the same node. */
 export type ProgramCall = {
   readonly type: 'invoke';
   readonly request: StoreRequest;
-  /** The part that is told the result; left out: the node's only program, or its stream. */
+  /** The part that gets the result. The default is the node's only program, or its stream. */
   readonly caller?: string;
 };
 
-/** What the client library tells the program when the operation is over. */
+/** The result that the client library returns to the program. */
 export interface StoreResult {
   readonly type: 'result';
   readonly operation: OperationName | 'run_batch' | 'remove_all';
@@ -97,11 +97,11 @@ export interface StoreResult {
   readonly error: StoreError | 'timeout' | null;
   readonly content: string | null;
   readonly opened?: StreamOpened;
-  /** Of a batch: one for each of its operations. */
+  /** For a batch, the result of each operation. */
   readonly results?: readonly Pick<StoreResult, 'error' | 'content'>[];
 }
 
-/** A request's own fields, without its type. */
+/** Returns a request's fields without its type. */
 export function fieldsOf(request: StoreRequest): Payload {
   const { type: _type, ...fields } = request;
   return fields;

@@ -1,6 +1,6 @@
 /**
- * How entries come to the node that they belong to: one by one, each deleted only when the other
- * has it on its disk ("Distribution", Data migration).
+ * Entry migration. Entries move to their new owner one by one, and each is deleted only once the
+ * new owner has it on disk ("Distribution", Data migration).
  *
  *     newcomer N                       neighbour S
  *        | migrate ]P; N]  ---------->  |
@@ -35,7 +35,7 @@ import {
   type Shard,
 } from './shard.ts';
 
-// The newcomer.
+// Rules of the new node.
 
 export function expect(_shard: Shard, { range, holders, joined }: Pull): Partial<Shard> {
   return { pulls: { range, holders, joined } };
@@ -49,7 +49,7 @@ export function askForAll({ pulls }: Shard): readonly Outgoing[] {
   return pulls === null ? [] : asking(pulls, {});
 }
 
-/** It has copied the range before it joined: only what has changed need come. */
+/** Requests only the changes since the node copied the range before joining. */
 export function askForTheRest(shard: Shard): readonly Outgoing[] {
   return shard.pulls === null ? [] : asking(shard.pulls, versionsOn(shard, shard.pulls.range));
 }
@@ -58,14 +58,12 @@ function asking({ holders, ...what }: Pulling, known: Versions): readonly Outgoi
   return holders.map((node) => toStore(node, 'migrate', { ...what, known }));
 }
 
-/**
- * A connection that broke has lost what was on it. A node that still waits for something asks anew.
- */
+/** True if the node is still pulling from this peer. A reset loses messages, so it asks again. */
 export function isExpected({ pulls }: Shard, { peer }: LinkChange): boolean {
   return pulls?.holders.includes(peer) ?? false;
 }
 
-/** The two no longer know what the other one has, either. */
+/** After a reset, neither node knows any longer what the other has. */
 export function forgetPeer(shard: Shard, { peer }: LinkChange): Partial<Shard> {
   const copies = Object.entries(shard.copies).map(([alias, copy]): [string, Copy] => {
     return [alias, copy.of === peer ? { ...copy, old: true } : copy];
@@ -78,9 +76,9 @@ export function forgetPeer(shard: Shard, { peer }: LinkChange): Partial<Shard> {
 }
 
 /**
- * What comes is the original, and takes the place of what is here. The manual does not say what
- * happens to an entry that two nodes took for their own; here the one with more writes stays, and
- * of two with as many the one that comes.
+ * Stores a migrated entry. It is the original, so it replaces the local one. The manual does not
+ * say what happens when two nodes both considered an entry their own. Here the one with more writes
+ * wins, and the arriving one wins a tie.
  */
 export function storeMigrant(shard: Shard, migrant: Migrant): Partial<Shard> {
   if (isOutdated(shard, migrant)) return {};
@@ -111,9 +109,9 @@ export function tellRing(): PartCall {
   return { part: 'ring', type: 'migrated' };
 }
 
-// The neighbour.
+// Rules of the neighbour.
 
-/** Begins to send: what is in the range, but for what the newcomer has in the same version. */
+/** Queues the entries in the range, except those that the new node has in the same version. */
 export function pack(shard: Shard, { from, ...asked }: Answerable<Migrate>): Partial<Shard> {
   const there = versionsOn(shard, asked.range);
   const isKnown = (alias: string) => versionOf(asked.known, alias) === there[alias];
@@ -123,7 +121,7 @@ export function pack(shard: Shard, { from, ...asked }: Answerable<Migrate>): Par
   return { ...(asked.joined ? forget(shard, aliases.filter(isKnown), from) : {}), ...leaving };
 }
 
-/** A node that has yet to get some of a range itself cannot say that what it has of it was all. */
+/** True if this node is still fetching part of the range, so its own entries may be incomplete. */
 export function isStillToCome({ pulls }: Shard, { range }: Migrate): boolean {
   return pulls !== null && overlap(pulls.range, range);
 }
@@ -132,7 +130,7 @@ export function postpone(shard: Shard, asked: Answerable<Migrate>): Partial<Shar
   return { putOff: [...shard.putOff, asked] };
 }
 
-/** Now it can. */
+/** Starts the postponed migrations. */
 export function packForAll(shard: Shard): Partial<Shard> {
   return shard.putOff.reduce((so, asked) => ({ ...so, ...pack(so, asked) }), shard);
 }
@@ -145,14 +143,16 @@ export function nonePostponed(): Partial<Shard> {
   return { putOff: [] };
 }
 
-/** The mistake: whatever the newcomer has ever copied counts as given, changed since or not. */
+/**
+ * The deliberate bug: every entry that the new node has copied is skipped, even if it has changed.
+ */
 export function packWithoutChanges(shard: Shard, asked: Answerable<Migrate>): Partial<Shard> {
   const there = versionsOn(shard, asked.range);
   const given = Object.keys(asked.known).map((alias) => [alias, versionOf(there, alias)]);
   return pack(shard, { ...asked, known: Object.fromEntries(given) });
 }
 
-/** The next one, or that there is none. */
+/** Replies with the next entry, or with `migrated` if none is left. */
 export function next(shard: Shard, { from }: { readonly from: NodeId }): ReplyEffect {
   const [alias] = shard.leaving[from]?.aliases ?? [];
   return alias === undefined
@@ -164,7 +164,7 @@ export function next(shard: Shard, { from }: { readonly from: NodeId }): ReplyEf
 export function release(shard: Shard, { from, alias }: Answerable<Stored>): Partial<Shard> {
   const { aliases, given } = shard.leaving[from] ?? { aliases: [], given: false };
   const left = given ? { ...shard, ...forget(shard, [alias], from) } : shard;
-  // What has gone to another node in the meantime is not here any more.
+  // Skip entries that have since moved to another node.
   const due = aliases.filter((one) => one !== alias && Object.hasOwn(left.versions, one));
   return { ...left, ...leavingFor(shard, from, { aliases: due, given }) };
 }
@@ -175,8 +175,9 @@ function leavingFor({ leaving }: Shard, node: NodeId, what: Leaving): Partial<Sh
 }
 
 /**
- * Unless it has become its own again. Where there are replicas, it keeps what it had as one until
- * the new owner says who is to have them: should the other die now, this is all there is.
+ * Deletes handed-over entries, unless this node owns them again. With replication it keeps them as
+ * replicas until the new owner assigns replicas, because they are the only other copy if the new
+ * owner crashes now.
  */
 function forget(shard: Shard, aliases: readonly string[], owner: NodeId): Partial<Shard> {
   const foreign = aliases.filter((alias) => !isOwn(shard, alias));
@@ -191,7 +192,7 @@ function forget(shard: Shard, aliases: readonly string[], owner: NodeId): Partia
   };
 }
 
-/** Than the replica that it may have got already. */
+/** True if the entry is newer than any replica of it that this node already has. */
 function isNewer({ copies, versions }: Shard, alias: string): boolean {
   return (rowOf(copies, alias)?.version ?? 0) < versionOf(versions, alias);
 }
@@ -199,7 +200,7 @@ function isNewer({ copies, versions }: Shard, alias: string): boolean {
 // "At the end of each stabilization cycle, a node will check if it holds entries that its
 // successor, or its predecessor should have. If yes, it will migrate those entries."
 
-/** By neighbour: aliases that do not belong here, and are not on their way yet. */
+/** Returns, by neighbour, the aliases that this node does not own and is not yet sending. */
 function misplaced(shard: Shard): { readonly [node: NodeId]: readonly string[] } {
   if (shard.owns === null) return {};
   const found: Record<NodeId, string[]> = {};
@@ -223,7 +224,7 @@ export function sendMisplaced(shard: Shard): readonly Outgoing[] {
   );
 }
 
-/** The neighbour to which it belongs, or which is nearer to that one. */
+/** Returns the neighbour that owns the id, or that is closer to its owner. */
 function nearer({ owns, predecessor, successors: [next] }: Shard, id: number): NodeId | undefined {
   const isNext = owns !== null && next && isOn({ after: owns.upto, upto: next.id }, id);
   return isNext ? next.node : predecessor?.node;

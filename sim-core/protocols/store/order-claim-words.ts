@@ -1,4 +1,4 @@
-/** The words of the claims about the order in which a client's calls are carried out. */
+/** Descriptions of the claims about the execution order of a client's calls. */
 import type { ClaimWords } from '../../checkers/claim.ts';
 import type { MeasureWords } from '../../checkers/measure.ts';
 
@@ -7,7 +7,7 @@ const MANUAL = 'wrpme manual, Concurrency, Guarantees';
 export const OVERTAKEN: ClaimWords = {
   name: 'overtaken',
   kind: 'never',
-  sentence: 'A client reads an older write of its own, although its last one was answered with ok.',
+  sentence: 'A client reads one of its older writes, although its last write was acknowledged.',
   source: `${MANUAL}: synchronous client requests are executed in order`,
   conflict: { is: 'silent', when: 'violated' },
 };
@@ -15,20 +15,20 @@ export const OVERTAKEN: ClaimWords = {
 export const PROGRAM_ORDER: ClaimWords = {
   name: 'program-order',
   kind: 'always',
-  sentence: 'Each client’s calls are carried out in the order in which it makes them.',
+  sentence: 'Each client’s calls are executed in the order in which it makes them.',
   source: `${MANUAL}: synchronous client requests are executed in order`,
 };
 
 export const EVERYBODY_LOOKS: ClaimWords = {
   name: 'everybody-looks',
   kind: 'eventually',
-  sentence: 'Every client has all its writes answered, and then reads the entry.',
+  sentence: 'Every client has all its writes acknowledged and then reads the entry.',
   source: 'ensures that the other claims do not hold vacuously',
 };
 
-/** From the first call to the last answer. */
+/** Time from the first write to the last reply. */
 export const UNTIL_ALL_WRITTEN: MeasureWords = {
   name: 'until-all-written',
-  title: 'Until all is written',
+  title: 'Time to finish all writes',
   unit: 'µs',
 };

@@ -1,4 +1,4 @@
-/** The order of a client's calls, on histories made by hand. */
+/** Tests the ordering claims on handwritten histories. */
 import { describe, expect, it } from 'vitest';
 import { at } from '../../base/time.ts';
 import { judged, type Said } from '../../testing/told.ts';
@@ -10,7 +10,7 @@ const second = calls('A#2', 'update', 'stock3', { content: '502' });
 const makesFirst = (version: number) => commits('A#1', 'stock3=501', version);
 const makesSecond = (version: number) => commits('A#2', 'stock3=502', version);
 
-/** Both are underway together, and the second arrives first. */
+/** Both calls are in flight together, and the second arrives first. */
 const changed = [
   first,
   second, // 0, 1
@@ -22,22 +22,22 @@ const changed = [
 
 const looks = (value: string) => [calls('A#3', 'get', 'stock3'), ends('A#3', value)];
 
-describe('the order of a program', () => {
-  it('is lost where a call is carried out before an earlier one', () => {
+describe('program order', () => {
+  it('is violated when a call is executed before an earlier one', () => {
     expect(judged(programOrder(), changed)).toEqual({
       outcome: 'violated',
-      sentence: "A's update to 502 was carried out before its earlier update to 501.",
+      sentence: "A's update to 502 was executed before its earlier update to 501.",
       witness: [0, 1, 2, 3],
       premises: 2,
     });
   });
 
-  it('is kept by calls that overlap, if they are carried out in order', () => {
+  it('holds for overlapping calls that are executed in order', () => {
     const kept = [first, second, makesFirst(1), makesSecond(2), ends('A#2'), ends('A#1')];
     expect(judged(programOrder(), kept)).toMatchObject({ outcome: 'holds', premises: 2 });
   });
 
-  it('says nothing of two clients, and nothing of what was never carried out', () => {
+  it('ignores the order between clients, and calls that were never executed', () => {
     const other = calls('B#1', 'update', 'stock3', { content: '601' });
     const before = commits('B#1', 'stock3=601', 1);
     expect(judged(programOrder(), [first, other, before, makesFirst(2)]).outcome).toBe('holds');
@@ -45,19 +45,19 @@ describe('the order of a program', () => {
     expect(judged(programOrder(), lost)).toMatchObject({ outcome: 'holds', premises: 1 });
   });
 
-  it('has reads in it', () => {
+  it('includes reads', () => {
     const get = [calls('A#2', 'get', 'stock3'), reads('A#2', 'stock3', 0)];
     expect(judged(programOrder(), [first, ...get, makesFirst(1)]).sentence).toBe(
-      "A's get was carried out before its earlier update to 501.",
+      "A's get was executed before its earlier update to 501.",
     );
   });
 });
 
-describe('a client is overtaken by itself', () => {
-  it('when it reads what it wrote before its last write', () => {
+describe('a client’s write is overtaken', () => {
+  it('when the client reads one of its earlier writes', () => {
     expect(judged(overtaken(), [...changed, ...looks('501')])).toEqual({
       outcome: 'violated',
-      sentence: 'A wrote 501 and then 502, was told ok for both, and reads 501.',
+      sentence: 'A wrote 501 and then 502, got ok for both, and read 501.',
       witness: [0, 1, 7],
       premises: 1,
     });
@@ -67,17 +67,17 @@ describe('a client is overtaken by itself', () => {
     ['when it reads its last write', [...changed, ...looks('502')], 1],
     ['when it reads what another client wrote', [...changed, ...looks('601')], 1],
     [
-      'when its last write has not been answered',
+      'when its last write has not been acknowledged',
       [first, makesFirst(1), ends('A#1'), second, ...looks('501')],
       1,
     ],
     ['when it has written nothing', looks('501'), 0],
-  ])('and not %s', (_, story, premises) => {
+  ])('but not %s', (_, story, premises) => {
     expect(judged(overtaken(), story)).toMatchObject({ outcome: 'holds', premises });
   });
 });
 
-it('has to have written everything before its look counts', () => {
+it('counts a client’s read only after all its writes', () => {
   const claim = everybodyLooks({ A: 2 });
   expect(judged(claim, [...changed, ...looks('501')]).outcome).toBe('holds');
   expect(judged(claim, [first, ends('A#1'), ...looks('501')]).sentence).toBe(
@@ -85,7 +85,7 @@ it('has to have written everything before its look counts', () => {
   );
 });
 
-it('measures from the first write to the last answer', () => {
+it('measures from the first write to the last reply', () => {
   const gauge = untilAllWritten().gauge();
   const type = (index: number) => (index < 2 || index > 7 ? 'get' : 'update');
   [...looks('501'), ...changed, ...looks('501')].forEach((said, index) =>

@@ -1,6 +1,4 @@
-/**
- * Claims about the order in which a client's calls are carried out, and what the client sees of it.
- */
+/** Claims about the execution order of a client's calls, and its effect on the client's reads. */
 import { count } from '../../base/numbers-in-words.ts';
 import { aboutHistory } from '../../checkers/about-history.ts';
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
@@ -15,7 +13,7 @@ import {
   UNTIL_ALL_WRITTEN,
 } from './order-claim-words.ts';
 
-/** Calls that are underway together have an order as well: that in which they begin. */
+/** A client's concurrent calls are ordered by their start. */
 export function programOrder(): Claim {
   return aboutHistory(
     PROGRAM_ORDER,
@@ -34,7 +32,7 @@ function inProgramOrder(operations: readonly HistoryOperation[]): Judgement {
     const [before, after] = [done[place - 1], done[place]];
     if (before && after) return outOfOrder(before, after, operations.length);
   }
-  return holds(`${count(calls, 'call')} carried out, each client’s in its order.`, calls);
+  return holds(`${count(calls, 'call')} executed, each in its client’s order.`, calls);
 }
 
 function outOfOrder(
@@ -43,16 +41,16 @@ function outOfOrder(
   premises: number,
 ): Judgement {
   const [first, second] = [editOf(before), editOf(after)];
-  const sentence = `${before.node}'s ${second} was carried out before its earlier ${first}.`;
+  const sentence = `${before.node}'s ${second} was executed before its earlier ${first}.`;
   return violated(sentence, [before.begun, after.begun, after.point, before.point], premises);
 }
 
-/** "update to 504" */
+/** Describes a call, such as "update to 504". */
 function editOf(call: HistoryOperation): string {
   return 'content' in call.args ? `${call.name} to ${contentOf(call)}` : call.name;
 }
 
-/** As the client sees it: it wrote this, then something else, and this is what it reads. */
+/** Checked from the client's view: it writes one value, then another, and reads the first. */
 export function overtaken(): Claim {
   return aboutHistory(OVERTAKEN, readsOwnLast, { looksAt: ['begin', 'end'] }, 'those of its node');
 }
@@ -67,7 +65,7 @@ function readsOwnLast(operations: readonly HistoryOperation[]): Judgement {
     const found = own.findLast(({ args }) => args['content'] === read.value);
     if (last && found && found !== last) return readsOlder(read, found, last);
   }
-  const fine = 'a client read back, and never an older write of its own';
+  const fine = 'a client read back, and never got one of its older writes';
   const sentence = `${count(reads.length, 'time')} ${fine}.`;
   return holds(reads.length === 0 ? 'No client read back.' : sentence, reads.length);
 }
@@ -78,7 +76,7 @@ function readsOlder(
   last: HistoryOperation,
 ): Judgement {
   const wrote = `${read.node} wrote ${contentOf(found)} and then ${contentOf(last)}`;
-  const sentence = `${wrote}, was told ok for both, and reads ${contentOf(found)}.`;
+  const sentence = `${wrote}, got ok for both, and read ${contentOf(found)}.`;
   return violated(sentence, [found.begun, last.begun, read.ended]);
 }
 
@@ -86,7 +84,7 @@ function contentOf({ args }: HistoryOperation): string {
   return String(args['content']);
 }
 
-/** A write whose client was told ok before it asked. */
+/** True if `one` is a write by the reader that was acknowledged before the read began. */
 function isOwnWrite(one: HistoryOperation, read: HistoryOperation): boolean {
   const isDone = one.outcome === 'ok' && one.ended < read.begun;
   return isDone && one.node === read.node && one.key === read.key && 'content' in one.args;
@@ -98,7 +96,7 @@ function byClient(operations: readonly HistoryOperation[]): readonly HistoryOper
   return [...clients.values()];
 }
 
-/** @param writes by client: how many it has to get answered before it looks */
+/** @param writes number of acknowledged writes that each client needs before its read */
 export function everybodyLooks(writes: { readonly [client: string]: number }): Claim {
   return eachEventually(EVERYBODY_LOOKS, Object.keys(writes), () => {
     const written = new Map<string, number>();

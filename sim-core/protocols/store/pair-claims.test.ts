@@ -1,4 +1,4 @@
-/** The claims about a pair, held and violated, on histories made by hand. */
+/** Tests the pair claims, holding and violated, on handwritten histories. */
 import { describe, expect, it } from 'vitest';
 import { judged, measured, type Said } from '../../testing/told.ts';
 import { mismatchNoticed, readerGetsAPair, readings, tornPairAccepted } from './pair-claims.ts';
@@ -17,28 +17,28 @@ const doubts = states('B', 'noticed', '', { about: THE_PAIR, value: ['roadster',
 const halfNew = [...gets('B#1', 'car', 'roadster'), ...gets('B#2', 'motorbike', 'tourer')];
 
 describe('a torn pair is accepted', () => {
-  it('by a reader that takes two halves of different pairs for one', () => {
+  it('when a reader combines halves of different pairs', () => {
     expect(judged(tornPairAccepted(), [...halfNew, takes('B', 'roadster', 'tourer')])).toEqual({
       outcome: 'violated',
-      sentence: 'B took a roadster and a tourer for a pair.',
+      sentence: 'B accepted a roadster and a tourer as a pair.',
       witness: [1, 3, 4],
       premises: 1,
     });
   });
 
-  it('not by a reader that does not trust them, nor by one that has a whole pair', () => {
+  it('but not when the reader discards it and accepts a matching pair', () => {
     const story = [...halfNew, doubts, takes('B', 'roadster', 'roadster')];
     expect(judged(tornPairAccepted(), story)).toMatchObject({ outcome: 'holds', premises: 1 });
   });
 
-  it('by no client that states something else', () => {
+  it('but not when the client’s fact is about something else', () => {
     const other = states('B', 'believes', '', { about: 'car', value: ['roadster', 'tourer'] });
     expect(judged(tornPairAccepted(), [other])).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 });
 
 describe('a mismatch', () => {
-  it('is noticed by the reader that says so', () => {
+  it('is noticed when a reader records it', () => {
     const seen = judged(mismatchNoticed(), [...halfNew, doubts]);
     expect(seen).toMatchObject({ outcome: 'holds', witness: [4] });
     expect(judged(mismatchNoticed(), halfNew).outcome).toBe('violated');
@@ -46,16 +46,16 @@ describe('a mismatch', () => {
 });
 
 describe('a reader gets a pair', () => {
-  it('when it trusts one, after so many readings', () => {
+  it('when it accepts one, and every read is counted', () => {
     const story = [doubts, takes('B', 'roadster', 'roadster')];
     const pair = { outcome: 'holds', witness: [1], premises: 1 };
     expect(judged(readerGetsAPair(['B']), story)).toMatchObject(pair);
     expect(measured(readings(), story)).toBe(2);
   });
 
-  it('or does not, and then may still, if the run was cut off', () => {
+  it('unless it accepts none, which is unknown if the run was cut off', () => {
     const story = [takes('B', 'roadster', 'roadster')];
-    const never = { outcome: 'violated', sentence: 'C never had a pair.' };
+    const never = { outcome: 'violated', sentence: 'C never got a pair.' };
     expect(judged(readerGetsAPair(['B', 'C']), story)).toMatchObject(never);
     expect(judged(readerGetsAPair(['B', 'C']), story, true).outcome).toBe('unknown');
   });

@@ -1,6 +1,6 @@
 /**
- * Claims about two entries that belong together. Readers say what they take for a pair, and what
- * they do not trust; every round writes one content to both halves, and each round another one.
+ * Claims about two related entries. Readers record which pairs they accept and which they discard.
+ * Each round writes the same value to both halves, and every round uses a different value.
  */
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
 import { gatherHistory } from '../../checkers/history.ts';
@@ -26,7 +26,7 @@ export function tornPairAccepted(): Claim {
     memory: { looksAt: ['believes'] },
     monitor() {
       const history = gatherHistory();
-      /** By client and content: where it was read last. */
+      /** The event at which each client last read each value. */
       const read = new Map<string, number>();
       let pairs = 0;
       let broken: Judgement | null = null;
@@ -40,14 +40,14 @@ export function tornPairAccepted(): Claim {
           const [car, motorbike] = pair;
           if (car === motorbike) return;
           const halves = pair.flatMap((half) => read.get(`${event.node} ${half}`) ?? []);
-          const sentence = `${event.node} took a ${car} and a ${motorbike} for a pair.`;
+          const sentence = `${event.node} accepted a ${car} and a ${motorbike} as a pair.`;
           broken ??= violated(sentence, inOrder([...halves, event.index]));
         },
         kept: () => keptUntil(broken, null),
         verdict() {
           if (broken) return { ...broken, premises: pairs };
-          const sentence = `${count(pairs, 'pair')} taken, each written as one.`;
-          return holds(pairs === 0 ? 'No client had a pair.' : sentence, pairs);
+          const sentence = `${count(pairs, 'pair')} accepted, none torn.`;
+          return holds(pairs === 0 ? 'No client accepted a pair.' : sentence, pairs);
         },
       };
     },
@@ -57,12 +57,12 @@ export function tornPairAccepted(): Claim {
 export function mismatchNoticed(): Claim {
   const shown = atEach(['noticed'], (event) => {
     if (!isDoubted(event)) return null;
-    return holds(`${event.node} saw that it may have no pair, and read again.`, 1, [event.index]);
+    return holds(`${event.node} saw a possible mismatch and read again.`, 1, [event.index]);
   });
-  return eventually(MISMATCH_NOTICED, shown, 'Every reader trusted its first reading.');
+  return eventually(MISMATCH_NOTICED, shown, 'Every reader accepted its first read.');
 }
 
-/** @param readers those that are to have a pair */
+/** @param readers the clients that must accept a pair */
 export function readerGetsAPair(readers: readonly string[]): Claim {
   return {
     ...READER_GETS_A_PAIR,
@@ -77,15 +77,15 @@ export function readerGetsAPair(readers: readonly string[]): Claim {
         verdict(run) {
           const witness = inOrder(taken.values());
           const others = readers.filter((reader) => !taken.has(reader));
-          if (others.length === 0) return holds('Every reader had a pair.', taken.size, witness);
-          return notYet(`${others.join(' and ')} never had a pair.`, run, { witness });
+          if (others.length === 0) return holds('Every reader got a pair.', taken.size, witness);
+          return notYet(`${others.join(' and ')} never got a pair.`, run, { witness });
         },
       };
     },
   };
 }
 
-/** Those that a reader did not trust count as well. */
+/** Counts discarded reads too. */
 export function readings(): Measure {
   return howMany(READINGS, (event) => pairTaken(event) !== null || isDoubted(event));
 }

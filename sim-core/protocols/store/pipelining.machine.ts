@@ -1,28 +1,29 @@
 /**
- * A client library whose calls do not wait for each other. "All calls are synchronous unless
- * otherwise noted" (manual, "Concurrency"), so a client that wants more in flight opens a handle
- * for each call, or a thread, which is the same here: this part opens them, and stands where the
- * synchronous library does, so that a program need not know.
+ * A pipelining client library, whose calls do not wait for each other. "All calls are synchronous
+ * unless otherwise noted" (manual, "Concurrency"), so a client that wants several in flight opens a
+ * handle or a thread for each call. The two are equivalent here. This part opens the handles and
+ * replaces the synchronous library, so programs need no changes.
  *
  *              invoke / open a handle, give it the call
  *   serving --------------------------------------------> serving
  *
- * A handle is the synchronous library (`client.machine.ts`) once more. It does the call under its
- * own number, and tells the program. Nothing keeps the handles' calls in order but the network.
+ * Each handle is an instance of the synchronous library (`client.machine.ts`). It sends the call
+ * under its own request number and returns the result to the program. Only the network keeps the
+ * handles' calls in order.
  *
- * It is also what threads share: "all API are thread safe", so calls that two of them make at the
- * same time do not disturb each other, and each thread gets its own answer.
+ * Threads also share this part. "All API are thread safe", so concurrent calls do not interfere and
+ * each thread gets its own reply.
  */
 import { call, chartOf, open, update } from '../../kernel/chart.ts';
 import type { Open, PartCall } from '../../kernel/effects.ts';
 import type { ProgramCall } from './messages.ts';
 
 type Pipeline = {
-  /** Calls so far: the next handle's key. */
+  /** Number of calls so far, used as the key of the next handle. */
   readonly calls: number;
 };
 
-/** By the program, or by one of several threads. */
+/** A call from the program or from one of several threads. */
 type Called = ProgramCall & { readonly from: string };
 
 const pipeline = chartOf<Pipeline, Called>()();

@@ -1,7 +1,7 @@
 /**
- * One client cannot tell the protocol from a map: whatever it calls, in whatever order, every
- * answer is the same, and so is everything that the entries have ever held. On a single server, and
- * on a hive of three, with replicas and without.
+ * Property test against a plain map. For any sequence of calls by one client, the replies and the
+ * history of every entry match the map's. It runs on a single server and on a hive of three, with
+ * and without replicas.
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -20,7 +20,7 @@ const CONTENTS = { car: 'a', bike: 'b', constructor: 'c' };
 
 const server = [storeServer('server', CONTENTS)];
 
-/** The nodes, and a client for them. */
+/** The server nodes, and a factory for their client. */
 type World = readonly [nodes: readonly NodeSpec[], client: (program: Part) => NodeSpec];
 
 describe.each<[string, World]>([
@@ -29,7 +29,7 @@ describe.each<[string, World]>([
   ['a hive of three with replicas', hiveOfThree({ replication: 2 })],
   ['a hive of three that writes by majority', hiveOfThree({ byMajority: true })],
 ])('%s', (_, [nodes, client]) => {
-  it('answers as a map would, and has held the same', () => {
+  it('gives the same replies and entry histories as a map', () => {
     fc.assert(
       fc.property(fc.array(request(), { minLength: 1, maxLength: 25 }), (requests) => {
         const plain = plainStore(CONTENTS);
@@ -54,7 +54,7 @@ function programOf(requests: readonly StoreRequest[]): Part {
   return errands(requests.map((one) => ({ after: { low: 0, high: 0 }, request: one })));
 }
 
-/** What the client was told, and what was committed to each entry, in order. */
+/** Returns the client's replies and the values committed to each entry, in order. */
 function play(nodes: readonly NodeSpec[]) {
   const answers: unknown[] = [];
   const held = new Map<string, unknown[]>();

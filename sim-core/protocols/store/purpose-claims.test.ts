@@ -1,4 +1,4 @@
-/** What a consumer reads of what producers wrote, on histories made by hand. */
+/** Tests the producer and consumer claim on handwritten histories. */
 import { describe, expect, it } from 'vitest';
 import { judged, type Said } from '../../testing/told.ts';
 import { everyChangeArrives } from './purpose-claims.ts';
@@ -15,7 +15,7 @@ function reads(request: string, content: string, key = 'prices'): readonly Said[
 }
 
 describe('every change arrives', () => {
-  it('if the consumer reads it later, in whatever entry', () => {
+  it('if the consumer later reads it, in any entry', () => {
     const list = [...writes('A#1', 'tea 3, milk 1'), ...writes('B#1', 'tea 3, milk 2')];
     const both = [...list, ...reads('till#1', 'tea 3, milk 2')];
     expect(judged(claim, both)).toMatchObject({ outcome: 'holds', premises: 2 });
@@ -23,17 +23,17 @@ describe('every change arrives', () => {
     expect(judged(claim, apart)).toMatchObject({ outcome: 'holds', premises: 1 });
   });
 
-  it('unless another write has replaced it', () => {
+  it('unless another write has overwritten it', () => {
     const list = [...writes('A#1', 'tea 3, milk 1'), ...writes('B#1', 'tea 2, milk 2')];
     expect(judged(claim, [...list, ...reads('till#1', 'tea 2, milk 2')])).toEqual({
       outcome: 'violated',
-      sentence: 'A was told ok for “tea 3”, and till never reads it.',
+      sentence: 'A got ok for “tea 3”, but till never read it.',
       witness: [1, 5],
       premises: 2,
     });
   });
 
-  it('and is not awaited before it is acknowledged, or in another entry', () => {
+  it('and is not required before its acknowledgement or in another entry', () => {
     const late = [...reads('till#1', 'tea 2', 'tea'), ...writes('A#1', 'tea 3', 'tea')];
     const milk = reads('till#2', 'milk 1', 'milk');
     expect(judged(claim, [...late, ...milk])).toMatchObject({ outcome: 'holds', premises: 0 });

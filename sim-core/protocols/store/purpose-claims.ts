@@ -1,4 +1,4 @@
-/** A claim about clients that each have a purpose of their own. */
+/** A claim about producers and a consumer. */
 import { count } from '../../base/numbers-in-words.ts';
 import { aboutHistory } from '../../checkers/about-history.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
@@ -6,8 +6,8 @@ import type { HistoryOperation } from '../../checkers/history.ts';
 import { EVERY_CHANGE_ARRIVES } from './purpose-claim-words.ts';
 
 /**
- * Of changes that were acknowledged before the consumer looked at their entry for the last time.
- * @param changes the words that producers have put into some entry, each once
+ * Checks the changes that were acknowledged before the consumer's last read of their entry.
+ * @param changes the substrings that producers write to some entry, each once
  */
 export function everyChangeArrives(consumer: string, changes: readonly string[]): Claim {
   return aboutHistory(EVERY_CHANGE_ARRIVES, (operations) => {
@@ -21,12 +21,12 @@ export function everyChangeArrives(consumer: string, changes: readonly string[])
     });
     const missing = done.find(({ change, after }) => !after.some((read) => shows(read, change)));
     if (!missing) {
-      const read = `${count(done.length, 'change')} acknowledged, and read by ${consumer}.`;
-      const none = `No change was acknowledged before ${consumer} looked for the last time.`;
+      const read = `${count(done.length, 'change')} acknowledged and read by ${consumer}.`;
+      const none = `No change was acknowledged before ${consumer}’s last read.`;
       return holds(done.length === 0 ? none : read, done.length);
     }
     const { change, written, after } = missing;
-    const sentence = `${written.node} was told ok for “${change}”, and ${consumer} never reads it.`;
+    const sentence = `${written.node} got ok for “${change}”, but ${consumer} never read it.`;
     const witness = [written.ended, ...after.map(({ ended }) => ended)];
     return violated(sentence, witness, done.length);
   });

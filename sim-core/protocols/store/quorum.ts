@@ -1,12 +1,12 @@
 /**
- * Writes by majority: what a hive does not have, and what would keep its two halves from both
- * giving away one lock. A write is proposed to all other nodes, under the entry's next version; a
- * node accepts each version once, from the first proposer; and the write is carried out and
- * answered when more than half of the hive have accepted it. Two majorities share a node, so of two
- * writes for one version one is chosen at most.
+ * Majority writes. The product does not have them. They stop two halves of a partitioned hive from
+ * granting the same lock. A write is proposed to all other nodes under the entry's next version. A
+ * node accepts each version once, from the first proposer. The write is executed and acknowledged
+ * when a majority of the hive has accepted it. Any two majorities share a node, so at most one
+ * write is chosen per version.
  *
- * For hives of which every node has every entry: four nodes or fewer. It is no consensus: no node
- * takes over a proposal whose node has died, and reads ask no other node.
+ * Every node must hold every entry, which limits the hive to four nodes. This is not consensus: no
+ * node takes over a crashed node's proposal, and reads do not consult other nodes.
  */
 import { parseAddress } from '../../base/names.ts';
 import type { Outgoing, ReplyEffect } from '../../kernel/effects.ts';
@@ -18,9 +18,9 @@ import { followersOf } from './replicas.ts';
 import { apply, outcome, rowOf, stated, versionOf } from './rules.ts';
 import { isOwn, NO_VOTES, toStore, type Copy, type Proposal, type Shard } from './shard.ts';
 
-// The node whose entry it is.
+// Rules of the entry's owner.
 
-/** In the smaller half of a hive nothing can be chosen. */
+/** True if too few nodes are reachable to form a majority. */
 export function isMinority(shard: Shard): boolean {
   return !isMajority(shard, followersOf(shard).length);
 }
@@ -46,7 +46,7 @@ function nextVersion({ versions }: Shard, { alias }: StoreRequest): number {
   return versionOf(versions, alias) + 1;
 }
 
-/** With this answer more than half of the hive have accepted a write. */
+/** True if this vote gives a write its majority. */
 export function isChosen(shard: Shard, vote: Answerable<Replicated>): boolean {
   const proposal = meant(shard, vote);
   return proposal !== undefined && isMajority(shard, new Set([...proposal.by, vote.from]).size);
@@ -61,7 +61,7 @@ export function countVote(shard: Shard, vote: Answerable<Replicated>): Partial<S
   return { voting: { proposed: counted, accepted } };
 }
 
-// Once it is chosen it is carried out like any call.
+// A chosen write is executed like any other call.
 
 export function choosing(shard: Shard, vote: Answerable<Replicated>): readonly (Fact & OnBehalf)[] {
   const call = meant(shard, vote)?.call;
@@ -85,24 +85,21 @@ export function closeVote(shard: Shard, vote: Answerable<Replicated>): Partial<S
   return { voting: { proposed: proposed.filter((one) => one !== chosen), accepted } };
 }
 
-/** The followers are others now: those that have not accepted a proposal yet are asked. */
+/** The followers have changed. Asks those that have not yet accepted each proposal. */
 export function askAgain(shard: Shard): readonly Outgoing[] {
   return (shard.voting?.proposed ?? []).flatMap(({ call, by }) => {
     return askForVotes(shard, call).filter(({ to }) => !by.includes(parseAddress(to).node));
   });
 }
 
-/**
- * Entries that are another node's now are left to that one. Whether a write was chosen here is
- * unknown.
- */
+/** Drops proposals for entries that another node now owns. Their outcome is unknown. */
 export function dropProposals(shard: Shard): Partial<Shard> {
   const { proposed, accepted } = shard.voting ?? NO_VOTES;
   const kept = proposed.filter(({ call }) => shard.owns === null || isOwn(shard, call.alias));
   return { voting: { proposed: kept, accepted } };
 }
 
-/** Another write was chosen for its version elsewhere: its client may try again. */
+/** Rejects proposals whose version was chosen elsewhere for another write. Clients may retry. */
 export function refuseOthers(shard: Shard, migrant: Migrant): readonly ReplyEffect[] {
   if (isOutdated(shard, migrant)) return [];
   const others = (shard.voting?.proposed ?? []).filter(({ call }) => {
@@ -122,7 +119,7 @@ function isMajority({ replication }: Shard, others: number): boolean {
   return replication < 2 * (others + 1);
 }
 
-// The others.
+// Rules of the other nodes.
 
 export function accept(shard: Shard, { from, entries }: Answerable<Replicate>): Partial<Shard> {
   const { proposed, accepted } = shard.voting ?? NO_VOTES;

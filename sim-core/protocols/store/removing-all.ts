@@ -1,7 +1,7 @@
 /**
- * `remove_all` goes round the ring: each node removes what it has, passes the call on, and answers
- * when all behind it have. "The function returns when the command has been dispatched and executed
- * on the whole cluster" (manual, C API).
+ * `remove_all` travels round the ring. Each node removes its entries, forwards the call, and
+ * replies once all later nodes have. "The function returns when the command has been dispatched and
+ * executed on the whole cluster" (manual, C API).
  *
  *     A            N1               N2               N3
  *     | remove_all |                |                |
@@ -12,9 +12,9 @@
  *     |            |<-------removed |                |
  *     |<---- reply |                |                |
  *
- * It is not atomic, and ok does not mean that nothing is left: "if the command cannot be dispatched
- * on the whole cluster, it will be dispatched on as many nodes as possible". A node without a
- * connection is left out.
+ * It is not atomic, and ok does not mean that no entry is left: "if the command cannot be
+ * dispatched on the whole cluster, it will be dispatched on as many nodes as possible". A node
+ * without a connection is skipped.
  */
 import type { NodeId } from '../../base/names.ts';
 import type { Outgoing } from '../../kernel/effects.ts';
@@ -38,7 +38,7 @@ export function removeAll({ entries, versions }: Shard): Partial<Shard> {
   return { entries: {}, versions: { ...versions, ...Object.fromEntries(removed) } };
 }
 
-/** It has no place in the ring, and no node to pass the call on to. */
+/** True if a client's call reaches a node that is not in the ring and so cannot forward it. */
 export function isTooEarly({ owns }: Shard, { done }: RemoveAllFrom): boolean {
   return done.length === 0 && owns === null;
 }
@@ -51,7 +51,7 @@ export function awaitOthers(shard: Shard, call: Answerable<RemoveAllFrom>): Part
   return { removals: [...shard.removals, removalOf(shard, call)].filter(isWaiting) };
 }
 
-/** All behind it have done it. */
+/** Replies once all later nodes have executed the call. */
 export function answerCaller({ removals }: Shard, { request }: Removed): readonly Outgoing[] {
   return removals.filter((removal) => removal.request === request).map(answerOf);
 }
@@ -66,7 +66,7 @@ export function finish({ removals }: Shard, { request }: Removed): Partial<Shard
 
 type Removed = Answerable<{ readonly type: 'removed' }>;
 
-// A node that cannot be reached is left out.
+// True if a removal is waiting for this unreachable peer, which is then skipped.
 
 export function isLost({ removals }: Shard, { peer }: LinkChange): boolean {
   return removals.some(({ at }) => at === peer);
@@ -88,7 +88,7 @@ export function reach({ unreachable }: Shard, { peer }: LinkChange): Partial<Sha
   return { unreachable: unreachable.filter((node) => node !== peer) };
 }
 
-// Going round.
+// Helpers for forwarding.
 
 function removalOf(shard: Shard, { done, request, replyTo }: Answerable<RemoveAllFrom>): Removal {
   const all = [...done, shard.self];
@@ -100,7 +100,10 @@ function without(shard: Shard, removal: Removal, peer: NodeId): Removal {
   return { ...removal, done, at: nextOf(shard, done) };
 }
 
-/** Once round: the node that began may be gone by then, and so it stops where all have done it. */
+/**
+ * Returns the next node not yet done. The call does not return to the first node, which may be
+ * gone.
+ */
 function nextOf({ successors, unreachable }: Shard, done: readonly NodeId[]): NodeId | null {
   const due = successors.find(({ node }) => !done.includes(node) && !unreachable.includes(node));
   return due?.node ?? null;
@@ -110,7 +113,7 @@ function isWaiting({ at }: Removal): boolean {
   return at !== null;
 }
 
-/** To the next node, or the answer. */
+/** Forwards the call to the next node, or replies if there is none. */
 function nextStep(removal: Removal): Outgoing {
   const { at, done, request } = removal;
   return at === null ? answerOf(removal) : { ...toStore(at, 'remove_all', { done }), request };

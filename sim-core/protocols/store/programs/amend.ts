@@ -1,6 +1,6 @@
 /**
- * An application that looks after a few words of an entry in which others have theirs: it reads the
- * whole, changes its own part, and writes the whole back.
+ * A program that changes its own part of a shared entry. It reads the whole entry, replaces a
+ * substring and writes the whole entry back.
  */
 import type { Micros } from '../../../base/time.ts';
 import type { Part } from '../../../kernel/part.ts';
@@ -12,7 +12,7 @@ export interface Amendment {
   readonly alias: string;
   readonly from: string;
   readonly to: string;
-  /** It begins within this time, and takes up to that long for its change. */
+  /** Maximum delay before the program starts. `think` is the maximum time for its change. */
   readonly start: Micros;
   readonly think: Micros;
 }

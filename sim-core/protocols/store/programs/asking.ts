@@ -1,4 +1,4 @@
-/** How a program asks the client library, and reads what it is told. */
+/** Helpers for programs to call the client library and test its results. */
 import type { PartCall } from '../../../kernel/effects.ts';
 import type { StoreRequest, StoreResult } from '../messages.ts';
 
@@ -10,7 +10,7 @@ export function isOk(_context: unknown, { outcome }: StoreResult): boolean {
   return outcome === 'ok';
 }
 
-/** No answer came in time: it may have been carried out. */
+/** True if the call timed out, so it may or may not have been executed. */
 export function isUnknown(_context: unknown, { outcome }: StoreResult): boolean {
   return outcome === 'info';
 }

@@ -1,13 +1,13 @@
 /**
- * A program that asks in vain backs off: so many times it asks again as soon as ever, and then it
- * rests for longer each time.
+ * Exponential backoff for programs. A program retries at its normal rate a fixed number of times,
+ * and then waits longer after each failure.
  */
 import type { Micros } from '../../../base/time.ts';
 import type { TimerRange } from '../../../kernel/part.ts';
 
-/** What a program remembers of it. */
+/** The backoff fields of a program's context. */
 export type Patience = {
-  /** How often it has asked in vain; left out: never. */
+  /** Number of failed attempts. The default is 0. */
   readonly vain?: number;
 };
 
@@ -22,7 +22,7 @@ export function shouldBackOff({ vain = 0 }: Patience): boolean {
   return vain >= PATIENT;
 }
 
-/** @param usual up to this at first; up to 16 times as long in the end */
+/** @param usual the initial maximum delay, which grows to 16 times as long */
 export function backingOff(usual: Micros): TimerRange {
   return ({ vain }) => {
     const doubled = Math.min(Math.max(0, Number(vain ?? 0) - PATIENT), MOST_DOUBLED);

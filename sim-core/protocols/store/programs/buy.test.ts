@@ -1,11 +1,11 @@
-/** A buyer decides when it decides: how it watches the price makes no difference. */
+/** Tests that the time of a buyer's decision does not depend on how it polls. */
 import { expect, it } from 'vitest';
 import { ms } from '../../../base/time.ts';
 import { runBuilt } from '../../../run/run.ts';
 import { storeClient, storeServer } from '../index.ts';
 import { buy, type BuyingHow } from './buy.ts';
 
-it('decides at the same moment however often it looks', () => {
+it('decides at the same time however often it polls', () => {
   const moments = [1, 2, 3, 4, 5].map((seed) => decides(seed, 'as last seen', 50));
   expect(new Set(moments).size).toBe(5);
   for (const [place, moment] of moments.entries()) {

@@ -1,7 +1,4 @@
-/**
- * An application that watches a price, and at some moment buys at the price that it knows. What it
- * knows is as old as its last look.
- */
+/** A program that polls a price and, at a random moment, buys at the last price it read. */
 import type { Micros } from '../../../base/time.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart } from '../../program/index.ts';
@@ -11,9 +8,9 @@ import { invoke, isOk } from './asking.ts';
 export interface Purchase {
   readonly alias: string;
   readonly how: BuyingHow;
-  /** It looks anew so long after each answer. */
+  /** Delay between a reply and the next poll. */
   readonly poll: Micros;
-  /** It decides within this time from the start, however often it has looked by then. */
+  /** Maximum time from the start to the decision to buy, independent of polling. */
   readonly decide: Micros;
 }
 
@@ -51,7 +48,7 @@ export function buy({ alias, how, poll, decide }: Purchase): Part {
       buying: asks(
         take,
         { if: isOk, go: 'done' },
-        { if: hasChanged, learns: saw, go: 'buying' }, // At the price that came back.
+        { if: hasChanged, learns: saw, go: 'buying' }, // Retry at the returned price.
         'buying',
       ),
       done: {},
@@ -59,7 +56,7 @@ export function buy({ alias, how, poll, decide }: Purchase): Part {
   });
 }
 
-/** While an answer is on its way it waits for that one. */
+/** Records a decision made while a read is in flight. The purchase waits for that reply. */
 function decides(): Partial<Memory> {
   return { decided: true };
 }

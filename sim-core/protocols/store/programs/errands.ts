@@ -1,4 +1,4 @@
-/** An application that calls one thing after the other, and takes every answer as it comes. */
+/** A program that makes a fixed list of calls in order and continues after any result. */
 import type { Range } from '../../../base/integers.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
@@ -8,13 +8,13 @@ import type { StoreRequest, StoreResult } from '../messages.ts';
 import { invoke } from './asking.ts';
 
 export interface Errand {
-  /** How long it waits first: from the start, or from the answer before. */
+  /** Delay before the call, from the start or from the previous result. */
   readonly after: Range;
   readonly request: StoreRequest | RunBatch | RemoveAll;
 }
 
 type Memory = {
-  /** Errands done. */
+  /** Number of completed calls. */
   readonly done: number;
 };
 
@@ -43,7 +43,7 @@ export function errands(list: readonly Errand[]): Part {
   });
 }
 
-/** What is about several entries the library takes under its own name. */
+/** Multi-entry requests go to the library under their own type instead of `invoke`. */
 function calling(request: Errand['request']): PartCall {
   if (request.type === 'remove_all') return { part: 'store', type: 'remove_all' };
   if (request.type !== 'run_batch') return invoke(request);

@@ -1,4 +1,4 @@
-/** An application that adds one to a number in an entry, in one of three ways. */
+/** A program that increments a number in an entry, in one of three ways. */
 import type { Micros } from '../../../base/time.ts';
 import type { Fact } from '../../../kernel/facts.ts';
 import type { Part } from '../../../kernel/part.ts';
@@ -7,15 +7,15 @@ import { asks, programPart, waits } from '../../program/index.ts';
 import type { StoreRequest, StoreResult } from '../messages.ts';
 import { invoke, isOk } from './asking.ts';
 
-/** `get_update` is a swap: atomic, and no cure. It only shows what was overwritten. */
+/** `get_update` is an atomic swap. It only reveals a lost update and does not prevent it. */
 export type Increment = 'update' | 'get_update' | 'compare_and_swap';
 
 type Memory = {
-  /** The number as last read; null before. */
+  /** The last number read, or null before the first read. */
   readonly seen: string | null;
 };
 
-/** @param mutex a lock of its process that it has while it reads and writes; left out: none */
+/** @param mutex an optional process-local lock to hold while reading and writing */
 export function increment(alias: string, how: Increment, think: Micros, mutex?: string): Part {
   const get = () => invoke({ type: 'get', alias });
   const write = ({ seen }: Memory) => invoke(requestOf(seen ?? '0'));
@@ -26,7 +26,7 @@ export function increment(alias: string, how: Increment, think: Micros, mutex?: 
     return { type: how, alias, content };
   }
 
-  /** A swap's answer is what was there: if that is not what it had read, another update is gone. */
+  /** `get_update` returns the old value. If it differs from the one read, an update was lost. */
   function compared({ seen }: Memory, { content }: StoreResult): readonly Fact[] {
     const other = how === 'get_update' && content !== seen;
     return other ? [{ fact: 'noticed', about: alias, value: content }] : [];
@@ -50,7 +50,7 @@ export function increment(alias: string, how: Increment, think: Micros, mutex?: 
       writing: asks(
         write,
         { if: isOk, states: compared, go: done },
-        { if: isUnmatched, learns: saw, go: 'writing' }, // Again, with what came back.
+        { if: isUnmatched, learns: saw, go: 'writing' }, // Retry with the returned value.
         failed,
       ),
       done: {},

@@ -1,7 +1,7 @@
 /**
- * An application that wants its content in an entry, and goes on if no answer comes. What it states
- * about the entry afterwards, it has concluded: *believes* that its content is there, or *noticed*
- * that another client was first.
+ * A program that writes its value to an entry and keeps trying after a timeout. It records its
+ * conclusion as a fact: *believes* that its value is stored, or *noticed* that another client was
+ * first.
  */
 import { ms, type Micros } from '../../../base/time.ts';
 import type { Fact } from '../../../kernel/facts.ts';
@@ -13,16 +13,16 @@ import { backingOff, inVain, shouldBackOff, type Patience } from './backing-off.
 
 export interface Insistence {
   readonly alias: string;
-  /** No other client writes this: it recognizes its content by it. */
+  /** A value that no other client writes, so the program can recognise it. */
   readonly content: string;
   readonly write: 'put' | 'update';
-  /** What it does when no answer comes: the same again, or a look at what is there. */
+  /** Reaction to a timeout: retry the write, or read the entry. */
   readonly onSilence: 'write again' | 'look';
-  /** It begins within this time. */
+  /** Maximum delay before the program starts. */
   readonly think: Micros;
 }
 
-/** Between two attempts, when many have had no answer. */
+/** Base delay between attempts after many timeouts. */
 const REST = ms(50);
 
 export function insist({ alias, content, write, onSilence, think }: Insistence): Part {

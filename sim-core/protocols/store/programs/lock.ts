@@ -1,11 +1,11 @@
 /**
- * An application that uses an entry as a lock: the client whose `put` succeeds has it, and removes
- * the entry to give it back. *wants*, *holds* and *releases* are its own facts; the store knows of
- * no lock.
+ * A program that uses an entry as a lock. The client whose `put` succeeds holds the lock, and
+ * removes the entry to release it. The program itself records the facts *wants*, *holds* and
+ * *releases*, because the store knows nothing about locks.
  *
  *   resting --> taking --ok--> working --> releasing --> resting or done
  *                ^  |                        ^  |
- *        again --+  +-- refused              +--+ no answer: again
+ *        again --+  +-- rejected             +--+ no reply: retry
  */
 import type { Range } from '../../../base/integers.ts';
 import type { Micros } from '../../../base/time.ts';
@@ -16,26 +16,26 @@ import type { StoreRequest, StoreResult } from '../messages.ts';
 import { invoke, isOk, isUnknown } from './asking.ts';
 
 export interface Locking {
-  /** The entry that is the lock. */
+  /** Key of the lock entry. */
   readonly alias: string;
-  /** What it puts there, with the number of the turn: no other client does, nor it itself again. */
+  /** Prefix of the stored value. The turn number is appended, so every value is unique. */
   readonly token: string;
-  /** `remove_if` removes its own token only. */
+  /** `remove_if` only removes the client's own token. */
   readonly release: 'remove' | 'remove_if';
-  /** What it does when its `put` has no answer: the same again, or a look whose token is there. */
+  /** Reaction to a `put` timeout: retry it, or read the entry to see whose token it holds. */
   readonly onSilence: 'put again' | 'look';
-  /** How long the entry lasts; left out: until it is removed. */
+  /** The entry's lifetime. If omitted, it lasts until it is removed. */
   readonly expires?: Micros;
-  /** How often it takes the lock, and how often it asks for it in vain before it gives up. */
+  /** Number of times to take the lock. `tries` is the number of rejections before giving up. */
   readonly turns: number;
   readonly tries: number;
 }
 
-/** Before it wants the lock; while it has it; before it asks again. */
+/** Durations before requesting the lock, while holding it, and before a retry. */
 export type LockPace = Readonly<Record<'rest' | 'work' | 'again', Range>>;
 
 type Memory = {
-  /** Which turn this is, from 1, and how often it was refused in it. */
+  /** The current turn, from 1. `refused` counts the rejections in this turn. */
   readonly turn: number;
   readonly refused: number;
 };

@@ -1,6 +1,6 @@
 /**
- * An application that looks at an entry, thinks about it, and takes it if it was as it wanted it to
- * be. What it decides on is what it saw; what it changes is what is there by then.
+ * A check-then-act program. It reads an entry, thinks, and writes it if the value it read was the
+ * wanted one. The entry may have changed by the time of the write.
  */
 import type { Micros } from '../../../base/time.ts';
 import type { Fact } from '../../../kernel/facts.ts';
@@ -11,11 +11,11 @@ import { invoke, isOk, isUnknown } from './asking.ts';
 
 export interface LookAndTake {
   readonly alias: string;
-  /** The content that it waits for; null: that there is no such entry. */
+  /** The value that the program wants to read, or null for a missing entry. */
   readonly wanted: string | null;
-  /** What it makes of it. */
+  /** The value to write. */
   readonly content: string;
-  /** `compare_and_swap` compares with what it saw. */
+  /** `compare_and_swap` compares with the value that was read. */
   readonly how: 'update' | 'put' | 'compare_and_swap';
 }
 

@@ -1,4 +1,6 @@
-/** An entry that is a mailbox: writers add letters to what is in it, its owner takes them out. */
+/**
+ * Programs for an entry used as a mailbox. Senders append letters, and the owner takes them out.
+ */
 import type { Micros } from '../../../base/time.ts';
 import type { Fact } from '../../../kernel/facts.ts';
 import type { Part } from '../../../kernel/part.ts';
@@ -6,17 +8,17 @@ import { asks, programPart, waits } from '../../program/index.ts';
 import type { StoreRequest, StoreResult } from '../messages.ts';
 import { invoke, isOk, isUnknown } from './asking.ts';
 
-/** The letters in a mailbox with this content; none in one that is empty, or not there. */
+/** Splits a mailbox's content into letters. An empty or missing mailbox has none. */
 export function lettersIn(content: string | null): readonly string[] {
   return content === null || content === '' ? [] : content.split(', ');
 }
 
 type Memory = {
-  /** What was in the box when it looked; null: there was none. */
+  /** The content last read, or null if there was no mailbox. */
   readonly seen: string | null;
 };
 
-/** Adds a letter, whatever else comes in between: a swap that is refused is tried again. */
+/** Appends a letter despite concurrent changes, by retrying rejected swaps. */
 export function post(alias: string, letter: string, start: Micros): Part {
   const look = () => invoke({ type: 'get', alias });
   const add = ({ seen }: Memory) => {
@@ -33,7 +35,7 @@ export function post(alias: string, letter: string, start: Micros): Part {
     timers: { start: { low: 0, high: start } },
     states: {
       writing: waits('start', 'looking'),
-      // After a silence its letter may be there already.
+      // After a timeout the letter may already be in the box.
       looking: asks(
         look,
         { if: isIn, states: posted, go: 'posted' },
@@ -46,7 +48,7 @@ export function post(alias: string, letter: string, start: Micros): Part {
   });
 }
 
-/** How the owner empties the box: in one call, or in two with the reading in between. */
+/** The calls that empty the box: one call, or two with time for reading in between. */
 export type Emptying = 'get_update' | 'get_remove' | 'get, update' | 'get, remove_if';
 
 export function empty(
@@ -58,7 +60,7 @@ export function empty(
   const take = () => invoke(first);
   const clear = ({ seen }: Memory) => invoke(second?.(seen ?? '') ?? first);
   const isDone = () => second === null;
-  // It may have been emptied by a call that was never answered.
+  // The box may already have been emptied by a call whose reply was lost.
   const isThere = (_: unknown, { error }: StoreResult) => error !== 'unmatched_content';
 
   return programPart<Memory, StoreResult>({

@@ -1,4 +1,4 @@
-/** An application that makes its calls one after the other, each when the last one is over. */
+/** A program that makes its calls in sequence, each after the previous one completes. */
 import type { Micros } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
@@ -7,18 +7,18 @@ import type { StoreResult } from '../messages.ts';
 import { isUnknown } from './asking.ts';
 
 type Memory = {
-  /** Calls that are over. */
+  /** Number of completed calls. */
   readonly made: number;
 };
 
 export interface Manner {
-  /** It begins within this time. */
+  /** Maximum delay before the program starts. */
   readonly think: Micros;
-  /** What it does when a call had no answer: the next one, or the same again. */
+  /** Reaction to a timeout: make the next call, or retry this one. */
   readonly onSilence: 'go on' | 'call again';
 }
 
-/** @param calls at least one; every one is answered with a `result` */
+/** @param calls at least one call, each of which returns a `result` */
 export function oneByOne(calls: readonly PartCall[], { think, onSilence }: Manner): Part {
   const next = ({ made }: Memory) => calls[made]!;
   const isLast = ({ made }: Memory) => made + 1 === calls.length;

@@ -1,19 +1,19 @@
-/** Each agreement about a pair, in every order in which the store can take the calls. */
+/** Tests each pair protocol in every interleaving of the reader's and writer's calls. */
 import { describe, expect, it } from 'vitest';
 import * as pairs from './pairs.ts';
 import type { Pair, PairWay } from './pairs.ts';
 
 const ROUNDS = ['roadster', 'racer', 'cruiser'];
 
-describe('of all orders in which the store takes the calls', () => {
+describe('over all interleavings of the calls', () => {
   it.each([
-    ['the naive way', pairs.naive, { orders: 6, torn: 2, doubted: 0 }],
+    ['the naive protocol', pairs.naive, { orders: 6, torn: 2, doubted: 0 }],
     ['reading until they match', pairs.untilTheyMatch, { orders: 6, torn: 0, doubted: 2 }],
     ['a version written last', pairs.versionLast, { orders: 35, torn: 5, doubted: 19 }],
     ['a version before and after', pairs.versionBeforeAndAfter, { torn: 0 }],
     ['aliases and a pointer', pairs.aliasesThenPointer, { orders: 20, torn: 0, doubted: 0 }],
     ['one entry', pairs.oneEntry, { orders: 2, torn: 0, doubted: 0 }],
-  ])('%s tears so many pairs', (_, way, found) => {
+  ])('%s has the expected number of torn pairs', (_, way, found) => {
     expect(everyOrder(way, 1)).toMatchObject(found);
   });
 
@@ -22,7 +22,7 @@ describe('of all orders in which the store takes the calls', () => {
     ['a version before and after', pairs.versionBeforeAndAfter],
     ['aliases and a pointer', pairs.aliasesThenPointer],
     ['one entry', pairs.oneEntry],
-  ])('%s tears none, however often the pair is written', (_, way) => {
+  ])('%s tears no pair in three rounds', (_, way) => {
     const found = everyOrder(way, 3);
     expect(found.torn).toBe(0);
     expect(found.orders).toBeGreaterThan(found.doubted);
@@ -35,7 +35,7 @@ interface Found {
   doubted: number;
 }
 
-/** One writer, one reader who reads once; the store is a map. */
+/** Enumerates the interleavings of one writer and one single-pass reader on a plain map. */
 function everyOrder(way: PairWay, rounds: number): Found {
   const writes = ROUNDS.slice(0, rounds).flatMap((content, n) => way.writes(content, n + 1));
   const found: Found = { orders: 0, torn: 0, doubted: 0 };

@@ -1,26 +1,26 @@
 /**
- * Seven ways to keep a pair, "car" and "motorbike", in a store that knows single entries only: what
- * the writer calls, in this order, and how the reader reads. Each is an agreement between clients;
- * the store knows nothing of it.
+ * Seven protocols for keeping a pair, "car" and "motorbike", in a store that only has single
+ * entries. Each defines the writer's calls and the reader's rules. They are conventions between
+ * clients and need no support from the store.
  */
 import type { StoreRequest } from '../messages.ts';
 
 export type Pair = readonly [car: string, motorbike: string];
 
 export interface PairWay {
-  /** What the entries hold before the first round. Both halves are `first`. */
+  /** Initial entries. Both halves are `first`. */
   contents(first: string): Readonly<Record<string, string>>;
-  /** The n-th round (from 1) makes both halves `content`. */
+  /** The requests of round `n` (from 1), which set both halves to `content`. */
   writes(content: string, n: number): readonly StoreRequest[];
   readonly reads: Reading;
-  /** The writer tells the reader when a round is over. */
+  /** True if the writer notifies the reader at the end of a round. */
   readonly told?: boolean;
 }
 
 interface Reading {
-  /** What to get next, having seen these contents; null: this is enough. */
+  /** Returns the next alias to read given the values so far, or null when done. */
   next(seen: readonly string[]): string | null;
-  /** The pair in what was seen; null: not to be trusted, read again. */
+  /** Returns the pair in the values read, or null if the reader must start again. */
   pair(seen: readonly string[]): Pair | null;
 }
 
@@ -29,7 +29,7 @@ const twoUpdates = (content: string): readonly StoreRequest[] => [
   { type: 'update', alias: 'motorbike', content },
 ];
 
-/** Reads, and believes. */
+/** Reads both halves and accepts them unchecked. */
 export const naive: PairWay = {
   contents: (first) => ({ car: first, motorbike: first }),
   writes: twoUpdates,
@@ -39,7 +39,7 @@ export const naive: PairWay = {
   },
 };
 
-/** "Client B may try again later." It has to know a pair when it sees one. */
+/** "Client B may try again later." The reader must be able to recognise a valid pair. */
 export const untilTheyMatch: PairWay = {
   ...naive,
   reads: {
@@ -48,7 +48,7 @@ export const untilTheyMatch: PairWay = {
   },
 };
 
-/** Plausible, and wrong: between two rounds the version stands still, and so it does within one. */
+/** Plausible but wrong. The version is unchanged during a round as well as between rounds. */
 export const versionLast: PairWay = {
   contents: (first) => ({ ...naive.contents(first), version: '0' }),
   writes: (content, n) => [
@@ -62,7 +62,7 @@ export const versionLast: PairWay = {
   },
 };
 
-/** Odd while the writer is at it: the sequence lock of the Linux kernel, in a store. */
+/** The version is odd during a write, as in the Linux kernel's sequence lock. */
 export const versionBeforeAndAfter: PairWay = {
   contents: versionLast.contents,
   writes: (content, n) => [
@@ -76,7 +76,7 @@ export const versionBeforeAndAfter: PairWay = {
   },
 };
 
-/** What is written is never written again; one entry says where the newest is. */
+/** Pairs are immutable, and one entry points to the newest. */
 export const aliasesThenPointer: PairWay = {
   contents: (first) => ({ 'car 0': first, 'motorbike 0': first, newest: '0' }),
   writes: (content, n) => [

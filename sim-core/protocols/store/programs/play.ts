@@ -1,6 +1,6 @@
 /**
- * A player: it streams a film, shows each piece as it comes, and takes what it has shown for the
- * film. What it does when it is told `conflict` is the question.
+ * A film player. It streams a film, shows each chunk as it arrives, and treats everything shown as
+ * the film. Its reaction to `conflict` is configurable.
  */
 import type { Micros } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
@@ -12,7 +12,7 @@ import type { StreamCall, StreamResult } from '../stream.machine.ts';
 export interface Player {
   readonly alias: string;
   readonly afterConflict: AfterConflict;
-  /** How long it thinks before it opens the film, and how long it shows a piece: from 0. */
+  /** Maximum delay before opening the film. `show` is the maximum time to show a chunk. */
   readonly think: Micros;
   readonly show: Micros;
 }
@@ -24,7 +24,7 @@ export type AfterConflict =
   | 'starts over';
 
 type Memory = {
-  /** Every piece that it has shown, one behind the other. */
+  /** All chunks shown so far, concatenated. */
   readonly shown: string;
 };
 

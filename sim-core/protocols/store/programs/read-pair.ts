@@ -1,4 +1,4 @@
-/** An application that reads two halves, and takes them for a pair if it trusts them. */
+/** A program that reads two halves and accepts them as a pair if its protocol allows. */
 import type { Micros } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import type { Fact } from '../../../kernel/facts.ts';
@@ -10,17 +10,17 @@ import { backingOff, inVain, type Patience } from './backing-off.ts';
 import type { PairWay } from './pairs.ts';
 
 type Memory = Patience & {
-  /** What it has seen since it began to read. */
+  /** Values read in the current attempt. */
   readonly seen: readonly string[];
 };
 
-/** What it says of the pair, it says about this. */
+/** The `about` field of facts about the pair. */
 export const THE_PAIR = 'car and motorbike';
 
 export interface Times {
-  /** It begins within this time, unless it waits to be told. */
+  /** Maximum delay before the program starts, unless it waits for a notification. */
   readonly think: Micros;
-  /** It reads again after up to this time, and backs off when that was in vain for long. */
+  /** Maximum delay before reading again. It backs off after many failed attempts. */
   readonly again: Micros;
 }
 
@@ -45,7 +45,7 @@ export function readPair({ reads, told = false }: PairWay, { think, again }: Tim
       thinking: waits('think', 'reading'),
       reading: asks(
         get,
-        // No content came, and that is not an empty one: it has to read again.
+        // A failed read is not the same as an empty value, so the program starts again.
         { if: hasNothing, learns: forgets, go: 'waiting' },
         { if: wantsMore, learns: sees, go: 'reading' },
         { if: trusts, states: believes, learns: sees, go: 'done' },

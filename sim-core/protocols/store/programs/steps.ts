@@ -1,6 +1,6 @@
 /**
- * An application whose program is a list: it takes one step after the other, and each may use what
- * was read before it.
+ * A program defined by a list of steps. It takes them in order, and each step can use the values
+ * read earlier.
  *
  *   thinking --> stepping --> stepping … --> done
  *                 |    ^
@@ -15,35 +15,35 @@ import { invoke } from './asking.ts';
 
 export interface Step {
   request(seen: Seen): StoreRequest;
-  /** It is repeated until it ends so; left out: whatever the answer is, the next step follows. */
+  /** The step repeats until it has this outcome. If omitted, any outcome leads to the next step. */
   readonly until?: 'ok' | 'fail';
-  /** What the client states before it asks, and when it may go on. */
+  /** Facts to record before the request and after the step succeeds. */
   readonly before?: Fact;
   readonly after?: Fact;
 }
 
-/** By alias: what was there when this client read it last; '' for nothing. */
+/** The value that this client last read for each alias, or '' if there was none. */
 export type Seen = { readonly [alias: string]: string };
 
 export interface StepPace {
-  /** Before the first step, and before a step is repeated. */
+  /** Delays before the first step and before a retry. */
   readonly think: Range;
   readonly again: Range;
-  /** How often a step is repeated before the client gives up. */
+  /** Number of attempts at a step before the client gives up. */
   readonly tries: number;
 }
 
 type Memory = {
-  /** Steps taken. */
+  /** Number of completed steps. */
   readonly taken: number;
-  /** How often the next one was tried in vain. */
+  /** Number of failed attempts at the current step. */
   readonly vain: number;
   readonly seen: Seen;
 };
 
 /**
  * @param steps at least one
- * @param ends what the client concludes from all that it has read
+ * @param ends returns the facts that the client concludes from its reads
  */
 export function takeSteps(
   steps: readonly Step[],

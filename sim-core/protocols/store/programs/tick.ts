@@ -1,6 +1,6 @@
 /**
- * An application that writes one price after the other as they come in, and looks in the end what
- * is there. It waits for each answer, or it does not.
+ * A program that writes a series of prices as they come in, and finally reads the entry. It can
+ * wait for each reply or pipeline its writes.
  */
 import type { Micros } from '../../../base/time.ts';
 import type { Part } from '../../../kernel/part.ts';
@@ -10,20 +10,20 @@ import { invoke } from './asking.ts';
 
 export interface Ticker {
   readonly alias: string;
-  /** One after the other. */
+  /** In the order of writing. */
   readonly prices: readonly string[];
-  /** Whether it waits for an answer before it writes the next price. */
+  /** True if the program waits for a reply before it writes the next price. */
   readonly waits: boolean;
-  /** How long it thinks before the first price, how long the next one takes to come: from 0. */
+  /** Maximum delay before the first price. `gap` is the maximum delay between prices. */
   readonly think: Micros;
   readonly gap: Micros;
 }
 
 type Memory = {
-  /** The current price: its place in the list. */
+  /** Index of the current price. */
   readonly price: number;
   readonly answered: number;
-  /** What it finds in the end. */
+  /** The value of the final read. */
   readonly read: string | null;
 };
 

@@ -1,7 +1,7 @@
 /**
- * An application that writes an entry and later reads it back, sure that what it wrote is there. It
- * believes an answer of ok, and is told by an error. It does not compare what it reads with what it
- * wrote: the lesson is what it fails to see.
+ * A program that writes an entry and later reads it back. After an ok it believes that its value is
+ * stored, and after an error it knows otherwise. It deliberately does not compare the value it
+ * reads with the one it wrote, because the lesson is about conflicts that go unnoticed.
  */
 import { unreachable } from '../../../base/assert.ts';
 import type { Micros } from '../../../base/time.ts';
@@ -11,13 +11,13 @@ import { asks, programPart, waits } from '../../program/index.ts';
 import type { StoreRequest, StoreResult } from '../messages.ts';
 import { invoke, isOk } from './asking.ts';
 
-/** How a client writes. */
+/** The call that a client writes with. */
 export type Write =
   | { readonly type: 'put' }
   | { readonly type: 'update' }
-  /** Swaps this content for its own; nothing else. */
+  /** Replaces only this content with the client's own. */
   | { readonly type: 'compare_and_swap'; readonly comparand: string }
-  /** Reads first, and swaps what it read. */
+  /** Reads first, and uses that value as the comparand. */
   | { readonly type: 'get, then compare_and_swap' };
 
 export interface WriteThenRead {
@@ -26,18 +26,18 @@ export interface WriteThenRead {
   readonly write: Write;
 }
 
-/** How long a program thinks before it starts, and before it reads back: from 0 to this. */
+/** Maximum delays before the program starts and before it reads back. */
 export interface Pace {
   readonly think: Micros;
   readonly pause: Micros;
-  /** How long it does something else before that pause; left out: no time. */
+  /** Fixed delay added to `pause`. The default is 0. */
   readonly rest?: Micros;
 }
 
 type Memory = {
-  /** What it saw when it looked first. */
+  /** The value of the initial read. */
   readonly seen: string | null;
-  /** What it read in the end. */
+  /** The value of the final read. */
   readonly read: string | null;
 };
 
