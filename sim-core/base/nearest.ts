@@ -25,7 +25,7 @@ export function nearest(written: string, names: readonly string[]): string | nul
 export function findNearest(written: string, names: readonly string[], count = 3): string[] {
   const text = written.slice(0, MAX_LENGTH).toLowerCase();
   return [...new Set(names)]
-    .map(name => ({ name, ...compareName(text, name.toLowerCase()) }))
+    .map((name) => ({ name, ...compareName(text, name.toLowerCase()) }))
     .sort((a, b) => a.group - b.group || a.edits - b.edits || (a.name < b.name ? -1 : 1))
     .slice(0, count)
     .map(({ name }) => name);

@@ -1,34 +1,34 @@
 /**
- * Values from outside, each bounded and each with the sentence that refuses what is beyond: what
- * schemas are made of. `what` begins the sentence and names the field.
+ * Schema building blocks for untrusted input. Each one bounds its value and has a readable error
+ * message. The `what` parameter names the field and begins the message.
  */
 import * as z from 'zod/mini';
 import type { Range } from '../base/integers.ts';
-import { nearest } from '../base/nearest.ts';
+import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import type { Micros } from '../base/time.ts';
 
 // Compiling schemas with `new Function` is forbidden by the page's content security policy.
 z.config({ jitless: true });
 
-/** Numbers of events and messages go ten times as far as in any run. */
+/** Event and message numbers may be ten times as high as in the longest run. */
 const MOST_EVENTS = 10_000_000;
-/** Ten hours: ten times as long as a run may last. */
+/** Ten hours, which is ten times the maximum length of a run. */
 export const MOST_MICROS: Micros = 36_000_000_000;
 const MOST_NODES = 64;
-/** From the shortest to the longest of a range: a draw has 32 bits. More than an hour. */
+/** Maximum width of a range, a little over an hour. A random draw has 32 bits. */
 export const WIDEST_RANGE: Micros = 4_294_967_295;
 const MOST_PARTS_OF_A_WHOLE = 1_000_000;
 const LONGEST_NAME = 64;
 
-/** No control characters, and no half of a surrogate pair, which UTF-8 cannot carry. */
+/** Rejects control characters, and lone surrogates because UTF-8 cannot encode them. */
 const NAME = /^[^\p{Cc}\p{Cs}]+$/u;
 const NODE = /^[^\p{Cc}\p{Cs}/]+$/u;
 const WORD = /^[A-Za-z0-9]+(?:[-.][A-Za-z0-9]+)*$/;
 
 export function whole(what: string, least: number, most: number) {
   const error = ({ input }: Given) =>
-    `${what} should be a whole number from ${least} to ${most}, not ${quoted(input)}.`;
+    describeMismatch(what, `a whole number from ${least} to ${most}`, input);
   const rules = [
     z.int({ error }),
     z.minimum(least, { error }),
@@ -37,19 +37,19 @@ export function whole(what: string, least: number, most: number) {
   return z.number({ error }).check(...rules);
 }
 
-/** The number of an event or a message. */
+/** Schema for an event or message number. */
 export function counting(what: string) {
   return whole(what, 0, MOST_EVENTS);
 }
 
-/** A moment of a run, or a length of time that may be none. */
+/** Schema for a time or a duration, which may be zero. */
 export function micros(what: string) {
   return whole(`${what}, in microseconds,`, 0, MOST_MICROS);
 }
 
 export function text(what: string, pattern: RegExp, like: string) {
   const error = ({ input }: Given) =>
-    `${what} should be ${like}, of at most ${LONGEST_NAME} characters, not ${quoted(input)}.`;
+    describeMismatch(what, `${like}, of at most ${LONGEST_NAME} characters`, input);
   const rules = [z.maxLength(LONGEST_NAME, { error }), z.regex(pattern, { error })] as const;
   return z.string({ error }).check(...rules);
 }
@@ -66,12 +66,12 @@ export function node(what: string) {
   return text(what, NODE, 'the name of a node');
 }
 
-/** A list of nodes, each once. */
+/** Schema for a list of distinct nodes. */
 export function nodes(what: string, least = 1) {
   const one = least === 1 ? 'one node' : `${least} nodes`;
   const error = `${what} should be a list of at least ${one} and at most ${MOST_NODES}.`;
   return z
-    .array(node(`A node among ${inSentence(what)}`), { error })
+    .array(node(`A node in ${inSentence(what)}`), { error })
     .check(
       z.minLength(least, { error }),
       z.maxLength(MOST_NODES, { error }),
@@ -83,26 +83,25 @@ export function oneOf<const Words extends readonly [string, ...string[]]>(
   what: string,
   words: Words,
 ) {
-  const error = ({ input }: Given) =>
-    `${what} should be ${words.join(' or ')}, not ${quoted(input)}.`;
+  const error = ({ input }: Given) => describeMismatch(what, words.join(' or '), input);
   return z.enum(words, { error });
 }
 
 export function range(what: string) {
   return record(what, {
-    low: micros(`The shortest of ${inSentence(what)}`),
-    high: micros(`The longest of ${inSentence(what)}`),
+    low: micros(`The “low” of ${inSentence(what)}`),
+    high: micros(`The “high” of ${inSentence(what)}`),
   }).check(...asRange(what));
 }
 
-/** What is asked of anything that goes from `low` to `high`. */
+/** Checks for any object with `low` and `high` bounds. */
 export function asRange(what: string) {
   return [
     z.refine<Range>(({ low, high }) => low <= high, {
-      error: `${what} should go from “low” to a “high” that is no less.`,
+      error: `${what} should have a “low” no greater than its “high”.`,
     }),
     z.refine<Range>(({ low, high }) => high - low <= WIDEST_RANGE, {
-      error: `${what} should go from “low” to a “high” at most ${WIDEST_RANGE} microseconds more.`,
+      error: `${what} should span at most ${WIDEST_RANGE} microseconds from “low” to “high”.`,
     }),
   ] as const;
 }
@@ -113,33 +112,36 @@ export function ratio(what: string) {
     of: whole(`The “of” of ${inSentence(what)}`, 1, MOST_PARTS_OF_A_WHOLE),
   }).check(
     z.refine(({ num, of }) => num <= of, {
-      error: `${what} should be a ratio from 0 to 1: its “num” no greater than its “of”.`,
+      error: `${what} should be a ratio from 0 to 1, with “num” no greater than “of”.`,
     }),
   );
 }
 
-/** These fields and no others. */
+/** Schema for an object with these fields and no others. */
 export function record<Shape extends z.core.$ZodLooseShape>(what: string, shape: Shape) {
   const error = ({ code, keys }: Given) =>
     code === 'unrecognized_keys'
-      ? `${what} has no field ${quoted(keys?.[0])}${meant(keys?.[0], Object.keys(shape))}`
-      : `${what} should be a record of ${Object.keys(shape).join(', ')}.`;
+      ? `${what} has no field ${quoted(keys?.[0])}. ${suggest(keys?.[0] ?? '', Object.keys(shape))}`
+      : `${what} should be an object with the fields ${Object.keys(shape).join(', ')}.`;
   return z.strictObject(shape, { error });
 }
 
 export function listOf<Item extends z.core.SomeType>(what: string, item: Item, most: number) {
-  const error = `${what} should be a list of at most ${most}.`;
+  const error = `${what} should be a list of at most ${most} items.`;
   return z.array(item, { error }).check(z.maxLength(most, { error }));
 }
 
-/** For a union of records that one field tells apart: the sentence for an unknown one. */
+/** Returns the error formatter for a discriminated union whose tag is missing or unknown. */
 export function unknownKind(what: string, field: string, kinds: readonly string[]) {
   return ({ input }: Given): string => {
     const given = typeof input === 'object' && input !== null && Reflect.get(input, field);
-    if (typeof given !== 'string') return `${what} should say its “${field}”: ${kinds.join(', ')}.`;
-    const near = nearest(given, kinds);
-    const hint = near === null ? `There are ${kinds.join(', ')}.` : `Did you mean ${near}?`;
-    return `There is no ${inSentence(what.replace(/^An? /, ''))} ${quoted(given)}. ${hint}`;
+    if (typeof given !== 'string')
+      return `${what} needs a “${field}” field, one of: ${kinds.join(', ')}.`;
+
+    return (
+      `Unknown ${inSentence(what.replace(/^An? /, ''))} ${quoted(given)}. ` +
+      `${suggest(given, kinds)}`
+    );
   };
 }
 
@@ -149,12 +151,12 @@ interface Given {
   readonly keys?: readonly string[];
 }
 
-function meant(given: string | undefined, names: readonly string[]): string {
-  const near = nearest(given ?? '', names);
-  return near === null ? '.' : `; did you mean ${near}?`;
+function describeMismatch(what: string, expected: string, input: unknown): string {
+  if (input === undefined) return `${what} is missing.`;
+  return `${what} should be ${expected}, not ${quoted(input)}.`;
 }
 
-/** "The crash" in the middle of a sentence. */
+/** Lowers the first letter, so that "The crash" can appear in the middle of a sentence. */
 function inSentence(what: string): string {
   return what.charAt(0).toLowerCase() + what.slice(1);
 }

@@ -1,24 +1,25 @@
-/** What may go wrong while all states are tried, and how often: without limits there is no end. */
+/** Fault budgets for model checking. Without these limits the state space would be infinite. */
 import type { NodeId } from '../base/names.ts';
 import { allOf, timesWords } from '../base/numbers-in-words.ts';
 
 export interface Budgets {
   /**
-   * How often a timer may run out on each node, by `part/timer`, or on one, by `node/part/timer`;
-   * `*` stands for each timer that is not named. One without a budget runs out whenever it is set.
+   * Maximum number of times that a timer may fire. The key is `part/timer` for a limit per node,
+   * `node/part/timer` for one node, or `*` for all other timers. A timer without a budget may fire
+   * whenever it is set.
    */
   readonly timeouts: { readonly [timer: string]: number };
-  /** In a whole run. A node that has died starts again at any later moment. */
+  /** Maximum crashes per run. A crashed node may restart at any later point. */
   readonly crashes: number;
-  /** The nodes that may die; null: all. */
+  /** The nodes that may crash, or null for all nodes. */
   readonly mortal: readonly NodeId[] | null;
-  /** Messages that are lost in a whole run. On an ordered link the connection breaks with one. */
+  /** Maximum lost messages per run. On an ordered link, a loss also breaks the connection. */
   readonly losses: number;
-  /** Messages that arrive twice in a whole run; on an ordered link none does. */
+  /** Maximum duplicated messages per run. Ordered links never duplicate. */
   readonly duplicates: number;
 }
 
-/** Every timer runs out, and nothing else goes wrong. */
+/** Every timer may fire, and no faults are injected. */
 export const NO_FAULTS: Budgets = {
   timeouts: {},
   crashes: 0,
@@ -27,12 +28,12 @@ export const NO_FAULTS: Budgets = {
   duplicates: 0,
 };
 
-/** "at most 1 crash, no loss, raft/electionTimeout runs out at most once a node" */
+/** "at most 1 crash, no message loss, raft/electionTimeout fires at most once per node" */
 export function budgetWords({ timeouts, crashes, mortal, losses, duplicates }: Budgets): string {
   const of = crashes > 0 && mortal !== null ? ` (of ${mortal.join(' or ')})` : '';
   return [
     `${atMost(crashes, 'crash', 'crashes')}${of}`,
-    atMost(losses, 'loss', 'losses'),
+    atMost(losses, 'message loss', 'message losses'),
     ...(duplicates > 0 ? [atMost(duplicates, 'duplicate', 'duplicates')] : []),
     ...timeoutWords(timeouts),
   ].join(', ');
@@ -49,19 +50,19 @@ function timeoutWords(timeouts: Budgets['timeouts']): string[] {
     const timers = Object.keys(named).filter((timer) => named[timer] === most);
     return often(most, timers.sort());
   });
-  if (others === undefined) return words.length > 0 ? words : ['any number of time-outs'];
+  if (others === undefined) return words.length > 0 ? words : ['every timer may fire'];
   return [...words, ofOthers(others, words.length > 0 ? 'other timer' : 'timer')];
 }
 
 function often(most: number, timers: readonly string[]): string {
-  const run = timers.length === 1 ? 'runs' : 'run';
-  if (most === 0) return `${allOf(timers)} never ${run} out`;
+  const run = timers.length === 1 ? 'fires' : 'fire';
+  if (most === 0) return `${allOf(timers)} never ${run}`;
   const areOfNodes = timers.every((timer) => timer.split('/').length === 3);
-  const each = !areOfNodes ? ' a node' : timers.length > 1 ? ' each' : '';
-  return `${allOf(timers)} ${run} out at most ${timesWords(most)}${each}`;
+  const each = !areOfNodes ? ' per node' : timers.length > 1 ? ' each' : '';
+  return `${allOf(timers)} ${run} at most ${timesWords(most)}${each}`;
 }
 
 function ofOthers(most: number, timer: string): string {
-  if (most === 0) return `no ${timer} runs out`;
-  return `each ${timer} runs out at most ${timesWords(most)} a node`;
+  if (most === 0) return `no ${timer} fires`;
+  return `each ${timer} fires at most ${timesWords(most)} per node`;
 }

@@ -1,7 +1,9 @@
 /**
- * The charts of a run, drawn and watched: what each part of each node is made of, and which of its
- * transitions a step of the run took. A trace does not hold that: guards and transitions leave no
- * mark in it. So the run is made again up to the step, which is then taken slowly.
+ * State machine inspection: the structure of each part of each node, and the transitions that a
+ * step took.
+ *
+ * A trace does not record guards or transitions. The run is therefore replayed up to the step, and
+ * that step is executed again with instrumentation.
  */
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
@@ -20,7 +22,7 @@ export type {
   TransitionPicture,
 } from '../kernel/picture.ts';
 
-/** The chart of one part of one node. */
+/** The state machine of one part of one node. */
 export interface NodeChart {
   readonly node: NodeId;
   readonly picture: ChartPicture;
@@ -32,16 +34,16 @@ export function chartsOf({ nodes }: Pick<Built, 'nodes'>): readonly NodeChart[] 
   );
 }
 
-/** What a step of a run did, and what it was given. */
+/** A step's input and the transitions that it took. */
 export interface StepTaken {
-  /** The event. */
+  /** Index of the step event. */
   readonly step: number;
   readonly microsteps: readonly Microstep[];
-  /** Every field of the input, with those that the kernel added; null for a start. */
+  /** All input fields, including those that the kernel added. Null for a start. */
   readonly input: Json;
 }
 
-/** What these steps did, in their order; an event that is no step is passed over. */
+/** Replays the run and explains these steps, in run order. Ignores events that are not steps. */
 export function stepsTaken(
   built: Built,
   spec: RunSpec,
@@ -68,7 +70,7 @@ export function stepsTaken(
 
 interface Watch {
   readonly stepper: Stepper;
-  /** The step that was asked for last: its event follows at once. */
+  /** Returns the most recent step. Its event is the next one to be emitted. */
   latest(): StepToExplain | null;
 }
 

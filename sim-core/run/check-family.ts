@@ -1,17 +1,17 @@
 /**
- * Whether a family says what is there: a sentence for each mistake in a manifest or a lesson, with
- * the file that it is in and the word that is wrong.
+ * Family validation. Reports each mistake in a manifest or lesson with its file and the offending
+ * name.
  */
-import { nearest } from '../base/nearest.ts';
+import { suggest } from '../base/nearest.ts';
 import type { Kept } from '../trace/guide.ts';
 import type { Family } from './family.ts';
 import type { Goal, Lesson, OutcomeTable, Parameter, Variant } from './lesson.ts';
-import { listed } from './resolve.ts';
+
 import { builtOf } from './run.ts';
 import type { Scenario } from './scenario.ts';
 import { LONGEST_TEXT, troubleWith } from './typed-text.ts';
 
-/** @param others families that came before it: no two may share a lesson's name */
+/** @param others previously loaded families; lesson ids must be unique across all of them */
 export function mistakesIn(
   family: Family,
   scenarios: readonly Scenario[],
@@ -22,28 +22,28 @@ export function mistakesIn(
   const inManifest = family.lessons.flatMap(({ id }, place) => {
     const before = [...taken, ...family.lessons.slice(0, place).map((lesson) => lesson.id)];
     return [
-      ...(before.includes(id) ? [`there are two lessons “${id}”`] : []),
+      ...(before.includes(id) ? [`duplicate lesson “${id}”`] : []),
       ...(id.startsWith(`${family.id}/`) ? [] : [`“${id}” does not begin with “${family.id}/”`]),
       ...(scenarios.some(({ lesson }) => lesson.id === id)
         ? []
-        : [`its lesson “${id}” has no scenario in scenarios/${family.id}/scenarios.ts`]),
+        : [`lesson “${id}” has no scenario in scenarios/${family.id}/scenarios.ts`]),
     ];
   });
   const unlisted = scenarios
     .filter(({ lesson }) => !family.lessons.some(({ id }) => id === lesson.id))
-    .map(({ lesson }) => `it does not name the lesson “${lesson.id}”, which has a scenario`);
+    .map(({ lesson }) => `lesson “${lesson.id}” has a scenario but is not listed`);
   const mistakes = [
     ...[...inManifest, ...unlisted].map((mistake) => `${manifest}: ${mistake}.`),
     ...family.lessons.flatMap((lesson) => mistakesInLesson(lesson, family)),
   ];
-  // Only lessons without a mistake can be built, and only then is it known which parts there are.
+  // The guide can be checked only after building the lessons, which requires that they are valid.
   if (mistakes.length > 0) return mistakes;
   return mistakesInGuide(family, scenarios).map((mistake) => `${manifest}: ${mistake}`);
 }
 
 /**
- * A table of a part that no node has would just not be there. Every variant is built for that: what
- * a protocol cannot be asked for throws.
+ * Checks that every table in the guide names an existing part. Otherwise the table would silently
+ * be missing. This builds every variant, so invalid protocol options throw here.
  */
 function mistakesInGuide({ guide }: Family, scenarios: readonly Scenario[]): readonly string[] {
   const kept = (guide.keeps ?? []).flatMap(partsOf);
@@ -53,7 +53,7 @@ function mistakesInGuide({ guide }: Family, scenarios: readonly Scenario[]): rea
   });
   const parts = built.flatMap(({ nodes }) => nodes.flatMap((node) => node.parts));
   const names = [...new Set(parts.map(({ name }) => name))];
-  return strange(kept, names, 'its guide has a table of a part');
+  return strange(kept, names, 'a table in the guide names the unknown part');
 }
 
 function partsOf(kept: Kept): readonly string[] {
@@ -71,7 +71,7 @@ function mistakesInLesson(lesson: Lesson, { documents }: Family): readonly strin
     ...lesson.parameters.flatMap(mistakesInText),
     ...lesson.parameters.flatMap(mistakesInChoices),
     ...(lesson.outcomes ? mistakesInTable(lesson.outcomes, lesson) : []),
-    ...(known ? [] : [`its source “${source.document}” is no document of the family`]),
+    ...(known ? [] : [`the source “${source.document}” is not one of the family’s documents`]),
   ];
   return mistakes.map((mistake) => `scenarios/${id}/lesson.ts: ${mistake}`);
 }
@@ -79,8 +79,8 @@ function mistakesInLesson(lesson: Lesson, { documents }: Family): readonly strin
 function mistakesInVariant({ id, expect, story }: Variant, lesson: Lesson): readonly string[] {
   const told = story.flatMap(({ when }) => ('violated' in when ? [when.violated] : []));
   return [
-    ...strange(Object.keys(expect), claimsOf(lesson), `variant “${id}” expects a claim`),
-    ...strange(told, Object.keys(expect), `the story of “${id}” tells of a claim`),
+    ...strange(Object.keys(expect), claimsOf(lesson), `variant “${id}” expects the unknown claim`),
+    ...strange(told, Object.keys(expect), `the story of “${id}” names the unknown claim`),
   ];
 }
 
@@ -89,7 +89,7 @@ function mistakesInText(parameter: Parameter): readonly string[] {
   const { name, most, usual } = parameter;
   const trouble = most > LONGEST_TEXT ? `can have at most ${LONGEST_TEXT} characters` : null;
   const wrong = trouble ?? troubleWith(usual, most);
-  return wrong === null ? [] : [`the text “${name}” ${wrong}`];
+  return wrong === null ? [] : [`the text parameter “${name}” ${wrong}`];
 }
 
 function mistakesInChoices(parameter: Parameter): readonly string[] {
@@ -98,10 +98,10 @@ function mistakesInChoices(parameter: Parameter): readonly string[] {
   if (!choices) return unit === 'choice' ? [`“${name}” has no choices`] : [];
   const [named, numbers] = [new Set(choices).size, most - least + 1];
   return [
-    ...(unit === 'choice' ? [] : [`“${name}” has choices, and is no “choice”`]),
+    ...(unit === 'choice' ? [] : [`“${name}” has choices, but its unit is not “choice”`]),
     ...(named === numbers && choices.length === numbers
       ? []
-      : [`“${name}” is one of ${numbers} numbers, and its choices have ${named} names`]),
+      : [`“${name}” has ${numbers} values, but its choices have ${named} distinct names`]),
   ];
 }
 
@@ -111,9 +111,13 @@ function mistakesInTable(
 ): readonly string[] {
   const choices = parameters.filter(({ unit }) => unit === 'choice').map(({ name }) => name);
   return [
-    ...strange([parameter], choices, 'its table has a row for each choice of'),
+    ...strange([parameter], choices, 'the outcome table names the unknown choice parameter'),
     ...variants.flatMap(({ id, expect }) => {
-      return strange([claim], Object.keys(expect), `its table asks of “${id}” a claim`);
+      return strange(
+        [claim],
+        Object.keys(expect),
+        `variant “${id}” has no expectation for the outcome table’s claim`,
+      );
     }),
   ];
 }
@@ -121,8 +125,8 @@ function mistakesInTable(
 function mistakesInGoal({ variant, keeps = [] }: Goal, lesson: Lesson): readonly string[] {
   const variants = lesson.variants.map(({ id }) => id);
   return [
-    ...strange([variant], variants, 'the goal is about a variant'),
-    ...strange(keeps, claimsOf(lesson), 'the goal keeps a claim'),
+    ...strange([variant], variants, 'the goal names the unknown variant'),
+    ...strange(keeps, claimsOf(lesson), 'the goal keeps the unknown claim'),
   ];
 }
 
@@ -133,10 +137,5 @@ function claimsOf({ claims }: Lesson): readonly string[] {
 function strange(names: readonly string[], known: readonly string[], what: string): string[] {
   return names
     .filter((name) => !known.includes(name))
-    .map((name) => `${what} “${name}”; ${hint(name, known)}`);
-}
-
-function hint(name: string, known: readonly string[]): string {
-  const near = nearest(name, known);
-  return near === null ? `there are ${listed(known)}` : `did you mean “${near}”?`;
+    .map((name) => `${what} “${name}”. ${suggest(name, known)}`.trimEnd());
 }

@@ -1,5 +1,5 @@
 /**
- * The result of checking a lesson's expectations over seeds: plain data for the page and the
+ * Results of checking a lesson's expectations over many seeds, as plain data for the page and the
  * terminal.
  */
 import type { Footing } from './footing.ts';
@@ -10,12 +10,12 @@ export interface CheckRow {
   readonly variant: string;
   readonly claim: string;
   readonly expect: 'holds' | 'sometimes' | 'breaks';
-  /** The stated share of violated runs: 0 for *holds*, 1 for *breaks*. */
+  /** Expected fraction of runs with a violation: 0 for *holds*, 1 for *breaks*. */
   readonly stated: number;
   readonly runs: number;
   readonly violated: number;
   readonly unknown: number;
-  /** Runs that had what the claim is about. With 0 it was not exercised. */
+  /** Number of runs that exercised the claim. */
   readonly tested: number;
   /** Present if `tested` is 0. */
   readonly exercised?: false;
@@ -23,20 +23,20 @@ export interface CheckRow {
   readonly rate: number;
   readonly ok: boolean;
   readonly sentence: string;
-  /** Of a claim of the kind *never* or *always* that has held as expected: what that stands on. */
+  /** Coverage of a safety claim (*never* or *always*) that held as expected. */
   readonly footing?: Footing;
-  /** Of the claim that its lesson has a table of: a row for each choice. */
+  /** One row per choice. Present only for the claim of the lesson's outcome table. */
   readonly choices?: readonly ChoiceRow[];
 }
 
-/** How often the claim is violated where a parameter of the lesson is set to this choice. */
+/** Violation count with a parameter set to one of its choices. */
 export interface ChoiceRow {
   readonly parameter: string;
   readonly value: number;
-  /** What the value is called. */
+  /** Display name of the value. */
   readonly choice: string;
   readonly runs: number;
   readonly violated: number;
-  /** The first seed with which it is; null: with none. */
+  /** The first seed with a violation, or null if there is none. */
   readonly first: number | null;
 }

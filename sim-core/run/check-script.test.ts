@@ -19,46 +19,41 @@ describe('a script', () => {
     [at(1, crash('S1')), at(2, restart('S1')), at(3, crash('S1'))],
     [at(3, restart('S1')), at(1, crash('S1'))],
     [at(1, pause('S1')), at(1, pause('S2')), at(2, crash('S1')), at(3, restart('S1'))],
-    // Which node crashes at the second election is known only then.
+    // The node that crashes at the second election is not known in advance.
     [when({ kind: 'fact', nth: 2 }, crash(THAT_NODE)), at(ms(900), restart('S2'))],
     [crashAfter('S1', 'raft', 'persist'), at(ms(900), restart('S1'))],
     [at(1, { type: 'liveness', core: ['S1'] }), at(2, restart('S1'))],
-  ])('that can be meant is taken', (...script) => {
+  ])('is accepted if it is consistent', (...script) => {
     expect(checkScript(script, cast)).toEqual({ ok: true, value: script });
   });
 
   test.each<readonly [string, readonly ScriptedFault[]]>([
     [
-      'The fault “S9 crashes at 1 ms” names “S9”; the nodes are S1, S2 and S3.',
+      'The fault “S9 crashes at 1 ms” names the unknown node “S9”. Did you mean S1, S2 or S3?',
       [at(ms(1), crash('S9'))],
     ],
     [
-      'The fault “a wall between S1 and S2, Server at 1 ms” names “Server”; the nodes are S1, S2 ' +
-        'and S3.',
+      'names the unknown node “Server”. Did you mean S1, S2 or S3?',
       [at(ms(1), partition(['S1'], ['S2', 'Server']))],
     ],
+    ['names the unknown part “rafft”. Did you mean raft?', [crashAfter('S1', 'rafft', 'persist')]],
     [
-      'The fault “S1 crashes just after effect “persist” 1 of its rafft” names “rafft”; did you ' +
-        'mean raft?',
-      [crashAfter('S1', 'rafft', 'persist')],
-    ],
-    [
-      'The fault “a wall around S9 at the 1st crash of S8” names “S9”; the nodes are S1, S2 and ' +
-        'S3.',
+      'at the 1st crash of S8” names the unknown node “S9”. Did you mean S1, S2 or S3?',
       [when({ kind: 'crash', node: 'S8' }, isolate('S9'))],
     ],
     [
-      'The fault “that node crashes at 1 ms” names “$node”; the nodes are S1, S2 and S3.',
+      'The fault “that node crashes at 1 ms” names the unknown node “$node”. Did you mean S1, ' +
+        'S2 or S3?',
       [at(ms(1), crash(THAT_NODE))],
     ],
     ['S1 cannot restart at 1 ms: it has not crashed.', [at(ms(1), restart('S1'))]],
     [
-      'S1 cannot crash at 2 ms: it is down, since 1 ms.',
+      'S1 cannot crash at 2 ms: it is down (since 1 ms).',
       [at(ms(1), crash('S1')), at(ms(2), crash('S1'))],
     ],
     ['S1 cannot resume at 1 ms: it is not paused.', [at(ms(1), resume('S1'))]],
     [
-      'S1 cannot pause at 2 ms: it is paused already, since 1 ms.',
+      'S1 cannot pause at 2 ms: it is already paused (since 1 ms).',
       [at(ms(2), pause('S1')), at(ms(1), pause('S1'))],
     ],
     [
@@ -66,11 +61,11 @@ describe('a script', () => {
       [at(ms(1), pause('S1')), at(ms(2), resume('S1')), at(ms(3), resume('S1'))],
     ],
     [
-      'Two things happen to S1 at 1 ms: S1 crashes and S1 restarts. Let one of them be later.',
+      'Two faults affect S1 at 1 ms: S1 crashes and S1 restarts. Move one of them to a later time.',
       [at(ms(1), crash('S1')), at(ms(1), restart('S1'))],
     ],
     ['The time of a fault, in microseconds, should be a whole number', [at(-1, crash('S1'))]],
-  ])('is refused: %s', (sentence, script) => {
+  ])('is rejected: %s', (sentence, script) => {
     expect(checkScript(script, cast)).toEqual({
       ok: false,
       error: expect.stringContaining(sentence),
@@ -79,7 +74,7 @@ describe('a script', () => {
 });
 
 describe('interventions', () => {
-  test('that name what there is, are taken', () => {
+  test('are accepted if everything that they name exists', () => {
     const all: readonly Intervention[] = [
       drop,
       { do: 'hurry', at: 5, ...timer },
@@ -94,33 +89,34 @@ describe('interventions', () => {
 
   test.each<readonly [string, Intervention]>([
     [
-      'The intervention “drop put 1 from S1 to S9” names “S9”; the nodes are S1, S2 and S3.',
+      'The intervention “drop put 1 from S1 to S9” names the unknown node “S9”. Did you mean ' +
+        'S1, S2 or S3?',
       { ...drop, to: 'S9' },
     ],
     [
-      'The intervention “S1’s electionTimeuot fires at 5 ms” names “electionTimeuot”; did you ' +
-        'mean electionTimeout?',
+      'The intervention “S1’s electionTimeuot fires at 5 ms” names the unknown timer ' +
+        '“electionTimeuot”. Did you mean electionTimeout or heartbeat?',
       { do: 'hurry', at: ms(5), ...timer, timer: 'electionTimeuot' },
     ],
     [
-      'The intervention “S1’s electionTimeout and S1’s pulse fire at one instant” names “pulse”; ' +
-        'the timers of S1’s raft are electionTimeout and heartbeat.',
+      'The intervention “S1’s electionTimeout and S1’s pulse fire at the same time” names the ' +
+        'unknown timer “pulse”. Did you mean heartbeat or electionTimeout?',
       { do: 'collide', timers: [timer, { ...timer, timer: 'pulse' }] },
     ],
     [
-      'The intervention “every reply to S9 lost from 1 ms to 2 ms” names “S9”;',
+      'The intervention “drop every reply to S9 from 1 ms to 2 ms” names the unknown node “S9”.',
       { do: 'loseReplies', from: ms(1), until: ms(2), to: 'S9' },
     ],
     [
-      'S1 cannot crash at 2 ms: it is down, since 1 ms.',
+      'S1 cannot crash at 2 ms: it is down (since 1 ms).',
       { do: 'fault', at: ms(2), fault: crash('S1') },
     ],
-  ])('are refused: %s', (sentence, one) => {
+  ])('are rejected: %s', (sentence, one) => {
     const answer = checkInterventions([one], cast, [at(ms(1), crash('S1'))]);
     expect(answer).toEqual({ ok: false, error: expect.stringContaining(sentence) });
   });
 
-  test('with random faults among them leave it open who runs when', () => {
+  test('are not checked for conflicts on nodes that random faults can affect', () => {
     const swarm: Intervention = {
       do: 'swarm',
       kinds: ['crash'],

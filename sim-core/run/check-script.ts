@@ -1,10 +1,12 @@
 /**
- * A script and a viewer's interventions checked against the nodes that there are, and against each
- * other by the clock: a node that runs cannot restart, one that is down cannot crash. What answers
- * to events cannot be foreseen; where it finds nothing to do, the kernel passes it over.
+ * Validation of fault scripts and user interventions. They must name existing nodes, and timed
+ * faults must be consistent: a running node cannot restart, and a crashed node cannot crash.
+ *
+ * Faults that events trigger cannot be checked in advance. The kernel ignores them if they do not
+ * apply.
  */
 import { compareNames, type NodeId } from '../base/names.ts';
-import { nearest } from '../base/nearest.ts';
+import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, wrong, type Result } from '../base/result.ts';
 import { timeWords, type Micros } from '../base/time.ts';
@@ -14,10 +16,10 @@ import { THAT_NODE, THAT_PEER, type Fault } from '../network/faults.ts';
 import type { Between } from '../network/rules.ts';
 import { nodesOf } from '../network/walls.ts';
 import { parseScripted } from './schema.ts';
-import { listed } from './resolve.ts';
+
 import { describeFault, describeIntervention, describeScripted } from './words.ts';
 
-/** The nodes of a run, with their parts and the timers these name. */
+/** The nodes of a run, with their parts and the timers of each part. */
 export type RunNodes = readonly {
   readonly name: NodeId;
   readonly parts: readonly {
@@ -26,7 +28,7 @@ export type RunNodes = readonly {
   }[];
 }[];
 
-/** Whether a scenario's own script can be meant as it stands. */
+/** Validates a scenario's own fault script. */
 export function checkScript(
   script: readonly ScriptedFault[],
   cast: RunNodes,
@@ -42,8 +44,8 @@ export function checkScript(
 }
 
 /**
- * Whether every intervention is about nodes, parts and timers that there are, and goes together
- * with the script. Messages are known in the run only.
+ * Checks that every intervention names existing nodes, parts and timers, and is consistent with the
+ * script. Messages cannot be checked before the run.
  */
 export function checkInterventions(
   interventions: readonly Intervention[],
@@ -110,11 +112,11 @@ function problemWith(one: Intervention, cast: RunNodes): string | null {
   }
 }
 
-/** A name that no node has, and what would be right. */
+/** Describes the first unknown node with suggestions, or returns null if all nodes exist. */
 function strangerIn(named: readonly NodeId[], cast: RunNodes): string | null {
   const names = cast.map(({ name }) => name);
   const stranger = named.find((name) => !names.includes(name));
-  return stranger === undefined ? null : unknownName(stranger, 'the nodes', names);
+  return stranger === undefined ? null : unknownName(stranger, 'node', names);
 }
 
 function partProblem(one: ScriptedFault, cast: RunNodes): string | null {
@@ -128,9 +130,7 @@ function timerProblem(timer: TimerName, cast: RunNodes): string | null {
   const problem = strangerIn([node], cast) ?? unknownPart(node, part, cast);
   if (problem !== null) return problem;
   const known = partOf(node, part, cast)?.timers ?? {};
-  return Object.hasOwn(known, name)
-    ? null
-    : unknownName(name, `the timers of ${node}’s ${part}`, Object.keys(known));
+  return Object.hasOwn(known, name) ? null : unknownName(name, 'timer', Object.keys(known));
 }
 
 function unknownPart(node: NodeId, part: string, cast: RunNodes): string | null {
@@ -138,26 +138,22 @@ function unknownPart(node: NodeId, part: string, cast: RunNodes): string | null 
   const parts = cast.find(({ name }) => name === node)?.parts ?? [];
   return unknownName(
     part,
-    `the parts of ${node}`,
+    'part',
     parts.map(({ name }) => name),
   );
 }
 
-/** An instance, `watcher#7`, is of the part before the hash. */
+/** Finds a part. An instance such as `watcher#7` belongs to the part named before the `#`. */
 function partOf(node: NodeId, part: string, cast: RunNodes) {
   const [kind = ''] = part.split('#');
   return cast.find(({ name }) => name === node)?.parts.find(({ name }) => name === kind);
 }
 
 function unknownName(name: string, what: string, names: readonly string[]): string {
-  const near = nearest(name, names);
-  // A single letter is near to every other one.
-  const hint =
-    near === null || name.length < 3 ? `${what} are ${listed(names)}.` : `did you mean ${near}?`;
-  return `${quoted(name)}; ${hint}`;
+  return `the unknown ${what} ${quoted(name)}. ${suggest(name, names)}`.trimEnd();
 }
 
-/** Every node that a scripted fault names; those that its event will give are left out. */
+/** Lists the nodes that a scripted fault names, except placeholders that its trigger fills in. */
 function namedBy(one: ScriptedFault): readonly NodeId[] {
   if ('crashAfter' in one) return [one.crashAfter.node];
   const named = nodesIn(one.fault);
@@ -198,7 +194,7 @@ function endsOf({ from, to }: Between): readonly NodeId[] {
   return [from, to].filter((name) => name !== undefined);
 }
 
-// By the clock.
+// Faults that change whether a node is running.
 
 type LifeFault = Extract<Fault, { readonly type: 'crash' | 'restart' | 'pause' | 'resume' }>;
 
@@ -207,7 +203,7 @@ interface Stroke {
   readonly fault: LifeFault;
 }
 
-/** What state a node is in, and since which fault. */
+/** A node's status and the fault that caused it. */
 interface Life {
   readonly is: 'running' | 'down' | 'paused';
   readonly since: Stroke | null;
@@ -256,7 +252,7 @@ function isLifeFault(fault: Fault): fault is LifeFault {
   return Object.hasOwn(AFTER, fault.type);
 }
 
-/** Nodes that may crash or pause in answer to what a run does: when is not known beforehand. */
+/** Finds the nodes that may crash or pause at a time that is not known before the run. */
 function unforeseenIn(
   script: readonly ScriptedFault[],
   interventions: readonly Intervention[],
@@ -276,12 +272,15 @@ function clashOf({ at, fault }: Stroke, { is, since }: Life): string | null {
   const { type, node } = fault;
   if (since?.at === at) {
     const both = `${describeFault(since.fault)} and ${describeFault(fault)}`;
-    return `Two things happen to ${node} at ${timeWords(at)}: ${both}. Let one of them be later.`;
+    return (
+      `Two faults affect ${node} at ${timeWords(at)}: ${both}. Move one of them to a later ` +
+      'time.'
+    );
   }
-  const past = since === null ? '' : `, since ${timeWords(since.at)}`;
+  const past = since === null ? '' : ` (since ${timeWords(since.at)})`;
   const cannot = `${node} cannot ${type} at ${timeWords(at)}:`;
   if (is === 'down') return type === 'restart' ? null : `${cannot} it is down${past}.`;
   if (type === 'restart') return `${cannot} it has not crashed.`;
   if (type === 'resume') return is === 'paused' ? null : `${cannot} it is not paused.`;
-  return type === 'pause' && is === 'paused' ? `${cannot} it is paused already${past}.` : null;
+  return type === 'pause' && is === 'paused' ? `${cannot} it is already paused${past}.` : null;
 }

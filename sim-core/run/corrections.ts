@@ -1,6 +1,6 @@
 /**
- * Every correction that changed a released run, as data. A new correction is one entry here and one
- * row in docs/compatibility.md.
+ * Corrections that changed a released run. A new correction needs an entry here and a row in
+ * docs/compatibility.md.
  */
 import { ms } from '../base/time.ts';
 import type { Pattern } from '../kernel/pattern.ts';
@@ -13,13 +13,13 @@ export interface Correction {
   /** The last release with the old runs. */
   readonly after: string;
   readonly lessons: readonly string[];
-  /** Omitted: every variant. */
+  /** Defaults to every variant. */
   readonly variants?: readonly string[];
   /** Only runs in which the link sets this parameter above this value. */
   readonly above?: readonly [parameter: string, value: number];
   /** Only runs that now contain one of these events. */
   readonly events?: readonly Pattern[];
-  /** What was corrected. */
+  /** User-facing description of the correction. */
   readonly sentence: string;
   /** Parts that no longer exist. An old link may name them in an edit. */
   readonly removedParts?: readonly RemovedPart[];
@@ -35,11 +35,11 @@ interface RemovedPart {
   readonly timers: Readonly<Record<string, true>>;
 }
 
-/** What tells a link of a release from a later one, apart from its fingerprint. */
+/** Features that identify a link as coming from a release, apart from its fingerprint. */
 interface Release {
   /** Variants and parameters that corrected lessons gained later. */
   readonly lacks: Readonly<Record<string, readonly string[]>>;
-  /** The release had no runs by steps. */
+  /** The release had no step-by-step runs. */
   readonly lacksSteps?: true;
   /** Default seeds that have changed since. */
   readonly seeds: Readonly<Record<string, number>>;
@@ -98,7 +98,7 @@ export const CORRECTIONS: readonly Correction[] = [
     after: '45537a2',
     lessons: ['raft/duplicate-command'],
     above: ['patience', 100],
-    sentence: 'With a long client timeout the run now lasts longer, so that a command can commit.',
+    sentence: 'With a long client timeout, the run now lasts longer so that a command can commit.',
   },
   {
     after: '45537a2',
@@ -116,8 +116,8 @@ export const CORRECTIONS: readonly Correction[] = [
     lessons: ['store/reply-means-done'],
     variants: ['no-memory'],
     sentence:
-      'A full memory now evicts entries instead of rejecting a write, so this variant now has ' +
-      'an entry that is too large by itself.',
+      'A node with full memory now evicts entries instead of rejecting a write, so this ' +
+      'variant now uses a single entry that is too large.',
   },
   {
     after: '45537a2',
@@ -130,34 +130,34 @@ export const CORRECTIONS: readonly Correction[] = [
     lessons: ['store/two-entries'],
     events: [{ kind: 'end', why: 'info' }],
     sentence:
-      'A call that gets no reply is now repeated. Before, the writer moved on and the reader ' +
-      'took the entry to be empty.',
+      'A call that gets no reply is now retried. Previously, the writer moved on and the ' +
+      'reader treated the entry as empty.',
   },
   {
     after: '45537a2',
     lessons: ['store/one-writer'],
     variants: ['everybody'],
     above: ['think', 20],
-    sentence: 'With a long think time the till now waits until both lists are written.',
+    sentence: 'With a long think time, the till now waits until both lists are written.',
   },
   {
     after: '45537a2',
     lessons: ['store/put-as-lock'],
     variants: ['expiry-and-remove', 'expiry-and-remove-if'],
     above: ['expiry', 120],
-    sentence: 'With a long expiry a waiting client now retries until the lock has expired.',
+    sentence: 'With a long expiry, a waiting client now retries until the lock has expired.',
   },
   {
     after: '45537a2',
     lessons: ['store/replica-read'],
     above: ['pause', 60],
-    sentence: 'With a long pause the run now lasts until the last read gets its reply.',
+    sentence: 'With a long pause, the run now lasts until the last read gets its reply.',
   },
   {
     after: '45537a2',
     lessons: ['store/split-ring'],
     above: ['wall', 400],
-    sentence: 'With a long partition the clients’ timeout and the run now last longer too.',
+    sentence: 'With a long partition, the client timeout and the run are now longer too.',
   },
   {
     after: '45537a2',
@@ -234,7 +234,7 @@ export const CORRECTIONS: readonly Correction[] = [
     after: '45537a2',
     lessons: ['kvs/stale-follower'],
     events: [{ kind: 'timerSet', type: 'again', nth: 2 }],
-    sentence: 'The reader now keeps looking for several seconds until it reads the new value.',
+    sentence: 'The reader now keeps polling for several seconds until it reads the new value.',
   },
   {
     after: '45537a2',
@@ -256,7 +256,7 @@ export const CORRECTIONS: readonly Correction[] = [
   },
 ];
 
-/** Finds the corrections that can apply to a spec. Their `events` need a run to be checked. */
+/** Finds the corrections that can apply to a spec. Checking their `events` requires a run. */
 export function findCorrections(spec: RunSpec): readonly Correction[] {
   const { scenario, variant, parameters } = spec;
   return CORRECTIONS.filter(({ after, lessons, variants, above }) => {

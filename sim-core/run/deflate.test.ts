@@ -5,7 +5,7 @@ import { deflate, inflate } from './deflate.ts';
 
 const bytes = fc.uint8Array({ maxLength: 3000 });
 
-test('comes back, and other inflaters read it', () => {
+test('round-trips, and zlib can inflate the output', () => {
   fc.assert(
     fc.property(bytes, (plain) => {
       const small = deflate(plain);
@@ -15,7 +15,7 @@ test('comes back, and other inflaters read it', () => {
   );
 });
 
-test('a deflate bomb is given up long before it has gone off', () => {
+test('abandons a decompression bomb before it uses much memory', () => {
   const bomb = deflateRawSync(Buffer.alloc(100_000_000), { level: 9 });
   expect(bomb.length).toBeLessThan(100_000);
   const before = process.memoryUsage().arrayBuffers;
@@ -23,20 +23,20 @@ test('a deflate bomb is given up long before it has gone off', () => {
   expect(process.memoryUsage().arrayBuffers - before).toBeLessThan(2_000_000);
 });
 
-test('as much as is allowed may come out, and no more', () => {
+test('accepts output up to the limit and no more', () => {
   const small = deflate(new Uint8Array(65_536));
   expect(inflate(small, 65_536)).toHaveLength(65_536);
   expect(inflate(small, 65_535)).toBe('large');
 });
 
-test('what is cut off is damaged', () => {
+test('reports truncated input as damaged', () => {
   const small = deflate(Uint8Array.from({ length: 300 }, (_, i) => (i * i) & 0xff));
   for (let length = 0; length < small.length; length++) {
     expect(inflate(small.subarray(0, length), 1000)).toBe('damaged');
   }
 });
 
-test('nothing that comes in makes it throw', () => {
+test('never throws on arbitrary input', () => {
   fc.assert(
     fc.property(bytes, (noise) => {
       const out = inflate(noise, 1000);

@@ -1,21 +1,22 @@
 /**
- * Bytes made smaller (RFC 1951) and back. What is inflated may come from anywhere: it is inflated
- * in small pieces and given up as soon as there is more of it than was allowed.
+ * DEFLATE compression (RFC 1951). Compressed input is untrusted, so it is inflated in small chunks
+ * and abandoned as soon as the output exceeds the limit.
  */
 import { Inflate, deflateSync } from 'fflate';
 
 /**
- * Deflate makes at most 1032 bytes of one, so a piece of this length overshoots the allowance by
- * at most 66 kB.
+ * DEFLATE expands a byte to at most 1,032 bytes, so one chunk exceeds the limit by at most 66 kB.
  */
 const PIECE = 64;
 
 export function deflate(bytes: Uint8Array): Uint8Array {
-  // Left out, `mem` comes from a logarithm of the length, and those differ between engines.
+  // The default `mem` depends on a logarithm, whose result differs between JavaScript engines.
   return deflateSync(bytes, { level: 9, mem: 4 });
 }
 
-/** `damaged`: not deflated bytes, or not all of them. `large`: more than `most` would come out. */
+/**
+ * Returns `damaged` for invalid or truncated input, and `large` if the output exceeds the limit.
+ */
 export function inflate(bytes: Uint8Array, most: number): Uint8Array | 'damaged' | 'large' {
   const chunks: Uint8Array[] = [];
   let size = 0;
@@ -31,7 +32,9 @@ export function inflate(bytes: Uint8Array, most: number): Uint8Array | 'damaged'
   return bytes.length === 0 ? 'damaged' : joined(chunks, size);
 }
 
-/** The library throws on bytes that are not deflated; here those are input, not a bug. */
+/**
+ * The library throws on invalid data. Here that is bad input and not a bug, so this returns false.
+ */
 function pushed(inflater: Inflate, piece: Uint8Array, last: boolean): boolean {
   try {
     inflater.push(piece, last);

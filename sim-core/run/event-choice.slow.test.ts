@@ -1,4 +1,4 @@
-/** The choices that a trace shows are enough to repeat its run. */
+/** Property test: the choices extracted from a trace are enough to replay its run. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { standardStepper, type Stepper } from '../kernel/stepper.ts';
@@ -7,13 +7,13 @@ import { replayOrder } from '../testing/replay-order.ts';
 import { watch, type Watched } from '../testing/tiny.ts';
 import { choiceOf } from './event-choice.ts';
 
-it('the choices of a recorded run lead every node through the same states', () => {
+it('replaying a run’s choices takes every node through the same states', () => {
   fc.assert(
     fc.property(handled(), (world) => {
       const tiny = { ...world, stepper: withoutClocks(standardStepper()) };
       const recorded = watch(tiny);
       const choices = recorded.events.flatMap((event) => choiceOf(recorded.trace, event) ?? []);
-      // No choice stands for a crash in the middle of a step.
+      // A crash in the middle of a step cannot be expressed as a choice.
       const script = tiny.script.filter((fault) => 'crashAfter' in fault);
       const replayed = watch({ ...tiny, script, interventions: [], order: replayOrder(choices) });
       expect(statesOf(replayed)).toEqual(statesOf(recorded));
@@ -22,7 +22,7 @@ it('the choices of a recorded run lead every node through the same states', () =
   );
 });
 
-/** A run by an order makes up its times, so the state machines must not read them. */
+/** A replayed order has artificial times, so the state machines must not read the clock. */
 function withoutClocks(stepper: Stepper): Stepper {
   const stopped = { clock: 0, steady: 0 };
   return {
@@ -32,7 +32,7 @@ function withoutClocks(stepper: Stepper): Stepper {
   };
 }
 
-/** Node by node, the states that it went through; one that a step left as it was, once. */
+/** Lists each node's states in order, without consecutive duplicates. */
 function statesOf({ states }: Watched): Record<string, string[]> {
   const byNode: Record<string, string[]> = {};
   for (const { node, text } of states) {

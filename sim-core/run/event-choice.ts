@@ -1,4 +1,7 @@
-/** Maps a trace event to the choice that caused it: an agenda entry by its name, or a fault. */
+/**
+ * Mapping from a trace event to the scheduling choice that caused it: a named entry of the event
+ * queue, or a fault.
+ */
 import type { Range } from '../base/integers.ts';
 import type { Loose } from '../base/json.ts';
 import { respawnName } from '../kernel/life.ts';
@@ -9,7 +12,9 @@ import type { Wall } from '../network/walls.ts';
 import type { TraceEvent } from '../trace/event.ts';
 import type { Trace } from '../trace/trace.ts';
 
-/** The choice that an event shows, if it shows one: most follow from what was chosen before. */
+/**
+ * Returns the choice that caused an event. Most events follow from earlier choices and yield null.
+ */
 export function choiceOf(trace: Trace, event: TraceEvent): ScheduledChoice | null {
   const { kind, node, n } = event;
   switch (kind) {
@@ -43,10 +48,10 @@ export function choiceOf(trace: Trace, event: TraceEvent): ScheduledChoice | nul
   }
 }
 
-/** Losses that nothing else in the run brings about. */
+/** Reasons for a loss that count as a choice, because no earlier event implies them. */
 const CHOSEN: ReadonlySet<string> = new Set(['loss', 'partition', 'you', 'down', 'closed']);
 
-/** The agenda's name for the message that an event is about. */
+/** Returns the event queue's name for an event's message. */
 export function messageIn({ node, peer, type, n, copy }: TraceEvent): string {
   return messageKey({ from: peer, to: node, type, n, copy });
 }
@@ -59,26 +64,28 @@ function servedName({ node, part, type, n }: TraceEvent): string {
   return `served ${node}/${part}:${type} ${n}`;
 }
 
-/** A copy that arrives and is doubled: the doubling is told next. */
+/** True if the delivered copy is also duplicated. The duplication is then the next event. */
 function isDoubled(trace: Trace, { index, cause }: TraceEvent): boolean {
   const next = index + 1;
   return next < trace.length && trace.kind(next) === 'duplicate' && trace.cause(next) === cause;
 }
 
-/** A connection that breaks by itself, told at both its ends; with a crash it breaks of course. */
+/**
+ * True for the first of the two events of a connection reset. Ignores resets that a crash caused.
+ */
 function breaks(trace: Trace, { index, node, peer, cause }: TraceEvent): boolean {
   if (cause >= 0 && trace.kind(cause) === 'crash') return false;
   const before = index > 0 ? trace.event(index - 1) : null;
   return !(before?.kind === 'linkDown' && before.node === peer && before.peer === node);
 }
 
-/** A supervisor starts a process again that has ended itself. */
+/** True if a supervisor restarts a process that exited. */
 function isRespawned(trace: Trace, { kind, cause }: TraceEvent): boolean {
   if (kind !== 'restart' || cause < 0 || trace.kind(cause) !== 'crash') return false;
   return 'exit' in ((trace.event(cause).data ?? {}) as object);
 }
 
-/** What liveness mode mends is part of it. */
+/** Returns the fault behind an event. Repairs made by liveness mode are not separate faults. */
 function faultOf(trace: Trace, event: TraceEvent): Fault | null {
   const { kind, node, cause } = event;
   if (cause >= 0 && trace.kind(cause) === 'liveness') return null;
@@ -87,7 +94,7 @@ function faultOf(trace: Trace, event: TraceEvent): Fault | null {
     case 'partition':
       return { type: 'partition', wall: event.data as unknown as Wall };
     case 'crash':
-      // One that ends itself does so again.
+      // A process that exited by itself does so again in the replay.
       return 'after' in said || 'exit' in said ? null : ({ type: kind, node, ...said } as Fault);
     case 'clock':
       return { type: 'by' in said ? 'clockStep' : 'clockDrift', node, ...said } as Fault;

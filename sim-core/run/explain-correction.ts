@@ -1,7 +1,9 @@
 /**
- * Explains why a released link now gives another run, and offers a run that shows the lesson's bug.
- * All releases so far write `v=2`, so a link does not say which one made it. A correction is named
- * only if it can have changed this very run.
+ * Correction notices. They explain why a released link now produces a different run, and offer a
+ * run that shows the lesson's bug.
+ *
+ * All releases so far write `v=2`, so a link does not identify its release. A correction is
+ * reported only if it can have changed this particular run.
  */
 import { watcherFor } from '../kernel/pattern.ts';
 import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
@@ -18,7 +20,7 @@ export interface CorrectionReport {
   /** Says that the lesson was corrected, then lists the causes. */
   readonly sentence: string;
   readonly causes: readonly string[];
-  /** Whether the link's run shows the lesson's bug today. */
+  /** True if the link's run shows the lesson's bug in the current version. */
   readonly showsBug: boolean;
   /** Says whether the run shows the bug, and which run does. */
   readonly advice: string;
@@ -42,7 +44,7 @@ export function explainCorrection(link: ParsedLink, prepared: Prepared): Correct
   }
 }
 
-/** As `explainCorrection`, but yields between runs, so that a worker can do other work. */
+/** Like `explainCorrection`, but yields between runs so that a worker can do other work. */
 export function* explainInPieces(
   link: ParsedLink,
   prepared: Prepared,
@@ -84,7 +86,7 @@ export function findCauses(link: ParsedLink, prepared: Prepared): Causes | null 
   return isBuggy && !showsBug ? causes : null;
 }
 
-/** Without a fingerprint, only a skipped edit or the release's default seed dates a link. */
+/** Without a fingerprint, only a skipped edit or a former default seed shows that a link is old. */
 function mayPredate(link: ParsedLink, { spec, skipped }: Prepared, { after }: Correction): boolean {
   if ((link.format ?? ENGINE_FORMAT) !== ENGINE_FORMAT) return false;
   const release = RELEASES[after];
@@ -93,7 +95,7 @@ function mayPredate(link: ParsedLink, { spec, skipped }: Prepared, { after }: Co
   return release?.seeds[spec.scenario] === spec.seed && link.view.ask !== true;
 }
 
-/** Makes the run, and keeps the corrections whose events occur in it. */
+/** Executes the run and keeps the corrections whose events occur in it. */
 function runWatching(
   { built, spec }: Prepared,
   candidates: readonly Correction[],
@@ -112,12 +114,12 @@ function runWatching(
   return { result, corrections: candidates.filter((one) => seen.has(one)) };
 }
 
-/** How far a seed is assumed to be changed by hand. */
+/** Maximum distance by which a user is assumed to edit a seed. */
 const EDITED_SEEDS = 2;
 
 /**
- * Detects a current link whose seed, variant or parameter was changed by hand: its fingerprint is
- * that of a current run nearby.
+ * Detects a current link whose seed, variant or parameter was edited by hand. Its fingerprint then
+ * matches a nearby current run.
  */
 function isEdited({ fingerprint }: ParsedLink, { scenario, spec }: Prepared): boolean {
   const { lesson } = scenario;
@@ -139,7 +141,10 @@ function isEdited({ fingerprint }: ParsedLink, { scenario, spec }: Prepared): bo
   });
 }
 
-/** Edits name messages and moments of one seed, so the search runs without them. */
+/**
+ * Searches for a seed without the link's edits, because they refer to one seed's messages and
+ * times.
+ */
 function* findOffer(
   scenario: Scenario,
   spec: RunSpec,
@@ -174,8 +179,8 @@ function* findOffer(
 }
 
 /**
- * An embedded or projected run stays so. The question is not asked again: the offer has revealed
- * the answer, and an answer for this seed would not count for a course's step.
+ * Keeps embed and presentation mode. The question is not asked again, because the offer has
+ * revealed the answer and an answer for this seed would not count for a course step.
  */
 function linkTo(scenario: Scenario, spec: RunSpec, claim: string, old: LinkView): string {
   const frame = Object.entries(old).filter(([name]) => /^(?:embed|theme|present)$/.test(name));

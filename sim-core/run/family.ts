@@ -1,28 +1,30 @@
 /**
- * A family: the lessons about one system, as a folder with a manifest. Plain data, so that a list
- * of families costs nothing; its charts are loaded when one of its lessons runs.
+ * Lesson families. A family is a folder with a manifest and the lessons about one system.
+ *
+ * The manifest is plain data, so listing families is cheap. State machines are loaded only when a
+ * lesson runs.
  */
 import type { Guide } from '../trace/guide.ts';
 import type { Lesson, ThemeWords } from './lesson.ts';
 
 /** @public */
 export interface Family {
-  /** Its folder, and how the names of its lessons begin: `raft`. */
+  /** Folder name and prefix of the family's lesson ids: `raft`. */
   readonly id: string;
   /** "Raft" */
   readonly title: string;
-  /** What runs, in one sentence. */
+  /** One-sentence description of the system. */
   readonly about: string;
-  /** Among the families, as in a course: the lowest comes first. */
+  /** Sort position among the families, in teaching order. The lowest comes first. */
   readonly place: number;
-  /** Where its rules come from: each lesson's source is in one of them. */
+  /** Source documents for the protocol rules. Each lesson's source must be one of them. */
   readonly documents: readonly string[];
-  /** In the order of a course. */
+  /** Lessons in teaching order. */
   readonly lessons: readonly Lesson[];
-  /** Themes that only it has; those of all are in `scenarios/themes.ts`. */
+  /** Themes specific to this family. Shared themes are in `scenarios/themes.ts`. */
   readonly themes?: readonly ThemeWords[];
-  /** Folders of `sim-core/protocols` whose files a reader may want to see. */
+  /** Folders of `sim-core/protocols` whose source files are shown to the user. */
   readonly protocols: readonly string[];
-  /** How its runs are to be read. */
+  /** Display names and hints for presenting the family's runs. */
   readonly guide: Guide;
 }

@@ -1,6 +1,6 @@
 /**
- * Faults as they may come from outside: rules of the network, walls, and what is done to nodes,
- * each bounded in every dimension. The types are those of `network/`.
+ * Schemas for untrusted network rules, partitions and node faults. Every value is bounded. The
+ * types are defined in `network/`.
  */
 import * as z from 'zod/mini';
 import { STANDING_STILL, type Fault } from '../network/faults.ts';
@@ -25,9 +25,9 @@ const MOST_RULES = 32;
 const MOST_GROUPS = 16;
 const MOST_MESSAGES = 1_000_000;
 const MOST_BYTES_PER_SECOND = 1_000_000_000_000;
-/** Beyond it the table of exponential lengths would have to round. */
+/** Above this mean, the exponential lookup table would have to round. */
 const LONGEST_MEAN = 4_294_967_295;
-/** Half as fast again. The other way a clock may all but stop. */
+/** A clock may run up to 50% fast. In the other direction it may almost stop. */
 const MOST_DRIFT = 500_000;
 
 const between = (what: string) => ({
@@ -41,22 +41,24 @@ const latency: z.ZodMiniType<Latency> = z.discriminatedUnion(
     record('A fixed latency', { shape: z.literal('fixed'), micros: micros('A fixed latency') }),
     record('A uniform latency', {
       shape: z.literal('uniform'),
-      low: micros('The shortest latency'),
-      high: micros('The longest latency'),
+      low: micros('The “low” of a uniform latency'),
+      high: micros('The “high” of a uniform latency'),
     }).check(...asRange('A uniform latency')),
     record('An exponential latency', {
       shape: z.literal('exponential'),
-      least: micros('The least of an exponential latency'),
+      least: micros('The “least” of an exponential latency'),
       mean: whole('The mean of an exponential latency, in microseconds,', 0, LONGEST_MEAN),
     }),
     record('A bimodal latency', {
       shape: z.literal('bimodal'),
-      usual: range('The usual length of a bimodal latency'),
+      usual: range('The “usual” range of a bimodal latency'),
       tail: range('The tail of a bimodal latency'),
-      chance: ratio('The chance of a bimodal latency’s tail'),
+      chance: ratio('The probability of a bimodal latency’s tail'),
     }),
   ],
-  { error: unknownKind('A latency', 'shape', ['fixed', 'uniform', 'exponential', 'bimodal']) },
+  {
+    error: unknownKind('A latency shape', 'shape', ['fixed', 'uniform', 'exponential', 'bimodal']),
+  },
 );
 
 const RULES = [
@@ -81,35 +83,39 @@ const rule: z.ZodMiniType<Rule> = z.discriminatedUnion(
     }),
     record('A loss rule', {
       type: z.literal('loss'),
-      chance: ratio('The chance of a loss'),
+      chance: ratio('The probability of a loss'),
       ...between('a loss rule'),
     }),
     record('A duplication rule', {
       type: z.literal('duplication'),
-      chance: ratio('The chance of a duplication'),
+      chance: ratio('The probability of a duplication'),
       ...between('a duplication rule'),
     }),
     record('A reordering rule', {
       type: z.literal('reordering'),
-      chance: ratio('The chance of a reordering'),
+      chance: ratio('The probability of a reordering'),
       by: range('The “by” of a reordering'),
       ...between('a reordering rule'),
     }),
     record('A bandwidth rule', {
       type: z.literal('bandwidth'),
-      bytesPerSecond: whole('The bytes per second of a bandwidth', 1, MOST_BYTES_PER_SECOND),
+      bytesPerSecond: whole('The “bytesPerSecond” of a bandwidth rule', 1, MOST_BYTES_PER_SECOND),
       ...between('a bandwidth rule'),
     }),
     record('A capacity rule', {
       type: z.literal('capacity'),
-      messages: whole('The messages of a capacity', 1, MOST_MESSAGES),
-      whenFull: oneOf('A full link', ['drop newest', 'drop oldest', 'block sender']),
+      messages: whole('The “messages” of a capacity rule', 1, MOST_MESSAGES),
+      whenFull: oneOf('The “whenFull” of a capacity rule', [
+        'drop newest',
+        'drop oldest',
+        'block sender',
+      ]),
       ...between('a capacity rule'),
     }),
     record('A connection rule', {
       type: z.literal('connection'),
       connect: range('The connect time of a connection'),
-      patience: micros('The patience of a connection'),
+      patience: micros('The timeout (“patience”) of a connection'),
       ...between('a connection rule'),
     }),
   ],
@@ -117,29 +123,32 @@ const rule: z.ZodMiniType<Rule> = z.discriminatedUnion(
 );
 
 const groups = z
-  .array(nodes('A group of a wall'), { error: 'The groups of a wall should be a list of lists.' })
+  .array(nodes('A group of a partition'), {
+    error: 'The groups of a partition should be a list of lists.',
+  })
   .check(
-    z.minLength(2, { error: 'A wall should have at least two groups.' }),
-    z.maxLength(MOST_GROUPS, { error: `A wall should have at most ${MOST_GROUPS} groups.` }),
-    z.refine(areApart, { error: 'A wall should have no node in two of its groups.' }),
+    z.minLength(2, { error: 'A partition should have at least two groups.' }),
+    z.maxLength(MOST_GROUPS, { error: `A partition should have at most ${MOST_GROUPS} groups.` }),
+    z.refine(areApart, { error: 'A node cannot be in two groups of a partition.' }),
   );
 
 const sides = z
   .tuple([nodes('A side of a bridge'), nodes('A side of a bridge')], {
     error: 'A bridge should have two sides.',
   })
-  .check(z.refine(areApart, { error: 'A bridge should have no node on both of its sides.' }));
+  .check(z.refine(areApart, { error: 'A node cannot be on both sides of a bridge.' }));
 
-const drawn = record('A drawn wall', {
+const drawn = record('A random partition', {
   type: z.literal('drawn'),
-  shape: oneOf('The shape of a drawn wall', [
+  shape: oneOf('The shape of a random partition', [
     ...(['isolate', 'halves', 'bridge', 'majorityRing', 'reaches'] as const),
   ]),
-  of: nodes('The nodes of a drawn wall', 2),
-  node: z.exactOptional(node('The node of a drawn wall')),
+  of: nodes('The nodes of a random partition', 2),
+  node: z.exactOptional(node('The node of a random partition')),
 }).check(
   z.refine(({ shape, node }) => (shape === 'reaches') === (node !== undefined), {
-    error: 'A drawn wall of the shape “reaches” should say whose “node”, and no other should.',
+    error:
+      'A random partition needs a “node” if its shape is “reaches”, and cannot have one otherwise.',
   }),
 );
 
@@ -148,15 +157,15 @@ const WALLS = ['groups', 'oneWay', 'isolate', 'bridge', 'majorityRing', 'drawn']
 const wall: z.ZodMiniType<Wall | DrawnWall> = z.discriminatedUnion(
   'type',
   [
-    record('A wall between groups', { type: z.literal('groups'), groups }),
-    record('A one-way wall', {
+    record('A partition into groups', { type: z.literal('groups'), groups }),
+    record('A one-way partition', {
       type: z.literal('oneWay'),
-      from: nodes('The senders at a one-way wall'),
-      to: nodes('The receivers at a one-way wall'),
+      from: nodes('The senders in a one-way partition'),
+      to: nodes('The receivers in a one-way partition'),
     }),
-    record('A wall around one node', {
+    record('A partition that isolates a node', {
       type: z.literal('isolate'),
-      node: node('The isolated node of a wall'),
+      node: node('The isolated node of a partition'),
     }),
     record('A bridge', {
       type: z.literal('bridge'),
@@ -169,15 +178,15 @@ const wall: z.ZodMiniType<Wall | DrawnWall> = z.discriminatedUnion(
     ),
     record('A majority ring', {
       type: z.literal('majorityRing'),
-      ring: nodes('The ring of a majority ring', 3),
+      ring: nodes('The nodes of a majority ring', 3),
     }),
     drawn,
   ],
-  { error: unknownKind('A wall', 'type', WALLS) },
+  { error: unknownKind('A partition', 'type', WALLS) },
 );
 
-/** What happens to a write that the disk has not synced when its node crashes. */
-export const unsynced = oneOf('What becomes of unsynced writes', ['lost', 'torn']);
+/** The effect of a crash on writes that have not been synced to disk. */
+export const unsynced = oneOf('The “unsynced” of a crash', ['lost', 'torn']);
 
 const onNode = <const Type extends Fault['type']>(type: Type, what: string) =>
   record(`A ${what}`, { type: z.literal(type), node: node(`The node of a ${what}`) });
@@ -203,26 +212,26 @@ const FAULTS = [
 export const fault: z.ZodMiniType<Fault> = z.discriminatedUnion(
   'type',
   [
-    record('A partition', { type: z.literal('partition'), wall }),
+    record('A partition fault', { type: z.literal('partition'), wall }),
     record('A heal', { type: z.literal('heal') }),
     record('A clog', { type: z.literal('clog'), ...between('a clog') }),
     record('An unclog', { type: z.literal('unclog'), ...between('an unclog') }),
     record('A swizzle', {
       type: z.literal('swizzle'),
       nodes: nodes('The nodes of a swizzle'),
-      over: micros('The length of a swizzle'),
+      over: micros('The duration of a swizzle'),
     }),
     record('A reset', {
       type: z.literal('reset'),
       between: z
-        .tuple([node('An end of a reset'), node('An end of a reset')], {
-          error: 'A reset is between two nodes.',
+        .tuple([node('An endpoint of a reset'), node('An endpoint of a reset')], {
+          error: 'A reset needs two different nodes.',
         })
-        .check(z.refine(([a, b]) => a !== b, { error: 'A reset is between two nodes.' })),
+        .check(z.refine(([a, b]) => a !== b, { error: 'A reset needs two different nodes.' })),
     }),
-    record('A change of weather', {
+    record('A change of network conditions', {
       type: z.literal('weather'),
-      rules: listOf('The rules of a change of weather', rule, MOST_RULES),
+      rules: listOf('The rules of a change of network conditions', rule, MOST_RULES),
     }),
     record('A crash', {
       type: z.literal('crash'),
@@ -259,7 +268,7 @@ export const fault: z.ZodMiniType<Fault> = z.discriminatedUnion(
   { error: unknownKind('A fault', 'type', FAULTS) },
 );
 
-/** No node is in two of the lists. */
+/** True if no node is in two of the lists. */
 function areApart(lists: readonly (readonly string[])[]): boolean {
   return new Set(lists.flat()).size === lists.flat().length;
 }

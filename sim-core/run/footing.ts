@@ -1,19 +1,24 @@
-/** What a *never* stands on. There are three answers, and none is to be taken for another. */
+/**
+ * Coverage of a safety claim: exhaustive, depth-bounded or sampled. The three must never be
+ * confused.
+ */
 import { grouped } from '../base/numbers-in-words.ts';
 import { budgetWords, type Budgets } from './budgets.ts';
 
 export type Footing =
-  /** Nothing else can happen in the smallest configuration, within these budgets. */
+  /** Exhaustive: every reachable state of the minimal model was checked, within the budgets. */
   | ({ readonly on: 'all states' } & States)
-  /** Longer runs were not looked at. */
+  /** Depth-bounded: longer runs were not checked. */
   | ({ readonly on: 'depth'; readonly depth: number } & States)
-  /** It may still be possible. `why` is a sentence: what stands in the way of more. */
+  /**
+   * Sampled: a violation may still be possible. `why` explains why the claim was not model-checked.
+   */
   | { readonly on: 'seeds'; readonly seeds: number; readonly why: string };
 
 interface States {
   readonly states: number;
   readonly budgets: Budgets;
-  /** What else the configuration takes for granted, as sentences. */
+  /** Further assumptions of the model, as sentences. */
   readonly besides?: readonly string[];
   /** The result was stored by an earlier search, and the code may have changed since. */
   readonly onRecord?: true;
@@ -21,10 +26,10 @@ interface States {
   readonly exercised?: false;
 }
 
-/** "in all 4 172 states", "within 15 steps", "in 10 000 seeds": to follow "never" or "not". */
+/** Returns "in all 4,172 states", "up to depth 15" or "in 10,000 seeds". */
 export function footingWords(footing: Footing): string {
   if (footing.on === 'all states') return `in all ${grouped(footing.states)} states`;
-  if (footing.on === 'depth') return `within ${grouped(footing.depth)} steps`;
+  if (footing.on === 'depth') return `up to depth ${grouped(footing.depth)}`;
   return `in ${grouped(footing.seeds)} seeds`;
 }
 
@@ -32,12 +37,12 @@ export function isVacuous(footing: Footing): boolean {
   return footing.on !== 'seeds' && footing.exercised === false;
 }
 
-/** What is to be said beside these words, as sentences. */
+/** Describes the limits of the coverage, in full sentences. */
 export function footingLimits(footing: Footing): string {
   if (footing.on === 'seeds') return footing.why;
   const budgets = [`Budgets: ${budgetWords(footing.budgets)}.`, ...(footing.besides ?? [])].join(
     ' ',
   );
   if (footing.on === 'all states') return budgets;
-  return `${budgets} ${grouped(footing.states)} states; longer runs were not looked at.`;
+  return `${budgets} Checked ${grouped(footing.states)} states. Longer runs were not checked.`;
 }

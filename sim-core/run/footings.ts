@@ -1,7 +1,8 @@
 /**
- * What each *never* of a variant stands on: all states of its smallest configuration where these
- * were searched and could have violated it, else seeds, and why. Nothing is searched here: a family
- * brings the results that `npm run update` has stored.
+ * Coverage of a variant's safety claims. A claim counts as model-checked if the minimal model was
+ * searched and could have violated it. Otherwise it counts as sampled, with a reason.
+ *
+ * This module does not search. It reads the results that `npm run update` stored with each family.
  */
 import type { Claim } from '../checkers/claim.ts';
 import { NEEDS_TIME } from '../checkers/memory.ts';
@@ -13,13 +14,13 @@ import { builtOf } from './run.ts';
 import type { Scenario, Smallest } from './scenario.ts';
 import type { Doubt, Searched } from './searched.ts';
 
-/** By claim. */
+/** Coverage by claim name. */
 export type Footings = { readonly [claim: string]: Footing };
 
-/** Those of `lightcone check`, unless it is told otherwise. */
+/** Default number of seeds for `lightcone check`. */
 export const CHECKED_SEEDS = 200;
 
-/** The claims of the kinds *never* and *always* that a variant is expected to hold. */
+/** Lists the safety claims (*never* and *always*) that are expected to hold in a variant. */
 export function neversHeld({ claims, variants }: Lesson, variant: string): string[] {
   const expect = variants.find(({ id }) => id === variant)?.expect ?? {};
   const nevers = claims.filter(
@@ -29,8 +30,8 @@ export function neversHeld({ claims, variants }: Lesson, variant: string): strin
 }
 
 /**
- * For each of these claims. Builds the variant's charts.
- * @param seeds how many have been tried
+ * Computes the coverage of each expected safety claim. Builds the variant's state machines.
+ * @param seeds the number of seeds that were sampled
  */
 export function footingsOf(scenario: Scenario, variant: string, seeds = CHECKED_SEEDS): Footings {
   const leftOut = notOnStates(scenario, variant);
@@ -49,7 +50,7 @@ export function footingsOf(scenario: Scenario, variant: string, seeds = CHECKED_
   );
 }
 
-/** By claim of a variant: why no smallest configuration judges it, as a sentence. */
+/** Maps each claim that the variant's minimal model does not check to the reason. */
 export function notOnStates(scenario: Scenario, variant: string): Record<string, string> {
   const { claims, script } = builtOf(scenario, { variant, parameters: {} });
   const smallest = scenario.smallest?.(variant);
@@ -64,8 +65,9 @@ export function notOnStates(scenario: Scenario, variant: string): Record<string,
 }
 
 /**
- * By claim: why it says little that it holds in all states of the variant. A fresh search finds the
- * other doubts itself; this one needs the stored searches of the other variants.
+ * Maps a claim to the reason why model checking it in this variant is weak evidence. Only the
+ * "never fails" doubt is returned, because it needs the stored searches of the other variants. A
+ * new search finds the other doubts itself.
  */
 export function doubtsOf({ searched }: Scenario, variant: string): Record<string, string> {
   const doubts = Object.entries(searched?.[variant]?.doubts ?? {});
@@ -73,7 +75,7 @@ export function doubtsOf({ searched }: Scenario, variant: string): Record<string
   return Object.fromEntries(stored.map(([claim, doubt]) => [claim, DOUBTS[doubt]]));
 }
 
-/** The rows of a scenario's check, each *never* that has held with what it stands on. */
+/** Adds coverage to each check row of a safety claim that held. */
 export function withFootings(rows: readonly CheckRow[], scenario: Scenario): readonly CheckRow[] {
   const known = new Map<string, Footings>();
   return rows.map((row) => {
@@ -83,26 +85,30 @@ export function withFootings(rows: readonly CheckRow[], scenario: Scenario): rea
     known.set(variant, footings);
     const footing = footings[claim];
     if (!footing) return row;
-    // The record is of 20 seeds. Where more seeds exercise the claim, they are its only evidence.
+    // The stored result used 20 seeds. If more seeds exercise the claim, they are the only
+    // evidence.
     const sampled = { on: 'seeds', seeds: runs, why: DOUBTS['never tested'] } as const;
     return { ...row, footing: isVacuous(footing) && tested > 0 ? sampled : footing };
   });
 }
 
-const ON_TIME = 'It rests on time: it asks how long something takes, and among states none passes.';
-const ON_A_SCRIPT = 'It rests on a script of faults, which no smallest configuration has.';
-const NONE = 'This variant has no smallest configuration.';
-const LEFT_OUT = 'The smallest configuration leaves this claim out.';
-const NOT_SEARCHED = 'No search of its states is on record: `lightcone explore` makes one.';
+const ON_TIME = 'Not model-checked: this property depends on elapsed time.';
+const ON_A_SCRIPT =
+  'Not model-checked: this variant depends on a fault script and has no minimal model.';
+const NONE = 'Not model-checked: this variant has no minimal model.';
+const LEFT_OUT = 'Not model-checked: the minimal model omits this claim.';
+const NOT_SEARCHED =
+  'Not model-checked yet: no result is stored. Run `lightcone explore` to check it.';
 
-const IDLE = 'Its premise never occurs, in these states or with seeds.';
+const IDLE = 'The claim’s premise never occurs, either in these states or in sampled runs.';
 
 const DOUBTS: Readonly<Record<Doubt, string>> = {
-  violated: 'Where no time passes, some order of the smallest configuration violates it.',
-  'not judged': 'Among the states of the smallest configuration it could not be judged.',
+  violated:
+    'Without timing constraints, some interleaving of the minimal model violates this claim.',
+  'not judged': 'Model checking could not evaluate this claim in the minimal model.',
   'never fails':
-    'No search finds a variant that violates it: the smallest configuration may be too small.',
-  'never tested': 'The minimal model does not exercise it.',
+    'Model checking finds no violation in any variant, so the minimal model may be too small.',
+  'never tested': 'The minimal model does not exercise this claim.',
 };
 
 function onStates(smallest: Smallest, searched: Searched, claim: string): Footing {
@@ -113,13 +119,15 @@ function onStates(smallest: Smallest, searched: Searched, claim: string): Footin
   const isIdle = searched.idle?.includes(claim) ?? false;
   const besides = [
     isIdle && IDLE,
-    script.length > 0 && 'Besides, the faults of its script strike.',
+    script.length > 0 && 'The scripted faults are also injected.',
     messages.length > 0 && `These messages never arrive: ${messages.join(', ')}.`,
-    patient.length > 0 && `Only when nothing else can happen: ${patient.join(', ')}.`,
-    keepsPrompt && prompt.length > 0 && `As soon as they can, in one order: ${prompt.join(', ')}.`,
-    isSymmetric && 'States that differ only in the names of nodes that are alike count as one.',
-    atRest.length > 0 && `Judged only where a run comes to rest: ${atRest.join(', ')}.`,
-    hasReadings && 'Where a chart reads a clock or luck, one value was tried.',
+    patient.length > 0 && `These steps run only when nothing else can: ${patient.join(', ')}.`,
+    keepsPrompt &&
+      prompt.length > 0 &&
+      `These steps run as early as possible, in a fixed order: ${prompt.join(', ')}.`,
+    isSymmetric && 'States that differ only in the names of symmetric nodes count as one.',
+    atRest.length > 0 && `Checked only in terminal states: ${atRest.join(', ')}.`,
+    hasReadings && 'Only one value was tried for each clock reading and random choice.',
   ].filter((sentence) => typeof sentence === 'string');
   const found = {
     states,
@@ -131,7 +139,7 @@ function onStates(smallest: Smallest, searched: Searched, claim: string): Footin
   return depth === undefined ? { on: 'all states', ...found } : { on: 'depth', depth, ...found };
 }
 
-/** A timer that never runs out has a budget of none. */
+/** Returns the model's budgets. A disabled timer gets a budget of zero. */
 function budgetsOf({ budgets, endless }: Smallest): Budgets {
   const all = { ...NO_FAULTS, ...budgets };
   const never = endless.filter((one) => !isMessage(one)).map((timer) => [timer, 0] as const);

@@ -1,4 +1,4 @@
-/** A challenge is watched for once it is tried in the way that it asks for. */
+/** A goal is watched only after the user attempts it with the required method. */
 import { expect, it } from 'vitest';
 import { scenario as counter } from '../../scenarios/store/counter/scenario.ts';
 import { watchGoal } from './goal.ts';

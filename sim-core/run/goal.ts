@@ -1,6 +1,6 @@
 /**
- * Whether a run solves its lesson's challenge: done in the way that was asked, and with the result
- * that was asked.
+ * Challenge goals. A run solves a lesson's challenge if it uses the required method and has the
+ * required result.
  */
 import type { Verdict } from '../checkers/claim.ts';
 import type { Goal, Lesson } from './lesson.ts';
@@ -11,17 +11,17 @@ import { watchStory, type StoryWatch } from './story.ts';
 
 export interface GoalWatch {
   readonly see: StoryWatch['see'];
-  /** Asked when the run is judged. */
+  /** Call this after the run's claims have been evaluated. */
   isReached(verdicts: readonly Verdict[]): boolean;
 }
 
-/** Null where the viewer has not tried: there is nothing to watch for. */
+/** Returns null if the user has not attempted the challenge. */
 export function watchGoal(lesson: Lesson, spec: RunSpec): GoalWatch | null {
   const { goal } = lesson;
   return goal && isTried(goal, lesson, spec) ? watchFor(goal) : null;
 }
 
-/** Whether the challenge takes an intervention, and the run alone does not show its solution. */
+/** True unless the challenge asks for an edit and the unedited run already solves it. */
 export function needsIntervention({ goal }: Lesson, built: Built, spec: RunSpec): boolean {
   if (goal?.by !== 'hand') return true;
   const { see, isReached } = watchFor(goal);

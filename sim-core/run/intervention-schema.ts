@@ -1,9 +1,10 @@
 /**
- * Interventions and fault scripts as they may come from outside, each bounded in every dimension.
- * The types are those of `network/interventions.ts` and `kernel/`.
+ * Schemas for untrusted interventions and fault scripts. Every value is bounded. The types are
+ * defined in `network/interventions.ts` and `kernel/`.
  */
 import * as z from 'zod/mini';
 import { canonical, type Json } from '../base/json.ts';
+import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import type { EffectBoundary } from '../kernel/script.ts';
 import { EVENT_KINDS } from '../kernel/event.ts';
@@ -29,14 +30,14 @@ import { fault, unsynced } from './fault-schema.ts';
 
 const MOST_COPIES = 1000;
 const MOST_INTERVENTIONS = 100;
-/** Characters of all interventions together, as canonical JSON. */
+/** Maximum total length of all interventions, in characters of canonical JSON. */
 export const LONGEST_INTERVENTIONS = 65_536;
 const MOST_STEPS = 1000;
-/** Of what a step takes: a node, a part, a timer and its key. */
+/** Maximum length of a step's `take`, which can hold a node, a part, a timer and its key. */
 const LONGEST_STEP = 300;
 const MOST_TIMES = 1000;
 const MOST_FIELDS = 16;
-/** A pattern after a pattern after a pattern after a pattern. */
+/** Maximum length of a chain of patterns linked by `after`. */
 const DEEPEST_PATTERN = 4;
 
 const message = {
@@ -51,18 +52,20 @@ const timer = {
   node: node('The node of a timer'),
   part: name('The part of a timer'),
   timer: name('The name of a timer'),
-  key: text('The key of a timer', /^[^\p{Cc}\p{Cs}]*$/u, 'a text'),
+  key: text('The key of a timer', /^[^\p{Cc}\p{Cs}]*$/u, 'a string'),
   n: counting('The number of a timer'),
 };
 
 const PATTERN_FIELD = z.union(
   [z.string().check(z.maxLength(200)), z.number(), z.boolean(), z.null()],
-  { error: 'The data of a pattern should be numbers, switches and texts of up to 200 characters.' },
+  {
+    error: 'The data of a pattern should be numbers, booleans and strings of up to 200 characters.',
+  },
 );
 
 const patternData = z
   .record(z.string().check(z.maxLength(64)), PATTERN_FIELD, {
-    error: 'The data of a pattern should be a record of fields.',
+    error: 'The data of a pattern should be an object.',
   })
   .check(
     z.refine((fields) => Object.keys(fields).length <= MOST_FIELDS, {
@@ -76,7 +79,8 @@ function patternOf(depth: number): z.ZodMiniType<Pattern> {
   return record('A pattern', {
     kind: z.enum(EVENT_KINDS, {
       error: ({ input }) =>
-        `The kind of a pattern should be one of an event, not ${quoted(input)}.`,
+        `Unknown event kind ${quoted(input)} in a pattern. ` +
+        `${suggest(typeof input === 'string' ? input : '', EVENT_KINDS)}`,
     }),
     node: z.exactOptional(node('The node of a pattern')),
     part: z.exactOptional(name('The part of a pattern')),
@@ -89,7 +93,7 @@ function patternOf(depth: number): z.ZodMiniType<Pattern> {
     after: z.exactOptional(
       depth > 1
         ? patternOf(depth - 1)
-        : z.never({ error: `At most ${DEEPEST_PATTERN} patterns one after the other.` }),
+        : z.never({ error: `At most ${DEEPEST_PATTERN} patterns can be chained with “after”.` }),
     ),
   });
 }
@@ -105,12 +109,12 @@ const triggered = {
   when: pattern,
   fault,
   after: z.exactOptional(micros('The “after” of a fault')),
-  chance: z.exactOptional(ratio('The chance of a fault')),
+  chance: z.exactOptional(ratio('The probability of a fault')),
   times: z.exactOptional(whole('The “times” of a fault', 1, MOST_TIMES)),
 };
 
 const crashAfter = {
-  crashAfter: record('The place of a crash', {
+  crashAfter: record('A crash point', {
     node: node('The node of a crash'),
     part: name('The part of a crash'),
     effect: oneOf('The effect after which a node crashes', EFFECTS),
@@ -119,15 +123,17 @@ const crashAfter = {
   unsynced: z.exactOptional(unsynced),
 };
 
-/** What a scenario's own script is made of: told apart by what they say first. */
+/** The kinds of entry in a scenario's fault script, keyed by the field that identifies each. */
 export const scripted = {
-  at: record('A fault by the clock', timed),
-  when: record('A fault that waits', triggered),
+  at: record('A timed fault', timed),
+  when: record('A triggered fault', triggered),
   crashAfter: record('A crash after an effect', crashAfter),
 };
 
 const swarmKinds = z
-  .array(oneOf('A kind of a swarm', SWARM_KINDS), { error: 'The kinds of a swarm are a list.' })
+  .array(oneOf('A fault kind of a swarm', SWARM_KINDS), {
+    error: 'The fault kinds of a swarm should be a list.',
+  })
   .check(
     z.minLength(1, { error: 'A swarm should have at least one kind of fault.' }),
     z.refine((kinds) => new Set(kinds).size === kinds.length, {
@@ -137,25 +143,27 @@ const swarmKinds = z
 
 const taken = {
   error: ({ input }: { readonly input?: unknown }) =>
-    `What a step takes should be a name like A>server:put#0~0, not ${quoted(input)}.`,
+    `The “take” of a step should be a name like A>server:put#0~0, not ${quoted(input)}.`,
 };
 
-// The check leaves the two shapes that a step has.
+// The refinement narrows the object to the two valid shapes of a step, which justifies the cast.
 const step = record('A step', {
   take: z.exactOptional(
     z.string(taken).check(z.maxLength(LONGEST_STEP, taken), z.regex(/^[^\p{Cc}\p{Cs}]+$/u, taken)),
   ),
-  fate: z.exactOptional(oneOf('The fate of a step', ['deliver', 'lose', 'duplicate'])),
+  fate: z.exactOptional(
+    oneOf('The delivery outcome (“fate”) of a step', ['deliver', 'lose', 'duplicate']),
+  ),
   fault: z.exactOptional(fault),
   at: z.exactOptional(micros('The time of a step')),
 }).check(
   z.refine(({ take, fate, fault }) => (fault ? !take && !fate : take !== undefined), {
-    error: 'A step should have either a “take”, which may have a “fate”, or a “fault”.',
+    error: 'A step should have either a “take” (with an optional “fate”) or a “fault”.',
   }),
 ) as z.ZodMiniType<Step>;
 
 function switchOfSteps(what: string) {
-  return z.exactOptional(z.literal(true, { error: `“${what}” should be true, or be left out.` }));
+  return z.exactOptional(z.literal(true, { error: `“${what}” should be true or omitted.` }));
 }
 
 const DEEDS = [
@@ -189,26 +197,30 @@ const intervention = z.discriminatedUnion(
       at: micros('The time of a delivery'),
       ...message,
     }),
-    record('A message to go last', { do: z.literal('last'), ...message }),
-    record('A loss of replies', {
+    record('A “last” intervention', { do: z.literal('last'), ...message }),
+    record('A reply loss', {
       do: z.literal('loseReplies'),
-      from: micros('The beginning of a loss of replies'),
-      until: micros('The end of a loss of replies'),
+      from: micros('The start of a reply loss'),
+      until: micros('The end of a reply loss'),
       to: z.exactOptional(node('The receiver of lost replies')),
     }).check(
       z.refine(({ from, until }) => from < until, {
-        error: 'A loss of replies should end (“until”) after it begins (“from”).',
+        error: 'A reply loss should end (“until”) after it starts (“from”).',
       }),
     ),
-    record('A hurry', { do: z.literal('hurry'), at: micros('The time of a hurry'), ...timer }),
-    record('A collision', {
+    record('A “hurry” intervention', {
+      do: z.literal('hurry'),
+      at: micros('The time of a “hurry” intervention'),
+      ...timer,
+    }),
+    record('A timer collision', {
       do: z.literal('collide'),
       timers: z.tuple([record('A timer', timer), record('A timer', timer)], {
-        error: 'A collision is of two timers.',
+        error: 'A timer collision needs two timers.',
       }),
     }),
     record('A fault', { do: z.literal('fault'), ...timed }),
-    record('A fault that waits', { do: z.literal('when'), ...triggered }),
+    record('A triggered fault', { do: z.literal('when'), ...triggered }),
     record('A crash after an effect', { do: z.literal('crashAfter'), ...crashAfter }),
     record('A swarm', {
       do: z.literal('swarm'),
@@ -217,7 +229,7 @@ const intervention = z.discriminatedUnion(
       nodes: z.exactOptional(nodes('The nodes of a swarm')),
       until: micros('The end of a swarm'),
     }),
-    record('A run by steps', {
+    record('A step-by-step run', {
       do: z.literal('steps'),
       steps: listOf('The steps', step, MOST_STEPS),
       smallest: switchOfSteps('smallest'),
@@ -233,11 +245,11 @@ export const interventions: z.ZodMiniType<readonly Intervention[]> = listOf(
   MOST_INTERVENTIONS,
 ).check(
   z.refine((list) => canonical(list as unknown as Json).length <= LONGEST_INTERVENTIONS, {
-    error: `The interventions should take at most ${LONGEST_INTERVENTIONS} characters together.`,
+    error: `The interventions should total at most ${LONGEST_INTERVENTIONS} characters.`,
   }),
   z.refine(leavesStepsAlone, {
     error:
-      'Steps say all that happens in a run: beside them there can be no intervention but a ' +
+      'Steps define the whole run, so the only other intervention allowed with them is a ' +
       'crash after an effect.',
   }),
 );

@@ -1,6 +1,6 @@
 /**
- * Repairs JSON as other programs write it: numbers and switches in quotes, and `null` for a field
- * that is omitted. The schema decides where, so a node named "1" stays a text.
+ * Lenient JSON input. Repairs quoted numbers and booleans, and `null` in place of an omitted field.
+ * The schema decides where to repair, so a node named "1" stays a string.
  */
 import type * as z from 'zod/mini';
 
@@ -14,7 +14,7 @@ const SWITCH = /^\s*(?:true|false)\s*$/i;
 export function repairFor(schema: z.ZodMiniType, input: unknown): unknown {
   if (input === undefined) return input;
   const copy: unknown = JSON.parse(JSON.stringify(input));
-  // A repair can uncover further issues. Each one removes a null or a text, so the loop ends.
+  // A repair can uncover further issues. Each repair removes a null or a string, so the loop ends.
   for (;;) {
     const issues = schema.safeParse(copy).error?.issues ?? [];
     if (!issues.map((issue) => repair(copy, issue)).includes(true)) return copy;

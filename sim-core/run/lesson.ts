@@ -1,86 +1,89 @@
 /**
- * A lesson without its charts: what a gallery, a page or a terminal may know of a scenario before
- * anything runs. Plain data.
+ * Lesson metadata. This is plain data without state machines, so the gallery, the page and the
+ * terminal can use it before anything runs.
  */
 import type { Ratio } from '../base/integers.ts';
 import type { ClaimWords } from '../checkers/claim.ts';
 import type { MeasureWords } from '../checkers/measure.ts';
 import type { Pattern } from '../kernel/pattern.ts';
 
-/** What a lesson is about, whichever system it shows: `consensus`. */
+/** A lesson's topic, independent of the system: `consensus`. */
 export type Theme = string;
 
 export interface ThemeWords {
   readonly theme: Theme;
   readonly title: string;
-  /** In a few words, under its title. */
+  /** Short subtitle. */
   readonly about: string;
 }
 
 export interface Lesson {
-  /** `store/put-versus-update`: the file it is in, and the place in the page's address. */
+  /** `store/put-versus-update`: both the lesson's folder and its route on the page. */
   readonly id: string;
   readonly title: string;
-  /** What people call its race who learned of it elsewhere: found by it, and not shown. */
+  /** Other common names for the lesson's race. They are searchable but not displayed. */
   readonly alsoCalled?: readonly string[];
   readonly theme: Theme;
-  /** What the visitor would like to know: one question. */
+  /** The question that the lesson answers. */
   readonly question: string;
   readonly source: Source;
   /** Paragraphs. Words in `backquotes` are identifiers. */
   readonly text: readonly string[];
-  /** Where the document is wrong, or the model leaves something out. */
+  /** Notes errors in the source document, or omissions in the model. */
   readonly footnote?: string;
-  /** What the source document recommends. */
+  /** The source document's recommendation. */
   readonly advice: string;
-  /** The document gives none: this one is ours. */
+  /** True if the advice is Lightcone's own, because the document gives none. */
   readonly isOurAdvice?: true;
   readonly challenge: string;
-  /** How a run shows that the challenge is solved; null: only thinking solves it. */
+  /** Condition for solving the challenge, or null if no run can show the solution. */
   readonly goal: Goal | null;
-  /** The seed a visitor meets first. */
+  /** Default seed. */
   readonly seed: number;
-  /** The first is the one a visitor meets first. */
+  /** The first variant is the default. */
   readonly variants: readonly Variant[];
   readonly parameters: readonly Parameter[];
-  /** What matters in its picture; left out: everything alike. */
+  /** Diagram emphasis. If omitted, everything is drawn with equal weight. */
   readonly picture?: LessonPicture;
   readonly claims: readonly ClaimWords[];
-  /** Numbers that tell its variants apart, where it is about cost. */
+  /** Measurements that distinguish the variants, for lessons about cost. */
   readonly measures?: readonly MeasureWords[];
   readonly pairs?: readonly PairedClaim[];
   readonly outcomes?: OutcomeTable;
 }
 
 /**
- * In how many runs a claim is violated, as a table: a row for each choice of a parameter, a column
- * for each variant.
+ * A table of violation counts for one claim, with a row per parameter choice and a column per
+ * variant.
  */
 export interface OutcomeTable {
-  /** One with `choices`. */
+  /** Name of a parameter that has `choices`. */
   readonly parameter: string;
-  /** Every variant expects something of it. */
+  /** Name of a claim for which every variant has an expectation. */
   readonly claim: string;
   readonly title: string;
 }
 
-/** What a lesson is about, as far as a picture can say it. The rest stands back until asked for. */
+/**
+ * The messages and values that the diagram emphasises. The rest is dimmed until the user asks for
+ * it.
+ */
 export interface LessonPicture {
-  /** Types of the messages that matter; left out: all of them. */
+  /** Message types to emphasise. Defaults to all. */
   readonly messages?: readonly string[];
-  /** What nodes hold, written along their lanes: `car = roadster`. */
+  /** Values to write along the lanes: `car = roadster`. */
   readonly holds?: readonly HeldValue[];
 }
 
-/** A value out of a part's state. */
+/** A value read from a part's state. */
 export interface HeldValue {
-  /** What it is called on the lane; '' where the value says enough. */
+  /** Label on the lane, or '' if the value needs none. */
   readonly name: string;
-  /** The part that has it: `store`. */
+  /** The part that holds the value: `store`. */
   readonly part: string;
-  /** Where it is in the part's context, from the outside in: `['entries', 'car', 'content']`. */
+  /** Path in the part's context: `['entries', 'car', 'content']`. */
   readonly path: readonly string[];
-  /** Of these nodes only; left out: of every node with such a part. */
+  /** Nodes to show the value for. Defaults to every node with the part. */
   readonly nodes?: readonly string[];
 }
 
@@ -88,26 +91,25 @@ export interface Goal {
   /** The variant that the challenge is about. */
   readonly variant: string;
   /**
-   * What the viewer has to do: find a seed; change the run by hand, which shows nothing of it
-   * before; type a text; or turn parameters, each to something from the first to the second of
-   * these numbers.
+   * The required method: find a seed, edit a run that does not already meet the goal, type a text,
+   * or set each listed parameter within its inclusive range.
    */
   readonly by:
     | 'seed'
     | 'hand'
     | 'text'
     | { readonly [parameter: string]: readonly [number, number] };
-  /** All of this is seen in the run, ... */
+  /** Events that must all occur in the run. */
   readonly shows?: readonly Beat['when'][];
-  /** ... and these claims hold. */
+  /** Claims that must hold. */
   readonly keeps?: readonly string[];
-  /** What has been shown by that. */
+  /** Explanation of what the solution demonstrates. */
   readonly why: string;
 }
 
 /**
- * A claim about two variants under the same luck: with each seed, one has less of a measure than
- * the other.
+ * A claim that compares two variants on the same seed: for every seed, one has a lower measurement
+ * than the other.
  */
 export interface PairedClaim {
   /** `fewer-messages` */
@@ -119,7 +121,7 @@ export interface PairedClaim {
   readonly expect: Expectation;
 }
 
-/** What is known of a lesson before it is opened: all that a gallery or a link asks for. */
+/** The subset of a lesson that the gallery and link resolution need before the lesson is loaded. */
 export interface LessonCard extends Pick<
   Lesson,
   'id' | 'title' | 'alsoCalled' | 'theme' | 'question' | 'source' | 'seed' | 'parameters'
@@ -128,7 +130,7 @@ export interface LessonCard extends Pick<
   readonly claims: readonly Pick<ClaimWords, 'name' | 'kind' | 'sentence'>[];
 }
 
-/** What programs are told of a parameter: what they can set it to. */
+/** A parameter as described to programs: its name and valid values. */
 export type ParameterCard = Omit<NumberParameter, 'title'> | Omit<TextParameter, 'title'>;
 
 export function parameterCard({ title: _, ...card }: Parameter): ParameterCard {
@@ -161,45 +163,45 @@ export interface Source {
   readonly where: string;
 }
 
-/** One of the ways a scenario can be built, compared with the others under the same luck. */
+/** One configuration of a scenario. Variants are compared on the same seed. */
 export interface Variant {
   readonly id: string;
   readonly title: string;
-  /** In a few words, how it ends: "silent", "refused". */
+  /** The outcome in a few words, such as "silent" or "rejected". */
   readonly ends: string;
-  /** By claim name. A claim that is not here is not asked of this variant. */
+  /** Expectations by claim name. A claim without an entry is not checked in this variant. */
   readonly expect: { readonly [claim: string]: Expectation };
   readonly story: readonly Beat[];
-  /** Said in the story's place when the run does not show the race. */
+  /** Text shown instead of the story if the race does not occur in the run. */
   readonly otherwise?: string;
 }
 
-/** What a scenario says of a claim over seeds. */
+/** The expected result of a claim over many seeds. */
 export type Expectation =
-  /** Violated in none. */
+  /** Never violated. */
   | { readonly is: 'holds' }
-  /** Violated in about this share of the runs. */
+  /** Violated in about this fraction of runs. */
   | { readonly is: 'sometimes'; readonly share: Ratio; readonly isObservation?: true }
-  /** Violated in all. */
+  /** Violated in every run. */
   | { readonly is: 'breaks'; readonly isObservation?: true };
 
-/** A sentence of the story, tied to what happens and not to a time. */
+/** One sentence of the story. It is tied to an event and not to a time. */
 export interface Beat {
   readonly when: Pattern | Violation;
-  /** Where this came before, the sentence would be false: it is not told. */
+  /** The sentence is skipped if this pattern matched earlier, because it would then be false. */
   readonly unless?: Pattern;
   readonly text: string;
 }
 
-/** Where this claim is seen to be violated: the last event of its witness. */
+/** Matches the last event of the witness of this claim's violation. */
 interface Violation {
   readonly violated: string;
 }
 
-/** What the visitor may set: a number to turn, or a text to type. */
+/** A number or text that the user can set. */
 export type Parameter = NumberParameter | TextParameter;
 
-/** Whole, in its unit. */
+/** An integer in the given unit. */
 export interface NumberParameter {
   readonly name: string;
   readonly title: string;
@@ -207,7 +209,7 @@ export interface NumberParameter {
   readonly least: number;
   readonly most: number;
   readonly usual: number;
-  /** Of a `choice`: what each number stands for, from the least on. A reader is told only that. */
+  /** For a `choice`: the name of each value, starting at `least`. The user sees only the names. */
   readonly choices?: readonly string[];
 }
 
@@ -222,23 +224,23 @@ type NumberUnit =
   | 'workers'
   | 'choice';
 
-/** Its choices with their numbers: "0 (comes back)". */
+/** Lists the choices with their values: "0 (restarts)". */
 export function choiceWords({ least, choices = [] }: NumberParameter): readonly string[] {
   return choices.map((name, place) => `${least + place} (${name})`);
 }
 
-/** "60 ms"; or what a choice is called. */
+/** Returns "60 ms", or the name of a choice. */
 export function settingWords({ least, unit, choices }: NumberParameter, value: number): string {
   return choices?.[value - least] ?? `${value} ${unit}`;
 }
 
-/** On one line, and taken as it is typed. A scenario parses it, and never executes it. */
+/** A single line of text, used exactly as typed. A scenario parses it and never executes it. */
 export interface TextParameter {
   readonly name: string;
   readonly title: string;
   readonly unit: 'text';
-  /** Characters, up to `LONGEST_TEXT`. */
+  /** Maximum number of characters, up to `MAX_TEXT_LENGTH`. */
   readonly most: number;
-  /** Empty: what each variant has by itself. */
+  /** Default value. If it is empty, each variant uses its own. */
   readonly usual: string;
 }

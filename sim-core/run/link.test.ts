@@ -33,7 +33,7 @@ const view = fc.record(
       .uniqueArray(fc.stringMatching(/^\d{1,3}[hpfu]{0,2}$/), { minLength: 1, maxLength: 9 })
       .map((lanes) => lanes.join('-')),
     show: word,
-    // What is not text at all cannot be typed, and UTF-8 cannot carry it.
+    // Lone surrogates are excluded. They cannot be typed, and UTF-8 cannot encode them.
     find: fc.string({ unit: 'grapheme', minLength: 1, maxLength: 30 }),
     order: fc.integer({ min: 1, max: 99 }),
     against: fc
@@ -88,15 +88,15 @@ const plain: Link = {
 const plainText =
   '#/store/put-versus-update?variant=both-update&seed=7&think=60&at=12&fp=0123456789abcdef&v=1';
 
-/** A refusal is a sentence; nothing else is acceptable, and least of all an exception. */
+/** Asserts that parsing yields a link that round-trips or a readable error, and never throws. */
 function answersWell(text: string): void {
   const answer = parseLink(text);
   if (!answer.ok) expect(answer.error).toMatch(/^[“A-Z][^\n]{10,300}[.?]$/);
   else expect(parseLink(writeLink(answer.value))).toEqual(answer);
 }
 
-describe('a link comes back', () => {
-  test('as it was, whatever it says', () => {
+describe('a link round-trips', () => {
+  test('for any content', () => {
     fc.assert(
       fc.property(link, (link) => {
         const text = writeLink(link);
@@ -106,7 +106,7 @@ describe('a link comes back', () => {
     );
   });
 
-  test('with an end that no text around it takes for its own', () => {
+  test('and never ends in punctuation', () => {
     const withSeed = link.filter(({ spec }) => spec.seed !== undefined);
     fc.assert(
       fc.property(withSeed, (one) => {
@@ -119,8 +119,8 @@ describe('a link comes back', () => {
     );
   });
 
-  test('of characters that a mail leaves alone, and every shell between double quotes', () => {
-    // bash would read on in $ ` ! \ ", PowerShell in $ ` ", cmd in ^ " and in % around a name.
+  test('using only characters that are safe in email and in double-quoted shell words', () => {
+    // Special characters: $ ` ! \ " in bash, $ ` " in PowerShell, and ^ " and %name% in cmd.
     fc.assert(
       fc.property(link, (link) => {
         expect(writeLink(link)).toMatch(/^#\/(?:[A-Za-z0-9/?&=._-]|%[0-9A-F]{2})+$/);
@@ -128,12 +128,12 @@ describe('a link comes back', () => {
     );
   });
 
-  test('readable, for a plain run', () => {
+  test('and is readable for a simple run', () => {
     expect(writeLink(plain)).toBe(plainText);
     expect(parseLink(plainText)).toEqual({ ok: true, value: plain });
   });
 
-  test('from a whole address, with or without the #, and with percent signs', () => {
+  test('from a full URL, with or without the #, and with percent-encoding', () => {
     for (const text of [
       `https://example.org/a?b=c${plainText}`,
       plainText.slice(1),
@@ -144,7 +144,7 @@ describe('a link comes back', () => {
     }
   });
 
-  test('with what mails and networks hung on it, and out of the source of a page', () => {
+  test('with tracking fields, and with HTML-escaped ampersands', () => {
     const hung = '&utm_source=course&utm_medium=mail&utm_source=again&fbclid=IwAR0_x-9&gclid=Cj0';
     for (const text of [plainText + hung, plainText.replaceAll('&', '&amp;')]) {
       expect(parseLink(text)).toEqual({ ok: true, value: plain });
@@ -152,7 +152,7 @@ describe('a link comes back', () => {
     expect(parseLink(`${plainText}&autm_source=x`)).toMatchObject({ ok: false });
   });
 
-  test('as a mail program wrote it, or with the end of a sentence', () => {
+  test('after an email program encoded it or included trailing punctuation', () => {
     for (const text of [
       `#${encodeURIComponent(plainText.slice(1))}`,
       plainText.replace('?', '%3f').replaceAll('&', '%26').replaceAll('=', '%3d'),
@@ -164,7 +164,7 @@ describe('a link comes back', () => {
     }
   });
 
-  test('with the signs that hold it together written as a chat writes them', () => {
+  test('after a chat program percent-encoded its delimiters', () => {
     const host = 'https://example.org/lightcone/';
     const escaped = encodeURIComponent(plainText);
     const signs = plainText.replace('#', '%23').replace('?', '%3F');
@@ -186,7 +186,7 @@ describe('a link comes back', () => {
     }
   });
 
-  test('with these signs in what is looked for', () => {
+  test('with delimiters in the search text', () => {
     const found = { ...plain, view: { find: 'a#/b?c&d=e' } };
     const text = writeLink(found);
     expect(parseLink(text)).toEqual({ ok: true, value: found });
@@ -194,35 +194,35 @@ describe('a link comes back', () => {
     expect(parseLink(encodeURIComponent(text))).toEqual({ ok: true, value: found });
   });
 
-  test('with what it leaves to the lesson left out', () => {
+  test('without the fields that default to the lesson’s', () => {
     const spec = { scenario: 'store/counter', parameters: {}, interventions: [] };
     expect(parseLink('#/store/counter')).toEqual({ ok: true, value: { spec, view: {} } });
     expect(writeLink({ spec, view: {} })).toBe('#/store/counter');
   });
 
-  test('in one spelling, in whatever order its parameters were given', () => {
+  test('with one spelling for any order of parameters', () => {
     const spec = { ...plain.spec, parameters: { think: 60, clients: 3 } };
     const turned = { ...plain.spec, parameters: { clients: 3, think: 60 } };
     expect(writeLink({ spec, view: {} })).toBe(writeLink({ spec: turned, view: {} }));
   });
 
-  test('with half a letter that was typed into the search made whole', () => {
+  test('with a lone surrogate in the search text replaced', () => {
     const text = writeLink({ ...plain, view: { find: 'a\ud800b' } });
     expect(parseLink(text)).toMatchObject({ ok: true, value: { view: { find: 'a\ufffdb' } } });
   });
 
-  test('with a usual view left out', () => {
+  test('without default view settings', () => {
     const view = { all: false, embed: false, speed: 1 };
     expect(writeLink({ ...plain, view })).toBe(writeLink({ ...plain, view: {} }));
   });
 
-  test('of another engine format, which is for its opener to judge', () => {
+  test('with a different engine format, which the caller checks', () => {
     const answer = parseLink(plainText.replace('v=1', 'v=7'));
     expect(answer).toEqual({ ok: true, value: { ...plain, format: 7 } });
   });
 });
 
-describe('the answer to any input is a link or a sentence', () => {
+describe('any input yields a link or an error message', () => {
   test('random text', () => {
     fc.assert(fc.property(fc.string({ unit: 'binary', maxLength: 300 }), answersWell));
   });
@@ -243,7 +243,7 @@ describe('the answer to any input is a link or a sentence', () => {
     );
   });
 
-  test('good links, cut off or with one character changed', () => {
+  test('valid links, truncated or with one character changed', () => {
     fc.assert(
       fc.property(link, fc.nat(), fc.string({ unit: 'binary', maxLength: 1 }), (link, at, put) => {
         const text = writeLink(link);
@@ -255,7 +255,7 @@ describe('the answer to any input is a link or a sentence', () => {
     );
   });
 
-  test('interventions that are some other data', () => {
+  test('arbitrary JSON in place of the interventions', () => {
     fc.assert(
       fc.property(fc.jsonValue(), (value) => answersWell(`#/a?x=${packed(JSON.stringify(value))}`)),
       { numRuns: 300 },
@@ -264,21 +264,21 @@ describe('the answer to any input is a link or a sentence', () => {
 });
 
 describe('interventions in a link', () => {
-  test('of every kind come back, and have one spelling', () => {
+  test('round-trip for every kind, with one spelling', () => {
     fc.assert(
       fc.property(anyIntervention, (one) => {
         const text = packInterventions([one]);
         const back = unpackInterventions(text);
         expect(back).toEqual({ ok: true, value: [one] });
         expect(back.ok && packInterventions(back.value)).toBe(text);
-        // However its fields were put together.
+        // The order of the fields does not matter.
         expect(packInterventions([turned(one) as Intervention])).toBe(text);
       }),
       { numRuns: 500 },
     );
   });
 
-  test('take little room', () => {
+  test('are compact', () => {
     const five: readonly Intervention[] = [
       { do: 'drop', from: 'S1', to: 'S2', type: 'AppendEntries', n: 17, copy: 0 },
       { do: 'fault', at: 400_000, fault: partition(['S1', 'S2'], ['S3', 'S4', 'S5']) },
@@ -290,7 +290,7 @@ describe('interventions in a link', () => {
     expect(packInterventions(five).length).toBeLessThan(400);
   });
 
-  test('of format 1, which knew rows only, are still read', () => {
+  test('in format 1, which had only rows, are still parsed', () => {
     const rows = [
       ['drop', 'A', 'server', 'put', 0, 0],
       ['delay', 'A', 'server', 'put', 1, 0, 5000],
@@ -306,7 +306,7 @@ describe('interventions in a link', () => {
   });
 });
 
-/** The same data, its fields in the opposite order. */
+/** Returns the same data with its fields in reverse order. */
 function turned(data: unknown): unknown {
   if (Array.isArray(data)) return data.map(turned);
   if (typeof data !== 'object' || data === null) return data;
@@ -314,7 +314,7 @@ function turned(data: unknown): unknown {
   return Object.fromEntries(fields.reverse());
 }
 
-/** Anything at all, packed as interventions are. */
+/** Packs arbitrary content in the same way as interventions. */
 function packed(text: string | Buffer, format = 2): string {
   return `${format}.${deflateRawSync(text, { level: 9 }).toString('base64url')}`;
 }
@@ -384,7 +384,7 @@ test.each([
   [row('dorp', 'A', 'B', 'put', 0, 0), /no intervention “dorp”\. Did you mean drop\?/],
   [row('explode', 'A', 'B', 'put', 0, 0), /no intervention “explode”\. There are drop, delay/],
   [`#/a?${'a=1&'.repeat(3000)}`, /characters long/],
-])('$0 is refused', (text, sentence) => {
+])('$0 is rejected', (text, sentence) => {
   answersWell(text);
   expect(parseLink(text)).toMatchObject({ ok: false, error: expect.stringMatching(sentence) });
 });

@@ -1,13 +1,15 @@
 /**
- * Links. What follows the `#` says which run is meant and where its viewer is in it:
+ * Link parsing and formatting. The fragment after `#` identifies a run and the user's view of it:
  *
  *   #/store/counter?variant=compare-and-swap&seed=7&think=60&at=12&fp=0123456789abcdef&v=1
  *     scenario      variant, seed and parameters             view  fingerprint         format
  *
- * and `x` holds the interventions, packed. A parameter that is a text begins with `t.`
- * (`typed-text.ts`). A link is untrusted: `parseLink` never throws, it refuses with a sentence.
- * `writeLink` has one spelling for a link, made only of characters that no mail or chat changes;
- * `parseLink` gives the same link back.
+ * The `x` field holds the packed interventions. The value of a text parameter begins with `t.` (see
+ * `typed-text.ts`).
+ *
+ * Links are untrusted, so `parseLink` returns an error instead of throwing. `writeLink` produces
+ * one canonical spelling, using only characters that email and chat programs leave unchanged.
+ * `parseLink` is its inverse.
  */
 import { assert } from '../base/assert.ts';
 import { compareNames } from '../base/names.ts';
@@ -23,18 +25,20 @@ export type { LinkView } from './schema.ts';
 export interface Link {
   readonly spec: RunSpec;
   readonly view: LinkView;
-  /** Of the run that was seen when the link was made: sixteen hexadecimal digits. */
+  /** Fingerprint of the run when the link was created: 16 hexadecimal digits. */
   readonly fingerprint?: string;
-  /** The format of the engine that made it: another one may give another fingerprint. */
+  /**
+   * Format of the engine that created the link. Another format may give a different fingerprint.
+   */
   readonly format?: number;
 }
 
-/** A link as it was written: the variant and the seed may be left to the lesson. */
+/** A link as written. The variant and seed may be omitted, and then default to the lesson's. */
 export type ParsedLink = Omit<Link, 'spec'> & { readonly spec: LooseSpec };
 
 /**
- * Whether the lesson asks before it shows how the run ends: a link says so, or it names nothing but
- * the lesson. One that says more means what it shows.
+ * True if the lesson asks its question before showing the outcome. That is the case if the link
+ * sets `ask`, or names only the lesson. A more specific link shows its run directly.
  */
 export function asksFirst({ spec, view, fingerprint, format }: ParsedLink): boolean {
   if (view.ask !== undefined) return view.ask;
@@ -44,10 +48,12 @@ export function asksFirst({ spec, view, fingerprint, format }: ParsedLink): bool
   return !isMore && Object.keys(view).length === 0;
 }
 
-/** No longer link is read; one that `writeLink` made longer is not to be shared. */
+/**
+ * Longer links are rejected. `writeLink` can exceed this length, and such links must not be shared.
+ */
 export const LONGEST_LINK = 8192;
 
-/** Names in the query that no parameter may have. */
+/** Query field names that cannot be used as parameter names. */
 export const RESERVED = [
   'variant',
   'seed',
@@ -89,12 +95,12 @@ export const RESERVED = [
   'challenge',
 ] as const;
 
-/** What follows the address of the page, from the `#` on. */
+/** Returns the URL fragment, including the `#`. */
 export function writeLink({ spec, view, fingerprint, format }: ParsedLink): string {
   const interventions = spec.interventions.length > 0 && packInterventions(spec.interventions);
   const query = [
     field('variant', spec.variant),
-    // Not at the end: it may end in a sign that GitHub takes for the end of the sentence.
+    // Not last, because it may end in a character that GitHub treats as sentence punctuation.
     field('x', interventions),
     field('seed', spec.seed),
     ...Object.entries(spec.parameters)
@@ -107,13 +113,13 @@ export function writeLink({ spec, view, fingerprint, format }: ParsedLink): stri
   return `#/${spec.scenario}${query.length > 0 ? '?' : ''}${query.join('&')}`;
 }
 
-/** @param text a whole address, or the part of it from the `#` or the `/` on */
+/** @param text a full URL, or its fragment with or without the `#` */
 export function parseLink(text: string): Result<ParsedLink> {
   if (text.length > LONGEST_LINK) return wrong(tooLong(text.length));
   const hash = asWritten(withHash(text.trim()).replace(/^[a-z]+:[^#]*$|^[^#]*#/, ''));
   const question = hash.indexOf('?');
   const path = question < 0 ? hash : hash.slice(0, question);
-  // The address of the page that explores a run names that run, too.
+  // The route of the explore page also identifies a run.
   const scenario = decoded(path).replace(/^\/(?:explore\/(?=[^/]+\/[^/]))?|\/$/g, '');
   if (scenario === '') return wrong(NO_SCENARIO);
   const fields = parseQuery(question < 0 ? '' : hash.slice(question + 1));
@@ -121,19 +127,19 @@ export function parseLink(text: string): Result<ParsedLink> {
 }
 
 /**
- * Some mails and chats write percent signs for the # too, and if it passes through two of them, for
- * the percent sign: `%2523`. One that is in the query belongs to what is looked for there.
+ * Restores a `#` that an email or chat program percent-encoded, possibly more than once (`%2523`).
+ * An encoded `#` inside the query is part of a search text and is left alone.
  */
 function withHash(address: string): string {
   return address.replace(/^([^?#]*?)%(?:25)*23(?=\/|%(?:25)*2f)/i, '$1#');
 }
 
-/** Some mails and chats take the end of a sentence for a part of the link in it. */
+/** Removes trailing punctuation, which some email and chat programs include in a link. */
 export function withoutEnd(link: string): string {
   return link.replace(/[.,;:!?)>\]}"'’”»]+$/, '');
 }
 
-/** As `withHash`, of the ?. */
+/** Restores a percent-encoded `?`, as `restoreHash` does for `#`. */
 function asWritten(hash: string): string {
   let whole = withoutEnd(hash);
   for (let times = 0; times < MOST_TIMES; times++) {
@@ -143,26 +149,26 @@ function asWritten(hash: string): string {
   return whole;
 }
 
-/** Through so many programs a link may have gone that each wrote percent signs. */
+/** Maximum number of layers of percent-encoding to undo. */
 const MOST_TIMES = 4;
 
 type Fields = ReadonlyMap<string, string>;
 
 const NO_SCENARIO =
-  'This link names no scenario: after the # there should be one, as in #/store/put-versus-update.';
+  'This link names no lesson. Add one after the #, as in #/store/put-versus-update.';
 
 function tooLong(length: number): string {
-  return `This link is ${length} characters long; Lightcone's have at most ${LONGEST_LINK}.`;
+  return `This link is ${length} characters long. The maximum is ${LONGEST_LINK}.`;
 }
 
-/** Switches are written by their name alone; nothing is written of what is left out. */
+/** A true flag is written as its name alone. False and undefined values are omitted. */
 function field(name: string, value: string | number | boolean | undefined): string {
   if (value === undefined || value === false) return '';
   return value === true ? name : `${name}=${value}`;
 }
 
 function parameter(name: string, value: number | string): string {
-  assert(PARAMETER.test(name) && !isReserved(name), `a parameter may be called ${name}`);
+  assert(PARAMETER.test(name) && !isReserved(name), `${name} is a valid parameter name`);
   return field(name, typeof value === 'string' ? writeText(value) : value);
 }
 
@@ -192,7 +198,7 @@ function writeView(view: LinkView): string[] {
   ];
 }
 
-/** No interventions are said too: the other run may be this one without them. */
+/** An empty intervention list is written too, because the compared run may differ only in that. */
 function writeAgainst(against: LinkView['against']): string[] {
   if (!against) return [];
   const { variant, seed, interventions, apart, from, until, under } = against;
@@ -209,7 +215,7 @@ function writeAgainst(against: LinkView['against']): string[] {
   ];
 }
 
-/** As `encodeURIComponent`, and what mails take for the end of a link too. */
+/** Like `encodeURIComponent`, but also encodes characters that email programs cut from a link. */
 function encoded(text: string): string {
   return encodeURIComponent(text.replace(/\p{Cs}/gu, '\ufffd')).replace(
     /[!'()*~.]|[-_]$/g,
@@ -224,17 +230,16 @@ function parseQuery(query: string): Result<Fields> {
     const equals = written.indexOf('=');
     const name = decoded(equals < 0 ? written : written.slice(0, equals));
     if (TRACKING.test(name)) continue;
-    if (!PARAMETER.test(name))
-      return wrong(`This link has a field ${quoted(name)}; none is called so.`);
-    if (fields.has(name)) return wrong(`This link gives ${quoted(name)} twice.`);
+    if (!PARAMETER.test(name)) return wrong(`This link has an invalid field name ${quoted(name)}.`);
+    if (fields.has(name)) return wrong(`This link sets ${quoted(name)} twice.`);
     fields.set(name, equals < 0 ? '' : decoded(written.slice(equals + 1)));
   }
   return ok(fields);
 }
 
 /**
- * `seed%3D7%26at%3D12` is `seed=7&at=12`. Only a text may have these signs in it: what is looked
- * for, and a parameter that begins with `t.`.
+ * Splits a query, reading `seed%3D7%26at%3D12` as `seed=7&at=12`. Only the search text and text
+ * parameters (`t.`) may contain an encoded `=` or `&`.
  */
 function fieldsIn(query: string, times = 0): string[] {
   return query.split(/&(?:amp;)?/).flatMap((written) => {
@@ -243,10 +248,10 @@ function fieldsIn(query: string, times = 0): string[] {
   });
 }
 
-/** What mails and networks hang on a link that passes through them: it is not about the run. */
+/** Tracking fields that email and social media services append. They are ignored. */
 const TRACKING = /^(?:utm_\w*|(?:fb|g|d|ms|y)clid|igshid|mc_[ce]id|mkt_tok|_hs(?:enc|mi)|_g[al])$/;
 
-/** Without percent signs, where they stand for something; as it was written, where they do not. */
+/** Percent-decodes a string, or returns it unchanged if the encoding is invalid. */
 function decoded(text: string): string {
   try {
     return decodeURIComponent(text);
@@ -281,10 +286,10 @@ function parametersOf(fields: Fields): Result<Settings> {
     if (isReserved(name)) continue;
     const value = isText(written) ? readText(written) : asNumber(written);
     if (value === null)
-      return wrong(`The text ${quoted(name)} in this link is damaged or cut off.`);
+      return wrong(`The text parameter ${quoted(name)} in this link is damaged or cut off.`);
     if (value === undefined || (!isText(written) && !Number.isSafeInteger(value))) {
-      const should = `should be a whole number, not ${quoted(written)}; a text begins with “t.”`;
-      return wrong(`${quoted(name)} ${should}.`);
+      const problem = `should be a whole number, not ${quoted(written)}`;
+      return wrong(`${quoted(name)} ${problem} (text values begin with “t.”).`);
     }
     parameters[name] = value;
   }
@@ -301,11 +306,11 @@ function viewOf(fields: Fields): Result<LinkView> {
   const switches = ['all', 'embed', 'present'].map((name) =>
     given(name, asSwitch(fields.get(name))),
   );
-  // Without a picture's name it says that nothing is to be held back.
+  // `show` without a diagram name means that the run is shown without a question.
   const show = fields.get('show');
   const shown = show === '' ? { ask: false } : given('show', show);
   const ask = given('ask', asSwitch(fields.get('ask')));
-  // The one switch that is on unless it is said to be off.
+  // The only flag that is on by default.
   const cone = fields.get('cone');
   const coned = given('cone', cone === 'off' ? false : asSwitch(cone));
   const against = againstOf(fields);
@@ -340,7 +345,7 @@ function againstOf(fields: Fields): Result<object | undefined> {
   return ok(Object.keys(found).length > 0 ? found : undefined);
 }
 
-/** What the link says of the run that its maker saw. */
+/** Parses the fingerprint and engine format of the original run. */
 function stampOf(fields: Fields): Result<Pick<Link, 'fingerprint' | 'format'>> {
   const fingerprint = fields.get('fp');
   if (fingerprint !== undefined && !/^[0-9a-f]{16}$/.test(fingerprint)) {
@@ -360,12 +365,12 @@ function stampOf(fields: Fields): Result<Pick<Link, 'fingerprint' | 'format'>> {
   });
 }
 
-/** A field that is only there if it has a value. */
+/** Returns an object with this field, or an empty object if the value is undefined. */
 function given<Name extends string, Value>(name: Name, value: Value | undefined) {
   return (value === undefined ? {} : { [name]: value }) as { [name in Name]?: Value };
 }
 
-/** The number that was written. What is not one stays as it is, for the sentence of refusal. */
+/** Parses a number. Other text is returned unchanged, so that the error message can quote it. */
 function asNumber(text: string | undefined): string | number | undefined {
   return text !== undefined && /^(?:0|-?[1-9]\d{0,15})(?:\.\d{0,1}[1-9])?$/.test(text)
     ? Number(text)
@@ -376,7 +381,7 @@ function asSwitch(text: string | undefined): string | true | undefined {
   return text === '' || text === 'true' || text === '1' ? true : text;
 }
 
-/** Whether a link says something else by this name than a parameter. */
+/** True if links use this name for something other than a parameter. */
 export function isReserved(name: string): boolean {
   return (RESERVED as readonly string[]).includes(name);
 }

@@ -1,9 +1,12 @@
-/** Lessons by what is typed for them: `store/counter`, or a family for all of its lessons. */
+/**
+ * Lesson selection by name: a lesson id such as `store/counter`, or a family id for all its
+ * lessons.
+ */
 import type { Lesson } from './lesson.ts';
 import { ok, type Result } from '../base/result.ts';
 import { findLesson } from './resolve.ts';
 
-/** All of them if none is named. */
+/** Returns all lessons if `names` is empty. */
 export function namedLessons(
   names: readonly string[],
   lessons: readonly Lesson[],

@@ -1,11 +1,11 @@
-/** The search for a seed that shows a lesson's bug, outward from the seed of a link. */
+/** Search for a seed that shows a lesson's bug, outward from a link's seed. */
 import { HIGHEST_SEED } from '../base/luck.ts';
 import type { Lesson, Variant } from './lesson.ts';
 import { runner, type RunResult } from './run.ts';
 import type { Scenario } from './scenario.ts';
 import type { RunSpec } from './spec.ts';
 
-/** The search ends at this distance, or after this many events. Every machine finds the same. */
+/** The search is limited by distance and event count, so every machine gets the same result. */
 const FARTHEST = 500;
 const MOST_EVENTS = 1_000_000;
 
@@ -35,7 +35,9 @@ export function violates({ verdicts }: RunResult, claim: string): boolean {
   return verdicts.some((one) => one.claim === claim && one.outcome === 'violated');
 }
 
-/** Returns the nearest seed that violates the claim, the higher of two. Yields after each run. */
+/**
+ * Returns the nearest seed that violates the claim, preferring the higher. Yields after each run.
+ */
 export function* findNearestSeed(
   scenario: Scenario,
   spec: RunSpec,

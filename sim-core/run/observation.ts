@@ -1,6 +1,6 @@
 /**
- * Observations: claims that report what happened in a run and promise nothing. A compare-and-swap
- * that is rejected in some runs and not in others is working in both, so neither is a failure.
+ * Observations: claims that report what happened in a run but guarantee nothing. For example, a
+ * compare-and-swap works correctly whether or not it is rejected, so neither outcome is a failure.
  */
 import type { ClaimKind } from '../checkers/claim.ts';
 import type { Lesson, Variant } from './lesson.ts';
@@ -22,7 +22,7 @@ export function isObservationIn(
   return words.kind === 'eventually' || words.conflict.when === 'violated';
 }
 
-/** As `isObservationIn`, for a variant's id. */
+/** Like `isObservationIn`, but takes a variant id. */
 export function isObservation(
   lesson: Pick<Lesson, 'claims' | 'variants'>,
   variantId: string,
@@ -32,7 +32,7 @@ export function isObservation(
   return variant !== undefined && isObservationIn(lesson, variant, claim);
 }
 
-/** Describes an observation that some run would violate if it were a promise. */
+/** Describes an observation that would count as violated if it were a guarantee. */
 export function describeObservation(kind: ClaimKind, where = 'in some runs'): string {
   const verb = kind === 'never' ? 'happens' : 'does not happen';
   return `${verb} ${where}; this variant is correct either way`;

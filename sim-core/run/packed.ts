@@ -1,10 +1,11 @@
 /**
- * Interventions as one short field of a link: `2.` and then, as base64url, the deflated canonical
- * JSON of a list. An intervention on one message is a row, any other is written as it is:
+ * Packing of interventions into one short link field: `2.` followed by the list as canonical JSON,
+ * deflated and base64url-encoded. An intervention on one message is written as a row. Any other is
+ * written as an object:
  *
  *   [["delay","A","server","put",0,0,10000],{"at":400000,"do":"fault","fault":{…}}]
  *
- * The number is the format's. Format 1 had the rows only; another one is another Lightcone's.
+ * The leading number is the format. Format 1 had only rows. Other formats are rejected.
  */
 import { decodeBase64url, encodeBase64url } from '../base/base64url.ts';
 import { canonical, type Json } from '../base/json.ts';
@@ -16,11 +17,11 @@ import { LONGEST_INTERVENTIONS } from './intervention-schema.ts';
 import { parseInterventions, quoted } from './schema.ts';
 
 const FORMAT = 2;
-/** Inflating stops here: as many characters as there may be, of three bytes each. */
+/** Inflation limit: the maximum number of characters, at three bytes each. */
 const MOST_BYTES = 3 * LONGEST_INTERVENTIONS;
 
-const DAMAGED = 'The interventions in this link are damaged or cut off: copy the whole link again.';
-const LARGE = 'The interventions in this link are far larger than Lightcone makes them.';
+const DAMAGED = 'The interventions in this link are damaged or cut off. Copy the whole link again.';
+const LARGE = 'The interventions in this link exceed the size limit.';
 
 export function packInterventions(interventions: readonly Intervention[]): string {
   const bytes = encodeUtf8(canonical(interventions.map(toRow)));
@@ -41,12 +42,12 @@ export function unpackInterventions(text: string): Result<readonly Intervention[
 
 function otherFormat(format: string): string {
   return Number(format) > FORMAT
-    ? `This link was made by a newer Lightcone: its interventions are in format ${format}, ` +
-        `and this one reads formats up to ${FORMAT}.`
-    : `The interventions in this link are in format ${quoted(format)}, which never was.`;
+    ? 'This link was created by a newer version of Lightcone. Its interventions are in format ' +
+        `${format}, and this version reads formats up to ${FORMAT}.`
+    : `The interventions in this link are in the unknown format ${quoted(format)}.`;
 }
 
-/** What stands in a row after the message's name. */
+/** Name of the field that follows the message identifier in a row. */
 const LAST: ReadonlyMap<unknown, string> = new Map([
   ['delay', 'by'],
   ['deliver', 'at'],
@@ -68,7 +69,7 @@ function toRow(one: Intervention): Json {
   }
 }
 
-/** What a row says, still unproved: the schema knows what it should have said. */
+/** Converts a row to an object without validating it. The schema does that afterwards. */
 function fromRow(row: unknown): unknown {
   if (!Array.isArray(row)) return row;
   const [what, from, to, type, n, copy, last, ...more] = row as unknown[];

@@ -1,4 +1,4 @@
-/** Patterns in words: the moment that a fault waits for. */
+/** Text descriptions of event patterns, which trigger faults. */
 import type { EventKind } from '../kernel/event.ts';
 import type { Pattern } from '../kernel/pattern.ts';
 import { THAT_NODE, THAT_PEER } from '../network/faults.ts';
@@ -20,7 +20,7 @@ export function describePattern(pattern: Pattern): string {
 
 const MESSAGES: readonly EventKind[] = ['send', 'deliver', 'lose', 'duplicate', 'delay'];
 
-/** "of AppendEntries to S2 from S1": whose event it is comes first, as in the table of events. */
+/** "of AppendEntries to S2 from S1". The event's own node comes first, as in the event table. */
 function messageWords({ kind, node, part, peer, type }: Pattern): string[] {
   const [here, there] = kind === 'send' ? ['by', 'to'] : ['to', 'from'];
   return [
@@ -38,33 +38,33 @@ function nodeAndType({ node, part, peer, type = '' }: Pattern): string[] {
   ];
 }
 
-/** A node's name, or which of a waited-for event's it stands for. */
+/** Returns a node's name, or a description of a placeholder that the trigger fills in. */
 export function nodeWords(node: string): string {
   return node === THAT_NODE ? 'that node' : node === THAT_PEER ? 'that peer' : node;
 }
 
-/** Where the kind's own name is no noun. */
+/** Nouns for the event kinds whose names are not nouns. */
 const NOUNS: Partial<Readonly<Record<EventKind, string>>> = {
   send: 'sending',
   deliver: 'delivery',
   lose: 'loss',
-  duplicate: 'doubling',
-  take: 'beginning of work on',
+  duplicate: 'duplication',
+  take: 'start of work on',
   timerSet: 'setting of timer',
   timerFired: 'firing of timer',
-  timerCancelled: 'cancelling of timer',
+  timerCancelled: 'cancellation of timer',
   persist: 'write',
   synced: 'sync',
   open: 'opening',
   close: 'closing',
   begin: 'call of',
   end: 'end of',
-  partition: 'wall',
-  heal: 'fall of walls',
+
+  heal: 'partition heal',
   linkDown: 'broken connection',
   linkUp: 'new connection',
-  clock: 'change of a clock',
-  slowSync: 'change of a disk',
+  clock: 'clock change',
+  slowSync: 'disk speed change',
   blocked: 'block',
   unblocked: 'end of a block',
 };

@@ -1,4 +1,4 @@
-/** How a question says times: to a digit that says something, and never "0 ms". */
+/** Questions show times with at least one significant digit, and never as "0 ms". */
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../trace/event.ts';
 import { apart, beforeOrAfter, earlierOf } from './played.ts';
@@ -12,11 +12,11 @@ it.each([
   [38, '0.04 ms'],
   [4, '0.004 ms'],
   [0, 'less than 0.001 ms'],
-])('says of %i microseconds “%s”', (micros, words) => {
+])('formats %i microseconds as “%s”', (micros, words) => {
   expect(apart(eventAt(500, 0), eventAt(500 + micros, 1))).toBe(words);
 });
 
-it('says which one came first, even at the same moment', () => {
+it('describes the order of two events, even if they are simultaneous', () => {
   const [one, next, later] = [eventAt(500, 0), eventAt(500, 1), eventAt(2_100, 2)];
   expect(beforeOrAfter(one, next)).toBe('at the same moment, just before');
   expect(beforeOrAfter(next, one)).toBe('at the same moment, just after');
@@ -24,7 +24,7 @@ it('says which one came first, even at the same moment', () => {
   expect(beforeOrAfter(later, one)).toBe('1.6 ms after');
 });
 
-it('finds the earlier of two events, of which one may never come', () => {
+it('finds the earlier of two events, either of which may be missing', () => {
   const [one, next] = [eventAt(500, 0), eventAt(500, 1)];
   expect(earlierOf(next, one)).toBe(one);
   expect(earlierOf(null, next)).toBe(next);

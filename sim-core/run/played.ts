@@ -1,6 +1,5 @@
 /**
- * A run as a question reads it: its events from the first on, in order, and the moments among them
- * that it asks about.
+ * Run history for lesson questions: all events in order, with queries to find those of interest.
  */
 import { fieldsOf } from '../base/fields.ts';
 import type { Verdict } from '../checkers/claim.ts';
@@ -12,29 +11,29 @@ import type { Parameters } from './scenario.ts';
 
 export interface Played {
   readonly variant: string;
-  /** Every number of the lesson: as it was set, or as usual. */
+  /** All numeric parameters of the lesson, with defaults filled in. */
   readonly parameters: Parameters;
   readonly events: readonly TraceEvent[];
-  /** None as long as the run goes on. */
+  /** Empty while the run is in progress. */
   readonly verdicts: readonly Verdict[];
   readonly measured: readonly Measured[];
-  /** The event that a pattern means, with its `nth` and `after`; null: it did not come. */
+  /** Returns the event that matches the pattern, including `nth` and `after`, or null. */
   first(pattern: Pattern): TraceEvent | null;
-  /** All that look like it, in order; its `nth` is not asked. */
+  /** Returns all matching events in order, ignoring `nth`. */
   all(pattern: Pattern): readonly TraceEvent[];
   last(pattern: Pattern): TraceEvent | null;
-  /** The same run as far as it had come before this event. */
+  /** Returns the prefix of the run before this event. */
   before(event: TraceEvent): Played;
 }
 
-/** A run with more events is not asked about. */
+/** Longer runs get no question. */
 const MOST_EVENTS = 50_000;
 
-/** What is known of a run besides its events. */
+/** The data of a run other than its events. */
 type Told = Pick<Played, 'variant' | 'parameters' | 'verdicts' | 'measured'>;
 
 export interface PlayedRecorder extends Recorder {
-  /** Asked when the run is over; null if it was too long. */
+  /** Call this after the run ends. Returns null if the run was too long. */
   played(told: Told): Played | null;
 }
 
@@ -82,8 +81,8 @@ function playedOf(told: Told, events: readonly TraceEvent[], entered: Entered): 
 }
 
 /**
- * What an event says under this name, in its data or in an operation's arguments: `roadster`. Empty
- * where it says nothing.
+ * Returns a field of an event's data or of its operation's arguments as text, such as `roadster`.
+ * Returns '' if there is no such field.
  */
 export function saidIn(event: TraceEvent | null, field: string): string {
   const data = fieldsOf(event?.data ?? null);
@@ -92,9 +91,9 @@ export function saidIn(event: TraceEvent | null, field: string): string {
 }
 
 /**
- * How long after `from` something came: "1.6 ms", to a tenth; from ten seconds on "12.4 s", and
- * below a tenth to the first digit that says something: "0.04 ms". Of the same moment it reads well
- * before any "before", "after" or "later".
+ * Formats the time between two events: "1.6 ms", "12.4 s" from ten seconds on, and one significant
+ * digit below 0.1 ms ("0.04 ms"). The result can always precede "before", "after" or "later", even
+ * for simultaneous events.
  */
 export function apart(from: TraceEvent | null, until: TraceEvent | null): string {
   const micros = Math.abs((until?.at ?? 0) - (from?.at ?? 0));
@@ -104,7 +103,7 @@ export function apart(from: TraceEvent | null, until: TraceEvent | null): string
   return `${(Math.round(micros / step) * step) / 1000} ms`;
 }
 
-/** Where one event lies, seen from another: "1.6 ms before", "at the same moment, just before". */
+/** Describes one event relative to another: "1.6 ms before", "at the same moment, just before". */
 export function beforeOrAfter(event: TraceEvent | null, other: TraceEvent | null): string {
   const side = (event?.index ?? 0) < (other?.index ?? 0) ? 'before' : 'after';
   return event?.at === other?.at
@@ -112,18 +111,18 @@ export function beforeOrAfter(event: TraceEvent | null, other: TraceEvent | null
     : `${apart(event, other)} ${side}`;
 }
 
-/** In microseconds, and below 0 if it came before; null where one of the two never came. */
+/** Returns the signed time between two events in microseconds, or null if either is missing. */
 export function timeFrom(from: TraceEvent | null, until: TraceEvent | null): number | null {
   return from && until ? until.at - from.at : null;
 }
 
-/** Where a claim is seen to be violated; null where it holds. */
+/** Returns the event at which a claim's violation is detected, or null if there is none. */
 export function violationIn(run: Played, claim: string): TraceEvent | null {
   const verdict = run.verdicts.find((one) => one.claim === claim && one.outcome === 'violated');
   return run.events[verdict?.witness.at(-1) ?? -1] ?? null;
 }
 
-/** The one that comes first; null where neither came. */
+/** Returns the earlier event, or null if both are missing. */
 export function earlierOf(one: TraceEvent | null, other: TraceEvent | null): TraceEvent | null {
   return (one?.index ?? Infinity) < (other?.index ?? Infinity) ? one : other;
 }

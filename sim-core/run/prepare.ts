@@ -1,4 +1,7 @@
-/** A spec from outside, made ready to run: checked against its scenario, completed, built. */
+/**
+ * Run preparation. Validates an untrusted spec against its scenario, fills in defaults and builds
+ * the cluster.
+ */
 import { ok, wrong, type Result } from '../base/result.ts';
 import { checkInterventions, checkScript } from './check-script.ts';
 import { findLesson, resolveSpec } from './resolve.ts';
@@ -25,7 +28,7 @@ export function prepareRun(scenarios: readonly Scenario[], asked: LooseSpec): Re
   const { scenario: id, variant } = spec.value;
   if (stepsOf(spec.value)?.smallest && !scenario.value.smallest?.(variant)) {
     const none = `the variant “${variant}” of ${id} has none`;
-    return wrong(`These are steps of a smallest configuration, and ${none}.`);
+    return wrong(`These steps require a minimal model, but ${none}.`);
   }
   const built = builtOf(scenario.value, spec.value);
   const script = checkScript(built.script, built.nodes);
@@ -51,5 +54,5 @@ export function findScenario(id: string, scenarios: readonly Scenario[]): Result
     id,
     scenarios.map((known) => known.lesson),
   );
-  return lesson.ok ? wrong(`There is no scenario ${id}.`) : lesson;
+  return lesson.ok ? wrong(`Unknown lesson ${id}.`) : lesson;
 }

@@ -1,6 +1,6 @@
 /**
- * What a lesson asks before it shows how a run goes on. The run stops before the event that
- * decides; the visitor predicts; then the run itself has the answer, whatever its seed.
+ * Prediction questions. The run stops before the deciding event, and the user predicts the outcome.
+ * The correct answer is computed from the run, so it works for any seed.
  *
  *     ──●────●─────●──┆ ?            `stop` finds this event, `ask` sees what came before it
  *     ──●────●─────●──●───●──●──     `tell` sees all of the run
@@ -12,67 +12,69 @@ import type { Played } from './played.ts';
 import type { Intervention, RunSpec } from './spec.ts';
 
 export interface Question {
-  /** Where a run may be asked about; left out: in every variant. The first is always among them. */
+  /**
+   * Variants in which the question is asked. Defaults to all, and must include the first variant.
+   */
   readonly variants?: readonly string[];
-  /** Parameters that it is asked with, where the usual ones make it too easy. */
+  /** Parameter overrides, for when the defaults make the question too easy. */
   readonly parameters?: { readonly [name: string]: number };
-  /** The run stops just before this event. A run that has none is shown without a question. */
+  /** The run stops just before this event. A run without the event is shown without a question. */
   readonly stop: Pattern | ((run: Played) => TraceEvent | null);
-  /** @param run as far as it has come: what is asked cannot give anything away */
+  /** @param run only the events before the stop, so the question cannot reveal the answer */
   ask(run: Played): Asked;
-  /** @param run all of it */
+  /** @param run the complete run */
   tell(run: Played): Answer;
-  /** What is asked of a hundred runs; left out where each of them ends in the same way. */
+  /** A follow-up question about 100 runs. Omit it if every run has the same outcome. */
   readonly often?: HowOften | ((variant: string) => HowOften | null);
-  /** A second question, whose answer is true of the lesson's own first run alone. */
+  /** A second question, whose answer is valid only for the lesson's default run. */
   readonly next?: NextQuestion;
 }
 
-/** Words in `backquotes` are identifiers, those in *stars* are values. */
+/** Words in `backquotes` are identifiers, and words in *stars* are values. */
 export interface Asked {
-  /** Up to two sentences, of which the last is the question. */
+  /** One or two sentences, ending with the question. */
   readonly text: string;
-  /** Two to five. Each is something that people really believe. */
+  /** Two to five choices. Each should be something that people really believe. */
   readonly choices: readonly Choice[];
 }
 
 interface Choice {
   readonly text: string;
-  /** Why somebody believes it, in a few words; of the right one too. */
+  /** A short reason why someone would pick this choice. The correct choice has one too. */
   readonly because: string;
 }
 
 export interface Answer {
-  /** The choice that came true, from 0. Exactly one does. */
+  /** Index of the one correct choice. */
   readonly right: number;
-  /** What happened, as a title: one short sentence. */
+  /** The outcome in one short sentence, used as a title. */
   readonly happened: string;
-  /** What made the difference, in one or two sentences. */
+  /** The cause of the outcome, in one or two sentences. */
   readonly because: string;
-  /** The event that made it. */
+  /** The deciding event. */
   readonly decides: TraceEvent | null;
-  /** In a few words beside that event: "B was first, by 1.6 ms". */
+  /** Short label for the deciding event: "B was first, by 1.6 ms". */
   readonly label?: string;
-  /** Where the answer is there to be seen; null: at the end of the run. */
+  /** The event at which the outcome is visible, or null for the end of the run. */
   readonly shows: TraceEvent | null;
-  /** What parts a hundred runs, as `HowOften` says; null where this run has no such number. */
+  /** This run's value of the quantity in `RateQuestion.by`, or null if it has none. */
   readonly measure?: number | null;
 }
 
 export interface HowOften {
   /** "In how many of 100 runs does the first to write read the other's value?" */
   readonly ask: string;
-  /** The choices that count, from 0. */
+  /** Indices of the choices to count. */
   readonly counts: readonly number[];
-  /** What is said of a run that counts, after its number: "read the other's value". */
+  /** Text after the number of counted runs: "read the other's value". */
   readonly yes: string;
-  /** ... and of one that does not. */
+  /** Text after the number of other runs. */
   readonly no: string;
-  /** The number that decides each run; left out where there is none. */
+  /** The quantity that determines each run's outcome, if there is one. */
   readonly by?: {
-    /** "When the `get` reached the server, from the other's `update`" */
+    /** "Arrival of the `get`, relative to the other client's `update`" */
     readonly title: string;
-    /** Of a time the numbers are microseconds. */
+    /** With `ms`, the values are in microseconds. */
     readonly unit: 'ms' | 'times';
   };
 }
@@ -81,27 +83,29 @@ export interface NextQuestion {
   /** "Which one message, moved, would change the answer?" */
   readonly ask: string;
   readonly answer: string;
-  /** The change that it speaks of: with it the run ends otherwise. */
+  /** An edit that illustrates the answer by changing the run's outcome. */
   readonly change?: Intervention;
 }
 
 /** A question about one run, with its answer. Plain data. */
 export interface PosedQuestion extends Asked {
-  /** The number of the event before which the run stops. */
+  /** Index of the event before which the run stops. */
   readonly stop: number;
   readonly answer: PosedAnswer;
   readonly often: HowOften | null;
   readonly next: NextQuestion | null;
 }
 
-/** Events by their numbers. */
+/** An answer that refers to events by index. */
 interface PosedAnswer extends Omit<Answer, 'decides' | 'shows' | 'measure'> {
   readonly decides: number | null;
   readonly shows: number;
   readonly measure: number | null;
 }
 
-/** The spec of a run that is asked about: with what the question wants otherwise than usual. */
+/**
+ * Applies the question's parameter overrides to a spec. The spec's own parameters take precedence.
+ */
 export function askedSpec<Spec extends Pick<RunSpec, 'parameters'>>(
   question: Question | undefined,
   spec: Spec,
@@ -109,7 +113,7 @@ export function askedSpec<Spec extends Pick<RunSpec, 'parameters'>>(
   return { ...spec, parameters: { ...question?.parameters, ...spec.parameters } };
 }
 
-/** Null where a run has no such moment. */
+/** Returns null if the question does not apply to this run. */
 export function poseQuestion(question: Question, run: Played): PosedQuestion | null {
   if (question.variants && !question.variants.includes(run.variant)) return null;
   const stop = stopIn(question, run);
@@ -118,7 +122,7 @@ export function poseQuestion(question: Question, run: Played): PosedQuestion | n
   const { decides, shows, measure = null, ...answer } = question.tell(run);
   if (!choices[answer.right]) return null;
   const last = run.events.length - 1;
-  assert(stop.index > 0, 'a question is asked of a run that has begun');
+  assert(stop.index > 0, 'a question stops the run after its first event');
   const { often = null, next = null } = question;
   return {
     text,

@@ -1,14 +1,14 @@
-/** A link followed, or a run's file: is this the run that its maker saw? */
+/** Replay check. Compares a run with the fingerprint stored in its link or run file. */
 import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
 import type { ParsedLink } from './link.ts';
 
 export interface Replay {
-  /** `null` if the link does not say what its maker saw. */
+  /** Null if the link has no fingerprint. */
   readonly same: boolean | null;
   readonly sentence: string;
 }
 
-/** Compares the fingerprint of the run that was just made with the one in the link, or the file. */
+/** Compares the fingerprint of the new run with the one in the link or file. */
 export function compareReplay(
   link: ParsedLink,
   fingerprint: string,
@@ -16,17 +16,17 @@ export function compareReplay(
 ): Replay {
   const made = link.format ?? ENGINE_FORMAT;
   if (link.fingerprint === undefined) {
-    return { same: null, sentence: `The ${where} carries no fingerprint to compare with.` };
+    return { same: null, sentence: `The ${where} has no fingerprint to compare with.` };
   }
   if (link.fingerprint === fingerprint) {
-    return { same: true, sentence: `The same run, to the last bit: ${fingerprint}.` };
+    return { same: true, sentence: `The run is identical (fingerprint ${fingerprint}).` };
   }
   const differ = `The run differs from the one in the ${where} (${link.fingerprint})`;
   if (made === ENGINE_FORMAT) {
-    // A file is easily edited, and then its fingerprint is that of another run.
+    // Files are easy to edit, and an edited file still has the original run's fingerprint.
     const edited = where === 'file' ? ', or the file was edited' : '';
-    return { same: false, sentence: `${differ}: the scenario has changed since${edited}.` };
+    return { same: false, sentence: `${differ}: the lesson has changed since${edited}.` };
   }
-  const formats = `format ${made} then, ${ENGINE_FORMAT} now`;
+  const formats = `from format ${made} to ${ENGINE_FORMAT}`;
   return { same: false, sentence: `${differ}: the engine has changed since (${formats}).` };
 }

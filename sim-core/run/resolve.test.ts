@@ -33,7 +33,7 @@ function resolve(text: string) {
 }
 
 describe('a link', () => {
-  test('is completed from its lesson', () => {
+  test('gets its defaults from its lesson', () => {
     expect(resolve('#/store/counter?at=3')).toMatchObject({
       ok: true,
       value: {
@@ -43,7 +43,7 @@ describe('a link', () => {
     });
   });
 
-  test('that gives a parameter its usual value is the link that leaves it out', () => {
+  test('with a parameter at its default value equals the link without it', () => {
     const [given, left] = [resolve('#/store/counter?think=20'), resolve('#/store/counter')];
     expect(given).toEqual(left);
     expect(resolve('#/store/counter?think=21')).toMatchObject({
@@ -51,7 +51,7 @@ describe('a link', () => {
     });
   });
 
-  test('keeps a text as it is typed, and leaves out the usual one', () => {
+  test('keeps text exactly as typed, and omits the default text', () => {
     expect(resolve('#/store/counter?condition=t.a.b.1')).toEqual(resolve('#/store/counter'));
     for (const condition of [' a:b:1', 'a:b:1 ', 'A:b:1', '7', '']) {
       const parameters = { condition };
@@ -60,7 +60,7 @@ describe('a link', () => {
     }
   });
 
-  test('a whole number in a text is a number, where the parameter takes one', () => {
+  test('may give a numeric parameter as text', () => {
     expect(resolve('#/store/counter?think=t.20')).toEqual(resolve('#/store/counter?think=20'));
   });
 
@@ -69,35 +69,43 @@ describe('a link', () => {
       '#/store/counter?think=t.20ms',
       '“think” (Think time) should be a whole number from 0 to 200 ms, not the text “20ms”.',
     ],
-    ['#/store/counter?condition=7', '“condition” (Condition) should be a text, not the number 7.'],
+    ['#/store/counter?condition=7', '“condition” (Condition) should be text, not the number 7.'],
     [
       `#/store/counter?condition=t.${'a'.repeat(21)}`,
       '“condition” (Condition) should have at most 20 characters, not 21.',
     ],
     [
       '#/store/put-vs-update',
-      'There is no scenario “store/put-vs-update”. Did you mean store/put-versus-update?',
+      'Unknown lesson “store/put-vs-update”. Did you mean store/put-versus-update or ' +
+        'store/counter? Run “lightcone list” to see all.',
     ],
-    ['#/raft', 'There is no scenario “raft”. There are store/put-versus-update and store/counter.'],
+    [
+      '#/raft',
+      'Unknown lesson “raft”. Did you mean store/counter or store/put-versus-update? Run ' +
+        '“lightcone list” to see all.',
+    ],
     [
       '#/store/counter?variant=x',
-      'store/counter has no variant “x”; its variants are both-update and put-then-update.',
+      'store/counter has no variant “x”. Did you mean both-update or put-then-update?',
     ],
-    ['#/store/counter?thnk=3', 'store/counter has no parameter “thnk”; did you mean think?'],
+    [
+      '#/store/counter?thnk=3',
+      'store/counter has no parameter “thnk”. Did you mean think or condition?',
+    ],
     [
       '#/store/counter?constructor=3',
-      'store/counter has no parameter “constructor”; its parameters are think and condition.',
+      'store/counter has no parameter “constructor”. Did you mean condition or think?',
     ],
     [
       '#/store/counter?think=201',
       '“think” (Think time) should be a whole number from 0 to 200 ms, not 201.',
     ],
-  ])('%s is refused', (text, error) => {
+  ])('%s is rejected', (text, error) => {
     expect(resolve(text)).toEqual({ ok: false, error });
   });
 });
 
-test('the nearest name is one that could have been meant', () => {
+test('nearest returns a name only if it is close', () => {
   const names = ['list', 'run', 'check', 'replay'];
   expect(nearest('chekc', names)).toBe('check');
   expect(nearest('', names)).toBeNull();
@@ -109,16 +117,16 @@ describe('a replay', () => {
   const spec = { scenario: 'a', parameters: {}, interventions: [] };
   const [seen, other] = ['0123456789abcdef', 'fedcba9876543210'];
 
-  test('is the same run, or says what has changed', () => {
+  test('reports an identical run, or the cause of the difference', () => {
     const link = { spec, view: {}, fingerprint: seen, format: ENGINE_FORMAT };
     expect(compareReplay(link, seen).same).toBe(true);
     expect(compareReplay(link, other)).toMatchObject({
       same: false,
-      sentence: expect.stringMatching(/the scenario has changed/),
+      sentence: expect.stringMatching(/the lesson has changed/),
     });
     expect(compareReplay({ ...link, format: 9 }, other)).toMatchObject({
       same: false,
-      sentence: expect.stringMatching(/the engine has changed since \(format 9 then, \d+ now\)/),
+      sentence: expect.stringMatching(/the engine has changed since \(from format 9 to \d+\)/),
     });
   });
 

@@ -1,9 +1,9 @@
 /**
- * A run spec checked against the lessons there are: what it leaves out is filled in, what no lesson
- * has is refused with a sentence that says what would be right.
+ * Spec resolution. Fills in a lesson's defaults, and rejects unknown names and invalid values with
+ * an error message that suggests a correction.
  */
 import { asWhole } from '../base/fields.ts';
-import { nearest } from '../base/nearest.ts';
+import { suggest } from '../base/nearest.ts';
 import { allOf } from '../base/numbers-in-words.ts';
 import { ok, wrong, type Result } from '../base/result.ts';
 import { choiceWords, type LessonCard, type Parameter } from './lesson.ts';
@@ -12,7 +12,7 @@ import { quoted, type LooseSpec } from './schema.ts';
 import type { RunSpec, Settings } from './spec.ts';
 import { troubleWith } from './typed-text.ts';
 
-/** A link that can be followed. */
+/** A link that has been validated against its lesson. */
 export interface Resolved {
   readonly link: Link;
   readonly lesson: LessonCard;
@@ -33,20 +33,16 @@ export function findLesson<L extends { readonly id: string }>(
   if (found) return ok(found);
   const ids = lessons.map((lesson) => lesson.id);
   const family = ids.filter((one) => one.startsWith(`${id}/`));
-  const near = family.length > 0 ? null : nearest(id, ids);
-  const all = family.length > 0 ? family : ids;
-  const hint = near === null ? `There are ${listed(all)}.` : `Did you mean ${near}?`;
-  return wrong(`There is no scenario ${quoted(id)}. ${hint}`);
+  const hint = suggest(id, family.length > 0 ? family : ids);
+  return wrong(`Unknown lesson ${quoted(id)}. ${hint} Run “lightcone list” to see all.`);
 }
 
-/** Parameters that have their usual value are left out, so that one run has one spec. */
+/** Omits parameters that have their default value, so that each run has exactly one spec. */
 export function resolveSpec(spec: LooseSpec, lesson: LessonCard): Result<RunSpec> {
   const variants = lesson.variants.map(({ id }) => id);
   const variant = spec.variant ?? variants[0] ?? '';
   if (!variants.includes(variant)) {
-    return wrong(
-      `${lesson.id} has no variant ${quoted(variant)}; its variants are ${listed(variants)}.`,
-    );
+    return wrong(`${lesson.id} has no variant ${quoted(variant)}. ${suggest(variant, variants)}`);
   }
   const parameters = resolveParameters(spec.parameters, lesson);
   if (!parameters.ok) return parameters;
@@ -59,7 +55,7 @@ export function resolveSpec(spec: LooseSpec, lesson: LessonCard): Result<RunSpec
   });
 }
 
-/** "a, b and c" */
+/** Returns "a, b and c", or "none". */
 export function listed(names: readonly string[]): string {
   return names.length === 0 ? 'none' : allOf(names);
 }
@@ -69,7 +65,7 @@ function resolveParameters(parameters: Settings, lesson: LessonCard): Result<Set
   for (const [name, given] of Object.entries(parameters)) {
     const parameter = lesson.parameters.find((known) => known.name === name);
     if (!parameter) return wrong(unknownParameter(name, lesson));
-    // Only the lesson knows whether "80" in a file is a number or a text.
+    // Only the lesson knows whether "80" in a file is a number or text.
     const value = parameter.unit === 'text' ? given : asWhole(given);
     const trouble = troubleBetween(parameter, value);
     if (trouble !== null) return wrong(`“${name}” (${parameter.title}) ${trouble}.`);
@@ -78,13 +74,11 @@ function resolveParameters(parameters: Settings, lesson: LessonCard): Result<Set
   return ok(unusual);
 }
 
-/** Why a parameter cannot be set to this; null: it can. */
+/** Returns the reason why a value is invalid for a parameter, or null if it is valid. */
 function troubleBetween(parameter: Parameter, value: number | string): string | null {
   const isText = typeof value === 'string';
   if (parameter.unit === 'text') {
-    return isText
-      ? troubleWith(value, parameter.most)
-      : `should be a text, not the number ${value}`;
+    return isText ? troubleWith(value, parameter.most) : `should be text, not the number ${value}`;
   }
   const { least, most, unit, choices } = parameter;
   if (!isText && value >= least && value <= most && Number.isInteger(value)) return null;
@@ -97,7 +91,6 @@ function troubleBetween(parameter: Parameter, value: number | string): string | 
 
 function unknownParameter(name: string, lesson: LessonCard): string {
   const names = lesson.parameters.map((known) => known.name);
-  const near = nearest(name, names);
-  const hint = near === null ? `its parameters are ${listed(names)}` : `did you mean ${near}?`;
-  return `${lesson.id} has no parameter ${quoted(name)}; ${hint}${near === null ? '.' : ''}`;
+  const hint = suggest(name, names) || 'This lesson has no parameters.';
+  return `${lesson.id} has no parameter ${quoted(name)}. ${hint}`;
 }

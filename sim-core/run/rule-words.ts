@@ -1,10 +1,10 @@
-/** What a network does to messages, in words. */
+/** Text descriptions of network rules. */
 import { unreachable } from '../base/assert.ts';
 import type { Range, Ratio } from '../base/integers.ts';
 import { timeWords } from '../base/time.ts';
 import type { Between, Latency, Rule } from '../network/rules.ts';
 
-/** "1 in 50 messages is lost from A to B" */
+/** "loss 1 in 50 from A to B" */
 export function describeRule(rule: Rule): string {
   return `${habitOf(rule)}${placeOf(rule)}`;
 }
@@ -16,7 +16,7 @@ export function ratioWords({ num, of }: Ratio): string {
 
 /** "1 ms to 5 ms" */
 export function rangeWords({ low, high }: Range): string {
-  if (high === 0) return 'no time';
+  if (high === 0) return '0 ms';
   return low === high ? timeWords(low) : `${timeWords(low)} to ${timeWords(high)}`;
 }
 
@@ -33,11 +33,11 @@ function habitOf(rule: Rule): string {
     case 'reordering':
       return `reordering ${ratioWords(rule.chance)}`;
     case 'bandwidth':
-      return `${rule.bytesPerSecond} bytes a second`;
+      return `${rule.bytesPerSecond} bytes per second`;
     case 'capacity':
-      return `at most ${rule.messages} messages underway`;
+      return `at most ${rule.messages} messages in flight`;
     case 'connection':
-      return `connections stand again after ${rangeWords(rule.connect)}`;
+      return `reconnection after ${rangeWords(rule.connect)}`;
     default:
       return unreachable(rule);
   }
@@ -50,10 +50,10 @@ function latencyWords(latency: Latency): string {
     case 'uniform':
       return rangeWords(latency);
     case 'exponential':
-      return `${timeWords(latency.least)} and more, ${timeWords(latency.mean)} on average`;
+      return `at least ${timeWords(latency.least)}, mean ${timeWords(latency.mean)}`;
     case 'bimodal': {
       const { usual, tail, chance } = latency;
-      return `${rangeWords(usual)}, ${ratioWords(chance)} of them ${rangeWords(tail)}`;
+      return `${rangeWords(usual)}, or ${rangeWords(tail)} with probability ${ratioWords(chance)}`;
     }
     default:
       return unreachable(latency);

@@ -1,4 +1,4 @@
-/** A run as a file comes back as it was, and anything else is refused with a sentence. */
+/** A run file round-trips, and any other input is rejected with an error message. */
 import fc from 'fast-check';
 import { expect, it, test } from 'vitest';
 import { anyIntervention } from '../testing/any-intervention.ts';
@@ -38,7 +38,7 @@ const link: fc.Arbitrary<Link> = fc.record(
   { requiredKeys: ['spec', 'view'] },
 );
 
-it('comes back as it was', () => {
+it('round-trips', () => {
   fc.assert(
     fc.property(link, fc.string(), (written, title) => {
       fc.pre(writeLink(written).length <= LONGEST_LINK);
@@ -48,7 +48,7 @@ it('comes back as it was', () => {
   );
 });
 
-it('answers any text, and any data, with a run or a sentence', () => {
+it('returns a run or an error message for any text or JSON', () => {
   const data = fc.oneof(
     fc.jsonValue(),
     fc.jsonValue().map((spec) => ({ ...WHOLE, spec })),
@@ -65,7 +65,7 @@ it('answers any text, and any data, with a run or a sentence', () => {
   );
 });
 
-it('answers a file that was cut off, or changed in one place', () => {
+it('handles a file that is truncated or has one character changed', () => {
   const text = JSON.stringify(WHOLE);
   fc.assert(
     fc.property(fc.nat(text.length), fc.string({ maxLength: 1 }), (at, put) => {
@@ -89,8 +89,8 @@ const WHOLE = {
 const READ = readRunFile(JSON.stringify(WHOLE));
 
 test.each<readonly [string, string]>([
-  ['a comma too many, and a comment', JSON.stringify(WHOLE).replace(/}$/, ',} // mine')],
-  ['a mark of the byte order', `\ufeff${JSON.stringify(WHOLE)}`],
+  ['a trailing comma and a comment', JSON.stringify(WHOLE).replace(/}$/, ',} // mine')],
+  ['a byte order mark', `\ufeff${JSON.stringify(WHOLE)}`],
   [
     'numbers in quotes',
     JSON.stringify({
@@ -102,15 +102,15 @@ test.each<readonly [string, string]>([
     }),
   ],
   [
-    'capitals and blanks',
+    'upper case and spaces',
     JSON.stringify({ ...WHOLE, format: ' Lightcone-Run', fingerprint: ' 0123456789ABCDEF ' }),
   ],
-])('%s are read as they are meant', (_, text) => {
+])('accepts %s', (_, text) => {
   expect(READ.ok).toBe(true);
   expect(readRunFile(text)).toEqual(READ);
 });
 
-it('reads every number and switch in quotes, and keeps texts as they are', () => {
+it('accepts quoted numbers and booleans, and leaves strings unchanged', () => {
   fc.assert(
     fc.property(link, (written) => {
       fc.pre(writeLink(written).length <= LONGEST_LINK);
@@ -121,7 +121,7 @@ it('reads every number and switch in quotes, and keeps texts as they are', () =>
   );
 });
 
-test('a node named by a number stays a text, and a view takes fractions and switches', () => {
+test('a numeric node name stays a string, while view fields are converted', () => {
   const file = { ...withEdit({ from: '1', n: '2' }), view: { speed: '0.5', cone: 'False' } };
   expect(readRunFile(JSON.stringify(file)).value).toMatchObject({
     spec: { interventions: [{ from: '1', n: 2 }] },
@@ -153,7 +153,7 @@ test('a null field is an omitted field, except in the data of a pattern', () => 
   });
 });
 
-test('a note of its author is ignored, and that is said', () => {
+test('an unknown field is ignored with a notice', () => {
   const read = readRunFile(JSON.stringify({ ...WHOLE, note: 'for monday', homework: 3 }));
   expect(read).toEqual({
     ok: true,
@@ -196,12 +196,12 @@ test.each<readonly [object | string, RegExp]>([
   [withCondition('x'.repeat(201)), /“condition” should have at most 200 characters, not 201/],
   [{ ...WHOLE, view: { theme: 'red' } }, /theme should be light or dark/],
   [' '.repeat(LARGEST_RUN_FILE + 1), /100001 bytes; a run has at most 100000/],
-])('%j is refused', (file, sentence) => {
+])('%j is rejected', (file, sentence) => {
   const text = typeof file === 'string' ? file : JSON.stringify(file);
   expect(readRunFile(text)).toMatchObject({ ok: false, error: expect.stringMatching(sentence) });
 });
 
-/** Pattern data and parameters may be texts, so quotes would change their meaning. */
+/** Pattern data and parameters may be strings, so quoting would change their meaning. */
 function quoteAll(value: unknown, key = ''): unknown {
   if (key === 'data' || key === 'parameters') return value;
   if (typeof value !== 'object' || value === null) return String(value);

@@ -1,6 +1,6 @@
 /**
- * A run as a file, `lightcone-run.json`: what a link says, readable, with a title. A file is as
- * untrusted as a link: `readRunFile` never throws, it refuses with a sentence.
+ * Run files (`lightcone-run.json`): the content of a link as readable JSON, with a title. Files are
+ * untrusted, so `readRunFile` returns an error instead of throwing.
  */
 import {
   asWhole,
@@ -25,9 +25,9 @@ import {
 
 export { LARGEST_RUN_FILE, writeRunFile };
 
-/** What a file says, as a link would. */
+/** The content of a run file, in the same form as a parsed link. */
 export interface RunFile extends ParsedLink {
-  /** What was ignored in the file, in sentences for its author; left out if nothing was. */
+  /** Warnings about ignored fields. Omitted if there are none. */
   readonly notices?: readonly string[];
 }
 
@@ -36,7 +36,7 @@ export function readRunFile(text: string): Result<RunFile> {
   const read = readJson(text);
   if (!read.ok) return wrong(`This file cannot be read as a run. ${read.error}`);
   const { value } = read.value;
-  if (!isObject(value)) return wrong('This file is not a run: there is no JSON object in it.');
+  if (!isObject(value)) return wrong('This file is not a run: it does not contain a JSON object.');
   const file = normalise(value);
   const notices: string[] = [];
   const trouble = troubleWith(file, notices);
@@ -44,12 +44,15 @@ export function readRunFile(text: string): Result<RunFile> {
   const spec = parseSpec(repairFor(specSchema, file['spec']));
   if (!spec.ok) return spec;
   const taken = Object.keys(spec.value.parameters).find(isReserved);
-  if (taken !== undefined) return wrong(`No parameter of a run can be called ${quoted(taken)}.`);
+  if (taken !== undefined)
+    return wrong(`${quoted(taken)} is reserved and cannot be a parameter name.`);
   const view = parseView(repairFor(viewSchema, file['view'] ?? {}));
   if (!view.ok) return view;
   const link = { spec: spec.value, view: view.value, ...stampIn(file) };
   if (writeLink(link).length > LONGEST_LINK) {
-    return wrong('This run has more interventions than a link can hold: it cannot be shown.');
+    return wrong(
+      'This run cannot be shown because it has more interventions than a link can hold.',
+    );
   }
   return ok(notices.length > 0 ? { ...link, notices } : link);
 }
@@ -68,19 +71,21 @@ function normalise(given: Fields): Fields {
 }
 
 export function tooLarge(bytes: number): string {
-  return `This file has ${bytes} bytes; a run has at most ${LARGEST_RUN_FILE}.`;
+  return `This file has ${bytes} bytes. The maximum for a run file is ${LARGEST_RUN_FILE}.`;
 }
 
-const RECORDED =
-  ' A recording says what happened, and not how to make it again; the page shows it.';
+const RECORDED = ' It is a recording, which cannot be replayed. Open it on the page to view it.';
 
 const FIELDS = ['format', 'version', 'title', 'spec', 'view', 'fingerprint', 'engine'];
 
-/** The first of what is wrong about all but the run itself. */
+/** Returns the first error in the fields other than `spec` and `view`. */
 function troubleWith(file: Fields, notices: string[]): string | null {
   const { format, version, title, fingerprint, engine } = file;
   if (format !== RUN_FORMAT) {
-    const what = `its format should be ${RUN_FORMAT}, and is ${quoted(format)}`;
+    const what =
+      format === undefined
+        ? '“format” is missing'
+        : `its format should be ${RUN_FORMAT}, not ${quoted(format)}`;
     const hint = String(format).trim().toLowerCase() === 'lightcone-recording' ? RECORDED : '';
     return `This file is not a run: ${what}.${hint}`;
   }
@@ -90,7 +95,7 @@ function troubleWith(file: Fields, notices: string[]): string | null {
   });
   if (misspelt !== null) return strangeWords('A run has no field', misspelt, FIELDS);
   if (title !== undefined && (typeof title !== 'string' || title.length > LONGEST_TITLE)) {
-    return `The title should be a text of up to ${LONGEST_TITLE} characters.`;
+    return `The title should be a string of up to ${LONGEST_TITLE} characters.`;
   }
   if (fingerprint !== undefined && !/^[0-9a-f]{16}$/.test(String(fingerprint))) {
     return `The fingerprint should be 16 hexadecimal digits, not ${quoted(fingerprint)}.`;
@@ -102,9 +107,10 @@ function troubleWith(file: Fields, notices: string[]): string | null {
 }
 
 function versionTrouble(version: unknown): string {
+  if (version === undefined) return `“version” is missing. Set it to ${RUN_VERSION}.`;
   return Number.isInteger(version) && Number(version) > RUN_VERSION
-    ? `This file was made by a newer Lightcone: its version is ${quoted(version)}.`
-    : `The version of this file should be ${RUN_VERSION}, and is ${quoted(version)}.`;
+    ? `This file was created by a newer version of Lightcone (file version ${quoted(version)}).`
+    : `The version of this file should be ${RUN_VERSION}, not ${quoted(version)}.`;
 }
 
 function isFormat(engine: number): boolean {

@@ -1,4 +1,4 @@
-/** A spec in, a run out: everything that hangs together in one result. */
+/** End-to-end tests of running a spec. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { HIGHEST_SEED } from '../base/luck.ts';
@@ -28,7 +28,7 @@ describe('a run', () => {
     );
   });
 
-  it('is the same by either stepper, to the last draw', () => {
+  it('is identical with the standard and the reference stepper', () => {
     fc.assert(
       fc.property(seeds, (seed) => {
         const standard = run(scenario, { ...spec, seed });
@@ -39,14 +39,14 @@ describe('a run', () => {
     );
   });
 
-  it('among many seeds is the one that it is alone', () => {
+  it('is the same in a seed sweep as on its own', () => {
     const sweep = runner(scenario, spec);
     for (const seed of [1, 2, 3, 2]) {
       expect(sweep(seed)).toEqual(run(scenario, { ...spec, seed }));
     }
   });
 
-  it('is judged live as it would be from its trace', () => {
+  it('has the same verdicts live as from its trace', () => {
     const { trace, verdicts } = run(scenario, spec, { record: true });
     const monitor = FIRST_ECHO.monitor();
     const read = openTrace(trace!);
@@ -55,7 +55,7 @@ describe('a run', () => {
     expect(verdicts[0]?.outcome).toBe('violated');
   });
 
-  it('tells which interventions found nothing', () => {
+  it('reports the interventions that matched nothing', () => {
     const drop = (n: number): Intervention => ({
       do: 'drop',
       from: 'A',
@@ -69,12 +69,12 @@ describe('a run', () => {
   });
 });
 
-describe('past a bound', () => {
+describe('run bounds', () => {
   it.each([
     [{ time: ms(12) }, 'time', /12 ms of simulated time/],
     [{ events: 40 }, 'events', /40 events/],
     [{ bytes: 100 }, 'bytes', /100 bytes/],
-  ] as const)('%j it ends with a verdict that says so', (bounds, ended, sentence) => {
+  ] as const)('exceeding %j ends the run with a violation', (bounds, ended, sentence) => {
     const result = runBuilt({ ...built, bounds }, spec, { record: true });
     expect(result.ended).toBe(ended);
     const verdict = result.verdicts.at(-1);
@@ -84,13 +84,13 @@ describe('past a bound', () => {
     expect(verdict?.witness.map((event) => trace.kind(event))).toEqual(['bound']);
   });
 
-  it('no such verdict is given to a run that ended by itself', () => {
+  it('a run that finishes normally has no bounds verdict', () => {
     expect(run(scenario, spec).verdicts.map(({ claim }) => claim)).toEqual(['first-echo']);
   });
 });
 
 describe('parameters', () => {
-  it('are the spec’s, and the usual ones where it says nothing', () => {
+  it('come from the spec, with defaults for the omitted ones', () => {
     expect(parametersOf(scenario, { ...spec, parameters: { questions: 3 } })).toEqual({
       questions: 3,
       other: 7,
@@ -98,7 +98,7 @@ describe('parameters', () => {
     expect(run(scenario, { ...spec, parameters: { questions: 0 } }).events).toBeLessThan(20);
   });
 
-  it('are built from with the numbers apart from the texts, and all of both', () => {
+  it('are all passed to build, with numbers separate from texts', () => {
     const given: unknown[] = [];
     const noted: Scenario = {
       ...scenario,
@@ -120,11 +120,11 @@ describe('parameters', () => {
 
 const seeds = fc.integer({ min: 0, max: HIGHEST_SEED });
 
-/** Violated by the first answer, which is its witness. */
+/** Violated by the first reply, which is its witness. */
 const FIRST_ECHO: Claim = {
   name: 'first-echo',
   kind: 'never',
-  sentence: 'No request is answered.',
+  sentence: 'No request gets a reply.',
   source: 'this test',
   monitor() {
     let first = -1;
@@ -132,7 +132,10 @@ const FIRST_ECHO: Claim = {
       see({ kind, type, index }) {
         if (first < 0 && kind === 'deliver' && type === 'echo') first = index;
       },
-      verdict: () => (first < 0 ? holds('None was.', 0) : violated('One was.', [first])),
+      verdict: () =>
+        first < 0
+          ? holds('No request got a reply.', 0)
+          : violated('A request got a reply.', [first]),
     };
   },
 };

@@ -1,4 +1,7 @@
-/** A run spec in, a run out: built, run, fingerprinted, judged and, if asked, recorded. */
+/**
+ * Run execution. Builds the cluster for a spec, simulates it, computes the fingerprint, evaluates
+ * the claims and optionally records a trace.
+ */
 import { assert } from '../base/assert.ts';
 import type { Choices } from '../base/choices.ts';
 import { keyedLuck } from '../base/luck.ts';
@@ -25,19 +28,22 @@ export interface RunOptions {
   /** Keep a trace. */
   readonly record?: boolean;
   readonly stepper?: Stepper;
-  /** Left out: the soonest next. */
+  /** Scheduling order. By default, the earliest event runs next. */
   readonly order?: Order;
-  /** Of a run that goes by steps: one that finds nothing takes the soonest of its kind. */
+  /**
+   * In a step-by-step run, a step without an exact match takes the earliest pending step of its
+   * kind.
+   */
   readonly isLoose?: boolean;
-  /** A further recorder. */
+  /** An additional recorder. */
   readonly recorder?: Recorder;
-  /** One of thousands, run only to be judged: it has no fingerprint. */
+  /** Skips the fingerprint, for bulk runs that need only verdicts. */
   readonly isAnonymous?: boolean;
-  /** Of an anonymous run that is not recorded: its messages have their data, and no `text`. */
+  /** Omits the `text` of messages but keeps their data. Requires `skipFingerprint` and no trace. */
   readonly isTerse?: boolean;
-  /** Shown the world after each step of a run by the clock; false ends the run. */
+  /** Called after each step of a timed run. Returning false ends the run. */
   readonly afterStep?: (world: World) => boolean;
-  /** In the place of the seed's. */
+  /** Replaces the RNG derived from the seed. */
   readonly luck?: Choices;
 }
 
@@ -45,30 +51,30 @@ export interface RunResult {
   readonly spec: RunSpec;
   readonly fingerprint: string;
   readonly events: number;
-  /** Agenda entries that happened. */
+  /** Number of event queue entries that were executed. */
   readonly happened: number;
   readonly ends: Instant;
   readonly ended: EndReason;
   readonly verdicts: readonly Verdict[];
   readonly measured: readonly Measured[];
-  /** Interventions that found no message to act on; of steps, those that found nothing. */
+  /** Interventions that matched nothing. For a step list, only the unmatched steps are included. */
   readonly notApplied: readonly Intervention[];
-  /** Of a run that goes by steps. */
+  /** Present only for a step-by-step run. */
   readonly followed?: Followed;
-  /** The model that the run's operations are judged by, if a claim names one. */
+  /** The model that the run's history is checked against, if a claim names one. */
   readonly historyModel: HistoryModel | null;
-  /** With `record` only. */
+  /** Null unless `record` is set. */
   readonly trace: TraceData | null;
 }
 
-/** Runs a spec that has been checked against its scenario. Same spec, same run, on every engine. */
+/** Runs a validated spec. The same spec gives the same run on every JavaScript engine. */
 export function run(scenario: Scenario, spec: RunSpec, options: RunOptions = {}): RunResult {
   return runBuilt(builtOf(scenario, spec), spec, options);
 }
 
 /**
- * The same variant under many seeds: its charts are built once. Gives what `run` would give, seed
- * by seed.
+ * Returns a function that runs the spec with any seed. The results equal those of `run`, but the
+ * state machines are built only once.
  */
 export function runner(
   scenario: Scenario,
@@ -80,25 +86,27 @@ export function runner(
   return (seed) => runBuilt(built, { ...spec, seed }, { stepper, ...options });
 }
 
-/** What a spec needs to say for its nodes to be built. */
+/** The fields of a spec that determine its cluster. */
 type Building = Pick<RunSpec, 'variant' | 'parameters'> & Partial<Pick<RunSpec, 'interventions'>>;
 
-/** The spec's variant, given every parameter of the lesson; its smallest, if the steps say so. */
+/**
+ * Builds the cluster for the spec's variant, or the minimal model if the spec's steps require it.
+ */
 export function builtOf(scenario: Scenario, spec: Building): Built {
   if (stepsOf(spec)?.smallest) {
     const smallest = scenario.smallest?.(spec.variant) ?? null;
-    assert(smallest !== null, 'the steps are of a configuration that there is');
+    assert(smallest !== null, 'the variant has the minimal model that the steps require');
     return smallest;
   }
   return scenario.build(spec.variant, parametersOf(scenario, spec), textsOf(scenario, spec));
 }
 
-/** Every number of the lesson, with the spec's value or the usual one. */
+/** Returns all numeric parameters, with defaults filled in. */
 export function parametersOf(scenario: Scenario, spec: Building): Parameters {
   return Object.fromEntries(settingsOf(scenario, spec).filter(isNumber));
 }
 
-/** Every text of it, likewise. */
+/** Returns all text parameters, with defaults filled in. */
 function textsOf(scenario: Scenario, spec: Building): Texts {
   return Object.fromEntries(settingsOf(scenario, spec).filter(isText));
 }
@@ -168,19 +176,19 @@ export function runBuilt(built: Built, spec: RunSpec, options: RunOptions = {}):
   };
 }
 
-/** Steps have come to a quiet end where nothing is left but timers that never run out. */
+/** A step-by-step run counts as quiescent if only disabled timers and messages are pending. */
 function endOf({ ended, followed }: RunOutcome, built: Built | Smallest): EndReason {
   if (ended !== 'steps' || !followed || !('endless' in built)) return ended;
   const isEndless = isNamedIn(built.endless);
   return followed.pending.every((name) => isEndless({ name })) ? 'quiet' : ended;
 }
 
-/** So many events a stopped run is let go on, to see what becomes of its verdicts. */
+/** Number of events by which a stopped run is continued to confirm its violations. */
 const EVENTS_AHEAD = 5000;
 
 /**
- * Some monitors take the last event for the end: to them a call that is still open waits for ever.
- * What a stopped run violates, and no longer does where it goes on, is not known yet.
+ * Downgrades a stopped run's violation to unknown if it disappears when the run continues. Some
+ * monitors treat the last event as the end of the run, so an open call seems to wait forever.
  */
 function upheld(verdicts: Verdict[], built: Built, spec: RunSpec, stopped: RunOutcome): Verdict[] {
   const claims = built.claims.filter((claim, place) => {
@@ -199,7 +207,7 @@ function upheld(verdicts: Verdict[], built: Built, spec: RunSpec, stopped: RunOu
   });
 }
 
-const TOO_EARLY = 'The run is stopped too early to tell.';
+const TOO_EARLY = 'The run stopped too early to decide.';
 
 function notAppliedIn({ interventions }: RunSpec, { acted, followed }: RunOutcome): Intervention[] {
   return interventions
@@ -214,19 +222,19 @@ function lanesOf({ nodes }: Built): NodeInfo[] {
   return nodes.map(nodeInfo);
 }
 
-/** The bound that cut a run off; null for one that came to its end. */
+/** Returns the bound that cut a run off, or null if the run finished. */
 export function boundOf({ ended }: Pick<RunOutcome, 'ended'>): keyof Bounds | null {
   return isBound(ended) ? ended : null;
 }
 
-/** Every scenario's claim, and so in no scenario's list: a run stays within its bounds. */
+/** Returns the violation of the implicit claim that every run stays within its bounds. */
 function cutOff(met: keyof Bounds, { bound, at }: RunOutcome, bounds: Bounds): Verdict {
   const limits = {
-    time: `nothing may happen after ${timeWords(bounds.time)} of simulated time`,
-    events: `it may not have more than ${bounds.events} events`,
-    bytes: `what is said in it may not take more than ${bounds.bytes} bytes`,
-    instances: `no more than ${bounds.instances} instances may be open at once`,
-    repeats: `its last ${bounds.repeats} answers said nothing new, and nothing else was at work`,
+    time: `it reached the limit of ${timeWords(bounds.time)} of simulated time`,
+    events: `it reached the limit of ${bounds.events} events`,
+    bytes: `its event data reached the limit of ${bounds.bytes} bytes`,
+    instances: `it reached the limit of ${bounds.instances} open instances`,
+    repeats: `its last ${bounds.repeats} replies were repeats, and nothing else was in progress`,
   };
   const sentence = `The run was cut off after ${timeWords(at)}: ${limits[met]}.`;
   return { claim: 'run-is-bounded', kind: 'always', ...violated(sentence, [bound]) };

@@ -1,4 +1,4 @@
-/** A lesson with its charts: what can be run. */
+/** Scenario: a lesson together with the state machines that are needed to run it. */
 import type { Range } from '../base/integers.ts';
 import type { NodeId } from '../base/names.ts';
 import type { Micros } from '../base/time.ts';
@@ -18,76 +18,81 @@ import type { Intervention } from './spec.ts';
 
 export interface Scenario {
   readonly lesson: Lesson;
-  /** Left out where it stands alone, as in a test. */
+  /** Omitted for a standalone scenario, as in a test. */
   readonly family?: Family;
-  /** What its visitors predict before they see it; every lesson of this repository has one. */
+  /** The prediction question. Every built-in lesson has one. */
   readonly question?: Question;
-  /** What solves the lesson's challenge, where that is a change by hand or a text: one known to. */
+  /** A known solution, for a challenge that is solved by an edit or a text. */
   readonly solution?:
     | { readonly seed: number; readonly change: Intervention }
     | { readonly seed: number; readonly texts: Texts };
   /**
-   * A variant as it is to be run. Only asked for variants and parameters that the lesson has, and
-   * given all of these: see `builtOf`.
+   * Builds the cluster for a variant. The variant is always valid, and all the lesson's parameters
+   * are given (see `buildCluster`).
    */
   build(variant: string, parameters: Parameters, texts: Texts): Built;
   /**
-   * The smallest configuration of a variant: all its states can be tried, and all its orders unless
-   * it says `onlyStates`. Left out where there is none; null for single variants that have none.
+   * Returns a variant's minimal model, or null if it has none. All states of the model can be
+   * enumerated, and so can all its interleavings unless it sets `onlyStates`.
    */
   readonly smallest?: (variant: string) => Smallest | null;
   /**
-   * Why a *never* stands on seeds alone, as a sentence: asked where a variant has no smallest
-   * configuration, or that leaves the claim out.
+   * A sentence that explains why a safety claim is only sampled. Used if a variant has no minimal
+   * model, or if the model omits the claim.
    */
   readonly whyNoSmallest?: string | ((variant: string, claim: string) => string | null);
-  /** What a search found of its smallest configurations; left out: none is on record. */
+  /** Stored model checking results, if there are any. */
   readonly searched?: SearchedVariants;
 }
 
 export interface Smallest extends Built {
-  /** Its states come to an end, within its budgets, but its orders do not, or are too many. */
+  /**
+   * The state space is finite within the budgets, but the interleavings are infinite or too many.
+   */
   readonly onlyStates?: true;
   /**
-   * Timers that never run out while orders or states are tried, `part/timer`: there no time passes.
-   * Also messages that never arrive: those of a type on a link, `S1>S2:ping`, or on all, `>:ping`.
+   * Timers that never fire during a search, in which no time passes: `part/timer`. Also messages
+   * that never arrive: a type on one link (`S1>S2:ping`) or on all links (`>:ping`).
    */
   readonly endless: readonly string[];
   /**
-   * What happens as soon as it can, since another order of it would make no difference to other
-   * nodes: messages of a link, `server>B`, or only those of a type, `server>B:ready`, timers,
-   * `part/timer`, and what the threads of a node call each other, `call server`. Not where a fault
-   * could strike such a message.
+   * Steps that run as early as possible, because their order cannot affect other nodes: messages on
+   * a link (`server>B`), one type on a link (`server>B:ready`), timers (`part/timer`), and calls
+   * between a node's threads (`call server`). Do not list messages that a fault could affect.
    */
   readonly prompt?: readonly string[];
   /**
-   * Left out: a search through states tries the other orders of what is `prompt` too, and so does
-   * not rest on their making no difference. Where that is too much, it says that it has not.
+   * By default, model checking also tries other orders of the `eager` steps, so it does not assume
+   * that their order is irrelevant. Set this if that is too expensive. The result then says so.
    */
   readonly keepsPrompt?: true;
-  /** Timers that run out only when nothing else can happen: waits longer than everything else. */
+  /** Timers that fire only when nothing else can happen. They model very long waits. */
   readonly patient?: readonly string[];
-  /** What may go wrong while all its states are tried, and how often; left out: `NO_FAULTS`. */
+  /** Fault budgets for model checking. Defaults to `NO_FAULTS`. */
   readonly budgets?: Partial<Budgets>;
-  /** Groups of nodes that differ in their names alone, of which no claim names one. */
+  /** Groups of symmetric nodes. They differ only in their names, and no claim names any of them. */
   readonly alike?: readonly (readonly NodeId[])[];
   /**
-   * Left out: a message that has arrived is gone. *kept*: messages are a set that is only added to,
-   * as in most TLA+ specifications, so each can arrive any number of times. *queued*: an ordered
-   * link is a queue that is there from the start, so whether its connection has been made tells no
-   * states apart. Not where a connection can break.
+   * Message semantics. By default, delivery consumes a message.
+   *
+   * `kept`: messages form a set that only grows, as in most TLA+ specifications, so each can arrive
+   * any number of times.
+   *
+   * `queued`: an ordered link is a queue that exists from the start, so its connection status does
+   * not distinguish states. Do not use this if a connection can break.
    */
   readonly messages?: 'kept' | 'queued';
   /**
-   * For a port of a specification: a search through states takes back each step that has such an
-   * event, as one that is not enabled or leaves a state constraint. Its message stays underway.
+   * For ports of a specification. Model checking discards any step with an event for which this
+   * returns true, as if the step were not enabled or violated a state constraint. The step's
+   * message stays in flight.
    */
   readonly takesBack?: (event: TraceEvent) => boolean;
 }
 
 /**
- * A family's scenarios in the order of its lessons, each knowing its family. What is missing or too
- * much is told by `check-family.ts`.
+ * Attaches the family to its scenarios and sorts them in lesson order. `validateFamily` reports
+ * missing and unlisted scenarios.
  * @param searched the stored search results, by lesson
  * @public
  */
@@ -102,28 +107,30 @@ export function scenariosOf(
     .sort((a, b) => placeOf(a) - placeOf(b));
 }
 
-/** By name; whole numbers within the lesson's bounds. */
+/** Numeric parameters by name. Each is an integer within the lesson's bounds. */
 export type Parameters = { readonly [name: string]: number };
 
-/** By name; each as it was typed. */
+/** Text parameters by name, exactly as typed. */
 export type Texts = { readonly [name: string]: string };
 
 export interface Built {
-  /** In the order in which their lanes are shown. */
+  /** Nodes in lane order. */
   readonly nodes: readonly NodeSpec[];
   readonly network: Network;
-  /** The faults of the run: by the clock, or in answer to what happens. */
+  /** Timed and triggered faults. */
   readonly script: readonly ScriptedFault[];
   readonly claims: readonly Claim[];
-  /** What is measured: each measure that the lesson names. */
+  /** One entry for each measure that the lesson names. */
   readonly measures?: readonly Measure[];
   readonly bounds?: Partial<Bounds>;
-  /** When the run is over, if it does not end by itself. It is complete then, not cut off. */
+  /**
+   * End time, for a run that does not end by itself. Such a run counts as complete, not as cut off.
+   */
   readonly ends?: Micros;
-  /** How long it is watched even if nothing more happens: those who wait go on waiting. */
+  /** Minimum duration. The run continues even if it is idle, and blocked callers keep waiting. */
   readonly lasts?: Micros;
-  /** How long a disk takes to sync; left out: no time. */
+  /** Duration of a disk sync. Defaults to zero. */
   readonly disks?: Range;
-  /** Whether luck decides what happens first of two things at one instant; left out: names do. */
+  /** If true, simultaneous events are ordered at random. By default they are ordered by name. */
   readonly ties?: boolean;
 }

@@ -1,12 +1,10 @@
-/**
- * Faults from outside: taken if they make sense, refused with the name of the field that does not.
- */
+/** Valid faults are accepted. The error for an invalid fault names the offending field. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { anyIntervention } from '../testing/any-intervention.ts';
 import { parseInterventions } from './schema.ts';
 
-test('every intervention that the types allow is taken as it is', () => {
+test('every well-typed intervention is accepted unchanged', () => {
   fc.assert(
     fc.property(anyIntervention, (one) => {
       expect(parseInterventions([one])).toEqual({ ok: true, value: [one] });
@@ -15,7 +13,7 @@ test('every intervention that the types allow is taken as it is', () => {
   );
 });
 
-test('one with a field too many, too few or of another type is refused with a sentence', () => {
+test('an extra or mistyped field is rejected with an error message', () => {
   const wrongs = fc.oneof(fc.constant(-1), fc.constant(0.5), fc.constant([]), fc.constant('\n'));
   fc.assert(
     fc.property(anyIntervention, fc.nat(), wrongs, (one, which, value) => {
@@ -31,11 +29,11 @@ test('one with a field too many, too few or of another type is refused with a se
   );
 });
 
-test('the answer to any input is a list or a sentence', () => {
+test('any input yields a list or an error message', () => {
   fc.assert(fc.property(fc.array(fc.jsonValue()), (noise) => expectSentence(parse(noise))));
 });
 
-describe('a fault is refused', () => {
+describe('a fault is rejected', () => {
   test.each<readonly [unknown, RegExp]>([
     [{ type: 'explode' }, /^There is no fault “explode”\. There are partition, heal,/],
     [{ type: 'crahs', node: 'S1' }, /^There is no fault “crahs”\. Did you mean crash\?$/],
@@ -128,11 +126,11 @@ test.each<readonly [object, RegExp]>([
     { do: 'crashAfter', crashAfter: { node: 'S1', part: 'raft', effect: 'sned', n: 0 } },
     /effect after which a node crashes should be send or .* not “sned”/,
   ],
-])('%j is refused', (one, sentence) => {
+])('%j is rejected', (one, sentence) => {
   expect(parse([one])).toEqual({ ok: false, error: expect.stringMatching(sentence) });
 });
 
-test('more than a link can carry is refused', () => {
+test('interventions that are too large for a link are rejected', () => {
   const data = Object.fromEntries(Array.from({ length: 16 }, (_, i) => [`f${i}`, 'x'.repeat(200)]));
   const one = { do: 'when', when: { kind: 'fact', data }, fault: heal };
   expect(parse(Array.from({ length: 30 }, () => one))).toMatchObject({

@@ -1,6 +1,6 @@
 /**
- * What may come from outside: the parts of a link and of a run spec, bounded in every dimension.
- * Each rule has the sentence that refuses what breaks it; the first broken one is shown.
+ * Schemas for untrusted links and run specs. Every value is bounded. Each rule has its own error
+ * message, and only the first error is reported.
  */
 import * as z from 'zod/mini';
 import { HIGHEST_SEED } from '../base/luck.ts';
@@ -16,69 +16,71 @@ import { troubleWith } from './typed-text.ts';
 
 export { quoted } from '../base/quoted.ts';
 
-/** A run spec as it was written. Without a variant or a seed, the lesson's own are meant. */
+/** A run spec as written. An omitted variant or seed defaults to the lesson's. */
 export type LooseSpec = Omit<RunSpec, 'variant' | 'seed'> & {
   readonly variant?: string;
   readonly seed?: number;
 };
 
-/** Where the viewer is in a run. What is left out is as it is when a run is first opened. */
+/**
+ * The user's view of a run. An omitted field has the value that it has when a run is first opened.
+ */
 export interface LinkView {
-  /** The event at which the playhead stands. */
+  /** Index of the event at the playhead. */
   readonly at?: number;
-  /** When it stands, if it does so between two events. */
+  /** Time of the playhead, if it is between two events. */
   readonly time?: Micros;
   readonly selected?: number;
-  /** The stretch of time on the screen. */
+  /** The visible time range. */
   readonly from?: Micros;
   readonly until?: Micros;
   readonly tab?: string;
   readonly cone?: boolean;
-  /** Bookkeeping events too. */
+  /** Show bookkeeping events too. */
   readonly all?: boolean;
-  /** The claim whose witness is lit. */
+  /** The claim whose witness is highlighted. */
   readonly claim?: string;
-  /** Twice as fast is 2. At most two digits after the point. */
+  /** Playback speed factor, with at most two decimal places. */
   readonly speed?: number;
   readonly embed?: boolean;
-  /** The theme of an embedded run, `light` or `dark`; left out: the system's. */
+  /** The theme of an embedded run, `light` or `dark`. Defaults to the system's theme. */
   readonly theme?: string;
-  /** How time runs along the picture; left out: as it does physically. */
+  /** Mode of the time axis. Defaults to physical time. */
   readonly axis?: string;
-  /** Lanes by their numbers, from the top, each with its flags: `2p-0-1h`. */
+  /** Lane numbers from top to bottom, each with its flags: `2p-0-1h`. */
   readonly lanes?: string;
-  /** What is drawn of the run, if not its timeline: `topology`. */
+  /** The diagram to show instead of the timeline: `topology`. */
   readonly show?: string;
-  /** What the events table is searched for. */
+  /** Search text of the event table. */
   readonly find?: string;
-  /** Which of the orders that the claim's verdict rests on is drawn, from 0. */
+  /** Index of the order to draw, among those that the claim's verdict is based on. */
   readonly order?: number;
   /** The run that this one is compared with. */
   readonly against?: ComparedRun;
-  /** How it ends is held back until the visitor has predicted it; `false`: it is not. */
+  /** True hides the outcome until the user has predicted it. False shows it immediately. */
   readonly ask?: boolean;
-  /** As it is projected: large, and nothing beside it. */
+  /** Presentation mode: a large diagram without side panels. */
   readonly present?: boolean;
-  /** What is to be brought about in it: `make/lost-booking`. */
+  /** Id of the challenge being attempted: `make/lost-booking`. */
   readonly challenge?: string;
 }
 
-/** Another run of the same scenario: what differs from the one that the link is about. */
+/** A second run of the same scenario, given by its differences from the link's main run. */
 export interface ComparedRun {
   readonly variant?: string;
   readonly seed?: number;
-  /** Left out: the same. */
+  /** Defaults to the main run's interventions. */
   readonly interventions?: readonly Intervention[];
-  /** Each of the two is scrolled by itself. */
+  /** The two diagrams scroll independently. */
   readonly apart?: boolean;
-  /** The stretch of time that is then on the screen of the other one. */
+  /** The visible time range of the compared run, if scrolling is independent. */
   readonly from?: Micros;
   readonly until?: Micros;
-  /** The run that the link is about is the lower one of the two. */
+  /** The main run is drawn below the compared run. */
   readonly under?: boolean;
 }
 
-/** How a parameter is named, in a lesson and in a link. */
+/** Syntax of a parameter name, in lessons and links. */
 export const PARAMETER = /^[a-z][a-z0-9-]{0,31}$/;
 
 const MOST_PARAMETERS = 32;
@@ -87,46 +89,52 @@ const SCENARIO = /^[a-z0-9]+(?:[-/][a-z0-9]+)*$/;
 
 const setting = z.union(
   [whole('A parameter', -Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER), z.string()],
-  { error: ({ input }) => `A parameter should be a whole number or a text, not ${quoted(input)}.` },
+  {
+    error: ({ input }) => `A parameter should be a whole number or a string, not ${quoted(input)}.`,
+  },
 );
 
 const parameters = z
   .record(z.string().check(z.regex(PARAMETER)), setting, {
-    error: 'Parameters are whole numbers or texts, each named by a lower-case word.',
+    error: 'Parameters should be whole numbers or strings with lower-case names.',
   })
   .check(
     z.refine((named) => troubleAmong(named) === null, {
-      // Asked only of what is a record of numbers and texts.
+      // This runs only after the input has been validated as a record of numbers and strings.
       error: ({ input }) => troubleAmong(input as Settings) ?? '',
     }),
     z.refine((named) => Object.keys(named).length <= MOST_PARAMETERS, {
-      error: `A scenario has at most ${MOST_PARAMETERS} parameters.`,
+      error: `A run can have at most ${MOST_PARAMETERS} parameters.`,
     }),
   );
 
 export const specSchema = z.strictObject(
   {
-    scenario: text('The scenario', SCENARIO, 'named like store/put-versus-update'),
+    scenario: text('The lesson', SCENARIO, 'an id like store/put-versus-update'),
     variant: z.exactOptional(word('The variant')),
     parameters: z._default(parameters, {}),
     seed: z.exactOptional(whole('The seed', 0, HIGHEST_SEED)),
     interventions: z._default(interventions, []),
   },
-  { error: 'A run is named by scenario, variant, parameters, seed and interventions.' },
+  {
+    error:
+      'A run spec should be an object with only the fields scenario, variant, parameters, ' +
+      'seed and interventions.',
+  },
 );
 
-/** Each lane once; its flags: hidden, pinned, folded, unfolded. */
+/** Each lane appears once. Its flags are hidden, pinned, folded and unfolded. */
 const LANES = /^\d{1,5}[hpfu]{0,4}(?:-\d{1,5}[hpfu]{0,4}){0,255}$/;
 
 export const MOST_FIND = 200;
-const find = { error: `A search should be a text of up to ${MOST_FIND} characters.` };
-/** No half of a surrogate pair: no link can carry it. */
+const find = { error: `The search should be a string of up to ${MOST_FIND} characters.` };
+/** Rejects lone surrogates, which a link cannot encode. */
 const WHOLE = /^\P{Cs}*$/u;
 
 const against = z.strictObject(
   {
-    variant: z.exactOptional(word('The variant of the other run')),
-    seed: z.exactOptional(whole('The seed of the other run', 0, HIGHEST_SEED)),
+    variant: z.exactOptional(word('The variant of the compared run')),
+    seed: z.exactOptional(whole('The seed of the compared run', 0, HIGHEST_SEED)),
     interventions: z.exactOptional(interventions),
     apart: z.exactOptional(flag('apart')),
     from: z.exactOptional(micros('The time “with-from”')),
@@ -135,8 +143,8 @@ const against = z.strictObject(
   },
   {
     error:
-      'The other run is named by variant, seed and interventions, and shown apart, from, until, ' +
-      'under.',
+      'The compared run should be an object with only the fields variant, seed, ' +
+      'interventions, apart, from, until and under.',
   },
 );
 
@@ -156,22 +164,23 @@ export const viewSchema = z.strictObject(
     theme: z.exactOptional(theme()),
     axis: z.exactOptional(word('The axis')),
     lanes: z.exactOptional(text('The lanes', LANES, 'numbers with flags, like 2p-0-1h')),
-    show: z.exactOptional(word('The picture “show”')),
+    show: z.exactOptional(word('The diagram “show”')),
     find: z.exactOptional(z.string().check(z.maxLength(MOST_FIND, find), z.regex(WHOLE, find))),
     order: z.exactOptional(counting('The order')),
     ask: z.exactOptional(flag('ask')),
     present: z.exactOptional(flag('present')),
-    challenge: z.exactOptional(text('The challenge', SCENARIO, 'named like make/lost-booking')),
+    challenge: z.exactOptional(text('The challenge', SCENARIO, 'an id like make/lost-booking')),
     against: z.exactOptional(against),
   },
   {
     error:
-      'A view holds at, time, selected, from, until, tab, cone, all, claim, speed, embed, theme, ' +
-      'axis, lanes, show, find, order, ask, present, challenge and against.',
+      'A view should be an object with only the fields at, time, selected, from, until, tab, ' +
+      'cone, all, claim, speed, embed, theme, axis, lanes, show, find, order, ask, present, ' +
+      'challenge and against.',
   },
 );
 
-/** A run spec from outside: a link, a flag, a script on the page. */
+/** Parses an untrusted run spec from a link, a command-line flag or a script on the page. */
 export function parseSpec(input: unknown): Result<LooseSpec> {
   return parsed(specSchema, input);
 }
@@ -184,13 +193,13 @@ export function parseInterventions(input: unknown): Result<readonly Intervention
   return parsed(interventions, input);
 }
 
-/** A fault of a scenario's own script. */
+/** Validates one entry of a scenario's fault script. */
 export function parseScripted(input: ScriptedFault): Result<ScriptedFault> {
   if ('when' in input) return parsed(scripted.when, input);
   return 'crashAfter' in input ? parsed(scripted.crashAfter, input) : parsed(scripted.at, input);
 }
 
-/** A sentence about the first text that cannot be one. */
+/** Returns an error message for the first invalid text parameter. */
 function troubleAmong(named: Settings): string | null {
   for (const [name, value] of Object.entries(named)) {
     const trouble = typeof value === 'string' ? troubleWith(value) : null;
@@ -200,11 +209,11 @@ function troubleAmong(named: Settings): string | null {
 }
 
 function flag(what: string) {
-  return z.boolean({ error: `“${what}” is a switch: it is there or it is not, and has no value.` });
+  return z.boolean({ error: `“${what}” is a flag and takes no value.` });
 }
 
 function onOrOff(what: string) {
-  return z.boolean({ error: `“${what}” is a switch: it is there, or it is not, or it is “off”.` });
+  return z.boolean({ error: `“${what}” is a flag and takes no value except “off”.` });
 }
 
 function theme() {
@@ -224,5 +233,5 @@ function speed() {
 function parsed<Schema extends z.ZodMiniType>(schema: Schema, input: unknown) {
   const outcome = schema.safeParse(input);
   if (outcome.success) return ok(outcome.data);
-  return wrong(outcome.error.issues[0]?.message ?? 'This is not what was expected.');
+  return wrong(outcome.error.issues[0]?.message ?? 'The input is invalid.');
 }

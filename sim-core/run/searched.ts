@@ -1,23 +1,23 @@
-/** Stored results of model checking, as each lesson's `searched.json` has them. */
+/** Stored model checking results, in the format of each lesson's `searched.json`. */
 
-/** Of the smallest configuration of one variant, searched as `lightcone explore` does. */
+/** The result for one variant's minimal model, as `lightcone explore` computes it. */
 export interface Searched {
   readonly states: number;
-  /** Where these were not all: every run of at most so many steps was judged. */
+  /** Present if the search was depth-bounded. Every run of at most this many steps was checked. */
   readonly depth?: number;
-  /** Whether states that differ only in the names of nodes counted as one. */
+  /** True if states that differ only in node names counted as one. */
   readonly isSymmetric?: true;
-  /** Whether a chart has read a clock or luck. */
+  /** True if a state machine read a clock or a random value. */
   readonly hasReadings?: true;
-  /** By claim that the variant is to hold: why it does not stand on this search. */
+  /** For claims that are expected to hold: the reason why this search is not evidence for them. */
   readonly doubts?: { readonly [claim: string]: Doubt };
-  /** Claims whose premise is met neither here nor with the lesson's seeds: those say no more. */
+  /** Claims whose premise occurs neither in these states nor in the lesson's sampled runs. */
   readonly idle?: readonly string[];
 }
 
 /**
- * *never fails*: other variants are to violate it, and no search of one has found that. *never
- * tested*: its premise is met with seeds, and in no run through these states.
+ * `never fails`: other variants are expected to violate the claim, but no search found a violation.
+ * `never tested`: the premise occurs in sampled runs, but not in these states.
  */
 export type Doubt = 'violated' | 'not judged' | 'never fails' | 'never tested';
 

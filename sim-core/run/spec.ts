@@ -1,20 +1,25 @@
-/** The run spec: scenario, variant, parameters, seed, interventions. The whole input of a run. */
+/**
+ * The run spec, which is the entire input of a run: scenario, variant, parameters, seed and
+ * interventions.
+ */
 import type { Intervention } from '../kernel/interventions.ts';
 
 export interface RunSpec {
   readonly scenario: string;
   readonly variant: string;
-  /** Those that differ from the lesson's usual ones. */
+  /** Only the parameters that differ from the lesson's defaults. */
   readonly parameters: Settings;
   /** From 0 to 2^32 - 1. */
   readonly seed: number;
   readonly interventions: readonly Intervention[];
 }
 
-/** Parameters by name: whole numbers, and texts. */
+/** Numeric and text parameters by name. */
 export type Settings = { readonly [name: string]: number | string };
 
-/** What specs and scripts are made of, for code that does not import the kernel and the network. */
+/**
+ * Types used in specs and scripts, re-exported for code that does not import the kernel or network.
+ */
 export type { Intervention, Step, Steps, TimerName } from '../kernel/interventions.ts';
 export type { Fault } from '../network/faults.ts';
 export type { MessageIntervention, MessageName } from '../network/interventions.ts';

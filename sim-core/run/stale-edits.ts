@@ -1,6 +1,6 @@
 /**
- * Edits of a released link that a correction has made impossible. They are skipped, so that the
- * link opens. A list that the release would have rejected too is a mistake, and is left alone.
+ * Stale edits: edits in a released link that a correction has made impossible. They are skipped so
+ * that the link still opens. Edits that the old release would also have rejected remain errors.
  */
 import { findMisfit, type RunNodes } from './check-script.ts';
 import { findCorrections } from './corrections.ts';

@@ -1,16 +1,17 @@
 /**
- * The steps of a run, a short sentence each: what happened, and what that brought about. It is read
- * from operations and facts, and said in the words of the trace's guide.
+ * Step descriptions. Each step of a run gets one short sentence with its cause and effects. The
+ * sentence is derived from operations and facts, and uses the display names in the trace's guide.
  *
- *     S3’s electionTimeout runs out: it stands for election in term 1
+ *     S3’s electionTimeout fires: it becomes a candidate in term 1
  *     S2 votes for S3
- *     server gets update from A: it holds car = roadster
+ *     server receives update from A: it stores car = roadster
  */
 import { assert } from '../base/assert.ts';
 import { fieldsOf, isObject, type Fields } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
 import { allOf } from '../base/numbers-in-words.ts';
 import type { Names } from '../trace/guide.ts';
+import { displayTimer } from '../trace/plain-words.ts';
 import { inShort, shortHash } from '../trace/plain-words.ts';
 import { openTrace, type ToldEvent, type Trace } from '../trace/trace.ts';
 import type { RunResult } from './run.ts';
@@ -19,15 +20,15 @@ import { stepsIn, type FoundStep } from './steps-in.ts';
 import { capital, describeFault } from './words.ts';
 
 export interface ToldStep {
-  /** Without a full stop: it stands in a list. */
+  /** Has no full stop, because it appears in a list. */
   readonly sentence: string;
-  /** Its first event; all up to the next step's follow from it. */
+  /** Index of the step's first event. The events up to the next step are its effects. */
   readonly event: number;
 }
 
 /**
- * @param trace with its family's guide, if it is to be told in that one's words
- * @param most steps: a run that goes on by itself has more than those that it goes by
+ * @param trace includes the family's guide if its display names should be used
+ * @param most the maximum number of steps; a run may continue beyond its scripted steps
  */
 export function stepsTold(trace: Trace, most = Infinity): ToldStep[] {
   const found = stepsIn(trace);
@@ -38,13 +39,13 @@ export function stepsTold(trace: Trace, most = Infinity): ToldStep[] {
   });
 }
 
-/** The trace of a recorded run, with its family's guide. */
+/** Opens the trace of a recorded run with its family's guide. */
 export function toldTrace({ family }: Scenario, { trace }: RunResult): Trace {
-  assert(trace !== null, 'a run that is to be told was recorded');
+  assert(trace !== null, 'the run to describe was recorded');
   return openTrace({ ...trace, ...(family && { guide: family.guide }) });
 }
 
-/** That an operation was still open is said when the run is over. */
+/** Excludes the end events of operations still open when the run ends. No step causes them. */
 function isOfAStep({ kind, text }: ToldEvent): boolean {
   return !(kind === 'end' && text.includes('still open at the end'));
 }
@@ -54,7 +55,7 @@ function sentenceOf(trace: Trace, { step, event }: FoundStep, after: readonly To
     const { fault } = step;
     const plain = fault.type === 'crash' && fault.unsynced === 'lost';
     const words = describeFault(plain ? { type: 'crash', node: fault.node } : fault);
-    return capital(words.replace(/^a wall/, 'a wall rises'));
+    return capital(words.replace(/^a (?:random )?(?:one-way )?partition/, '$& starts'));
   }
   const first = trace.event(event);
   const node = whoIn(first);
@@ -66,12 +67,12 @@ function sentenceOf(trace: Trace, { step, event }: FoundStep, after: readonly To
   if (deed !== null) return `${node} ${deed}`;
   const deeds = deedsIn(own.filter((one) => one !== answered));
   const cause = answered ? `${node}’s ${endWords(answered)}` : causeWords(trace, first, guide.gets);
-  const copy = step.fate === 'duplicate' ? ', and a copy is on its way' : '';
+  const copy = step.fate === 'duplicate' ? ', and a duplicate is in flight' : '';
   const who = cause.startsWith(node) ? 'it' : node;
   return deeds.length === 0 ? `${cause}${copy}` : `${cause}${copy}: ${who} ${allOf(deeds)}`;
 }
 
-/** A node, or where its threads are told apart one of these. */
+/** Returns the event's thread if threads are shown separately, and otherwise its node. */
 function whoIn({ node, threads }: ToldEvent): string {
   return threads?.own ?? node;
 }
@@ -79,43 +80,44 @@ function whoIn({ node, threads }: ToldEvent): string {
 function causeWords(trace: Trace, event: ToldEvent, gets: Names | undefined): string {
   const { kind, part, peer, type, why } = event;
   const node = whoIn(event);
-  const what = `${event.copy === 0 ? 'The' : 'A copy of'} ${nameOf(event)} from ${peer} to ${node}`;
+  const article = event.copy === 0 ? 'The' : 'A duplicate';
+  const what = `${article} ${nameOf(event)} from ${peer} to ${node}`;
   switch (kind) {
     case 'deliver':
-      if (event.threads?.other) return `${node} gets ${type} from ${event.threads.other}`;
-      if (peer === node) return `${node}’s ${part} gets ${messageWords(event)}`;
-      return `${node} ${deedIn(gets, event) ?? `gets ${messageWords(event)} from ${peer}`}`;
+      if (event.threads?.other) return `${node} receives ${type} from ${event.threads.other}`;
+      if (peer === node) return `${node}’s ${part} receives ${messageWords(event)}`;
+      return `${node} ${deedIn(gets, event) ?? `receives ${messageWords(event)} from ${peer}`}`;
     case 'lose':
       return `${what} is lost${LOST[why] ?? ''}`;
     case 'delay':
-      return `${what} is held back`;
+      return `${what} is delayed`;
     case 'timerFired':
-      return `${node}’s timer ${type} runs out`;
+      return `${node}’s timer ${event.said?.type ?? displayTimer(type)} fires`;
     case 'synced':
-      return `${node}’s write is on its disk`;
+      return `${node}’s write is synced to disk`;
     case 'linkUp':
-      return `${node} and ${peer} are connected again`;
+      return `${node} and ${peer} reconnect`;
     case 'restart':
-      return `${node} is started again`;
+      return `${node} restarts`;
     default:
-      return `${node} has worked on ${trace.data.guide?.words?.messages?.[type] || type}`;
+      return `${node} finishes processing ${trace.data.guide?.words?.messages?.[type] || type}`;
   }
 }
 
 const LOST: Names = {
-  partition: ' at a wall',
-  down: ', since its receiver is down',
-  closed: ', since its receiver is closed',
+  partition: ' in a partition',
+  down: 'because the recipient is down',
+  closed: 'because the recipient is closed',
 };
 
-/** What the guide says of sending or getting it. */
+/** Returns the guide's phrase for sending or receiving this message. */
 function deedIn(words: Names = {}, event: ToldEvent): string | null {
   const name = event.said?.short ?? event.said?.type ?? event.type;
   return Object.hasOwn(words, name) ? (words[name]?.replace('{peer}', event.peer) ?? null) : null;
 }
 
 function messageWords(event: ToldEvent): string {
-  return event.copy === 0 ? nameOf(event) : `a copy of ${nameOf(event)}`;
+  return event.copy === 0 ? nameOf(event) : `a duplicate ${nameOf(event)}`;
 }
 
 /** `update`, `ClientRequest (add 1)` */
@@ -125,24 +127,24 @@ function nameOf({ said, type: own }: ToldEvent): string {
   return words || own;
 }
 
-/** "get returns sedan", "put fails: exists" */
+/** "get returns sedan", "put fails (exists)" */
 function endWords({ type, why, data }: ToldEvent): string {
   const { value = null, error = null } = fieldsOf(data);
   if (why === 'fail') return `${type} fails (${said(error)})`;
-  if (why !== 'ok') return `${type} ends with its outcome unknown`;
+  if (why !== 'ok') return `${type} ends with an unknown outcome`;
   const answer = said(value);
   return answer === '' ? `${type} succeeds` : `${type} returns ${answer}`;
 }
 
 const MOST_DEEDS = 2;
 
-/** What a node did, the most telling first; what it sent only where there is nothing else. */
+/** Lists a node's most significant actions. Falls back to its sends if there are no others. */
 function deedsIn(events: readonly ToldEvent[]): string[] {
   const told = Object.entries(DEEDS).flatMap(([name, words]) => {
     const alike = events.filter(({ kind, type }) => (kind === 'fact' ? type : kind) === name);
     return alike.map((event) => ({ event, words: words(fieldsOf(event.data), event) }));
   });
-  // Who gets at once what it asks for has not waited.
+  // A node that acquires a resource immediately did not wait, so its request is not mentioned.
   const isGiven = events.some(({ kind, type }) => kind === 'fact' && type === 'holds');
   const distinct = told.filter((one, place) => {
     if (isGiven && one.event.type === 'wants') return false;
@@ -152,7 +154,7 @@ function deedsIn(events: readonly ToldEvent[]): string[] {
   return withOneVerb(deeds.length > 0 ? deeds.map(({ words }) => words) : sendingIn(events));
 }
 
-/** "appends x at 2", "y at 3" */
+/** Omits a repeated verb: "appends x at 2", "y at 3". */
 function withOneVerb([first = '', ...others]: readonly string[]): string[] {
   const verb = first.slice(0, first.indexOf(' ') + 1);
   const rest = others.map((deed) => (deed.startsWith(verb) ? deed.slice(verb.length) : deed));
@@ -167,31 +169,31 @@ function sendingIn(events: readonly ToldEvent[]): string[] {
   });
 }
 
-/** By the name of a fact or the kind of an event. Empty: this one is not worth telling. */
+/** Phrases by fact name or event kind, most significant first. An empty phrase is skipped. */
 const DEEDS: Readonly<Record<string, (data: Fields, event: ToldEvent) => string>> = {
   crash: ({ exit }) => (exit === undefined ? 'crashes' : 'exits'),
-  leads: ({ term }) => `leads in term ${said(term)}`,
-  stands: ({ term }) => `stands for election in term ${said(term)}`,
+  leads: ({ term }) => `becomes leader in term ${said(term)}`,
+  stands: ({ term }) => `becomes a candidate in term ${said(term)}`,
   resigns: () => 'steps down',
   dropped: ({ to }) => (to === '' ? 'drops a message' : `drops a message for ${said(to)}`),
   committed: ({ key, value = null }) =>
-    value === null ? `removes ${said(key)}` : `holds ${said(key)} = ${said(value)}`,
+    value === null ? `removes ${said(key)}` : `stores ${said(key)} = ${said(value)}`,
   applied: (entry) => (entry['command'] ? `applies ${entryWords(entry)}` : ''),
-  truncated: ({ index }) => `cuts its log back before entry ${said(index)}`,
+  truncated: ({ index }) => `truncates its log from entry ${said(index)}`,
   appended: (entry) => (entry['command'] ? `appends ${entryWords(entry)}` : ''),
   installed: ({ index }) => `installs a snapshot up to entry ${said(index)}`,
   holds: ({ by, resource }, { node }) =>
     by === undefined || by === node
-      ? `has ${said(resource)}`
-      : `gives ${said(resource)} to ${said(by)}`,
+      ? `acquires ${said(resource)}`
+      : `grants ${said(resource)} to ${said(by)}`,
   observed: ({ key, value = null }) => `sees that ${said(key)} is ${said(value) || 'gone'}`,
-  end: (_, { type, why }) => `${why === 'ok' ? 'completes' : 'gives up'} its ${type}`,
+  end: (_, { type, why }) => `${why === 'ok' ? 'completes' : 'abandons'} its ${type}`,
   begin: (_, { type }) => (type === 'call' ? 'makes a call' : `calls ${type}`),
   wants: ({ by, resource }, { node }) =>
-    by === undefined || by === node ? `asks for ${said(resource)}` : `lets ${said(by)} wait`,
+    by === undefined || by === node ? `requests ${said(resource)}` : `makes ${said(by)} wait`,
   awaits: ({ of }) => `waits for ${said(of)}`,
-  recalled: () => 'answers from memory',
-  adopted: ({ version }) => `takes over version ${said(version)}`,
+  recalled: () => 'sends a cached reply',
+  adopted: ({ version }) => `adopts version ${said(version)}`,
 };
 
 /** "add 1 at 3" */
@@ -199,7 +201,7 @@ function entryWords({ command = null, index }: Fields): string {
   return `${said(fieldsOf(command)['command'] ?? command)} at ${said(index)}`;
 }
 
-/** What is longer is left to the picture. */
+/** Longer values are truncated. The diagram shows them in full. */
 const LONGEST_VALUE = 40;
 
 function said(value: Json | undefined): string {

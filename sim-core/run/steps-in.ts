@@ -1,6 +1,6 @@
 /**
- * Any recorded run as the steps that it took. What a wall or a dead receiver did to a message is
- * left to them again: only chance and hands become fates.
+ * Step extraction from a recorded run. Only random faults and edits become explicit delivery
+ * outcomes. Losses and delays caused by a partition or a crashed recipient recur by themselves.
  */
 import type { TraceEvent } from '../trace/event.ts';
 import type { Trace } from '../trace/trace.ts';
@@ -8,13 +8,16 @@ import { choiceOf, messageIn } from './event-choice.ts';
 import type { Step } from './spec.ts';
 
 export interface FoundStep {
-  /** With a time where nothing else says when it is due: of a fault, of what was held up. */
+  /**
+   * Includes a time if nothing else determines it, which is the case for faults and delayed
+   * messages.
+   */
   readonly step: Step;
-  /** Its first event. All up to the next step's follow from it. */
+  /** Index of the step's first event. The events up to the next step are its effects. */
   readonly event: number;
 }
 
-/** The starts of nodes are no steps. */
+/** Lists the steps of a run. Node starts are not steps. */
 export function stepsIn(trace: Trace): FoundStep[] {
   const found: FoundStep[] = [];
   const heldUp = new Set<string>();
@@ -40,7 +43,9 @@ function stepAt(trace: Trace, event: TraceEvent): Step | null {
   return choice && 'take' in choice && choice.fate === 'deliver' ? { take: choice.take } : choice;
 }
 
-/** Both ends are told of a fault; what breaks with a lost message is part of its fate. */
+/**
+ * A reset fault notifies both ends. A connection that a lost message breaks is part of that loss.
+ */
 function isReset(trace: Trace, { index, cause }: TraceEvent): boolean {
   const isLoss = cause >= 0 && cause === index - 1 && trace.kind(cause) === 'lose';
   const next = index + 1;

@@ -1,4 +1,4 @@
-/** A run that goes by steps: what happens, when, how it ends, and its link. */
+/** Step-by-step runs: their events, timing, end reason and links. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../scenarios/store/scenarios.ts';
@@ -21,7 +21,9 @@ const RETURN = { take: 'B>A:ball#0~0' };
 const TWO_MS = { type: 'latency', latency: { shape: 'fixed', micros: ms(2) } } as const;
 const ALWAYS = { num: 1, of: 1 };
 
-/** What befalls the ball and the players, each with its time in milliseconds. */
+/**
+ * Runs ping-pong with these steps, and lists the notable events with their times in milliseconds.
+ */
 function rally(steps: readonly Step[], more: Partial<Tiny> = {}, how: Partial<Steps> = {}) {
   const { events, outcome } = watch({
     ...pingPong(2),
@@ -33,14 +35,14 @@ function rally(steps: readonly Step[], more: Partial<Tiny> = {}, how: Partial<St
   return { outcome, told: shown.map(({ kind, node, at }) => `${kind} ${node} ${at / 1000}`) };
 }
 
-describe('a run that goes by steps', () => {
-  it('takes each when it is due, and stops after the last', () => {
+describe('a step-by-step run', () => {
+  it('takes each step when it is due, and stops after the last', () => {
     const { told, outcome } = rally([SERVE, RETURN]);
     expect(told).toEqual(['deliver B 2', 'deliver A 4']);
     expect(outcome).toMatchObject({ ended: 'steps', followed: { pending: ['A>B:ball#1~0'] } });
   });
 
-  it('is late where a step says so, and never early', () => {
+  it('delays a step to its given time, but never takes it early', () => {
     const steps = [
       { ...SERVE, at: ms(7) },
       { ...RETURN, at: ms(8) },
@@ -48,14 +50,14 @@ describe('a run that goes by steps', () => {
     expect(rally(steps).told).toEqual(['deliver B 7', 'deliver A 9']);
   });
 
-  it('lets a fault come a millisecond after the step before, or at its time', () => {
+  it('injects a fault 1 ms after the previous step, or at its given time', () => {
     const steps = [SERVE, { fault: crash('B') }, { fault: restart('B'), at: ms(9) }, RETURN];
     const { told, outcome } = rally(steps);
     expect(told).toEqual(['deliver B 2', 'crash B 3', 'restart B 9', 'deliver A 9']);
     expect(outcome.followed?.taken.map((one) => one?.late)).toEqual([0, 0, 0, ms(5)]);
   });
 
-  it('gives a message its fate, and leaves one without a fate to the walls', () => {
+  it('applies a step’s delivery outcome, and partitions only if it has none', () => {
     const wall = { fault: isolate('B') };
     expect(rally([{ ...SERVE, fate: 'lose' }]).told).toEqual(['lose B 2']);
     expect(rally([{ ...SERVE, fate: 'duplicate' }]).told).toEqual(['deliver B 2', 'duplicate B 2']);
@@ -63,7 +65,7 @@ describe('a run that goes by steps', () => {
     expect(rally([wall, { ...SERVE, fate: 'deliver' }]).told.at(-1)).toBe('deliver B 2');
   });
 
-  it('loses and doubles nothing by chance, whatever the weather', () => {
+  it('ignores random loss and duplication rules', () => {
     const rules = [{ type: 'loss', chance: ALWAYS } as const, TWO_MS];
     const weather = { type: 'weather', rules: [{ type: 'duplication', chance: ALWAYS }] } as const;
     const { told } = rally([SERVE, { fault: weather }, RETURN], {
@@ -72,19 +74,19 @@ describe('a run that goes by steps', () => {
     expect(told).toEqual(['deliver B 2', 'deliver A 4']);
   });
 
-  it('keeps of the script only the crashes in the middle of a step', () => {
+  it('ignores the script except for crashes in the middle of a step', () => {
     const script = [at(ms(1), crash('B')), crashAfter('A', 'racket', 'reply')];
     const { told } = rally([SERVE, RETURN], { script });
     expect(told).toEqual(['deliver B 2', 'deliver A 4', 'crash A 4']);
   });
 
-  it('passes over a step that finds nothing, and takes no time for it', () => {
+  it('skips a step that matches nothing, without advancing time', () => {
     const { told, outcome } = rally([RETURN, { fault: heal(), at: ms(50) }, SERVE]);
     expect(told).toEqual(['deliver B 2']);
     expect(outcome.followed?.taken.map((one) => one !== null)).toEqual([false, false, true]);
   });
 
-  it('goes on by the clock if it is to, with what is overdue first', () => {
+  it('continues as a timed run if asked to, starting with overdue events', () => {
     const { told, outcome } = rally(
       [{ fault: { type: 'clockStep', node: 'A', by: 1 }, at: ms(5) }],
       {},
@@ -109,7 +111,7 @@ const spec: RunSpec = {
   interventions: [],
 };
 
-/** The steps that take what is soonest, but for time-outs, until nothing else is left. */
+/** Lists the steps that always take the earliest event other than a timeout, until none is left. */
 function soonestFirst(how: Pick<Steps, 'smallest'>): Step[] {
   const steps: Step[] = [];
   for (;;) {
@@ -120,18 +122,18 @@ function soonestFirst(how: Pick<Steps, 'smallest'>): Step[] {
   }
 }
 
-describe('the verdicts of a run that goes by steps', () => {
+describe('the verdicts of a step-by-step run', () => {
   const hope = ({ verdicts }: ReturnType<typeof run>) =>
     verdicts.filter(({ kind }) => kind === 'eventually').map(({ outcome }) => outcome);
 
-  it('leave open what has not happened yet, and say nothing of bounds', () => {
+  it('are unknown for pending liveness claims, and do not mention bounds', () => {
     const stopped = run(scenario, stepsRun(spec, []));
     expect(hope(stopped)).toContain('unknown');
     expect(hope(stopped)).not.toContain('violated');
     expect(stopped.verdicts.map(({ claim }) => claim)).not.toContain('run-is-bounded');
   });
 
-  it('are final where nothing is left but timers that never run out', () => {
+  it('are final if only disabled timers are pending', () => {
     const how = { smallest: true } as const;
     const steps = soonestFirst(how);
     const lost = steps.findIndex((step) => 'take' in step && step.take.startsWith('A>server'));
@@ -142,7 +144,7 @@ describe('the verdicts of a run that goes by steps', () => {
     expect(hope(paused)).toContain('violated');
   });
 
-  it('tell which steps found nothing; followed loosely, these take one of their kind', () => {
+  it('report unmatched steps; fuzzy matching takes a step of the same kind', () => {
     const steps = soonestFirst({});
     const shifted = steps.map((step) => {
       return 'take' in step ? { take: step.take.replace('#0~', '#5~') } : step;
@@ -154,8 +156,8 @@ describe('the verdicts of a run that goes by steps', () => {
   });
 });
 
-describe('steps from outside', () => {
-  it('come through a link as they were', () => {
+describe('untrusted steps', () => {
+  it('round-trip through a link', () => {
     fc.assert(
       fc.property(anySteps, (steps) => {
         const link = { spec: { ...spec, interventions: [steps] }, view: {} };
@@ -174,18 +176,21 @@ describe('steps from outside', () => {
     [[steps({ ...SERVE, at: -1 })], 'The time of a step'],
     [[steps(...Array.from({ length: 1001 }, () => SERVE))], 'a list of at most 1000'],
     [[{ ...steps(), smallest: false }], '“smallest” should be true'],
-    [[steps(), steps()], 'Steps say all that happens'],
-    [[steps(), { do: 'fault', at: 0, fault: heal() }], 'Steps say all that happens'],
-  ])('are refused in a sentence: %#', (list, sentence) => {
+    [[steps(), steps()], 'Steps define the whole run'],
+    [[steps(), { do: 'fault', at: 0, fault: heal() }], 'Steps define the whole run'],
+  ])('are rejected with an error message: %#', (list, sentence) => {
     expect(parseInterventions(list)).toEqual({
       ok: false,
       error: expect.stringContaining(sentence),
     });
   });
 
-  it('are refused where they name a node or a configuration that is not there', () => {
+  it('are rejected if they need an unknown node or a missing minimal model', () => {
     const stranger = prepareRun([scenario], stepsRun(spec, [{ fault: crash('C') }]));
-    expect(stranger).toEqual({ ok: false, error: expect.stringContaining('names “C”') });
+    expect(stranger).toEqual({
+      ok: false,
+      error: expect.stringContaining('names the unknown node “C”'),
+    });
     const without = { ...scenario, smallest: () => null };
     const smallest = prepareRun([without], stepsRun(spec, [], { smallest: true }));
     expect(smallest).toEqual({ ok: false, error: expect.stringContaining('has none') });

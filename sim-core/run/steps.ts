@@ -1,11 +1,11 @@
-/** Specs of runs that go by steps (`kernel/by-steps.ts`). */
+/** Specs for step-by-step runs, which follow a list of steps instead of the clock. */
 import type { Intervention, Step, Steps } from '../kernel/interventions.ts';
 import type { RunSpec } from './spec.ts';
 
 /**
- * The spec's variant and seed, going by these steps in the place of its interventions. Its crashes
- * in the middle of a step stay: no step stands for them. The starts of nodes are no steps, and are
- * left out; a smallest configuration has no parameters.
+ * Returns the spec with these steps in place of its interventions. Crashes in the middle of a step
+ * are kept, because no step can express them. Node starts are dropped. A minimal model has no
+ * parameters, so they are cleared for it.
  */
 export function stepsRun(
   spec: RunSpec,
@@ -23,7 +23,7 @@ export function stepsRun(
   };
 }
 
-/** Null for a run that goes by the clock. */
+/** Returns null for a timed run. */
 export function stepsOf(spec: { readonly interventions?: readonly Intervention[] }): Steps | null {
   return spec.interventions?.find((one) => one.do === 'steps') ?? null;
 }

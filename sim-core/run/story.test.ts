@@ -6,20 +6,20 @@ import { watchStory } from './story.ts';
 const wall = { kind: 'partition' } as const;
 const fall = { kind: 'heal' } as const;
 
-/** The numbers of the beats' events, where a run has events of these kinds, in this order. */
+/** Returns the event index of each beat, for a run with events of these kinds in this order. */
 function told(story: readonly Omit<Beat, 'text'>[], ...kinds: readonly TraceEvent['kind'][]) {
   const watch = watchStory(story.map((beat) => ({ ...beat, text: '' })));
   kinds.forEach((kind, index) => watch.see({ kind, index } as TraceEvent));
   return watch.found([]);
 }
 
-it('finds the event of each beat, and leaves out what did not come', () => {
+it('finds the event of each beat, and returns -1 for those that did not occur', () => {
   expect(told([{ when: fall }, { when: wall }], 'start', 'partition', 'partition')).toEqual([
     -1, 1,
   ]);
 });
 
-it('leaves out a beat where what would make it false came first, and only there', () => {
+it('skips a beat only if its unless pattern matched first', () => {
   const crash = { when: { kind: 'crash' }, unless: fall } as const;
   expect(told([crash], 'partition', 'heal', 'crash')).toEqual([-1]);
   expect(told([crash], 'partition', 'crash', 'heal')).toEqual([1]);

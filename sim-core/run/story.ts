@@ -1,4 +1,7 @@
-/** Where a story's beats are in a run: found in one pass over its events, and in its verdicts. */
+/**
+ * Story matching. Locates the event of each story beat, using one pass over the run's events and
+ * then its verdicts.
+ */
 import type { Verdict } from '../checkers/claim.ts';
 import { watcherFor, type Pattern } from '../kernel/pattern.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -6,7 +9,9 @@ import type { Beat } from './lesson.ts';
 
 export interface StoryWatch {
   see(event: TraceEvent, entered?: readonly string[]): void;
-  /** The number of each beat's event, -1 if it did not come. Asked when the run is judged. */
+  /**
+   * Returns each beat's event index, or -1 if it did not occur. Call this once verdicts are known.
+   */
   found(verdicts: readonly Verdict[]): readonly number[];
 }
 
@@ -29,7 +34,7 @@ export function watchStory(story: readonly Beat[]): StoryWatch {
 }
 
 interface Moment {
-  /** The number of its event, -1 as long as it has not come. */
+  /** Index of the matching event, or -1 until it occurs. */
   event: number;
   see(event: TraceEvent, entered?: readonly string[]): void;
 }

@@ -1,4 +1,6 @@
-/** A text parameter: which texts there are, and how they get through mails, chats and shells. */
+/**
+ * Text parameters: which values are valid, and how they survive email, chat programs and shells.
+ */
 import fc from 'fast-check';
 import { expect, it, test } from 'vitest';
 import { anyText } from '../testing/any-text.ts';
@@ -12,16 +14,16 @@ test.each([
   ['(worker:update:2 AND master:stop:1)', 't._28worker.update.2-AND-master.stop.1_29'],
   [' a::b  c. ', 't._20a_3A.b_20-c_2E_20'],
   ['*-_日', 't._2A_2D_5F_E6_97_A5'],
-])('“%s” is written %s', (text, written) => {
+])('“%s” is encoded as %s', (text, written) => {
   expect(writeText(text)).toBe(written);
   expect(readText(written)).toBe(text);
 });
 
-it('comes back as it was typed, and is written with what nothing changes', () => {
+it('round-trips, and is encoded with safe characters only', () => {
   fc.assert(
     fc.property(anyText, (text) => {
       expect(writeText(text)).toMatch(/^t(?:\.[A-Za-z0-9._-]*[A-Za-z0-9])?$/);
-      // Two of a kind are made a dash or an ellipsis by some.
+      // Some programs turn repeated hyphens or dots into a dash or an ellipsis.
       expect(writeText(text)).not.toMatch(/\.\.|--/);
       expect(readText(writeText(text))).toBe(text);
     }),
@@ -29,7 +31,7 @@ it('comes back as it was typed, and is written with what nothing changes', () =>
   );
 });
 
-it('comes back out of a link, whatever that has been through', () => {
+it('round-trips through a link that other programs have rewritten', () => {
   const ways: Readonly<Record<string, (link: string) => string>> = {
     'percent signs for all that is no letter': (link) => `#${encodeURIComponent(link.slice(1))}`,
     'percent signs for some': (link) =>
@@ -55,13 +57,13 @@ it('comes back out of a link, whatever that has been through', () => {
   );
 });
 
-it('may be typed into the address as it is, after its “t.”', () => {
+it('may be typed into the URL unencoded, after “t.”', () => {
   expect(parseLink('#/a?condition=t.worker:update:60%')).toMatchObject({
     value: { spec: { parameters: { condition: 'worker:update:60%' } } },
   });
 });
 
-it('has up to 200 characters, and a link has room for the longest', () => {
+it('has up to 200 characters, and the longest text fits in a link', () => {
   const longest = '🙂'.repeat(LONGEST_TEXT);
   expect(troubleWith(longest)).toBeNull();
   expect(troubleWith(`${longest}!`)).toBe('should have at most 200 characters, not 201');
@@ -74,16 +76,16 @@ test.each([
   ['a\u0000', /control characters/],
   ['a\u0085', /control characters/],
   ['\ud83d', /half of a character/],
-])('%j is refused, wherever it comes from', (text, why) => {
+])('%j is rejected, both directly and in a link', (text, why) => {
   expect(troubleWith(text)).toMatch(why);
   expect(parseLink(`#/a?condition=t.${text}b`)).toMatchObject({
     error: expect.stringMatching(why),
   });
 });
 
-test.each(['t._ZZ', 't.a_E6_97', 't.a_2'])('%s is a text of which a part is missing', (written) => {
+test.each(['t._ZZ', 't.a_E6_97', 't.a_2'])('%s is rejected as damaged', (written) => {
   expect(parseLink(`#/a?condition=${written}`)).toEqual({
     ok: false,
-    error: 'The text “condition” in this link is damaged or cut off.',
+    error: 'The text parameter “condition” in this link is damaged or cut off.',
   });
 });

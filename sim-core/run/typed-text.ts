@@ -1,25 +1,26 @@
 /**
- * What a visitor may type as a text parameter, and how a link carries it: with letters, digits and
- * three signs that no mail, chat or shell changes.
+ * Text parameters: validation, and encoding for links. The encoding uses only letters, digits and
+ * three punctuation characters that email, chat programs and shells leave unchanged.
  *
  *   worker:update:60%    t.worker.update.60_25
  *
- * `t` says that it is a text, so that `7` can be one. Between letters or digits a point is a colon,
- * and a hyphen a blank; every other sign is the bytes of its UTF-8.
+ * The prefix `t` marks the value as text, so that `7` can be text too. Between letters or digits, a
+ * dot encodes a colon and a hyphen encodes a space. Any other character is written as its UTF-8
+ * bytes.
  */
 
-/** Characters, as a reader counts them: an emoji is one. */
+/** Maximum length in code points, so an emoji counts as one. */
 export const LONGEST_TEXT = 200;
 
-/** The rest of a sentence about a text that cannot be taken as it is; null: it can. */
+/** Returns the end of an error message for invalid text, or null if the text is valid. */
 export function troubleWith(text: string, most = LONGEST_TEXT): string | null {
   const length = [...text].length;
   if (length > most) return `should have at most ${most} characters, not ${length}`;
   if (/\p{Cc}/u.test(text)) return 'should have no line breaks, tabs or other control characters';
-  return /\p{Cs}/u.test(text) ? 'should be whole: half of a character is missing' : null;
+  return /\p{Cs}/u.test(text) ? 'should not contain half of a character (a lone surrogate)' : null;
 }
 
-/** Of a text that there is no trouble with. It ends in a letter or a digit. */
+/** Encodes valid text. The result ends in a letter or a digit. */
 export function writeText(text: string): string {
   const bytes = encodeURIComponent(text)
     .replace(/[-_.!~*'()]/g, (sign) => `%${sign.charCodeAt(0).toString(16).toUpperCase()}`)
@@ -30,12 +31,12 @@ export function writeText(text: string): string {
   return text === '' ? 't' : `t.${readable}`;
 }
 
-/** Whether a link gives a text here, damaged or not. */
+/** True if a link value is marked as text, even if it is damaged. */
 export function isText(written: string): boolean {
   return /^t(?:\.|$)/.test(written);
 }
 
-/** The text that a link gives; null if a part of it is missing. */
+/** Decodes a link's text value. Returns null if it is damaged or cut off. */
 export function readText(written: string): string | null {
   const bytes = written
     .slice(2)

@@ -6,7 +6,7 @@ import { isObservation } from './observation.ts';
 export interface VerdictFlags {
   /** The claim holds only because its premise never occurred. */
   readonly exercised?: false;
-  /** The claim is not a safety property of this variant: no outcome of it is a failure. */
+  /** The claim is not a safety property of this variant, so neither outcome is a failure. */
   readonly observation?: true;
 }
 

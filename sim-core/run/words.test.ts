@@ -1,4 +1,4 @@
-/** Faults and interventions, read as a visitor reads them. */
+/** User-facing descriptions of faults and interventions. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ms, seconds } from '../base/time.ts';
@@ -24,31 +24,31 @@ const three = ['S1', 'S2', 'S3'];
 
 test.each<readonly [string, Fault]>([
   ['S1 crashes', crash('S1')],
-  ['S1 crashes, its unsynced writes torn', crash('S1', 'torn')],
+  ['S1 crashes, tearing its unsynced writes', crash('S1', 'torn')],
   ['S1 restarts', restart('S1')],
   ['S1 restarts with an empty disk', restart('S1', 'empty')],
   ['S1 is paused', pause('S1')],
   ['S1 resumes', resume('S1')],
-  ['a wall between S1, S2 and S3, S4, S5', partition(['S1', 'S2'], ['S3', 'S4', 'S5'])],
-  ['a wall on the way from S1 to S2, S3', oneWay(['S1'], ['S2', 'S3'])],
-  ['a wall around S1', isolate('S1')],
+  ['a partition between S1, S2 and S3, S4, S5', partition(['S1', 'S2'], ['S3', 'S4', 'S5'])],
+  ['a one-way partition from S1 to S2, S3', oneWay(['S1'], ['S2', 'S3'])],
+  ['a partition around S1', isolate('S1')],
   [
-    'a wall on the way from that node to some of S1, S2, S3, drawn by luck',
+    'a random one-way partition from that node to some of S1, S2, S3',
     wall({ type: 'drawn', shape: 'reaches', of: three, node: THAT_NODE }),
   ],
   [
-    'walls that leave each of S1, S2, S3 its own majority',
+    'a partition in which each of S1, S2, S3 sees a different majority',
     wall({ type: 'majorityRing', ring: three }),
   ],
-  ['all walls fall', heal()],
+  ['all partitions heal', heal()],
   ['messages from S1 to S2 are held', { type: 'clog', from: 'S1', to: 'S2' }],
   ['messages to S2 are held', { type: 'clog', to: 'S2' }],
-  ['all messages are let through again', { type: 'unclog' }],
+  ['all messages are released', { type: 'unclog' }],
   [
     'S1, S2 and S3 are clogged in turn, within 200 ms',
     { type: 'swizzle', nodes: three, over: ms(200) },
   ],
-  ['the connection of A and B breaks', { type: 'reset', between: ['A', 'B'] }],
+  ['the connection between A and B breaks', { type: 'reset', between: ['A', 'B'] }],
   [
     'the network changes: loss 1 in 50 from S1, latency 1 ms to 5 ms',
     {
@@ -60,15 +60,15 @@ test.each<readonly [string, Fault]>([
     },
   ],
   ['S1’s clock jumps back by 5 ms', { type: 'clockStep', node: 'S1', by: -ms(5) }],
-  ['S1’s clock gains 200 µs a second', { type: 'clockDrift', node: 'S1', ppm: 200 }],
-  ['S1’s clock runs true', { type: 'clockDrift', node: 'S1', ppm: 0 }],
-  ['S1’s clock stands still', { type: 'clockDrift', node: 'S1', ppm: -999_000 }],
+  ['S1’s clock gains 200 µs per second', { type: 'clockDrift', node: 'S1', ppm: 200 }],
+  ['S1’s clock stops drifting', { type: 'clockDrift', node: 'S1', ppm: 0 }],
+  ['S1’s clock stops', { type: 'clockDrift', node: 'S1', ppm: -999_000 }],
   [
     'S1’s disk takes 1 ms to 20 ms to sync',
     { type: 'slowSync', node: 'S1', range: { low: ms(1), high: ms(20) } },
   ],
   [
-    'S1 and S2 are healed, and what else is broken stays so',
+    'S1 and S2 recover, and all other faults become permanent',
     { type: 'liveness', core: ['S1', 'S2'] },
   ],
 ])('says “%s”', (words, fault) => {
@@ -80,17 +80,17 @@ test.each<readonly [string, Intervention]>([
   ['duplicate put 1, copy 1 from A to server', { do: 'duplicate', ...message, copy: 1 }],
   ['delay put 1 from A to server by 10 ms', { do: 'delay', by: ms(10), ...message }],
   ['deliver put 1 from A to server at 30 ms', { do: 'deliver', at: ms(30), ...message }],
-  ['let put 1 from A to server go last', { do: 'last', ...message }],
-  ['every reply lost from 100 ms to 150 ms', { do: 'loseReplies', from: ms(100), until: ms(150) }],
+  ['deliver put 1 from A to server last', { do: 'last', ...message }],
+  ['drop every reply from 100 ms to 150 ms', { do: 'loseReplies', from: ms(100), until: ms(150) }],
   ['S2’s electionTimeout fires at 120 ms', { do: 'hurry', at: ms(120), ...timer }],
   [
-    'S2’s electionTimeout and S3’s electionTimeout 4 fire at one instant',
+    'S2’s electionTimeout and S3’s electionTimeout 4 fire at the same time',
     { do: 'collide', timers: [timer, { ...timer, node: 'S3', n: 3 }] },
   ],
   ['S1 crashes at 400 ms', { do: 'fault', at: ms(400), fault: crash('S1') }],
   [
-    'that node crashes 1 ms after the 2nd fact leads with term 3, with a chance of 3 in 10, up ' +
-      'to 2 times',
+    'that node crashes 1 ms after the 2nd fact leads with term 3, with probability 3 in 10, ' +
+      'up to 2 times',
     {
       do: 'when',
       fault: crash(THAT_NODE),
@@ -115,7 +115,7 @@ test.each<readonly [string, Intervention]>([
     },
   ],
   [
-    'all walls fall at the 2nd sending of AppendEntries by S1 to S2',
+    'all partitions heal at the 2nd sending of AppendEntries by S1 to S2',
     {
       do: 'when',
       fault: heal(),
@@ -140,7 +140,7 @@ test.each<readonly [string, Intervention]>([
   expect(describeIntervention(one)).toBe(words);
 });
 
-test('has words for every intervention there can be', () => {
+test('describes every possible intervention', () => {
   fc.assert(
     fc.property(anyIntervention, (one) => {
       expect(describeIntervention(one)).not.toMatch(/undefined|NaN|\[object|\$node/);
@@ -148,14 +148,14 @@ test('has words for every intervention there can be', () => {
   );
 });
 
-test('names a timer, and which setting of it if not the first', () => {
+test('names a timer, with a number if it was set before', () => {
   expect(describeTimer(timer)).toBe('S2’s electionTimeout');
   expect(describeTimer({ ...timer, n: 2 })).toBe('S2’s electionTimeout 3');
 });
 
-test('begins a row with a capital, and leaves names as they are', () => {
+test('capitalises a description but not a node name', () => {
   expect(capital('drop put 1')).toBe('Drop put 1');
-  expect(capital('a wall around S1')).toBe('A wall around S1');
+  expect(capital('a partition around S1')).toBe('A partition around S1');
   expect(capital('server crashes')).toBe('server crashes');
 });
 

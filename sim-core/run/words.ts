@@ -1,6 +1,6 @@
 /**
- * Faults, interventions and timers in short, plain English, for lists, rows and refusals. A
- * sentence has no capital and no full stop: where it stands alone, the caller adds both.
+ * Short descriptions of faults, interventions and timers, for lists, tables and error messages.
+ * They have no initial capital or full stop. The caller adds both if a description stands alone.
  */
 import { unreachable } from '../base/assert.ts';
 import type { NodeId } from '../base/names.ts';
@@ -16,25 +16,25 @@ import { describePattern, nodeWords } from './pattern-words.ts';
 import { listed } from './resolve.ts';
 import { describeRule, rangeWords, ratioWords } from './rule-words.ts';
 
-/** "S1 crashes", "a wall between S1, S2 and S3, S4, S5" */
+/** "S1 crashes", "a partition between S1, S2 and S3, S4, S5" */
 export function describeFault(fault: Fault): string {
   switch (fault.type) {
     case 'partition':
       return describeWall(fault.wall);
     case 'heal':
-      return 'all walls fall';
+      return 'all partitions heal';
     case 'clog':
       return `${linkWords(fault)} are held`;
     case 'unclog':
-      return `${linkWords(fault)} are let through again`;
+      return `${linkWords(fault)} are released`;
     case 'swizzle':
       return `${listed(fault.nodes)} are clogged in turn, within ${timeWords(fault.over)}`;
     case 'reset':
-      return `the connection of ${fault.between.map(nodeWords).join(' and ')} breaks`;
+      return `the connection between ${fault.between.map(nodeWords).join(' and ')} breaks`;
     case 'weather':
       return weatherWords(fault.rules.map(describeRule));
     case 'liveness':
-      return `${listed(fault.core.map(nodeWords))} are healed, and what else is broken stays so`;
+      return `${listed(fault.core.map(nodeWords))} recover, and all other faults become permanent`;
     default:
       return nodeFaultWords(fault);
   }
@@ -51,13 +51,13 @@ export function describeIntervention(one: Intervention): string {
     case 'deliver':
       return `deliver ${describeMessage(one)} at ${timeWords(one.at)}`;
     case 'last':
-      return `let ${describeMessage(one)} go last`;
+      return `deliver ${describeMessage(one)} last`;
     case 'loseReplies':
-      return `every reply${one.to === undefined ? '' : ` to ${one.to}`} lost ${stretch(one)}`;
+      return `drop every reply${one.to === undefined ? '' : ` to ${one.to}`} ${stretch(one)}`;
     case 'hurry':
       return `${describeTimer(one)} fires at ${timeWords(one.at)}`;
     case 'collide':
-      return `${one.timers.map(describeTimer).join(' and ')} fire at one instant`;
+      return `${one.timers.map(describeTimer).join(' and ')} fire at the same time`;
     case 'swarm':
       return swarmWords(one);
     case 'steps':
@@ -81,44 +81,45 @@ export function describeScripted(scripted: ScriptedFault): string {
   }
   const { when, fault, after = 0, chance, times = 1 } = scripted;
   const later = after === 0 ? 'at' : `${timeWords(after)} after`;
-  const perhaps = chance ? `, with a chance of ${ratioWords(chance)}` : '';
+  const perhaps = chance ? `, with probability ${ratioWords(chance)}` : '';
   const often = times > 1 ? `, up to ${times} times` : '';
   return `${describeFault(fault)} ${later} ${describePattern(when)}${perhaps}${often}`;
 }
 
-/** "S2’s electionTimeout", and which setting of it if not the first. */
+/**
+ * "S2’s electionTimeout", followed by a number if it is not the first time that the timer was set.
+ */
 export function describeTimer({ node, timer, n }: TimerName): string {
   return `${nodeWords(node)}’s ${timer}${n === 0 ? '' : ` ${n + 1}`}`;
 }
 
-/** Begins with a capital: for a row of its own. The name of a node stays as it is. */
+/** Capitalises a description, unless it begins with a node name. */
 export function capital(words: string): string {
   return BEGINNINGS.test(words) ? words.charAt(0).toUpperCase() + words.slice(1) : words;
 }
 
-const BEGINNINGS =
-  /^(?:a|all|delay|deliver|drop|duplicate|every|go|let|messages|random|that|the|walls) /;
+const BEGINNINGS = /^(?:a|all|delay|deliver|drop|duplicate|follow|messages|random|that|the) /;
 
-/** Said of an intervention that acted on nothing in a run. */
+/** Describes an intervention that matched nothing in a run. */
 export function notAppliedWords(one: Intervention): string {
   const [first, ...more] = one.do === 'steps' ? one.steps : [];
   if (first) {
     const others = more.length > 0 ? ` and ${more.length} more` : '';
-    return `The step “${describeStep(first)}”${others} found nothing to act on in this run.`;
+    return `The step “${describeStep(first)}”${others} matched nothing in this run.`;
   }
-  return `The intervention “${describeIntervention(one)}” found nothing to act on in this run.`;
+  return `The intervention “${describeIntervention(one)}” matched nothing in this run.`;
 }
 
-/** "A>server:put#0~0", "lose A>server:put#0~0", "S1 crashes": as it stands in a file. */
+/** "A>server:put#0~0", "lose A>server:put#0~0", "S1 crashes". Names are spelt as in a run file. */
 export function describeStep(step: Step): string {
   if ('fault' in step) return describeFault(step.fault);
   return step.fate ? `${step.fate} ${step.take}` : step.take;
 }
 
 function stepsWords({ steps, smallest, goesOn }: Steps): string {
-  const of = smallest ? ' of the smallest configuration' : '';
-  const then = goesOn ? 'then on with no further fault' : 'and no further';
-  return `go by ${count(steps.length, 'step')}${of}, ${then}`;
+  const of = smallest ? ' of the minimal model' : '';
+  const then = goesOn ? 'then continue without faults' : 'then stop';
+  return `follow ${count(steps.length, 'step')}${of}, ${then}`;
 }
 
 function describeWall(wall: Wall | DrawnWall): string {
@@ -126,13 +127,13 @@ function describeWall(wall: Wall | DrawnWall): string {
     case 'groups':
       return sidesWords(wall.groups);
     case 'oneWay':
-      return `a wall on the way from ${commas(wall.from)} to ${commas(wall.to)}`;
+      return `a one-way partition from ${commas(wall.from)} to ${commas(wall.to)}`;
     case 'isolate':
-      return `a wall around ${nodeWords(wall.node)}`;
+      return `a partition around ${nodeWords(wall.node)}`;
     case 'bridge':
       return `${sidesWords(wall.sides)}, with ${nodeWords(wall.node)} as a bridge`;
     case 'majorityRing':
-      return `walls that leave each of ${commas(wall.ring)} its own majority`;
+      return `a partition in which each of ${commas(wall.ring)} sees a different majority`;
     case 'drawn':
       return drawnWords(wall);
     default:
@@ -141,22 +142,22 @@ function describeWall(wall: Wall | DrawnWall): string {
 }
 
 function sidesWords(sides: readonly (readonly NodeId[])[]): string {
-  return `a wall between ${sides.map(commas).join(' and ')}`;
+  return `a partition between ${sides.map(commas).join(' and ')}`;
 }
 
 function drawnWords({ shape, of, node = '' }: DrawnWall): string {
   const among = `of ${commas(of)}`;
   switch (shape) {
     case 'isolate':
-      return `a wall around one ${among}, drawn by luck`;
+      return `a random partition around one ${among}`;
     case 'halves':
-      return `a wall between two halves ${among}, drawn by luck`;
+      return `a random partition between two halves ${among}`;
     case 'bridge':
-      return `a wall with one ${among} as a bridge, drawn by luck`;
+      return `a random partition with one ${among} as a bridge`;
     case 'majorityRing':
-      return `walls that leave each ${among} its own majority, drawn by luck`;
+      return `a random partition in which each ${among} sees a different majority`;
     case 'reaches':
-      return `a wall on the way from ${nodeWords(node)} to some ${among}, drawn by luck`;
+      return `a random one-way partition from ${nodeWords(node)} to some ${among}`;
     default:
       return unreachable(shape);
   }
@@ -187,23 +188,23 @@ function nodeFaultWords(fault: NodeFault): string {
 }
 
 function jumpWords(node: string, by: Micros): string {
-  return `${node}’s clock jumps ${by < 0 ? 'back' : 'ahead'} by ${timeWords(Math.abs(by))}`;
+  return `${node}’s clock jumps ${by < 0 ? 'back' : 'forward'} by ${timeWords(Math.abs(by))}`;
 }
 
 function driftWords(node: string, ppm: number): string {
-  if (ppm === 0) return `${node}’s clock runs true`;
-  if (ppm === STANDING_STILL) return `${node}’s clock stands still`;
-  return `${node}’s clock ${ppm < 0 ? 'loses' : 'gains'} ${Math.abs(ppm)} µs a second`;
+  if (ppm === 0) return `${node}’s clock stops drifting`;
+  if (ppm === STANDING_STILL) return `${node}’s clock stops`;
+  return `${node}’s clock ${ppm < 0 ? 'loses' : 'gains'} ${Math.abs(ppm)} µs per second`;
 }
 
 function unsyncedWords(unsynced: 'lost' | 'torn' | undefined): string {
   if (unsynced === undefined) return '';
-  return unsynced === 'lost' ? ', its unsynced writes lost' : ', its unsynced writes torn';
+  return unsynced === 'lost' ? ', losing its unsynced writes' : ', tearing its unsynced writes';
 }
 
 function weatherWords(rules: readonly string[]): string {
   return rules.length === 0
-    ? 'the network is as it was at first'
+    ? 'the network returns to its initial conditions'
     : `the network changes: ${rules.join(', ')}`;
 }
 

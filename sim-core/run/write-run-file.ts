@@ -1,13 +1,13 @@
 /**
- * Writes a run as a file. What reads one is in `run-file.ts`, with a parser that the page fetches
- * only when a file is opened.
+ * Run file writer. The reader is separate, in `run-file.ts`, so that the page loads its parser only
+ * when a file is opened.
  */
 import type { Link } from './link.ts';
 
 export const RUN_FORMAT = 'lightcone-run';
 export const RUN_VERSION = 1;
 
-/** Bytes: ten times what the longest link takes. */
+/** Maximum size in bytes, about ten times that of the longest link. */
 export const LARGEST_RUN_FILE = 100_000;
 
 export const LONGEST_TITLE = 200;

@@ -1,37 +1,39 @@
 /**
- * What a student has answered: kept on the device, handed in as a file or a link, and graded anew
- * by the teacher's own command. Plain data.
+ * Student answers, as plain data. They are stored on the device, submitted as a file or link, and
+ * graded again by the teacher's `lightcone grade`.
  */
 import type { Settings } from '../run/spec.ts';
 import type { Attempt } from './challenge.ts';
 
 export type GivenAnswer = LessonAnswer | ChallengeAnswer | OwnAnswer;
 
-/** To what a lesson asked of one run. */
+/** An answer to a lesson's question about one run. */
 export interface LessonAnswer {
   /** `store/put-versus-update` */
   readonly lesson: string;
   readonly variant: string;
   readonly seed: number;
   readonly parameters: Settings;
-  /** From 0. */
+  /** Index of the selected choice. */
   readonly choice: number;
   readonly sure: Sureness;
-  /** Of a hundred runs, so many were guessed to end as `HowOften` asks. */
+  /** The student's guess for the `RateQuestion`, out of 100 runs. */
   readonly often?: number;
 }
 
 export const SURENESS = ['guess', 'think so', 'sure'] as const;
 export type Sureness = (typeof SURENESS)[number];
 
-/** The newest attempt at a challenge, or the one that solved it. */
+/** The attempt that solved a challenge, or else the latest attempt. */
 export type ChallengeAnswer = Attempt & {
   readonly hints?: number;
-  /** As the player's own page has graded it; left out: it does not solve it. */
+  /**
+   * Points awarded by the player's own page. Omitted if the attempt did not solve the challenge.
+   */
   readonly points?: number;
 };
 
-/** To a question that a teacher has put into a course. */
+/** An answer to a question that a teacher added to a course. */
 export interface OwnAnswer {
   /** The question's name in its pack. */
   readonly question: string;

@@ -1,6 +1,6 @@
 /**
- * Make it happen: a run is changed by hand until something comes true that did not before. Judged
- * by running it, so that a new way is as right as the known one.
+ * "Make it happen" challenges. The player edits a run until a goal is reached. Attempts are graded
+ * by running them, so a new solution counts as much as the known one.
  */
 import { ok, wrong, type Result } from '../base/result.ts';
 import type { Verdict } from '../checkers/claim.ts';
@@ -15,18 +15,18 @@ import type { Attempt, Challenge, ChallengeCard, Graded, Play } from './challeng
 import { deedsIn, type Deed } from './deeds.ts';
 import { notYet, solved } from './grade.ts';
 
-/** All but the scenario that it runs: plain data, and what it thinks of wrong attempts. */
+/** Definition of an edit challenge, without its scenario. */
 export interface HandChallenge {
   readonly card: ChallengeCard & { readonly play: Extract<Play, { readonly by: 'hand' }> };
-  /** A claim violated by something that happened, or an event that comes. */
+  /** An event that must occur, or a claim that must be violated with its premise exercised. */
   readonly goal: Beat['when'];
-  /** Said of a run that solves it; left out: what the claim says of that run. */
+  /** Message for a successful run. Defaults to the claim's verdict. */
   readonly happened?: string;
-  /** Said of every run that does not. */
+  /** Message for an unsuccessful run. */
   readonly otherwise: string;
-  /** What people try first: the first of these that one of their deeds is like. */
+  /** Hints for common wrong attempts. The first one that matches a player action is used. */
   readonly known: readonly KnownAttempt[];
-  /** For all others. */
+  /** Fallback hint. */
   readonly hint: string;
   readonly idea: string;
 }
@@ -40,13 +40,13 @@ export function byHand(challenge: HandChallenge, scenario: Scenario): Challenge 
   return { card: challenge.card, grade: (attempt) => gradeByHand(challenge, scenario, attempt) };
 }
 
-/** The scenario that its player changes. */
+/** Returns the id of the scenario that the player edits. */
 export function startOf({ card }: HandChallenge): string {
   const parsed = parseLink(card.play.start);
   return parsed.ok ? parsed.value.spec.scenario : '';
 }
 
-/** A run with more events is stopped: one that goes round in circles would take too long. */
+/** Event limit, so that a run that loops does not take too long to grade. */
 const MOST_EVENTS = 50_000;
 
 function gradeByHand(
@@ -69,20 +69,20 @@ function gradeByHand(
   return ok(notYet(sentence, tried?.hint ?? hint));
 }
 
-const NO_LINK = 'This challenge is solved by changing a run, so hand in its link.';
+const NO_LINK = 'This challenge is solved by editing a run, so submit the run’s link.';
 
 function follow(link: string, scenario: Scenario): Result<Prepared> {
   const parsed = parseLink(link);
   return parsed.ok ? prepareRun([scenario], parsed.value.spec) : parsed;
 }
 
-/** In which way a run did not begin as the challenge does; null: it did. */
+/** Describes how a run's setup differs from the challenge's, or returns null if it does not. */
 function whereElse({ spec }: Prepared, { spec: start }: Prepared): string | null {
-  if (spec.variant !== start.variant) return 'your run is of another variant.';
+  if (spec.variant !== start.variant) return 'your run uses a different variant.';
   if (spec.seed !== start.seed) return `your run has seed ${spec.seed}, not ${start.seed}.`;
   const names = Object.keys({ ...spec.parameters, ...start.parameters });
   const other = names.find((name) => spec.parameters[name] !== start.parameters[name]);
-  return other === undefined ? null : `in your run “${other}” is not what it was.`;
+  return other === undefined ? null : `your run has a different value for “${other}”.`;
 }
 
 function judge({ goal, happened, otherwise }: HandChallenge, { built, spec }: Prepared) {
@@ -97,7 +97,7 @@ function judge({ goal, happened, otherwise }: HandChallenge, { built, spec }: Pr
   return { isReached, sentence: [otherwise, ...inVain, ...endless].join(' ') };
 }
 
-const TOO_LONG = `The run was stopped after ${MOST_EVENTS} events: it does not come to an end.`;
+const TOO_LONG = `The run did not finish and was stopped after ${MOST_EVENTS} events.`;
 
 function isBroken(name: string) {
   return ({ claim, outcome }: Verdict) => claim === name && outcome === 'violated';

@@ -1,6 +1,6 @@
 /**
- * A challenge: something to bring about in a run, to mend, to put in order or to predict. What a
- * page shows of it is plain data; whether an attempt solves it is found by running it.
+ * Challenges. The player has to cause something in a run, fix a rule, order steps or predict an
+ * outcome. The card shown on the page is plain data. An attempt is graded by running it.
  */
 import type { Result } from '../base/result.ts';
 import type { Scenario } from '../run/scenario.ts';
@@ -9,8 +9,8 @@ import type { RunSpec } from '../run/spec.ts';
 export interface Challenge {
   readonly card: ChallengeCard;
   /**
-   * Any attempt that does what was asked is right. Takes two seconds at most, and always says the
-   * same. An attempt that does not fit the challenge is refused with a sentence.
+   * Accepts any attempt that reaches the goal. Grading is deterministic and takes at most two
+   * seconds. Returns an error for an attempt that does not fit the challenge.
    */
   grade(attempt: Attempt): Result<Graded>;
 }
@@ -18,33 +18,33 @@ export interface Challenge {
 const KINDS = ['make', 'repair', 'order', 'predict'] as const;
 export type ChallengeKind = (typeof KINDS)[number];
 
-/** What is known of it before anybody has tried: no answer is in it. */
+/** The public description of a challenge. It does not contain the solution. */
 export interface ChallengeCard {
-  /** `make/lost-booking`: its kind, and a name of its own. */
+  /** The kind and a unique name: `make/lost-booking`. */
   readonly id: string;
   readonly kind: ChallengeKind;
   readonly level: 1 | 2 | 3 | 4;
-  /** How long it takes, about. */
+  /** Estimated duration. */
   readonly minutes: number;
   readonly title: string;
-  /** Words in `backquotes` are identifiers, those in *stars* are values. */
+  /** Words in `backquotes` are identifiers, and words in *stars* are values. */
   readonly ask: string;
-  /** The fewest steps that solve it. */
+  /** The minimum number of steps that solve the challenge. */
   readonly par: number;
   readonly play: Play;
 }
 
-/** What there is to do. */
+/** The way in which a challenge is played. */
 export type Play =
-  /** Change a run by hand, with some of the tools. */
+  /** Edit a run with the given tools. */
   | { readonly by: 'hand'; readonly start: string; readonly tools: readonly ToolId[] }
-  /** Turn each switch to one of its options. */
+  /** Set each switch to one of its options. */
   | { readonly by: 'switches'; readonly switches: readonly Switch[] }
-  /** Lay some of the tiles, or all, one after the other. */
+  /** Arrange some or all of the tiles in order. */
   | { readonly by: 'tiles'; readonly tiles: readonly Option[] }
   | { readonly by: 'guess'; readonly guesses: readonly Guess[] };
 
-/** What is done to a run by hand: each is one step, however many interventions it takes. */
+/** An editing tool. Each use counts as one step, even if it takes several interventions. */
 export type ToolId =
   | 'drop'
   | 'delay'
@@ -72,16 +72,16 @@ export type Guess = { readonly id: string; readonly ask: string } & (
       readonly least: number;
       readonly most: number;
       readonly unit: string;
-      /** So far from the truth is still near enough; left out: only the number itself is. */
+      /** Tolerance. If omitted, only the exact number is correct. */
       readonly near?: number;
     }
-  /** One of them is right. */
+  /** Exactly one option is correct. */
   | { readonly of: 'one'; readonly options: readonly Option[] }
-  /** Any number of them may be. */
+  /** Any number of options may be correct. */
   | { readonly of: 'some'; readonly options: readonly Option[] }
 );
 
-/** What a player hands in. Plain data, and as untrusted as a link. */
+/** A player's submission. It is plain data and untrusted. */
 export type Attempt = { readonly challenge: string } & (
   | { readonly link: string }
   | { readonly switches: { readonly [id: string]: string } }
@@ -92,21 +92,21 @@ export type Attempt = { readonly challenge: string } & (
 export interface Graded {
   readonly solved: boolean;
   /**
-   * 3 where it is solved, and 2 more with no more steps than par. `gradeAttempt` adds 1 where no
-   * hint was asked for.
+   * 3 points for solving, plus 2 for using no more steps than par. `gradeAttempt` adds 1 if no hint
+   * was used.
    */
   readonly points: number;
-  /** What came of the attempt. */
+  /** The outcome of the attempt. */
   readonly sentence: string;
-  /** Where it is not solved: the next step to think about, as a question. */
+  /** If unsolved: a question that points to the next step. */
   readonly hint: string | null;
-  /** Where it is solved: what it has shown. */
+  /** If solved: the idea that the challenge demonstrates. */
   readonly idea: string | null;
-  /** A run that shows what is wrong with the attempt, the shortest that is known. */
+  /** The shortest known counterexample to the attempt. */
   readonly shownBy: ShownBy | null;
 }
 
-/** A run that no link leads to: its scenario is the attempt. */
+/** A failing run. It has no link, because its scenario is built from the attempt. */
 export interface ShownBy {
   readonly scenario: Scenario;
   readonly spec: RunSpec;

@@ -1,4 +1,4 @@
-/** Deeds, as players count them. */
+/** Grouping of interventions into player actions. */
 import { expect, it } from 'vitest';
 import { deedsIn } from './deeds.ts';
 
@@ -9,13 +9,13 @@ const toolsOf = (...made) => {
   return deeds.ok ? deeds.value.map(({ tool, node, at, lasts }) => [tool, node, at, lasts]) : deeds;
 };
 
-it('counts a crash and its restart as one deed, in whatever order they were made', () => {
+it('counts a crash and its restart as one action, in either order', () => {
   expect(toolsOf(fault(30, 'restart', 'A'), fault(10, 'crash', 'A'))).toEqual([
     ['crash for', 'A', 10, 20],
   ]);
 });
 
-it('ends each crash with the next restart of the same node', () => {
+it('pairs each crash with the next restart of the same node', () => {
   const made = [
     fault(10, 'crash', 'A'),
     fault(15, 'restart', 'B'),
@@ -30,15 +30,15 @@ it('ends each crash with the next restart of the same node', () => {
   ]);
 });
 
-it('refuses what no tool does, and says what there is', () => {
+it('rejects an edit that no tool makes, and lists the allowed tools', () => {
   const refused = (one, ...tools) => deedsIn([one], tools).error;
   expect(refused(fault(10, 'pause', 'A'), 'crash', 'pause for')).toBe(
-    '“A is paused at 0.01 ms” is not allowed here. ' +
-      'You can crash a node for good or pause a node for a while.',
+    '“A is paused at 0.01 ms” is not allowed here. You can crash a node permanently or pause ' +
+      'a node for a while.',
   );
   expect(refused(fault(10, 'restart', 'A'), 'crash for')).toMatch(/^“A restarts/);
   const wiped = fault(20, 'restart', 'A', { disk: 'empty' });
   expect(refused(wiped, 'crash for')).toMatch(/^“A restarts with an empty disk/);
   expect(refused(fault(10, 'crash', 'A', { unsynced: 'lost' }), 'crash')).toMatch(/is not allowed/);
-  expect(refused({ do: 'loseReplies', from: 0, until: 9 }, 'drop')).toMatch(/You can lose a/);
+  expect(refused({ do: 'loseReplies', from: 0, until: 9 }, 'drop')).toMatch(/You can drop a/);
 });

@@ -1,6 +1,6 @@
 /**
- * What was done to a run by hand, as its player counts it: to stop a node for a while is one deed,
- * and two interventions.
+ * Player actions: edits to a run, grouped as the player sees them. Stopping a node for a while is
+ * one action but two interventions.
  */
 import { ok, wrong, type Result } from '../base/result.ts';
 import type { Micros } from '../base/time.ts';
@@ -10,21 +10,21 @@ import type { ToolId } from './challenge.ts';
 
 export interface Deed {
   readonly tool: ToolId;
-  /** Of a message the sender; else what crashes, pauses or has the timer. */
+  /** The sender of a message, or the node that crashes, pauses or owns the timer. */
   readonly node: string;
-  /** Of a message the receiver; of two timers the node of the other one; else ''. */
+  /** The receiver of a message, the node of the second timer, or ''. */
   readonly peer: string;
-  /** Of the message or the timer; else ''. */
+  /** The message type, the timer name, or ''. */
   readonly type: string;
-  /** Which message or setting of that type, from 0. */
+  /** Zero-based number of the message or timer setting within its type. */
   readonly n: number;
-  /** When a node or a timer is struck; of a message 0. */
+  /** Time of an action on a node or timer. 0 for a message. */
   readonly at: Micros;
-  /** How long a message is late, or a node away; 0: for ever, or that makes no sense. */
+  /** Duration of a delay or outage. 0 if it is permanent or has no duration. */
   readonly lasts: Micros;
 }
 
-/** @param tools what may be used; anything else is refused with a sentence */
+/** @param tools the allowed tools; any other edit is an error */
 export function deedsIn(
   interventions: readonly Intervention[],
   tools: readonly ToolId[],
@@ -44,7 +44,7 @@ export function deedsIn(
   return ok(deeds);
 }
 
-/** "lose a message or restart a node" */
+/** "drop a message or crash a node permanently" */
 export function toolsInWords(tools: readonly ToolId[]): string {
   const words = tools.map((tool) => TOOL_WORDS[tool]);
   const last = words.at(-1) ?? 'only watch';
@@ -52,19 +52,21 @@ export function toolsInWords(tools: readonly ToolId[]): string {
 }
 
 const TOOL_WORDS: Readonly<Record<ToolId, string>> = {
-  drop: 'lose a message',
+  drop: 'drop a message',
   delay: 'delay a message',
   duplicate: 'duplicate a message',
-  crash: 'crash a node for good',
+  crash: 'crash a node permanently',
   'crash for': 'crash a node and restart it',
   'pause for': 'pause a node for a while',
-  fire: 'let a timer fire now',
-  collide: 'let two timers collide',
+  fire: 'fire a timer now',
+  collide: 'fire two timers at once',
 };
 
 const ENDS = { crash: 'restart', pause: 'resume' } as const;
 
-/** A crash with the restart that ends it, a pause with its end. No tool takes a disk away. */
+/**
+ * Pairs a crash with its restart, and a pause with its resume. No tool restarts with an empty disk.
+ */
 function pairWith(
   one: Intervention,
   interventions: readonly Intervention[],
@@ -81,7 +83,7 @@ function pairWith(
   }
 }
 
-/** Null where no tool does this. */
+/** Returns null if no tool makes this intervention. */
 function deedOf(one: Intervention, end: Intervention | null): Deed | null {
   switch (one.do) {
     case 'drop':
@@ -111,7 +113,7 @@ function deedOf(one: Intervention, end: Intervention | null): Deed | null {
   }
 }
 
-/** A process that dies or stands still; a pause for good is no tool. */
+/** Converts a crash or pause to an action. No tool pauses a node permanently. */
 function away(fault: Fault, at: Micros, lasts: Micros): Deed | null {
   if (fault.type !== 'crash' && fault.type !== 'pause') return null;
   if (fault.type === 'crash' ? fault.unsynced !== undefined : lasts === 0) return null;

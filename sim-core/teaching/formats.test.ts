@@ -1,4 +1,4 @@
-/** Packs and answers as files: what is written is read again, and what is wrong gets a sentence. */
+/** Pack and answer files round-trip, and invalid ones are rejected with an error message. */
 import { describe, expect, it } from 'vitest';
 import type { GivenAnswer } from './answer.ts';
 import { linkOfAnswers, writeAnswers } from './handed-in.ts';
@@ -18,7 +18,7 @@ import { readPack } from './read-pack.ts';
 const PACK: Pack = {
   id: 'databases',
   title: 'Databases & <b>more</b>',
-  text: 'Two lines,\nand a sign: é 🚗',
+  text: 'Two lines,\nand non-ASCII: é 🚗',
   steps: [
     { heading: 'First week', minutes: 10 },
     {
@@ -35,8 +35,8 @@ const PACK: Pack = {
     { question: 'own-words', ask: 'And in your own words?' },
   ],
   solutions: {
-    'why-silent': { choice: 1, text: 'The answer was lost.' },
-    'own-words': { text: 'That no answer is not a no.' },
+    'why-silent': { choice: 1, text: 'The reply was lost.' },
+    'own-words': { text: 'A missing reply does not mean failure.' },
   },
 };
 
@@ -55,7 +55,7 @@ const ANSWERS: readonly GivenAnswer[] = [
 ];
 
 describe('a pack', () => {
-  it('is read as it was written, also as other programs save it', () => {
+  it('round-trips, also with a comment, quoted numbers and a byte order mark', () => {
     const whole = { ok: true, value: { pack: PACK, notices: [] } };
     expect(readPack(writePack(PACK, 'with solutions'))).toEqual(whole);
     const byHand = writePack(PACK, 'with solutions')
@@ -64,13 +64,13 @@ describe('a pack', () => {
     expect(readPack(`\ufeff${byHand}`)).toEqual(whole);
   });
 
-  it('has no solutions in what students get, nor in a link', () => {
+  it('omits the solutions from the student file and from links', () => {
     const { solutions: _, ...apart } = PACK;
     expect(readPack(writePack(PACK, 'without'))).toMatchObject({ value: { pack: apart } });
     const packed = packText(writePackForLink(PACK));
     expect(packed.length).toBeLessThan(LONGEST_PACKED);
     const unpacked = unpackText(packed, LARGEST_PACK);
-    // As it comes where the link ends a sentence.
+    // A link at the end of a sentence picks up punctuation.
     expect(unpackText(`${packed}.)`, LARGEST_PACK)).toEqual(unpacked);
     expect(unpacked.ok && readPack(unpacked.value)).toEqual({
       ok: true,
@@ -78,38 +78,38 @@ describe('a pack', () => {
     });
   });
 
-  it('keeps what it can of a later version’s, and says what it left out', () => {
+  it('from a later version is read as far as possible, with notices', () => {
     const later = JSON.parse(writePack(PACK, 'without'));
     later.steps.push({ video: 'film' }, { lesson: 'store/aba', hide: ['legend'], colour: 'red' });
     const read = readPack(JSON.stringify(later));
     expect(read.ok && read.value.pack.steps).toHaveLength(PACK.steps.length + 1);
     expect(read.ok && read.value.notices).toEqual([
-      'Step 6: this Lightcone does not know its kind: it is left out.',
-      'This Lightcone cannot hide “legend”: there are text and verdicts.',
-      'This Lightcone does not know the field “colour”: it is ignored.',
+      'Step 6: this version of Lightcone does not support its kind, so it is skipped.',
+      'This version of Lightcone cannot hide “legend”, only text and verdicts.',
+      'Unknown field “colour” is ignored.',
     ]);
   });
 
   it.each([
-    ['{"format":"lightcone-pack","version":2}', /made by a newer Lightcone: its version is 2/],
-    ['{"format":"lightcone-answers","version":1}', /holds what a student has answered/],
-    ['[]', /no JSON object in it/],
+    ['{"format":"lightcone-pack","version":2}', /newer version of Lightcone \(file version 2\)/],
+    ['{"format":"lightcone-answers","version":1}', /contains a student’s answers/],
+    ['[]', /does not contain a JSON object/],
     ['{"format":', /Line 1, column 11/],
     [' '.repeat(LARGEST_PACK + 1), /at most 200000/],
-    [withStep({ lesson: 'counter' }), /^Step 1: A lesson should be named like store\/counter/],
+    [withStep({ lesson: 'counter' }), /^Step 1: A lesson should be an id like store\/counter/],
     [withStep({ lesson: 'store/aba', seed: -1 }), /^Step 1: The seed should be a whole number/],
-    [withStep({ lesson: 'store/aba', variants: 'a' }), /did you mean “variant”/],
-    [withStep({ question: 'a', ask: '?', choices: ['one'] }), /two choices at least/],
+    [withStep({ lesson: 'store/aba', variants: 'a' }), /[Dd]id you mean “?variant/],
+    [withStep({ question: 'a', ask: '?', choices: ['one'] }), /at least two choices/],
     [withStep({ question: 'A b', ask: '?' }), /lower-case words with hyphens/],
     [withStep({ question: 'a', ask: '?', choices: ['one', 'one'] }), /two of the choices are/],
     [withStep('store/aba'), /^Step 1: it should be an object/],
-  ])('that is wrong gets a sentence: %.60s', (text, sentence) => {
+  ])('that is invalid is rejected: %.60s', (text, sentence) => {
     const read = readPack(text);
     expect(read.ok).toBe(false);
     expect(read.ok ? '' : read.error).toMatch(sentence);
   });
 
-  it('leads to the run that its teacher saw', () => {
+  it('links to the run that the teacher saw', () => {
     const step = { lesson: 'store/counter', seed: 7, parameters: { think: 80 } };
     expect(linkOfStep(step)).toBe('#/store/counter?seed=7&think=80&ask');
     expect(linkOfStep({ lesson: 'store/counter' })).toBe('#/store/counter');
@@ -117,7 +117,7 @@ describe('a pack', () => {
   });
 });
 
-it('is opened by the page from the address, with all that is in the file', () => {
+it('a file converts to a link with its whole content', () => {
   const whole = writePack(PACK, 'with solutions');
   const link = linkOfFile(whole);
   const packed = link.ok ? link.value.replace('#/teach?packed=', '') : '';
@@ -128,17 +128,17 @@ it('is opened by the page from the address, with all that is in the file', () =>
   expect(linkOfFile('{"format":"lightcone-pack"}').ok).toBe(false);
 });
 
-describe('what a student hands in', () => {
+describe('a submission', () => {
   const handed = { name: 'Ada', saved: '2027-03-01T10:15:00Z', answers: ANSWERS };
 
-  it('is read as it was written, from a file and from a link', () => {
+  it('round-trips through a file and through a link', () => {
     const found = readAnswers(writeAnswers(handed));
     expect(found).toMatchObject({ ok: true, value: { handed, notices: [] } });
     const link = `See https://example.org/lightcone/${linkOfAnswers(handed)}.`;
     expect(readAnswersInLink(packedAnswersIn(link) ?? '')).toEqual(found);
   });
 
-  it('has no points, and is read without them where a file has some', () => {
+  it('is written without points, and points in a file are ignored', () => {
     const attempt = { challenge: 'predict/one-more-server', guesses: { four: 'no', six: 'no' } };
     const solved = { answers: [{ ...attempt, points: 6 }] };
     const text = writeAnswers(solved);
@@ -151,7 +151,7 @@ describe('what a student hands in', () => {
     }
   });
 
-  it('is refused with a sentence where it was changed by hand, or cut off', () => {
+  it('is rejected if it has an invalid value or is truncated', () => {
     const wrong = writeAnswers(handed).replace('"choice": 2', '"choice": -2');
     expect(readAnswers(wrong)).toMatchObject({
       error: 'Answer 1: The choice should be a whole number from 0 to 11, not -2.',
@@ -161,15 +161,15 @@ describe('what a student hands in', () => {
     expect(readAnswersInLink(cut)).toMatchObject({ error: expect.stringMatching(/cut off/) });
   });
 
-  it('may hold answers that only a later version knows', () => {
+  it('may contain answers from a later version', () => {
     const later = JSON.parse(writeAnswers(handed));
     later.answers[1].mood = 'good';
     later.answers.push({ drawing: 'a cone' });
     const read = readAnswers(JSON.stringify(later));
     expect(read.ok && read.value.handed.answers).toHaveLength(3);
     expect(read.ok && read.value.notices).toEqual([
-      'Answer 4: this Lightcone does not know its kind: it is left out.',
-      'This Lightcone does not know the field “mood”: it is ignored.',
+      'Answer 4: this version of Lightcone does not support its kind, so it is skipped.',
+      'Unknown field “mood” is ignored.',
     ]);
   });
 });

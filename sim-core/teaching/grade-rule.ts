@@ -1,7 +1,6 @@
 /**
- * Grades a rule that a player has made: tries it with many seeds first, and if none of them finds
- * anything wrong, in every order of events. Seeds are what a test would run; some rules pass them
- * all, and are wrong.
+ * Grading of a rule that a player has built. The rule is first tested with many seeds. If they all
+ * pass, its interleavings are enumerated, because some incorrect rules pass every seed.
  */
 import { count } from '../base/numbers-in-words.ts';
 import type { Verdict } from '../checkers/claim.ts';
@@ -14,11 +13,11 @@ import type { Settings } from '../run/spec.ts';
 import type { ChallengeCard, Graded, ShownBy } from './challenge.ts';
 import { notYet, solved } from './grade.ts';
 
-/** What a challenge says of an attempt, whatever came of it. */
+/** Feedback texts of a challenge. */
 export interface Words<Answer> {
-  /** Wrong attempts that people make: the first of these that it is like. */
+  /** Hints for common wrong answers. The first match is used. */
   readonly known: readonly KnownAnswer<Answer>[];
-  /** For all others. */
+  /** Fallback hint. */
   readonly hint: string;
   readonly idea: string;
 }
@@ -28,22 +27,25 @@ interface KnownAnswer<Answer> {
   readonly hint: string;
 }
 
-/** What is tried. It is counted and never timed, so that every computer says the same. */
+/** The runs to try. Limits are counts and never times, so every machine gives the same grade. */
 export interface Trial {
   readonly scenario: Scenario;
   readonly variant: string;
   readonly parameters?: Settings;
-  /** Where messages may be so late that a rare order is not rare; left out: the same. */
+  /**
+   * A variant with long message delays, in which rare interleavings are common. Defaults to
+   * `variant`.
+   */
   readonly late?: string;
-  /** Whether every order of its smallest configuration is tried. */
+  /** True if the interleavings of the minimal model are enumerated. */
   readonly hasOrders: boolean;
 }
 
 interface Tried {
   readonly seeds: Share;
-  /** Null: none was tried. */
+  /** Null if no interleavings were tried. */
   readonly orders: (Share & { readonly complete: boolean }) | null;
-  /** Null: nothing is wrong, or no run is known that shows it. */
+  /** Null if the rule is correct or no failing run is known. */
   readonly worst: Worst | null;
 }
 
@@ -53,15 +55,15 @@ interface Share {
 }
 
 /**
- * The shortest run that is known to go wrong, and what is wrong with it. Where several claims are
- * broken in some runs, the scenario names first what its reader should see first.
+ * The shortest known failing run and its verdict. If several claims are violated, the one that the
+ * scenario lists first takes priority.
  */
 interface Worst {
   readonly shownBy: ShownBy;
   readonly verdict: Verdict;
 }
 
-/** @param steps what the answer took, to be compared with par */
+/** @param steps the number of steps in the answer, to compare with par */
 export function gradeRule<Answer>(
   card: ChallengeCard,
   { answer, steps }: { readonly answer: Answer; readonly steps: number },
@@ -76,11 +78,11 @@ export function gradeRule<Answer>(
   return notYet(sentence, like?.hint ?? hint, tried.worst?.shownBy);
 }
 
-/** As many as a careful test has time for. */
+/** About as many seeds as a thorough test suite would run. */
 const SEEDS = 200;
-/** To find a run for an order that is known to go wrong. */
+/** Seeds to try when searching for a run that shows a known failing interleaving. */
 const LATE_SEEDS = 400;
-/** A smallest configuration has fewer orders. */
+/** More than the number of interleavings of any of these minimal models. */
 const MOST_ORDERS = 3000;
 
 function tryRule(trial: Trial): Tried {
@@ -120,22 +122,20 @@ function trySeeds(
 
 function sentenceOf({ seeds, orders, worst }: Tried): string {
   if (seeds.wrong > 0) return `${goWrong(seeds)} ${worst?.verdict.sentence}`;
-  const runs = `${count(seeds.of, 'run')} were right`;
+  const runs = `${count(seeds.of, 'run')} passed`;
   if (!orders) return `${runs}.`;
   if (orders.wrong === 0) {
-    return `${runs}, and so are ${orders.complete ? 'all ' : ''}${orders.of} orders of events.`;
+    return `${runs}, and so did ${orders.complete ? 'all ' : ''}${orders.of} interleavings.`;
   }
   return `${runs}. ${breakIt(orders)} ${worst?.verdict.sentence ?? ''}`.trim();
 }
 
 function goWrong({ wrong, of }: Share): string {
-  if (wrong === of) return `All ${of} runs go wrong.`;
-  return `${wrong} of ${of} runs ${wrong === 1 ? 'goes' : 'go'} wrong.`;
+  if (wrong === of) return `All ${of} runs failed.`;
+  return `${wrong} of ${of} runs failed.`;
 }
 
 function breakIt({ wrong, of }: Share): string {
   const each = Math.round(of / wrong);
-  return each === 1
-    ? 'Most orders of events break it.'
-    : `One order of events in ${each} breaks it.`;
+  return each === 1 ? 'Most interleavings fail.' : `One interleaving in ${each} fails.`;
 }

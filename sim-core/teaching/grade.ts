@@ -1,13 +1,12 @@
 /**
- * Grades what a player hands in. It may come from a file or a link: it is checked against what the
- * challenge offers before anything runs, and refused with a sentence where it does not fit.
+ * Grading of challenge attempts. An attempt may come from a file or a link, so it is validated
+ * against the challenge before anything runs.
  */
 import * as z from 'zod/mini';
-import { nearest } from '../base/nearest.ts';
+import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, wrong, type Result } from '../base/result.ts';
 import { LONGEST_LINK } from '../run/link.ts';
-import { listed } from '../run/resolve.ts';
 import type { ChallengeAnswer } from './answer.ts';
 import type {
   Attempt,
@@ -19,7 +18,7 @@ import type {
   Play,
 } from './challenge.ts';
 
-/** @param challenges the attempt's own must be among them */
+/** @param challenges must include the challenge that was attempted */
 export function gradeAttempt(challenges: readonly Challenge[], input: unknown): Result<Graded> {
   const cards = challenges.map(({ card }) => card);
   const checked = checkAttempt(cards, input);
@@ -31,7 +30,7 @@ export function gradeAttempt(challenges: readonly Challenge[], input: unknown): 
   return ok({ ...graded.value, points: graded.value.points + 1 });
 }
 
-/** An attempt that its challenge can have: each switch set, each tile known, each guess made. */
+/** Validates an attempt: every switch is set, every tile exists and every guess is made. */
 export function checkAttempt(
   cards: readonly ChallengeCard[],
   input: unknown,
@@ -45,7 +44,7 @@ export function checkAttempt(
   return trouble === null ? ok(attempt) : wrong(`${card.title}: ${trouble}`);
 }
 
-/** A challenge whose steps are laid in a row. */
+/** Creates a challenge that is solved by arranging tiles. */
 export function byTiles(
   card: ChallengeCard,
   grade: (tiles: readonly string[]) => Graded,
@@ -56,7 +55,7 @@ export function byTiles(
   };
 }
 
-/** A challenge whose switches are turned; each has one of its options. */
+/** Creates a challenge that is solved by setting switches. */
 export function bySwitches(
   card: ChallengeCard,
   grade: (switches: { readonly [id: string]: string }) => Graded,
@@ -68,8 +67,8 @@ export function bySwitches(
 }
 
 /**
- * Solved, with an idea for a reward.
- * @param steps what it took: no more than par brings two points more
+ * Returns the grade of a solved challenge, with the idea that it demonstrates.
+ * @param steps the number of steps used; par or fewer earns two extra points
  */
 export function solved(
   { par }: Pick<ChallengeCard, 'par'>,
@@ -79,14 +78,14 @@ export function solved(
   return { solved: true, points: steps <= par ? 5 : 3, sentence, hint: null, idea, shownBy: null };
 }
 
-/** Not solved yet, with a question to think about. */
+/** Returns the grade of an unsolved challenge, with a hint. */
 export function notYet(sentence: string, hint: string, shownBy: Graded['shownBy'] = null): Graded {
   return { solved: false, points: 0, sentence, hint, idea: null, shownBy };
 }
 
 const NO_ATTEMPT =
-  'An attempt should name its “challenge”, and have a “link”, “switches”, “tiles” or “guesses”, ' +
-  'as the challenge asks.';
+  'An attempt needs a “challenge” and, depending on the challenge, a “link”, “switches”, ' +
+  '“tiles” or “guesses”.';
 
 const LONGEST_ID = 64;
 const MOST = 32;
@@ -105,43 +104,47 @@ const attempts = z.union([
 
 function unknownChallenge(written: string, cards: readonly ChallengeCard[]): string {
   const known = cards.map((card) => card.id);
-  const near = nearest(written, known);
-  const hint = near === null ? `There are ${listed(known)}.` : `Did you mean ${near}?`;
-  return `There is no challenge ${quoted(written)}. ${hint}`;
+
+  return `Unknown challenge ${quoted(written)}. ${suggest(written, known)}`;
 }
 
-/** Why this is no attempt at such a challenge; null: it is one. */
+/** Returns the reason why an attempt does not fit the challenge, or null if it fits. */
 function troubleBetween(play: Play, attempt: Attempt): string | null {
   switch (play.by) {
     case 'hand':
-      return 'link' in attempt ? null : 'it is solved by changing a run, so hand in its link.';
+      return 'link' in attempt
+        ? null
+        : 'this challenge is solved by editing a run, so submit the run’s link.';
     case 'switches':
-      if (!('switches' in attempt)) return 'it is solved by turning switches.';
+      if (!('switches' in attempt)) return 'this challenge is solved by setting switches.';
       return troubleAmong(play.switches, attempt.switches, ({ title, options }, set) => {
         return isOption(options, set) ? null : `“${title}” cannot be ${quoted(set)}.`;
       });
     case 'tiles':
       return 'tiles' in attempt
         ? troubleWithTiles(play.tiles, attempt.tiles)
-        : 'it is solved by laying steps in a row.';
+        : 'this challenge is solved by putting steps in order.';
     case 'guess':
-      if (!('guesses' in attempt)) return 'it is solved by predicting.';
+      if (!('guesses' in attempt)) return 'this challenge is solved by predicting.';
       return troubleAmong(play.guesses, attempt.guesses, troubleWithGuess);
   }
 }
 
-/** Each has one value, and there is none too many. */
+/** Checks that every expected id has a valid value and that there are no other ids. */
 function troubleAmong<One extends { readonly id: string }, Value>(
   asked: readonly One[],
   given: { readonly [id: string]: Value },
   troubleWith: (one: One, value: Value) => string | null,
 ): string | null {
   const stranger = Object.keys(given).find((name) => !asked.some((one) => one.id === name));
-  if (stranger !== undefined) return `it does not ask for ${quoted(stranger)}.`;
+  if (stranger !== undefined)
+    return `unknown field ${quoted(stranger)}. ${suggest(
+      stranger,
+      asked.map((one) => one.id),
+    )}`;
   for (const one of asked) {
     const value = Object.hasOwn(given, one.id) ? given[one.id] : undefined;
-    const trouble =
-      value === undefined ? `${quoted(one.id)} is left out.` : troubleWith(one, value);
+    const trouble = value === undefined ? `${quoted(one.id)} is missing.` : troubleWith(one, value);
     if (trouble !== null) return trouble;
   }
   return null;
@@ -149,9 +152,13 @@ function troubleAmong<One extends { readonly id: string }, Value>(
 
 function troubleWithTiles(tiles: readonly Option[], laid: readonly string[]): string | null {
   const stranger = laid.find((tile) => !isOption(tiles, tile));
-  if (stranger !== undefined) return `there is no step ${quoted(stranger)}.`;
+  if (stranger !== undefined)
+    return `unknown step ${quoted(stranger)}. ${suggest(
+      stranger,
+      tiles.map((tile) => tile.id),
+    )}`;
   const twice = laid.find((tile, place) => laid.indexOf(tile) !== place);
-  return twice === undefined ? null : `the step ${quoted(twice)} can be laid only once.`;
+  return twice === undefined ? null : `the step ${quoted(twice)} can be used only once.`;
 }
 
 function troubleWithGuess(guess: Guess, given: number | string | readonly string[]): string | null {
@@ -162,13 +169,13 @@ function troubleWithGuess(guess: Guess, given: number | string | readonly string
   }
   if (guess.of === 'one') {
     const fits = typeof given === 'string' && isOption(guess.options, given);
-    return fits ? null : `${quoted(given)} is none of the answers to choose from.`;
+    return fits ? null : `${quoted(given)} is not one of the options.`;
   }
   const fits =
     typeof given === 'object' &&
     new Set(given).size === given.length &&
     given.every((one) => isOption(guess.options, one));
-  return fits ? null : 'an answer is not among those to tick, or is ticked twice.';
+  return fits ? null : 'an answer is not one of the options, or is ticked twice.';
 }
 
 function isOption(options: readonly Option[], given: string): boolean {

@@ -1,6 +1,6 @@
 /**
- * What a student hands in: their name, if they typed one, and what they answered. As a file, or
- * within a link. What reads it is in `read-answers.ts`.
+ * Student submissions: an optional name and the answers, written as a file or a link. The reader is
+ * in `read-answers.ts`.
  */
 import { ENGINE_FORMAT } from '../trace/fingerprint.ts';
 import type { GivenAnswer } from './answer.ts';
@@ -9,21 +9,24 @@ import { packText } from './in-link.ts';
 export const ANSWERS_FORMAT = 'lightcone-answers';
 export const ANSWERS_VERSION = 1;
 
-/** In characters. */
+/** Maximum size in characters. */
 export const LARGEST_ANSWERS = 500_000;
 export const MOST_ANSWERS = 2000;
 export const LONGEST_NAME = 100;
-/** Of an answer in the student's own words. */
+/** Maximum length of a free-text answer. */
 export const LONGEST_ANSWER = 5000;
 
 export interface HandedIn {
-  /** A name or a number, as it was typed; left out: none was. */
+  /** The student's name or number as typed, if any. */
   readonly name?: string;
-  /** When it was written, as `2027-03-01T10:15:00Z`: of two files the newer one counts. */
+  /**
+   * Time of writing, as `2027-03-01T10:15:00Z`. If a student submits two files, the newer one
+   * counts.
+   */
   readonly saved?: string;
-  /** The pack that was open. */
+  /** Id of the pack that was open. */
   readonly pack?: string;
-  /** The format of the engine whose runs were answered about. */
+  /** Format of the engine that produced the runs. */
   readonly engine?: number;
   readonly answers: readonly GivenAnswer[];
 }
@@ -32,7 +35,7 @@ export function writeAnswers(handed: HandedIn): string {
   return `${JSON.stringify(asFile(handed), null, 2)}\n`;
 }
 
-/** What follows the address of the page, from the `#` on. */
+/** Returns the URL fragment, including the `#`. */
 export function linkOfAnswers(handed: HandedIn): string {
   return `#/teach?answers=${packText(JSON.stringify(asFile(handed)))}`;
 }
@@ -42,7 +45,7 @@ function asFile({ answers, ...about }: HandedIn) {
   return { ...head, ...about, engine: ENGINE_FORMAT, answers: answers.map(withoutPoints) };
 }
 
-/** They are for the player: the teacher's own command gives them anew. */
+/** Removes the points. They are only for the player, and the teacher's grader recomputes them. */
 function withoutPoints(answer: GivenAnswer): GivenAnswer {
   if (!('challenge' in answer)) return answer;
   const { points: _, ...attempt } = answer;

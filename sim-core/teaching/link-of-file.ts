@@ -1,4 +1,7 @@
-/** Where the page opens a dropped pack, or a file of answers: what is broken is refused before. */
+/**
+ * Conversion of a dropped pack or answers file into a link that opens it. Invalid files are
+ * rejected first.
+ */
 import { ok, type Result } from '../base/result.ts';
 import { packText } from './in-link.ts';
 import { PACK_FORMAT } from './pack.ts';
@@ -6,10 +9,10 @@ import { readAnswers } from './read-answers.ts';
 import { readPack } from './read-pack.ts';
 import { detectFormat } from './reading.ts';
 
-/** What follows the address of the page, from the `#` on, however long. */
+/** Returns the URL fragment, including the `#`. Its length is not limited. */
 export function linkOfFile(text: string): Result<string> {
   const isPack = detectFormat(text) === PACK_FORMAT;
   const read = isPack ? readPack(text) : readAnswers(text);
-  // As it is: what is ignored in it is said there.
+  // Packs the original text, so that the page can report ignored fields.
   return read.ok ? ok(`#/teach?${isPack ? 'packed' : 'answers'}=${packText(text)}`) : read;
 }

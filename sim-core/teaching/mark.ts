@@ -1,6 +1,6 @@
 /**
- * Marks one answer by running what it is about: nothing that a student hands in says whether it is
- * right. A class answers about the same few runs, so each is made once.
+ * Marking of answers. Each answer is checked by replaying its run, so a submission cannot claim to
+ * be correct. A class answers questions about the same few runs, so the runs are cached.
  */
 import { canonical } from '../base/json.ts';
 import { ok, wrong, type Result } from '../base/result.ts';
@@ -15,16 +15,16 @@ import type { ChallengeCard, Graded } from './challenge.ts';
 import { linkOfChallenge, type OwnQuestion, type Solution } from './pack.ts';
 
 export interface Marked {
-  /** `unread`: only a person can say. */
+  /** `unread` means that a person has to mark the answer. */
   readonly mark: 'right' | 'wrong' | 'unread';
   readonly ask: string;
-  /** What was answered, in words. */
+  /** The student's answer as text. */
   readonly said: string;
-  /** What would have been right; '' where it is not known. */
+  /** The correct answer, or '' if it is unknown. */
   readonly right: string;
-  /** Wrong answers of one kind have one key. */
+  /** Groups equivalent wrong answers. */
   readonly key: string;
-  /** A run that shows it, from the `#` on. */
+  /** URL fragment of a run that shows the answer. */
   readonly link: string | null;
 }
 
@@ -47,7 +47,8 @@ export function lessonMarker(): LessonMarker {
     if (!spec.ok) return spec;
     const question = questionIn(scenario, spec.value);
     const said = question?.choices[choice];
-    if (!question || !said) return wrong('No run of this Lightcone asks what was answered here.');
+    if (!question || !said)
+      return wrong('This answer matches no question in this version of Lightcone.');
     const { right } = question.answer;
     return ok({
       mark: right === choice ? 'right' : 'wrong',
@@ -60,7 +61,7 @@ export function lessonMarker(): LessonMarker {
   };
 }
 
-/** What came of an attempt at a challenge, which has been graded by what it does. */
+/** Converts the grade of a challenge attempt into a mark. */
 export function markAttempt(
   { id, ask }: ChallengeCard,
   attempt: ChallengeAnswer,
@@ -72,15 +73,15 @@ export function markAttempt(
     ask,
     said: sentence,
     right: '',
-    // The same next step to think about: the same misunderstanding.
+    // Attempts that get the same hint share a misunderstanding.
     key: hint ?? sentence,
     link: written === '' ? linkOfChallenge({ challenge: id }) : written,
   };
 }
 
 /**
- * An answer to a teacher's own question. The words of a choice count before its number: the choices
- * may have been put in another order since.
+ * Marks an answer to a teacher's custom question. The choice's text takes precedence over its
+ * index, because the choices may have been reordered since.
  */
 export function markOwn(
   { ask, choices }: OwnQuestion,

@@ -1,7 +1,8 @@
 /**
- * A course in one file: lessons in order, with a teacher's own texts and questions. The right
- * answers to those stand apart, so that what students get can be written without them. What reads a
- * pack is in `read-pack.ts`, which the page fetches only when one is opened.
+ * Course packs. A pack is one file with a sequence of lessons and a teacher's own texts and
+ * questions. Solutions are stored separately, so that the students' copy can omit them.
+ *
+ * The reader is in `read-pack.ts`, which the page loads only when a pack is opened.
  */
 import { writeLink } from '../run/link.ts';
 import type { LooseSpec } from '../run/schema.ts';
@@ -9,31 +10,33 @@ import type { LooseSpec } from '../run/schema.ts';
 export const PACK_FORMAT = 'lightcone-pack';
 export const PACK_VERSION = 1;
 
-/** In characters. */
+/** Maximum size in characters. */
 export const LARGEST_PACK = 200_000;
 export const MOST_STEPS = 300;
 export const MOST_CHOICES = 12;
 
-/** Texts of a pack, in characters. */
+/** Maximum lengths of a pack's texts, in characters. */
 export const LONGEST = { title: 200, text: 10_000, ask: 2000, choice: 500 } as const;
 
 export interface Pack {
-  /** Lower-case words with hyphens, of its own: answers name it. */
+  /** Unique id in lower-case words with hyphens. Answers refer to it. */
   readonly id: string;
   readonly title: string;
-  /** Before the steps. Plain text, as all of a teacher's own words. */
+  /**
+   * Introduction, shown before the steps. Like all text that a teacher writes, it is plain text.
+   */
   readonly text?: string;
   readonly steps: readonly Step[];
-  /** By the questions' names. Left out in what students get. */
+  /** Solutions by question name. Omitted from the students' copy. */
   readonly solutions?: Solutions;
 }
 
 export type Step = Heading | LessonStep | ChallengeStep | OwnQuestion;
 
 interface EachStep {
-  /** The teacher's own words about it. */
+  /** The teacher's text for this step. */
   readonly text?: string;
-  /** How long it takes, about. */
+  /** Estimated duration. */
   readonly minutes?: number;
 }
 
@@ -41,17 +44,19 @@ interface Heading extends EachStep {
   readonly heading: string;
 }
 
-/** A run of a lesson. What is left out is as the lesson has it. */
+/** A run of a lesson. Omitted fields take the lesson's defaults. */
 export interface LessonStep extends EachStep, Partial<Omit<LooseSpec, 'scenario'>> {
   /** `store/counter` */
   readonly lesson: string;
   readonly hide?: readonly Hidden[];
-  /** Of the run that the teacher saw, as in a link: the page says if it has changed since. */
+  /** Fingerprint of the run that the teacher saw. The page warns if the run has changed since. */
   readonly fingerprint?: string;
   readonly engine?: number;
 }
 
-/** What a lesson does not show in a course: the teacher says it, or the students are to find it. */
+/**
+ * Sections of a lesson that a course can hide, for the teacher to present or the students to find.
+ */
 export const HIDDEN = ['text', 'verdicts'] as const;
 export type Hidden = (typeof HIDDEN)[number];
 
@@ -60,12 +65,12 @@ export interface ChallengeStep extends EachStep {
   readonly challenge: string;
 }
 
-/** Of the teacher's own. */
+/** A question written by the teacher. */
 export interface OwnQuestion extends EachStep {
-  /** Its name in this pack, by which it is answered and solved: `why-silent`. */
+  /** Name within this pack, used by answers and solutions: `why-silent`. */
   readonly question: string;
   readonly ask: string;
-  /** Left out: it is answered by a text. */
+  /** Omitted for a free-text question. */
   readonly choices?: readonly string[];
 }
 
@@ -74,9 +79,9 @@ export interface Solutions {
 }
 
 export interface Solution {
-  /** Of a question with choices: the right one, from 0. */
+  /** Index of the correct choice, for a multiple-choice question. */
   readonly choice?: number;
-  /** Why it is right; of a question that is answered by a text: what a good answer says. */
+  /** Explanation of the correct choice, or a model answer to a free-text question. */
   readonly text?: string;
 }
 
@@ -84,7 +89,7 @@ export function writePack(pack: Pack, solved: 'with solutions' | 'without'): str
   return `${JSON.stringify(asFile(pack, solved), null, 2)}\n`;
 }
 
-/** On one line, to be packed into a link: without the solutions. */
+/** Writes the pack on one line and without solutions, for packing into a link. */
 export function writePackForLink(pack: Pack): string {
   return JSON.stringify(asFile(pack, 'without'));
 }
@@ -94,7 +99,7 @@ function asFile({ solutions, ...pack }: Pack, solved: 'with solutions' | 'withou
   return { format: PACK_FORMAT, version: PACK_VERSION, ...pack, ...apart };
 }
 
-/** As answers name a question: another pack may have one of the same name. */
+/** Returns the name by which answers refer to a question. It includes the pack id to be unique. */
 export function fullName(pack: Pick<Pack, 'id'>, { question }: OwnQuestion): string {
   return `${pack.id}/${question}`;
 }
@@ -104,8 +109,8 @@ export function linkOfChallenge({ challenge }: Pick<ChallengeStep, 'challenge'>)
 }
 
 /**
- * Where a lesson's step leads, from the `#` on. The lesson asks first, as it does where a link
- * names nothing but it; a run that the teacher has changed by hand is there to be looked at.
+ * Returns the URL fragment for a lesson step. The lesson asks its question first, unless the
+ * teacher has edited the run.
  */
 export function linkOfStep(step: LessonStep): string {
   const { lesson: scenario, variant, seed, parameters = {}, interventions = [] } = step;

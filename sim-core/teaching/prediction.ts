@@ -1,6 +1,6 @@
 /**
- * Predict it: how runs will end is guessed before they are made. The truth is found by running them
- * while the player waits, always the same ones, and never looked up.
+ * "Predict it" challenges. The player guesses the outcome of some runs. The correct answer is not
+ * stored. It is computed by executing a fixed set of runs while the player waits.
  */
 import { assert } from '../base/assert.ts';
 import { ok, wrong } from '../base/result.ts';
@@ -15,14 +15,14 @@ import type { LooseSpec } from '../run/schema.ts';
 import type { Challenge, ChallengeCard, Graded, Guess, Play } from './challenge.ts';
 import { notYet, solved } from './grade.ts';
 
-/** All but the scenarios that it runs. */
+/** Definition of a prediction challenge, without its scenarios. */
 export interface Prediction {
   readonly card: ChallengeCard & { readonly play: Extract<Play, { readonly by: 'guess' }> };
-  /** How the truth is found, for each guess by its id. */
+  /** The method that computes the correct answer, by guess id. */
   readonly truths: { readonly [guess: string]: Truth };
-  /** What people believe: the first of these that the guesses are like. */
+  /** Hints for common misconceptions. The first one that matches the guesses is used. */
   readonly known: readonly KnownGuess[];
-  /** For all others. */
+  /** Fallback hint. */
   readonly hint: string;
   readonly idea: string;
 }
@@ -35,10 +35,12 @@ interface KnownGuess {
 type Guesses = { readonly [id: string]: number | string | readonly string[] };
 
 export type Truth = {
-  /** Said when all is solved: "The counter loses an update in *2* of 100 runs." */
+  /**
+   * Message shown when the challenge is solved: "The counter loses an update in *2* of 100 runs."
+   */
   readonly says: (truth: string) => string;
 } &
-  /** What most runs of this link say, with seeds from 1 on: the id of an option. */
+  /** The option id that most runs of this link produce, with seeds from 1 upwards. */
   (
     | {
         readonly of: 'most runs';
@@ -46,28 +48,30 @@ export type Truth = {
         readonly runs: number;
         readonly tell: (run: Played) => string;
       }
-    /** In how many of a hundred runs of this link the claim is violated. */
+    /** The number of runs out of 100 in which the claim is violated. */
     | {
         readonly of: 'a hundred runs';
         readonly link: string;
         readonly violated: string;
-        /** What is too high or too low: "The counter". */
+        /** Label for feedback such as "The counter: too high." */
         readonly name: string;
       }
-    /** In which variants the claim can be violated: their ids are the options. */
+    /** The variants in which the claim can be violated. The option ids are variant ids. */
     | {
         readonly of: 'every order';
         readonly scenario: string;
         readonly violated: string;
-        /** Links whose messages matter to their receiver alone, so that late or soon is all one. */
+        /**
+         * Links whose messages affect only their receiver, so their delivery time does not matter.
+         */
         readonly prompt: readonly string[];
       }
   );
 
-/** @param scenarios all that its truths name */
+/** @param scenarios must include every scenario that `truths` names */
 export function predicted(prediction: Prediction, scenarios: readonly Scenario[]): Challenge {
   const { card, truths } = prediction;
-  /** What has been found is true of the next attempt, too. */
+  /** Correct answers are cached across attempts. */
   const found = new Map<string, Found>();
   const find = (guess: Guess): Found => {
     const truth = truths[guess.id];
@@ -85,14 +89,14 @@ export function predicted(prediction: Prediction, scenarios: readonly Scenario[]
   };
 }
 
-/** The scenarios that have to be loaded for it. */
+/** Lists the scenarios that a prediction needs. */
 export function scenariosFor({ truths }: Prediction): readonly string[] {
   return Object.values(truths).map((truth) => {
     return truth.of === 'every order' ? truth.scenario : specOf(truth.link).scenario;
   });
 }
 
-/** So many of a hundred, or the options that are right. */
+/** A count out of 100, or the ids of the correct options. */
 type Found = number | readonly string[];
 
 function findTruth(guess: Guess, truth: Truth, scenarios: readonly Scenario[]): Found {
@@ -119,11 +123,11 @@ function gradeGuesses(
 
 interface Compared {
   readonly isRight: boolean;
-  /** Of a number: it is nearer than it has to be. */
+  /** For a number: true if the guess is within half the tolerance. */
   readonly isClose: boolean;
-  /** The truth. */
+  /** Message that reveals the correct answer. */
   readonly says: string;
-  /** How it differs, without giving the truth away; null where there is no more to say. */
+  /** Feedback that does not reveal the correct answer, or null if there is none. */
   readonly differs: string | null;
 }
 
@@ -143,7 +147,7 @@ function compare(guess: Guess, found: Found, { given, truth }: Given): Compared 
       isRight,
       isClose: Math.abs(off) <= near / 2,
       says: `${says} ${guessedWords(Math.abs(off))}`,
-      differs: `${name}: ${isRight ? 'near enough' : offWords(off, near)}.`,
+      differs: `${name}: ${isRight ? 'close enough' : offWords(off, near)}.`,
     };
   }
   const ticked = typeof given === 'object' ? given : [String(given)];
@@ -177,7 +181,7 @@ function offWords(off: number, near: number): string {
 }
 
 function guessedWords(off: number): string {
-  return off === 0 ? 'That is just what you guessed.' : `Your guess was ${off} off.`;
+  return off === 0 ? 'Your guess was exact.' : `Your guess was off by ${off}.`;
 }
 
 const HUNDRED = Array.from({ length: 100 }, (_, place) => place + 1);
@@ -203,32 +207,35 @@ function mostOften({ link, runs, tell }: MostRuns, scenarios: readonly Scenario[
 
 function playerOf(link: string, scenarios: readonly Scenario[]) {
   const scenario = findScenario(specOf(link).scenario, scenarios);
-  assert(scenario.ok, `${link} leads to a lesson`);
+  assert(scenario.ok, `${link} names an existing lesson`);
   const spec = resolveSpec(specOf(link), scenario.value.lesson);
-  assert(spec.ok, `${link} can be followed`);
+  assert(spec.ok, `${link} is valid for its lesson`);
   return seedPlayer(scenario.value, spec.value);
 }
 
 function specOf(link: string): LooseSpec {
   const parsed = parseLink(link);
-  assert(parsed.ok, `${link} can be read`);
+  assert(parsed.ok, `${link} can be parsed`);
   return parsed.value.spec;
 }
 
 type EveryOrder = Extract<Truth, { readonly of: 'every order' }>;
 
-/** The options that are variants in which the claim is violated in some order. */
+/** Lists the options whose variant violates the claim in some interleaving. */
 function breakable(
   guess: Guess,
   truth: EveryOrder,
   scenarios: readonly Scenario[],
 ): readonly string[] {
   const scenario = findScenario(truth.scenario, scenarios);
-  assert(scenario.ok && guess.of !== 'number', `${truth.scenario} is a lesson with such variants`);
+  assert(
+    scenario.ok && guess.of !== 'number',
+    `${truth.scenario} is a lesson, and the guess has options`,
+  );
   const judged = onlyAsked(scenario.value, truth);
   const isBroken = (variant: string, most: number) => {
     const { violated, complete } = tryEveryOrder(judged, variant, most);
-    assert(complete || most < MOST_ORDERS, `all orders of ${variant} can be tried`);
+    assert(complete || most < MOST_ORDERS, `all interleavings of ${variant} can be enumerated`);
     return (violated[truth.violated] ?? 0) > 0;
   };
   return guess.options
@@ -236,11 +243,13 @@ function breakable(
     .filter((variant) => [FIRST_ORDERS, MOST_ORDERS].some((most) => isBroken(variant, most)));
 }
 
-/** What can go wrong often does so soon. */
+/** A short first search, because violations usually appear early. */
 const FIRST_ORDERS = 30;
 const MOST_ORDERS = 1000;
 
-/** To judge a run by every claim takes longer than to make it. */
+/**
+ * Keeps only the claim in question, because checking every claim costs more than the run itself.
+ */
 function onlyAsked(scenario: Scenario, { violated, prompt }: EveryOrder): Scenario {
   return {
     ...scenario,

@@ -1,4 +1,7 @@
-/** Reads what a student handed in, file or link: it never throws, it refuses with a sentence. */
+/**
+ * Parser for a student's submission, from a file or a link. It returns an error instead of
+ * throwing.
+ */
 import * as z from 'zod/mini';
 import { isObject, type Fields } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
@@ -41,13 +44,17 @@ export function readAnswers(written: string): Result<ReadAnswers> {
     if (answer.value) answers.push(answer.value);
     else
       notices.add(
-        inItem('Answer', place, 'this Lightcone does not know its kind: it is left out.'),
+        inItem(
+          'Answer',
+          place,
+          'this version of Lightcone does not support its kind, so it is skipped.',
+        ),
       );
   }
   return ok({ handed: { ...about.value, answers }, notices: notices.sentences() });
 }
 
-/** What stands in a link after `answers=`; null where there is no such link. */
+/** Returns the value of `answers=` in a submission link, or null if the text has no such link. */
 export function packedAnswersIn(address: string): string | null {
   return /#\/teach\/?\?(?:[^#\s]*&)?answers=([\w.-]+)/.exec(address)?.[1] ?? null;
 }
@@ -60,7 +67,7 @@ export function readAnswersInLink(packed: string): Result<ReadAnswers> {
 const KIND = {
   format: ANSWERS_FORMAT,
   version: ANSWERS_VERSION,
-  called: 'a file of answers',
+  called: 'an answers file',
   largest: LARGEST_ANSWERS,
 };
 
@@ -78,11 +85,11 @@ const LESSON = z.object({
   variant: word('The variant'),
   seed: whole('The seed', 0, HIGHEST_SEED),
   choice: whole('The choice', 0, MOST_CHOICES - 1),
-  sure: oneOf('How sure it is', SURENESS),
-  often: z.exactOptional(whole('The guess of how often', 0, 100)),
+  sure: oneOf('The confidence (“sure”)', SURENESS),
+  often: z.exactOptional(whole('The guessed rate (“often”)', 0, 100)),
 });
 
-const NO_QUESTION = 'The question should be named like my-pack/why-silent.';
+const NO_QUESTION = 'The question should be an id like my-pack/why-silent.';
 
 const OWN = z.object({
   question: z.string().check(z.regex(/^[a-z0-9-]{1,64}\/[a-z0-9-]{1,64}$/, { error: NO_QUESTION })),
@@ -90,7 +97,7 @@ const OWN = z.object({
   text: z.exactOptional(words('An answer', LONGEST_ANSWER)),
 });
 
-/** Null: a later version asks more. */
+/** Returns null for a kind of answer that only a later version supports. */
 function answerIn(fields: Fields, notices: Notices): Result<GivenAnswer | null> {
   if ('lesson' in fields) return lessonAnswerIn(fields, notices);
   if ('challenge' in fields) return attemptIn(fields, notices);
@@ -105,17 +112,18 @@ function lessonAnswerIn(fields: Fields, notices: Notices): Result<LessonAnswer> 
   return spec.ok ? ok({ ...read.value, parameters: spec.value.parameters }) : spec;
 }
 
-/** What an attempt may be is for the challenge to say: here it only has to be one. */
+/** Checks only the shape of an attempt. The challenge validates its content. */
 function attemptIn(fields: Fields, notices: Notices): Result<ChallengeAnswer> {
   const isAttempt = typeof fields['challenge'] === 'string' && WAYS.some((way) => way in fields);
-  if (!isAttempt) return wrong(`there is no attempt at the challenge ${nameOf(fields)}.`);
+  if (!isAttempt)
+    return wrong(`the answer to the challenge ${nameOf(fields)} contains no attempt.`);
   const known = Object.entries(fields).filter(([name]) => {
     const isKnown = OF_ATTEMPTS.includes(name);
-    // Some files have points, which are not the student's to give.
+    // Some files contain points. Students cannot award points, so they are dropped silently.
     if (!isKnown && name !== 'points') notices.ignore(name);
     return isKnown;
   });
-  // `gradeAttempt` takes it as the untrusted thing that it is.
+  // The cast is safe because `gradeAttempt` treats the attempt as untrusted.
   return ok(Object.fromEntries(known) as unknown as ChallengeAnswer);
 }
 

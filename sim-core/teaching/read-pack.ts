@@ -1,4 +1,4 @@
-/** Reads a pack, which is as untrusted as a link: it never throws, it refuses with a sentence. */
+/** Parser for course packs. Packs are untrusted, so it returns an error instead of throwing. */
 import * as z from 'zod/mini';
 import { asWhole, isObject, type Fields } from '../base/fields.ts';
 import type { Json } from '../base/json.ts';
@@ -27,7 +27,7 @@ import { checked, inItem, listIn, Notices, openObject, words } from './reading.t
 
 export interface ReadPack {
   readonly pack: Pack;
-  /** What was ignored, in sentences for its author. */
+  /** Warnings about ignored content, for the pack's author. */
   readonly notices: readonly string[];
 }
 
@@ -56,14 +56,14 @@ const KIND = {
   largest: LARGEST_PACK,
 };
 
-/** Names of packs and of questions: they are in addresses, and among the fields of an object. */
+/** Syntax of pack and question names, which appear in URLs and as object keys. */
 const NAME = /^[a-z0-9]+(?:-[a-z0-9]+)*$/;
 const LIKE_NAME = 'lower-case words with hyphens, like week-1';
-/** Of a lesson or a challenge. */
+/** Syntax of a lesson or challenge id. */
 const ID = /^[a-z0-9]+(?:-[a-z0-9]+)*\/[a-z0-9]+(?:-[a-z0-9]+)*$/;
 
 const ABOUT = z.object({
-  id: text('The name of the pack, “id”,', NAME, LIKE_NAME),
+  id: text('The “id” of the pack', NAME, LIKE_NAME),
   title: words('The title', LONGEST.title, 1),
   text: z.exactOptional(words('The text before the steps', LONGEST.text)),
 });
@@ -75,28 +75,30 @@ const EACH = {
 
 const HEADING = z.object({ heading: words('A heading', LONGEST.title, 1), ...EACH });
 const CHALLENGE = z.object({
-  challenge: text('A challenge', ID, 'named like make/lost-booking'),
+  challenge: text('A challenge', ID, 'an id like make/lost-booking'),
   ...EACH,
 });
 const LESSON = z.object({
-  lesson: text('A lesson', ID, 'named like store/counter'),
-  hide: z.exactOptional(listOf('What is hidden', z.string(), 20)),
+  lesson: text('A lesson', ID, 'an id like store/counter'),
+  hide: z.exactOptional(listOf('The “hide” of a step', z.string(), 20)),
   fingerprint: z.exactOptional(text('The fingerprint', /^[0-9a-f]{16}$/, '16 hexadecimal digits')),
   engine: z.exactOptional(whole('The engine', 1, 999_999)),
   ...EACH,
 });
 const QUESTION = z.object({
   question: text('The name of a question', NAME, LIKE_NAME),
-  ask: words('What a question asks', LONGEST.ask, 1),
+  ask: words('The “ask” of a question', LONGEST.ask, 1),
   choices: z.exactOptional(
     listOf('The choices', words('A choice', LONGEST.choice, 1), MOST_CHOICES).check(
-      z.minLength(2, { error: 'A question has two choices at least, or none and a free answer.' }),
+      z.minLength(2, {
+        error: 'A question needs at least two choices, or no “choices” for a free-text answer.',
+      }),
     ),
   ),
   ...EACH,
 });
 const SOLUTION = z.object({
-  choice: z.exactOptional(whole('The right choice', 0, MOST_CHOICES - 1)),
+  choice: z.exactOptional(whole('The correct choice', 0, MOST_CHOICES - 1)),
   text: z.exactOptional(words('The text of a solution', LONGEST.text)),
 });
 
@@ -107,13 +109,21 @@ function stepsIn(list: readonly Json[], notices: Notices): Result<readonly Step[
     const step = stepIn(one, notices);
     if (!step.ok) return wrong(inItem('Step', place, step.error));
     if (step.value === null) {
-      notices.add(inItem('Step', place, `this Lightcone does not know its kind: it is left out.`));
+      notices.add(
+        inItem(
+          'Step',
+          place,
+          'this version of Lightcone does not support its kind, so it is skipped.',
+        ),
+      );
       continue;
     }
     if ('question' in step.value) {
       const { question } = step.value;
       if (names.has(question)) {
-        return wrong(inItem('Step', place, `another question is called ${quoted(question)} too.`));
+        return wrong(
+          inItem('Step', place, `the question name ${quoted(question)} is already used.`),
+        );
       }
       names.add(question);
     }
@@ -122,9 +132,10 @@ function stepsIn(list: readonly Json[], notices: Notices): Result<readonly Step[
   return ok(steps);
 }
 
-/** Null: a later version has more kinds. */
+/** Returns null for a kind of step that only a later version supports. */
 function stepIn(one: Json, notices: Notices): Result<Step | null> {
-  if (!isObject(one)) return wrong('it should be an object, with a lesson, a question …');
+  if (!isObject(one))
+    return wrong('it should be an object with a heading, lesson, challenge or question.');
   if ('heading' in one) return checked(HEADING, one, notices);
   if ('lesson' in one) return lessonIn(one, notices);
   if ('challenge' in one) return checked(CHALLENGE, one, notices);
@@ -143,9 +154,10 @@ function lessonIn(fields: Fields, notices: Notices): Result<LessonStep> {
   if (!spec.ok) return spec;
   const { scenario: _, ...run } = spec.value;
   const taken = Object.keys(run.parameters).find(isReserved);
-  if (taken !== undefined) return wrong(`No parameter of a run can be called ${quoted(taken)}.`);
+  if (taken !== undefined)
+    return wrong(`${quoted(taken)} is reserved and cannot be a parameter name.`);
   const kept = Object.entries(run).filter(([name]) => given.includes(name));
-  // Of the run's fields, those that the pack itself has.
+  // Keeps only the run fields that the pack specifies, without defaults.
   const own = Object.fromEntries(kept) as Partial<typeof run>;
   return ok({ ...step, ...own, ...(hide ? { hide: knownAmong(hide, notices) } : {}) });
 }
@@ -153,7 +165,9 @@ function lessonIn(fields: Fields, notices: Notices): Result<LessonStep> {
 function knownAmong(hide: readonly string[], notices: Notices): readonly Hidden[] {
   const isKnown = (one: string): one is Hidden => (HIDDEN as readonly string[]).includes(one);
   for (const one of hide.filter((name) => !isKnown(name))) {
-    notices.add(`This Lightcone cannot hide ${quoted(one)}: there are ${HIDDEN.join(' and ')}.`);
+    notices.add(
+      `This version of Lightcone cannot hide ${quoted(one)}, only ${HIDDEN.join(' and ')}.`,
+    );
   }
   return HIDDEN.filter((one) => hide.includes(one));
 }
@@ -173,19 +187,21 @@ function solutionsIn(
   notices: Notices,
 ): Result<Solutions> {
   if (given === undefined) return ok({});
-  if (!isObject(given)) return wrong('The solutions should be an object, with questions by name.');
+  if (!isObject(given)) return wrong('The solutions should be an object keyed by question name.');
   const solutions: Record<string, Solution> = {};
   for (const [name, one] of Object.entries(given)) {
     const asked = steps.find((step) => 'question' in step && step.question === name);
     if (!asked || !('question' in asked)) {
-      notices.add(`There is a solution for ${quoted(name)}, and no such question.`);
+      notices.add(`The solution for ${quoted(name)} is ignored because there is no such question.`);
       continue;
     }
     const read = isObject(one) ? checked(SOLUTION, one, notices) : wrong('it should be an object.');
-    if (!read.ok) return wrong(`The solution of ${quoted(name)}: ${read.error}`);
+    if (!read.ok) return wrong(`The solution for ${quoted(name)}: ${read.error}`);
     const { choice } = read.value;
     if (choice !== undefined && asked.choices?.[choice] === undefined) {
-      return wrong(`The solution of ${quoted(name)}: there is no choice ${choice}, from 0.`);
+      return wrong(
+        `The solution for ${quoted(name)}: there is no choice ${choice} (choices count from 0).`,
+      );
     }
     solutions[name] = read.value;
   }

@@ -1,6 +1,6 @@
 /**
- * What readers of packs and of answers share: the head of a file, texts, and fields that a later
- * version may have added, which are ignored with a sentence.
+ * Parsing helpers shared by packs and answers: the file header, free text, and unknown fields. A
+ * later version may have added a field, so unknown fields are ignored with a notice.
  */
 import * as z from 'zod/mini';
 import {
@@ -20,18 +20,18 @@ import { ok, wrong, type Result } from '../base/result.ts';
 export interface FileKind {
   readonly format: string;
   readonly version: number;
-  /** "a pack", "a file of answers" */
+  /** Name used in error messages: "a pack", "an answers file". */
   readonly called: string;
   readonly largest: number;
 }
 
-/** Those that people take for one another, by their formats. */
+/** Hints for file formats that are easily confused. */
 const OTHERS: Readonly<Record<string, string>> = {
-  'lightcone-pack': 'It is a pack, which holds a course.',
-  'lightcone-answers': 'It holds what a student has answered.',
-  'lightcone-run': 'It is a run; the page opens it.',
-  'lightcone-recording': 'It is a recording of a run; the page opens it.',
-  'lightcone-history': 'It is a history of calls, for “lightcone judge”.',
+  'lightcone-pack': 'It is a course pack.',
+  'lightcone-answers': 'It contains a student’s answers.',
+  'lightcone-run': 'It is a run file. Open it on the page.',
+  'lightcone-recording': 'It is a recording. Open it on the page.',
+  'lightcone-history': 'It is an operation history. Check it with “lightcone judge”.',
 };
 
 /**
@@ -42,35 +42,41 @@ export function detectFormat(text: string): string | null {
   return /"format"\s*:\s*"\s*(lightcone-[a-z]+)\s*"/i.exec(text)?.[1]?.toLowerCase() ?? null;
 }
 
-/** The file's object, if it is of this kind and of a version that can be read. */
+/** Parses a file's top-level object, and checks its format and version. */
 export function openObject(text: string, kind: FileKind): Result<Fields> {
   const { format, version, called, largest } = kind;
   if (text.length > largest) {
-    const most = `${called} has at most ${largest}`;
-    return wrong(`This file has ${text.length} characters; ${most}.`);
+    const most = `The maximum for ${called} is ${largest}`;
+    return wrong(`This file has ${text.length} characters. ${most}.`);
   }
   const read = readJson(text);
   if (!read.ok) return wrong(`This file cannot be read as ${called}. ${read.error}`);
   const { value } = read.value;
-  if (!isObject(value)) return wrong(`This file is not ${called}: there is no JSON object in it.`);
+  if (!isObject(value))
+    return wrong(`This file is not ${called}: it does not contain a JSON object.`);
   const given = asWord(value['format'] ?? null, Object.keys(OTHERS));
   if (given !== format) {
     const other = typeof given === 'string' && Object.hasOwn(OTHERS, given) ? OTHERS[given] : null;
-    const what = other ?? `Its format should be ${format}, and is ${quoted(given)}.`;
+    const mismatch = `Its format should be ${format}, not ${quoted(given)}.`;
+    const what = other ?? (given === null ? '“format” is missing.' : mismatch);
     return wrong(`This file is not ${called}. ${what}`);
   }
   const its = asWhole(value['version'] ?? null);
   if (its === version) return ok(value);
+  if (its === null) return wrong(`“version” is missing. Set it to ${version}.`);
   const isNewer = typeof its === 'number' && its > version;
   return wrong(
     isNewer
-      ? `This file was made by a newer Lightcone: its version is ${its}, and this one reads ` +
-          `version ${version}. Load the page again, or install the newer one.`
-      : `The version of this file should be ${version}, and is ${quoted(its)}.`,
+      ? `This file was created by a newer version of Lightcone (file version ${its}). This one ` +
+          `reads version ${version}. Reload the page or upgrade Lightcone.`
+      : `The version of this file should be ${version}, not ${quoted(its)}.`,
   );
 }
 
-/** Takes out what is checked, and says what is ignored. One that is misspelt is refused. */
+/**
+ * Validates fields against a schema. A likely misspelling is an error. Other unknown fields are
+ * ignored with a notice.
+ */
 export function checked<Schema extends z.ZodMiniObject>(
   schema: Schema,
   fields: Fields,
@@ -79,29 +85,29 @@ export function checked<Schema extends z.ZodMiniObject>(
 ): Result<z.output<Schema>> {
   const known = [...Object.keys(schema.shape), ...beside];
   const misspelt = wrongField(fields, known, known, (field) => notices.ignore(field));
-  if (misspelt !== null) return wrong(strangeWords('There is no field', misspelt, known));
+  if (misspelt !== null) return wrong(strangeWords('Unknown field', misspelt, known));
   const outcome = schema.safeParse(withNumbers(fields));
   if (outcome.success) return ok(outcome.data);
-  return wrong(outcome.error.issues[0]?.message ?? 'This is not what was expected.');
+  return wrong(outcome.error.issues[0]?.message ?? 'The input is invalid.');
 }
 
 const NUMBERS = ['seed', 'minutes', 'engine', 'choice', 'often', 'hints'];
 
-/** "7" is 7 where only a number can be meant. */
+/** Converts "7" to 7 in numeric fields. */
 function withNumbers(fields: Fields): Fields {
   const numbers = NUMBERS.filter((field) => Object.hasOwn(fields, field));
   const read = numbers.map((field) => [field, asWhole(fields[field] ?? null)] as const);
   return { ...fields, ...Object.fromEntries(read) };
 }
 
-/** A teacher's or a student's own words: any letters, on as many lines as they like. */
+/** Schema for free text from a teacher or student, with any characters and any number of lines. */
 export function words(what: string, most: number, least = 0) {
-  const error = `${what} should be a text of ${least > 0 ? 'one to' : 'up to'} ${most} characters.`;
+  const error = `${what} should be a string of ${least > 0 ? '1 to' : 'up to'} ${most} characters.`;
   const rules = [z.minLength(least, { error }), z.maxLength(most, { error })] as const;
   return z.string({ error }).check(...rules);
 }
 
-/** What was ignored, in sentences: a field that many steps have is told of once. */
+/** Collects notices about ignored content. A field that occurs many times is reported once. */
 export class Notices {
   private readonly fields = new Map<string, number>();
   private readonly others: string[] = [];
@@ -117,17 +123,17 @@ export class Notices {
   sentences(): readonly string[] {
     const ignored = [...this.fields].map(([field, times]) => {
       const where = times === 1 ? '' : `, ${count(times, 'time')}`;
-      return `This Lightcone does not know the field ${quoted(field)}: it is ignored${where}.`;
+      return `Unknown field ${quoted(field)} is ignored${where}.`;
     });
     const many = ignored.slice(MOST_TOLD).length;
-    const more = many > 0 ? [`So are ${count(many, 'other field')}.`] : [];
+    const more = many > 0 ? [`Also ignored: ${count(many, 'other field')}.`] : [];
     return [...this.others.slice(0, MOST_TOLD), ...ignored.slice(0, MOST_TOLD), ...more];
   }
 }
 
 const MOST_TOLD = 5;
 
-/** Where in a list the trouble is. */
+/** Prefixes an error with the position of the list item. */
 export function inItem(what: string, place: number, error: string): string {
   return `${what} ${place + 1}: ${error}`;
 }
@@ -135,6 +141,6 @@ export function inItem(what: string, place: number, error: string): string {
 export function listIn(fields: Fields, name: string, most: number): Result<readonly Json[]> {
   const list = fields[name];
   return Array.isArray(list) && list.length <= most
-    ? ok(list as readonly Json[]) // A list of JSON has JSON in it.
-    : wrong(`“${name}” should be a list of at most ${most}.`);
+    ? ok(list as readonly Json[]) // The items of a JSON array are JSON.
+    : wrong(`“${name}” should be a list of at most ${most} items.`);
 }

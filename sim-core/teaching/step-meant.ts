@@ -1,6 +1,6 @@
 /**
- * Which step of a course is meant. A course may come back to a lesson: with another variant, seed
- * or parameters it asks about another run, and is answered by itself.
+ * Matching of runs and answers to course steps. A course may use a lesson several times with
+ * different variants, seeds or parameters, and each such step is answered separately.
  */
 import { canonical } from '../base/json.ts';
 import type { LessonCard } from '../run/lesson.ts';
@@ -8,16 +8,16 @@ import type { RunSpec } from '../run/spec.ts';
 import type { GivenAnswer, LessonAnswer } from './answer.ts';
 import type { LessonStep, Step } from './pack.ts';
 
-/** What a step says of its run; what it leaves out is as the lesson has it. */
+/** The run fields of a step. Omitted fields take the lesson's defaults. */
 export type StatedRun = Pick<LessonStep, 'variant' | 'seed' | 'parameters'>;
 export type WhichRun = Pick<RunSpec, 'variant' | 'seed' | 'parameters'>;
 
 type LessonRuns = Pick<LessonCard, 'variants' | 'seed' | 'parameters'>;
 
 /**
- * The place of the step that a run is nearest to: one that was changed since it was opened is still
- * of its step. -1 where there is no step.
- * @param steps all of one lesson
+ * Returns the index of the step that best matches a run, or -1 if there are no steps. A run that
+ * was changed after it was opened still belongs to its step.
+ * @param steps steps that all use the same lesson
  */
 export function nearestStep(
   steps: readonly StatedRun[],
@@ -28,7 +28,7 @@ export function nearestStep(
   return fits.indexOf(Math.max(...fits));
 }
 
-/** What was answered to a lesson's step, and to no other one of the same lesson. */
+/** Returns the answer to this step, ignoring answers to other steps with the same lesson. */
 export function answerToStep(
   step: LessonStep,
   steps: readonly Step[],
@@ -41,7 +41,7 @@ export function answerToStep(
     if (!('lesson' in answer) || answer.lesson !== step.lesson) return [];
     const asked = its.filter((one) => isOfStep(answer, one, lesson));
     const meant = asked[nearestStep(asked, answer, lesson)];
-    // The same step may be there twice: then both are answered.
+    // If a course has the same step twice, one answer counts for both.
     const isMeant = meant && canonical(runOf(meant, lesson)) === canonical(own);
     return isMeant ? [{ answer, fit: fitOf(own, answer) }] : [];
   });
@@ -60,13 +60,13 @@ function runOf({ variant, seed, parameters = {} }: StatedRun, lesson: LessonRuns
   };
 }
 
-/** Whether a run has all that the step says of it. */
+/** True if a run has every value that the step specifies. */
 export function isOfStep(run: WhichRun, step: StatedRun, lesson: LessonRuns): boolean {
   const { variant = run.variant, seed = run.seed } = step;
   return variant === run.variant && seed === run.seed && hasAll(run, runOf(step, lesson));
 }
 
-/** First by the variant, then by the seed, then by as many parameters as possible. */
+/** Scores a match by variant first, then by seed, then by the number of matching parameters. */
 function fitOf(step: WhichRun, run: WhichRun): number {
   const alike = hasAll(run, step) ? 1 + Object.keys(step.parameters).length : 0;
   return (
@@ -74,7 +74,7 @@ function fitOf(step: WhichRun, run: WhichRun): number {
   );
 }
 
-/** A run may have more parameters than its step: some questions ask with their own. */
+/** A run may have more parameters than its step, because some questions set their own. */
 function hasAll(run: WhichRun, { parameters }: WhichRun): boolean {
   return Object.entries(parameters).every(([name, value]) => run.parameters[name] === value);
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { boundedCache } from './bounded-cache.ts';
 
-it('reads what is asked for once, until it has become too much', () => {
+it('reads each value once until the weight limit clears the cache', () => {
   const reads: number[] = [];
   const read = boundedCache(
     (number) => (reads.push(number), { number }),

@@ -1,13 +1,13 @@
 /**
- * What was read from a trace is kept, so that it is read once and equal things are the same object;
- * up to a weight, then all of it is forgotten. Reading again gives equal things.
+ * Cache for values decoded from a trace. Each value is decoded once, so readers share one object.
+ * The whole cache is cleared when its weight exceeds a limit, and values are then decoded again.
  */
 export interface BoundedCache<T> {
-  /** The value under a number, read if it is not cached. */
+  /** Returns the value with this number, decoding it on a cache miss. */
   (number: number): T;
 }
 
-/** About as many list items, fields and characters as are kept at a time. */
+/** Approximate number of list items, fields and characters that the cache holds. */
 const MOST = 1_000_000;
 
 export function boundedCache<T>(

@@ -1,4 +1,4 @@
-/** Cones, compared with the transitive closure of happens-before, worked out the slow way. */
+/** Light cones, compared with a brute-force transitive closure of happens-before. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { at } from '../kernel/script.ts';
@@ -12,7 +12,7 @@ import { isInTransit } from './event.ts';
 import type { Trace } from './trace.ts';
 
 describe('the light cone of an event', () => {
-  it('is what the transitive closure says, for every other event', () => {
+  it('agrees with the transitive closure for every other event', () => {
     fc.assert(
       fc.property(anyGossip(2), fc.nat(), (tiny, luck) => {
         const { trace } = watchTwice(tiny);
@@ -27,7 +27,7 @@ describe('the light cone of an event', () => {
     );
   });
 
-  it('has in its past exactly those that have it in their future', () => {
+  it('has an event in its past exactly if it is in that event’s future', () => {
     fc.assert(
       fc.property(anyGossip(2), fc.nat(), fc.nat(), (tiny, first, second) => {
         const { trace } = watchTwice(tiny);
@@ -41,7 +41,7 @@ describe('the light cone of an event', () => {
     );
   });
 
-  it('of a wall is empty: no node causes it and none notices', () => {
+  it('is empty for a partition, which no node causes or observes', () => {
     const wall = { type: 'partition', wall: { type: 'oneWay', from: ['A'], to: ['C'] } } as const;
     const { trace, events } = watch({ ...pingPong(3), script: [{ at: 3000, fault: wall }] });
     const raised = events.findIndex(({ kind }) => kind === 'partition');
@@ -58,7 +58,7 @@ const MIRRORED: Readonly<Record<Relation, Relation>> = {
   concurrent: 'concurrent',
 };
 
-/** By event: everything that happened before it. */
+/** Returns, for each event, the set of events that happened before it. */
 function closure(trace: Trace): Set<number>[] {
   const before: Set<number>[] = [];
   const last = new Map<number, number>();
@@ -99,7 +99,7 @@ describe('a connection that breaks', () => {
   const crashed = events.findIndex(({ kind }) => kind === 'crash');
   const told = events.findIndex(({ kind, node }) => kind === 'linkDown' && node === 'A');
 
-  it('tells the other end of a crash', () => {
+  it('carries information about a crash to the other end', () => {
     expect(told).toBeGreaterThan(crashed);
     expect(relation(trace, lightCone(trace, crashed), crashed, told)).toBe('future');
     expect(relation(trace, lightCone(trace, told), told, crashed)).toBe('past');

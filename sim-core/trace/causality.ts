@@ -1,36 +1,36 @@
 /**
  * Happens-before (Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System",
- * 1978): on one node the earlier event before the later, and a sending before its delivery.
+ * 1978). Events on one node are ordered, and a send precedes its delivery.
  *
- * A cone is given by its frontier, lane by lane, because on a lane the past is always a beginning
- * and the future always an end:
+ * A light cone is stored as a frontier per lane, because an event's past is a prefix of each lane
+ * and its future is a suffix:
  *
- *     A  ──●──────●───────────   past of the ●'s last: everything up to here
+ *     A  ──●──────●───────────   the past of B's last event ends here
  *           ╲      ╲
  *     B  ────●──────┊──●──────
  *                   ┊
- * What happens to a message underway (lost, doubled, delayed) is drawn on the receiver's lane, but
- * its past is its sending's, and no node learns of it. A connection that breaks or stands again is
- * told at both ends: there, an end learns of what happened at the other one.
+ * The loss, duplication or delay of a message is drawn on the receiver's lane. Its past is that of
+ * the send, and no node observes it. Both ends are notified when a connection breaks or reconnects,
+ * so such an event carries information from the other end.
  */
 import { isInTransit } from './event.ts';
 import type { Trace } from './trace.ts';
 
 export interface LightCone {
-  /** Per lane: the last event that could have caused it; -1 for none. */
+  /** Per lane: the last event that could have caused this one, or -1. */
   readonly past: readonly number[];
-  /** Per lane: the first event it could affect; the trace's length for none. */
+  /** Per lane: the first event that this one could affect, or the trace's length. */
   readonly future: readonly number[];
 }
 
-/** Everything that could have caused an event, and everything it could affect. O(events). */
+/** Computes the causal past and future of an event. O(events). */
 export function lightCone(trace: Trace, event: number): LightCone {
   return { past: pastOf(trace, event), future: futureOf(trace, event) };
 }
 
 /**
- * The past of every sending, as `LightCone.past` has it, in one pass: vector clocks (Fidge 1988,
- * Mattern 1989). O(events × lanes).
+ * Computes the past of every send in one pass, in the format of `LightCone.past`. Uses vector
+ * clocks (Fidge 1988, Mattern 1989). O(events × lanes).
  */
 export function pastsOfSendings(trace: Trace): ReadonlyMap<number, readonly number[]> {
   const clocks = trace.nodes.map(() => trace.nodes.map(() => -1));
@@ -53,7 +53,7 @@ export function pastsOfSendings(trace: Trace): ReadonlyMap<number, readonly numb
 
 export type Relation = 'self' | 'past' | 'future' | 'concurrent';
 
-/** How another event relates to the one whose cone this is. */
+/** Returns the causal relation of `other` to the cone's event. */
 export function relation(trace: Trace, cone: LightCone, event: number, other: number): Relation {
   if (other === event) return 'self';
   const lane = trace.lane(other);
@@ -101,7 +101,7 @@ function futureOf(trace: Trace, event: number): number[] {
   return frontier;
 }
 
-/** Whether an event is where one node learns of another: a delivery, or word of a connection. */
+/** True if a node learns about another node at this event: a delivery or a connection change. */
 function isNews(trace: Trace, index: number): boolean {
   const kind = trace.kind(index);
   return (
@@ -109,7 +109,7 @@ function isNews(trace: Trace, index: number): boolean {
   );
 }
 
-/** What the news is about. For a message that was lost on its way, its sending. */
+/** Returns the event that the node learns about. For a lost message, this is its send. */
 function sourceOf(trace: Trace, index: number): number {
   const cause = trace.cause(index);
   return isInTransit(trace.kind(cause)) ? trace.cause(cause) : cause;

@@ -1,12 +1,12 @@
 /**
- * A trace as it is stored and moved: typed columns, tables of names, and one buffer of texts. It
- * holds no function and no chart, so it crosses from a worker to the page as it is, without a copy.
+ * Columnar trace format: typed arrays, name tables and one text buffer. It contains no functions or
+ * state machines, so a worker can transfer it to the page without copying.
  *
  *     event    at kind place peer type n cause detail
  *                                                │
- *     details   copy request why text  ◀─────────┘   equal ones once: all heartbeats share a row
+ *     details   copy request why text  ◀─────────┘   deduplicated: all heartbeats share a row
  *                      │      │   │
- *     texts    ◀───────┴──────┴───┘                  equal ones once
+ *     texts    ◀───────┴──────┴───┘                  deduplicated
  *        ▲
  *        └──── values  ◀──── states                  what a step changed: `step`, `slot`, `value`
  */
@@ -14,17 +14,17 @@ import type { NodeId } from '../base/names.ts';
 import type { Instant } from '../base/time.ts';
 import type { Guide } from './guide.ts';
 
-/** A column of numbers in as few bytes as the greatest of them needs. */
+/** A numeric column with the narrowest element type that fits its largest value. */
 export type Narrow = Uint8Array | Uint16Array | Uint32Array;
 
 export interface TraceData {
-  /** Nodes in the order in which they are shown. */
+  /** Nodes in lane order. */
   readonly nodes: readonly NodeInfo[];
-  /** "node/part", "node/", "/key" of a timer, and "": where events are, by number. */
+  /** Event locations by number: "node/part", "node/", "/key" for a timer, or "". */
   readonly places: readonly string[];
   readonly types: readonly string[];
   readonly length: number;
-  /** When the run was over. */
+  /** End time of the run. */
   readonly ends: Instant;
   readonly at: Uint32Array;
   /** Index into EVENT_KINDS. */
@@ -34,16 +34,16 @@ export interface TraceData {
   readonly type: Narrow;
   readonly n: Narrow;
   readonly cause: Int32Array;
-  /** The event's other fields: see `details.ts`. 0 for none. */
+  /** Reference to the event's other fields (see `details.ts`), or 0 if it has none. */
   readonly detail: Uint32Array;
-  /** Four words a row. */
+  /** Four words per row. */
   readonly details: Uint32Array;
   readonly states: StateTable;
   readonly values: ValueTable;
   readonly texts: TextTable;
-  /** Every 256 fingerprinted events: the event's number and the hash so far, in two halves. */
+  /** A checkpoint every 256 fingerprinted events: the event's index and both halves of the hash. */
   readonly marks: Uint32Array;
-  /** How it is to be read; left out where its names say enough. */
+  /** Display names and hints. Omitted if the protocol's own names are clear enough. */
   readonly guide?: Guide;
 }
 
@@ -51,11 +51,11 @@ export interface NodeInfo {
   readonly name: NodeId;
   readonly group: string;
   readonly parts: readonly string[];
-  /** By part: the thread that runs it; '' is the node's only one. */
+  /** The thread that runs each part. '' stands for the node's only thread. */
   readonly threads: readonly string[];
 }
 
-/** Texts one after the other; row i is from `starts[i]` up to `starts[i + 1]`. Row 0 is empty. */
+/** Concatenated texts. Row i spans `starts[i]` to `starts[i + 1]`. Row 0 is the empty string. */
 export interface TextTable {
   readonly bytes: Uint8Array;
   readonly starts: Uint32Array;
@@ -63,11 +63,11 @@ export interface TextTable {
 
 /**
  * Node states. A slot is one field of one node: slot s is `fields[s]` of node `node[s]` (an index
- * into `nodes`). Change i is that the step `step[i]` left `value[i]` in `slot[i]`: a reference into
- * the values, or 0 where the field is no more.
+ * into `nodes`). Row i records that step `step[i]` wrote `value[i]` to `slot[i]`. The value is a
+ * reference into the value table, or 0 if the field was removed.
  */
 export interface StateTable {
-  /** Each a few words, with `BETWEEN` between them. */
+  /** Field paths, with their segments joined by `FIELD_SEPARATOR`. */
   readonly fields: readonly string[];
   readonly node: Uint16Array;
   readonly step: Uint32Array;
@@ -75,15 +75,15 @@ export interface StateTable {
   readonly value: Uint32Array;
 }
 
-/** No blank: instances of a part are called by their keys, and these may have blanks. */
+/** Not a space, because instances of a part are named by their keys, which may contain spaces. */
 export const BETWEEN = '\n';
 
-/** Whether some part has a field of this name in its context. */
+/** True if some part has a context field with this name. */
 export function hasField({ fields }: StateTable, field: string): boolean {
   return fields.some((name) => name.endsWith(`${BETWEEN}context${BETWEEN}${field}`));
 }
 
-/** Lists and objects by the references of what is in them: see `values.ts`. */
+/** Lists and objects, stored as references to their contents. See `values.ts`. */
 export interface ValueTable {
   readonly refs: Uint32Array;
   readonly starts: Uint32Array;
@@ -98,7 +98,7 @@ export function buffersOf(data: TraceData): ArrayBufferLike[] {
   return [...columns, ...tables, texts.bytes, texts.starts].map(({ buffer }) => buffer);
 }
 
-/** Bytes that a trace takes, names left out. */
+/** Returns the size of a trace in bytes, excluding the name tables. */
 export function sizeOf(data: TraceData): number {
   return buffersOf(data).reduce((sum, buffer) => sum + buffer.byteLength, 0);
 }

@@ -4,7 +4,7 @@ import { run } from '../run/run.ts';
 import { cutTrace } from './cut.ts';
 import { openTrace } from './trace.ts';
 
-it('has what came before a moment, and nothing of what came later', () => {
+it('keeps the events and states before the cut, and nothing after it', () => {
   const scenario = SCENARIOS.find(({ lesson }) => lesson.id === 'raft/replication')!;
   const plain = { scenario: 'raft/replication', variant: 'after-a-majority', parameters: {} };
   const { trace: data } = run(scenario, { ...plain, seed: 1, interventions: [] }, { record: true });

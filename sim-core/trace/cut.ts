@@ -1,7 +1,7 @@
-/** A trace as it was before one of its events: what came later is not in it. */
+/** Trace truncation. Returns the prefix of a trace before one of its events. */
 import type { TraceData } from './columns.ts';
 
-/** @param length so many events stay; the run stands still when the next one would happen */
+/** @param length the number of events to keep; the trace ends at the time of the next event */
 export function cutTrace(data: TraceData, length: number): TraceData {
   const { states } = data;
   const later = states.step.findIndex((step) => step >= length);
@@ -9,7 +9,7 @@ export function cutTrace(data: TraceData, length: number): TraceData {
   const cut = <Column extends Uint8Array | Uint16Array | Uint32Array | Int32Array>(
     column: Column,
     until = length,
-  ) => column.subarray(0, until) as Column; // A part of a column is one of its kind.
+  ) => column.subarray(0, until) as Column; // A subarray has the same type as its column.
   return {
     ...data,
     length,

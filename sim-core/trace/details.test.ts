@@ -1,4 +1,4 @@
-/** Events with all their fields, recorded and read back. */
+/** Round trip of all event fields through a trace. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonical, type Json, type Loose } from '../base/json.ts';
@@ -44,7 +44,7 @@ describe('the details of an event', () => {
     );
   });
 
-  it('share a row where they are equal, and need none for how long a timer runs', () => {
+  it('share a row if they are equal, and need no row for a timer’s length', () => {
     const beat = { kind: 'send', node: 'A', peer: 'B', type: 'beat', data: { term: 1 } } as const;
     const lost = { ...beat, kind: 'lose', why: 'loss' } as const;
     const timers = [...Array(100).keys()].map((length): Written => {
@@ -59,7 +59,7 @@ describe('the details of an event', () => {
     expect(texts.starts.length - 1).toBe(3);
   });
 
-  it('are the same object for every reader, and cannot be changed', () => {
+  it('are shared between readers and immutable', () => {
     const trace = written(['A'], [{ kind: 'note', node: 'A', data: { deep: [{ a: 1 }] } }]);
     const { deep } = trace.event(0).data as { deep: { a: number }[] };
     expect(() => deep.pop()).toThrow(TypeError);
@@ -67,9 +67,9 @@ describe('the details of an event', () => {
   });
 });
 
-it('a time beyond 32 bits is refused', () => {
+it('a time beyond 32 bits is rejected', () => {
   const late = { kind: 'note', at: 0x100000000 as TraceEvent['at'] } as const;
-  expect(() => written(['A'], [late])).toThrow('a run is over before');
+  expect(() => written(['A'], [late])).toThrow('event times fit in 32 bits');
 });
 
 function inFull(event: TraceEvent): string {

@@ -1,10 +1,10 @@
 /**
- * The fields of an event beside time, place, type, number and cause: which copy, which request,
- * why, and the data. Equal details are one row of four words, so that all heartbeats of a term and
- * each message's sending and delivery share one.
+ * Event details: the copy number, request id, reason and data of an event. Equal details are stored
+ * once, as a row of four words. All heartbeats of a term therefore share a row, as do a message's
+ * send and delivery.
  *
- *     detail   even: twice the row's number         odd: twice the number that is all there is to
- *     row      copy, request, why, data                  say (how long a timer runs), and one
+ *     detail   even: 2 × row number          odd: 2 × n + 1, if the only detail is a
+ *     row      copy, request, why, data           number n, such as a timer's length
  */
 import type { Json } from '../base/json.ts';
 import type { TraceData } from './columns.ts';
@@ -15,19 +15,19 @@ import type { ReadText } from './texts.ts';
 
 type Detail = Pick<TraceEvent, 'copy' | 'request' | 'why' | 'data' | 'text'>;
 
-/** The data of these kinds are mostly one number, and seldom the same twice. */
+/** The data of these event kinds is usually a single number that rarely repeats. */
 const NUMBERED: { readonly [Kind in EventKind]?: string } = {
   timerSet: 'length',
   take: 'micros',
 };
 
-/** Greater numbers take a row. */
+/** Larger numbers need a row. */
 const GREATEST = 0x7fffffff;
 
 export class Details {
   private readonly rows = words();
   private readonly known = new Map<string, number>();
-  /** Of texts that nothing else is said with: the row. */
+  /** Row by text number, for details that consist only of a text. */
   private readonly plain: number[] = [];
 
   constructor(private readonly texts: Texts) {
@@ -35,7 +35,7 @@ export class Details {
     this.plain[0] = 0;
   }
 
-  /** What goes into the column `detail`. */
+  /** Returns the value for the `detail` column. */
   of(event: TraceEvent): number {
     const { kind, copy, request, why, text } = event;
     const isPlain = copy === 0 && request === '' && why === '';
@@ -61,7 +61,7 @@ export class Details {
   }
 }
 
-/** The number that is all an event says, or -1. */
+/** Returns the number if it is the event's only data, and otherwise -1. */
 function numberIn({ kind, data, text }: TraceEvent): number {
   const field = NUMBERED[kind] ?? '';
   const number = (data as { readonly [field: string]: Json } | null)?.[field];
@@ -76,7 +76,7 @@ function textOf(field: string, number: number): string {
 export interface ReadDetails {
   copy(detail: number): number;
   why(detail: number): string;
-  /** Of the request id's text: equal ids have one number, and 0 is none. */
+  /** Returns the text number of the request id. Equal ids have equal numbers, and 0 means none. */
   requestNumber(detail: number): number;
   all(detail: number, kind: EventKind): Detail;
 }
@@ -110,7 +110,7 @@ function numbered(kind: EventKind, number: number): Detail {
   return { copy: 0, request: '', why: '', data: { [field]: number }, text };
 }
 
-/** Readers of equal details share one object. */
+/** Frozen because all readers of equal details share one object. */
 function frozen(value: Json): Json {
   return Object.freeze(value);
 }

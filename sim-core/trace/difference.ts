@@ -1,8 +1,8 @@
-/** Where two runs part: the first event that is in one and not, or not the same, in the other. */
+/** Run divergence. Finds the first event at which two runs differ. */
 import { eventWords } from './event-words.ts';
 import { isSilent, type EventKind, type TraceEvent } from './event.ts';
 
-/** A run as far as it is compared: a trace, or another source of its events in order. */
+/** The part of a run that is compared: a trace, or any other ordered source of events. */
 export interface ComparableRun {
   readonly length: number;
   kind(index: number): EventKind;
@@ -11,16 +11,17 @@ export interface ComparableRun {
 }
 
 export interface Difference {
-  /** Null where that run is already over. */
+  /** Null if that run has already ended. */
   readonly a: TraceEvent | null;
   readonly b: TraceEvent | null;
-  /** What caused them; null for an event that nothing caused. */
+  /** The causes of the two events. Null for an event without a cause. */
   readonly causes: readonly [a: TraceEvent | null, b: TraceEvent | null];
 }
 
 /**
- * The first differing event of two runs, or null if they have the same events. Notes and facts do
- * not count. The kept hashes are bisected first, so that only one stretch is compared in full.
+ * Returns the first differing event of two runs, or null if they have the same events. Notes and
+ * facts are ignored. The hash checkpoints are bisected first, so only one interval is compared
+ * event by event.
  */
 export function firstDifference(a: ComparableRun, b: ComparableRun): Difference | null {
   let [i, j] = lastCommonMark(a, b);
@@ -39,8 +40,8 @@ export function firstDifference(a: ComparableRun, b: ComparableRun): Difference 
 }
 
 /**
- * A difference in words: what happens in each run, when and where, and what is not the same.
- * @param runs what to call the two: "the first run", "Firefox"
+ * Describes the differing event of each run. Names the differing field if the two read the same.
+ * @param runs names for the two runs: "the first run", "Firefox"
  */
 export function differenceSentence(
   difference: Difference,
@@ -55,10 +56,10 @@ export function differenceSentence(
     field === 'cause'
       ? causes.map((cause) => (cause ? momentWords(cause) : 'nothing'))
       : [a, b].map((event) => JSON.stringify(event?.[field]));
-  return `${sentences} They differ in the ${field}: ${values.join('; ')}.`;
+  return `${sentences} They differ in the field “${field}”: ${values.join('; ')}.`;
 }
 
-/** All that fingerprints take in of an event, but what caused it. */
+/** The event fields that are fingerprinted, apart from the cause. */
 const FIELDS = [
   ...(['at', 'kind', 'node', 'part', 'peer', 'peerPart', 'type'] as const),
   ...(['n', 'copy', 'request', 'why', 'text'] as const),
@@ -66,7 +67,7 @@ const FIELDS = [
 
 type Field = (typeof FIELDS)[number] | 'cause';
 
-/** The fields that differ; causes are compared by what they are, not by number. */
+/** Lists the fields that differ. Causes are compared by content and not by index. */
 function differIn({ a, b, causes: [left, right] }: Difference): readonly Field[] {
   if (!a || !b) return FIELDS;
   const fields: Field[] = FIELDS.filter((field) => !isSame(a, b, field));
@@ -75,7 +76,7 @@ function differIn({ a, b, causes: [left, right] }: Difference): readonly Field[]
   return sameCause ? fields : [...fields, 'cause'];
 }
 
-/** As data: what a chart puts into a request's place may be more than a text. */
+/** Compares by value, because a state machine may use a request id that is not a string. */
 function isSame(a: TraceEvent, b: TraceEvent, field: (typeof FIELDS)[number]): boolean {
   return a[field] === b[field] || JSON.stringify(a[field]) === JSON.stringify(b[field]);
 }
@@ -84,7 +85,7 @@ function causeOf(run: ComparableRun, event: TraceEvent | null): TraceEvent | nul
   return event && event.cause >= 0 ? run.event(event.cause) : null;
 }
 
-/** Event numbers just after the last mark at which both hashes agree. */
+/** Returns the event indices just after the last checkpoint at which both hashes agree. */
 function lastCommonMark(a: ComparableRun, b: ComparableRun): [number, number] {
   const [left, right] = [a.data.marks, b.data.marks];
   let low = 0;
@@ -108,5 +109,5 @@ function nextThatCounts(run: ComparableRun, from: number): number {
 }
 
 function momentWords(event: TraceEvent | null): string {
-  return event ? eventWords(event) : 'nothing happens any more';
+  return event ? eventWords(event) : 'nothing more happens';
 }

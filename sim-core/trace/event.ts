@@ -1,5 +1,5 @@
 /**
- * The kernel's types of events and facts, for code that reads traces and does not import the
+ * The kernel's event and fact types, re-exported for code that reads traces without importing the
  * kernel.
  */
 export {

@@ -1,4 +1,4 @@
-/** What two runs must share to be the same, and where they part if they are not. */
+/** Tests of what the fingerprint covers, and of finding where two runs diverge. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyGossip } from '../testing/gossip.ts';
@@ -18,7 +18,7 @@ describe('the fingerprint', () => {
     expect(talking.marks.map(({ hash }) => hash)).toEqual(plain.marks.map(({ hash }) => hash));
   });
 
-  it('changes with a payload, and with one hit more', () => {
+  it('changes with a payload, and with one more hit', () => {
     expect(watch(pingPong(100, { spin: 1 })).fingerprint).not.toBe(plain.fingerprint);
     expect(watch(pingPong(101)).fingerprint).not.toBe(plain.fingerprint);
   });
@@ -46,7 +46,7 @@ describe('the fingerprint', () => {
     ['copy', { copy: 1 }],
     ['request', { request: 'A#1' }],
     ['reason', { why: 'you' }],
-  ])('hears the %s of an event', (_, change) => {
+  ])('covers the %s of an event', (_, change) => {
     const [one, other] = [recordFingerprint(), recordFingerprint()];
     for (const event of plain.events) {
       one.event(event);
@@ -55,7 +55,7 @@ describe('the fingerprint', () => {
     expect(other.digest()).not.toBe(one.digest());
   });
 
-  it(`is kept every ${MARK_EVERY} events, and is what it was then`, () => {
+  it(`has a distinct checkpoint every ${MARK_EVERY} events`, () => {
     const { marks, events, draws } = plain;
     expect(marks.map(({ event }) => event)).toEqual([255, 511].filter((e) => e < events.length));
     expect(draws.length).toBeGreaterThan(0);
@@ -63,13 +63,13 @@ describe('the fingerprint', () => {
     expect([...plain.trace.data.marks.slice(0, 1)]).toEqual([255]);
   });
 
-  it('never changes: it is in links', () => {
+  it('is stable, because links contain it', () => {
     expect(plain.fingerprint).toMatchInlineSnapshot(`"7c8dd833d1b96798"`);
   });
 });
 
 describe('two runs', () => {
-  it('that are the same differ nowhere', () => {
+  it('have no difference if they are identical', () => {
     const [one, other] = [watch(pingPong(200)), watch(pingPong(200))];
     expect(one.events.length).toBeGreaterThan(4 * MARK_EVERY);
     expect(firstDifference(one.trace, other.trace)).toBeNull();
@@ -78,14 +78,14 @@ describe('two runs', () => {
     expect(firstDifference(talking.trace, one.trace)).toBeNull();
   });
 
-  it('differ first where a message was dropped, however late', () => {
+  it('diverge at a dropped message, however late it is', () => {
     for (const n of [0, 1, 50, 99, 150]) {
       const drop = { do: 'drop', from: 'A', to: 'B', type: 'ball', n, copy: 0 } as const;
       check(watch(pingPong(200)), watch({ ...pingPong(200), interventions: [drop] }));
     }
   });
 
-  it('differ first where the luck did', () => {
+  it('diverge if their latency or seed differs', () => {
     const slower: Tiny = {
       ...pingPong(200),
       network: { links: 'unordered', rules: [flight(2001)] },
@@ -94,14 +94,14 @@ describe('two runs', () => {
     check(watch(pingPong(200)), watch({ ...pingPong(200), seed: 2 }));
   });
 
-  it('differ where one is over and the other is not', () => {
+  it('diverge where one ends and the other continues', () => {
     const [short, long] = [watch(pingPong(100)), watch(pingPong(101))];
     check(short, long);
     const cut = watch({ ...pingPong(200), bounds: { events: 512 } });
     check(cut, watch(pingPong(200)));
   });
 
-  it('differ where a plain comparison says, whatever they are', () => {
+  it('diverge where a linear comparison says, for any runs', () => {
     fc.assert(
       fc.property(anyGossip(4), fc.nat(4), (tiny, n) => {
         const drop = { do: 'drop', from: 'B', to: 'A', type: 'ask', n, copy: 0 } as const;
@@ -113,7 +113,7 @@ describe('two runs', () => {
   });
 });
 
-/** Holds `firstDifference` against a walk through both lists. */
+/** Checks `firstDifference` against a linear scan of both event lists. */
 function check(one: Watched, other: Watched): void {
   const [a, b] = [counted(one), counted(other)];
   const place = a.findIndex((text, index) => text !== b[index]);

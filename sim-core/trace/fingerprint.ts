@@ -1,29 +1,31 @@
 /**
- * 64 bits of a run: a rolling hash over time, kind, nodes, type, payload and cause of every event
- * and over every draw. Names go in, never indices; notes and facts do not. Every 256 events the
- * hash so far is kept, so that two runs that differ can be bisected to the event where they do.
+ * Run fingerprint: a 64-bit rolling hash of every event (time, kind, nodes, type, payload and
+ * cause) and every random draw. Names are hashed, never indices. Notes and facts are excluded.
+ *
+ * A checkpoint is kept every 256 events, so that two runs can be bisected to their first
+ * difference.
  */
 import { Hash64, hashText } from '../base/hash.ts';
 import { isSilent, type TraceEvent } from '../kernel/event.ts';
 import type { Recorder } from '../kernel/recorder.ts';
 
-/** The engine's format: it changes when the same spec may give another fingerprint. */
+/** Engine format. It changes when the same spec may give a different fingerprint. */
 export const ENGINE_FORMAT = 2;
 
-/** Hashes that are remembered at once. */
+/** Maximum number of cached string hashes. */
 const MOST_KNOWN = 5000;
 
-/** Events between two kept hashes. */
+/** Number of events between two checkpoints. */
 export const MARK_EVERY = 256;
 
 export interface Mark {
-  /** The number of the last event that the hash took in. */
+  /** Index of the last event included in the hash. */
   readonly event: number;
   readonly hash: string;
 }
 
 export interface FingerprintRecorder extends Recorder {
-  /** The fingerprint so far: sixteen hexadecimal digits. */
+  /** Returns the fingerprint so far, as 16 hexadecimal digits. */
   digest(): string;
   readonly marks: readonly Mark[];
 }
@@ -31,9 +33,11 @@ export interface FingerprintRecorder extends Recorder {
 export function recordFingerprint(): FingerprintRecorder {
   const hash = new Hash64();
   const marks: Mark[] = [];
-  /** Events by their number among those that count, so that facts may come and go. */
+  /**
+   * Each event's position among the hashed events, so that adding a fact does not change the hash.
+   */
   const ordinals: number[] = [];
-  /** Names and texts that were hashed before: most of what a run says it says again and again. */
+  /** Cache of string hashes. Most names and payloads in a run repeat many times. */
   const known = new Map<string, number>();
   let counted = 0;
   const name = (text: string): void => {

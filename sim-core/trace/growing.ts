@@ -1,5 +1,5 @@
 /**
- * Columns that grow while a run is recorded: typed arrays of twice the size whenever one is full.
+ * Growable columns for recording a run. Each is a typed array that doubles in size when it is full.
  */
 import { assert } from '../base/assert.ts';
 import { encodeUtf8 } from '../base/utf8.ts';
@@ -34,7 +34,7 @@ export class Column<T extends Typed> {
     this.length += values.length;
   }
 
-  /** Exactly what was pushed, in a buffer of its own. */
+  /** Returns exactly the pushed values, in a new buffer. */
   finish(): T {
     return this.values.slice(0, this.length) as T;
   }
@@ -59,7 +59,7 @@ export function signedWords(): Column<Int32Array> {
   return new Column((length) => new Int32Array(length));
 }
 
-/** A column of whole numbers from 0 on that becomes wider when a greater one comes. */
+/** A column of non-negative integers that widens its element type when a larger value is pushed. */
 export class NarrowColumn {
   length = 0;
   private values: Narrow = new Uint8Array(64);
@@ -93,7 +93,7 @@ export class NarrowColumn {
   }
 }
 
-/** Names by number, in the order in which they came up. */
+/** Interns names, numbering them in order of first appearance. */
 export class Names {
   readonly list: string[] = [];
   private readonly known = new Map<string, number>();
@@ -106,7 +106,7 @@ export class Names {
   }
 }
 
-/** Texts by number, each different one once. Number 0 is the empty one. */
+/** Interns texts in one UTF-8 buffer. Number 0 is the empty string. */
 export class Texts {
   private readonly bytes = bytes();
   private readonly starts = words();

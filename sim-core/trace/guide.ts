@@ -1,28 +1,24 @@
 /**
- * How a trace is to be read. A protocol calls things by its own names; its author says here what
- * they are to a reader, and what its nodes keep that is worth a table. Plain data: it travels with
- * the trace, so that the page knows no protocol by name.
+ * Trace guide: display names for a protocol's identifiers, and the node state to show as tables.
+ * The guide is plain data that travels with the trace, so the page needs no protocol-specific code.
  */
 
 export interface Guide {
   readonly words?: PlainWords;
-  /** The first that a run has is shown. */
+  /** State tables. The first one that applies to the run is shown. */
   readonly keeps?: readonly Kept[];
   /**
-   * Types of messages and names of timers that only keep connections going. They stand back in the
-   * picture, as heartbeats do.
+   * Message types and timer names that only maintain connections. The diagram dims them as
+   * background traffic, like heartbeats.
    */
   readonly transport?: readonly string[];
-  /**
-   * Timers after which a question is asked again. All of it stands back as long as the answer is
-   * the same.
-   */
+  /** Timers that repeat a request. The exchange is dimmed as long as the reply stays the same. */
   readonly polls?: readonly string[];
-  /** Groups of nodes that are about their threads: each thread has a lane of its own. */
+  /** Node groups in which each thread gets its own lane. */
   readonly unfolds?: readonly string[];
   /**
-   * What happened where a claim is violated, by the claim's name. A sentence without its full stop,
-   * `The seat was booked twice`; or what is read after "It happened:", `a deadlock`.
+   * Description of a violation, by claim name. Either a sentence without a full stop (`The seat was
+   * booked twice`), or a phrase that can follow "It happened:" (`a deadlock`).
    */
   readonly happened?: Names;
   /**
@@ -31,38 +27,37 @@ export interface Guide {
    */
   readonly didNotHappen?: Names;
   /**
-   * What a claim says, by its name, where the name with blanks for hyphens is not good English:
-   * `every call is carried out exactly once`. Of a claim that something never happens this is what
-   * `happened` says, if that is there.
+   * Display text of a claim whose name does not read well with spaces for hyphens: `every call is
+   * executed exactly once`. For a _never_ claim, `happened` takes precedence.
    */
   readonly claims?: Names;
   /**
-   * Names that a newcomer does not know, each with a sentence. The page explains them where they
-   * stand.
+   * One-sentence definitions of terms that a newcomer may not know. The page shows them where the
+   * terms appear.
    */
   readonly terms?: Names;
   /**
-   * What a node does that sends or gets a message, where the steps of a run are told. By what
-   * matters of the message, or its name: `{ sends: { 'vote: yes': 'votes for {peer}' } }`.
+   * Phrases for sending or receiving a message in step descriptions, keyed by the message's summary
+   * or name: `{ sends: { 'vote: yes': 'votes for {peer}' } }`.
    */
   readonly steps?: { readonly sends?: Names; readonly gets?: Names };
 }
 
-/** An empty text leaves out what bears the name. What is not named is called as it is. */
+/** Display names. An empty string hides the item. An item without an entry keeps its own name. */
 export interface PlainWords {
-  /** By the type of a message: `{ 'kvs.lookup': 'lookup' }`. */
+  /** Display names of message types: `{ 'kvs.lookup': 'lookup' }`. */
   readonly messages?: Names;
   /**
-   * What matters of a message, by its type: `{ RequestVoteReply: 'vote: {voteGranted}' }`. In
-   * braces a field of its data, or `range.upto` inside one; true is `yes`.
+   * Summary templates by message type: `{ RequestVoteReply: 'vote: {voteGranted}' }`. Braces hold a
+   * payload field or a path such as `range.upto`. True is shown as `yes`.
    */
   readonly says?: Names;
   /**
-   * The field that belongs to a message's name, where a protocol has the same in each of its
-   * phases: SYNC with a `phase` of 2 is `SYNC 2`, and may be so named above.
+   * A field to append to the message type, for protocols that reuse a type in several phases. SYNC
+   * with a `phase` of 2 becomes `SYNC 2`, which can be used as a key above.
    */
   readonly phase?: string;
-  /** By a chart's state, as on a lane. Empty: a part in it does nothing that matters. */
+  /** Display names of states, as shown on a lane. An empty string marks an idle state. */
   readonly states?: Names;
   /** Display names of timers, by name without the part: `{ patience: 'timeout' }`. */
   readonly timers?: Names;
@@ -70,31 +65,34 @@ export interface PlainWords {
    * Display names of string values in messages and results: `{ 'number too low': 'stale token' }`.
    */
   readonly values?: Names;
-  /** What the number is called that a leader's authority goes with: `epoch`. Left out: `term`. */
+  /** The protocol's name for a leader's term, such as `epoch`. Defaults to `term`. */
   readonly term?: string;
-  /** The two below are about messages that have one of these fields; left out: about all. */
+  /**
+   * Limits `fields` and `reads` to messages that have one of these fields. Defaults to all
+   * messages.
+   */
   readonly of?: readonly string[];
-  /** By a field of what a message bears. */
+  /** Display names of payload fields. */
   readonly fields?: Names;
   /**
-   * What stands deeper in a message, by the name it is to have. `{ key: 'ops[].key' }` reads it of
-   * each change in a list, `{ value: 'ops[only].dirent' }` only where there is one. `body.payload?`
-   * is left out if nothing is in it.
+   * Nested payload values to show, by display name. `{ key: 'ops[].key' }` reads every item of a
+   * list. `{ value: 'ops[only].dirent' }` reads a list only if it has exactly one item.
+   * `body.payload?` is omitted if it is empty.
    */
   readonly reads?: Names;
-  /** What an answer says that has a value, and that is nothing: `nil`. */
+  /** Text for a reply whose `value` is null: `nil`. */
   readonly nothing?: string;
-  /** Fields that hold a moment, in microseconds: 7862865 is said as 7862.865 ms. */
+  /** Fields that hold a time in microseconds: 7862865 is shown as 7862.865 ms. */
   readonly moments?: readonly string[];
 }
 
 export type Names = { readonly [name: string]: string };
 
-/** What parts keep, by its shape. Its `title` is that of the table. */
+/** A table of part state, by shape. `title` is the table's title. */
 export type Kept =
   /**
-   * Named entries with versions: `entries`, `versions` and `copies` by alias. Where a part says at
-   * which `id` of a ring its node is, each entry belongs to the node that `owns` its range.
+   * Named, versioned entries: `entries`, `versions` and `copies` by alias. If a part gives its
+   * node's `id` on a ring, each entry belongs to the node that `owns` its range.
    */
   | {
       readonly shape: 'entries';
@@ -102,35 +100,35 @@ export type Kept =
       readonly ring?: string;
       readonly title: string;
     }
-  /** A hash tree, copied from rank to rank: `namespaces` with their roots, `cache` by hash. */
+  /** A hash tree replicated between ranks: `namespaces` with their roots, and `cache` by hash. */
   | { readonly shape: 'tree'; readonly part: string; readonly title: string }
-  /** Whatever a field holds, a row for each: the waiters of a lock, the jobs of a queue. */
+  /** One row per item of a field, such as the waiters of a lock or the jobs of a queue. */
   | {
       readonly shape: 'rows';
       readonly part: string;
       readonly field: string;
       readonly title: string;
-      /** What there is to say where it holds nothing: "No worker is ready." */
+      /** Text to show if the field is empty: "No worker is ready." */
       readonly empty?: string;
     }
-  /** Sockets with their queues: whatever parts have a `type` and `pipes`. */
+  /** Sockets with their queues. Applies to all parts that have a `type` and `pipes`. */
   | { readonly shape: 'sockets'; readonly title: string }
-  /** Things that go from state to state, and the slots of those who work on them. */
+  /** Items that move between states, and the slots of the workers that process them. */
   | StatesKept
   /**
-   * Events that wait for messages: `events` with their conditions and queues, as MARO's register
-   * table has them. It is asked by calls of `push`.
+   * Events that wait for messages, as in MARO's register table: `events` with their conditions and
+   * queues. The table is queried by calls to `push`.
    */
   | {
       readonly shape: 'conditions';
       readonly part: string;
       readonly title: string;
-      /** Tags that are nouns: three of `update` are three updates. */
+      /** Tags that are nouns and can be pluralised: three of `update` are "three updates". */
       readonly nouns?: readonly string[];
     }
   /**
-   * Jobs at places on a clock, shared out by a list of members: the parts that have the lists, the
-   * phase and the job in hand. Jobs that were run are told by facts.
+   * Jobs on a ring, divided among a list of members. Names the parts that hold the member lists,
+   * the phase and the current job. Facts report the jobs that were run.
    */
   | {
       readonly shape: 'ring';
@@ -142,26 +140,29 @@ export type Kept =
 export interface StatesKept {
   readonly shape: 'states';
   readonly title: string;
-  /** What they are called, one and many. */
+  /** Singular and plural name of the items. */
   readonly things: readonly [string, string];
-  /** A fact `committed` whose key ends with this says a state: `-state` of `Q1-state`. */
+  /** Key suffix of the `committed` facts that report a state: `-state` for `Q1-state`. */
   readonly key: string;
-  /** As they stand in the picture, from above. A thing of which nothing was said is in none. */
+  /**
+   * State names as laid out in the diagram, from the top. An item with no reported state is in
+   * none.
+   */
   readonly rows: readonly (readonly string[])[];
   readonly moves: readonly (readonly [string, string])[];
-  /** The first says which runs have this table. */
+  /** The first entry determines which runs have this table. */
   readonly slots: readonly [SlotsKept, ...SlotsKept[]];
-  /** The part whose operations are the work, and what it is called. */
+  /** The part whose operations are the work, and its title. */
   readonly works: { readonly part: string; readonly title: string };
 }
 
-/** A part with so many places, and fields that say who has one and who waits. */
+/** A part with a fixed number of slots. The names are those of its context fields. */
 export interface SlotsKept {
   readonly part: string;
   readonly title: string;
   readonly size: string;
   readonly taken: string;
   readonly waiting: string;
-  /** The field of each that names it. */
+  /** The field that names each item. */
   readonly name: string;
 }

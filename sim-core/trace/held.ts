@@ -1,27 +1,27 @@
-/** What nodes held and for how long, value by value: `car = roadster`, until it was another. */
+/** Intervals during which a node held each value, such as `car = roadster`. */
 import type { Json } from '../base/json.ts';
 import { chartChanges } from './states.ts';
 import type { TraceData } from './columns.ts';
 
-/** Where a value is to be found, and what it is called. */
+/** The location and label of a value. */
 export interface HeldPlace {
   readonly name: string;
   readonly part: string;
-  /** In the part's context, from the outside in. */
+  /** Path in the part's context. */
   readonly path: readonly string[];
   readonly nodes?: readonly string[];
 }
 
 export interface HeldStretch {
   readonly lane: number;
-  /** The step that left it, and the one that left another; -1: it is there at the end. */
+  /** The step that wrote the value. `until` is the step that replaced it, or -1 if none did. */
   readonly from: number;
   readonly until: number;
   /** `car = roadster` */
   readonly text: string;
 }
 
-/** In the order of the steps. A node that has nothing there has no stretch. */
+/** Lists the intervals in step order. An empty or missing value has no interval. */
 export function heldIn(data: TraceData, place: HeldPlace): readonly HeldStretch[] {
   const { part, path, nodes } = place;
   const [field = '', ...inside] = path;
@@ -44,7 +44,7 @@ export function heldIn(data: TraceData, place: HeldPlace): readonly HeldStretch[
   return found;
 }
 
-/** `-1` is a list's last. */
+/** The index `-1` selects the last item of a list. */
 function valueAt(value: Json, path: readonly string[]): Json {
   let here: Json | undefined = value;
   for (const step of path) {
@@ -61,7 +61,7 @@ function textOf({ name }: HeldPlace, value: Json): string {
   return words === '' || name === '' ? words : `${name} = ${words}`;
 }
 
-/** Nothing of what is empty: no lane has to say that there is nothing. */
+/** Empty values yield '', so that lanes do not show them. */
 function wordsOf(value: Json): string {
   if (value === null) return '';
   if (typeof value === 'boolean') return value ? 'yes' : 'no';

@@ -1,6 +1,6 @@
 /**
- * The whole world at one event, without running anything again: every node's state, what is
- * underway, which timers run, which walls stand, who is down.
+ * System snapshot at any event, read from the trace without a replay: node states, messages in
+ * flight, running timers, active partitions and crashed nodes.
  */
 import type { NodeId } from '../base/names.ts';
 import type { Journey, Operation, Spans, Stretch, TimerSpan, WallSpan } from './spans.ts';
@@ -13,7 +13,7 @@ export interface Moment {
   readonly operations: readonly Operation[];
   readonly timers: readonly TimerSpan[];
   readonly walls: readonly WallSpan[];
-  /** Who is down, paused, busy or blocked; which links are clogged, which connections broken. */
+  /** Nodes that are down, paused, busy or blocked, clogged links and broken connections. */
   readonly stretches: readonly Stretch[];
 }
 
@@ -25,13 +25,13 @@ export interface NodeMoment {
   readonly paused: boolean;
 }
 
-/** The world just after this event. */
+/** Returns the snapshot just after an event. */
 export type MomentAt = (event: number) => Moment;
 
-/** Spans that may be open are looked up by blocks of this many events. */
+/** Open spans are indexed in blocks of this many events. */
 const BLOCK = 512;
 
-/** Prepares a trace for questions about moments: one pass, then each costs a block's events. */
+/** Indexes a trace in one pass. Each lookup then scans only one block. */
 export function openMoments(trace: Trace, spans: Spans): MomentAt {
   const end = trace.length;
   const journeys = inBlocks(
@@ -85,7 +85,7 @@ export function openMoments(trace: Trace, spans: Spans): MomentAt {
   };
 }
 
-/** Spans by the blocks of events that they touch; a question looks at one block only. */
+/** Indexes spans by the blocks of events that they overlap. */
 function inBlocks<T>(
   spans: readonly T[],
   end: number,

@@ -1,6 +1,6 @@
 /**
- * A place in a trace: a node and one of its parts, stored as `node/part`. The nodes of a recording
- * may have a slash in their names, as Kubernetes pods do, so the node is percent-encoded.
+ * Event locations: a node and one of its parts, stored as `node/part`. The node is percent-encoded
+ * because node names in a recording may contain a slash, as Kubernetes pod names do.
  */
 import { address, parseAddress, type NodeId } from '../base/names.ts';
 

@@ -1,21 +1,22 @@
 /**
- * What a message says to a reader, by the words of its protocol (`guide.ts`). A payload is made for
- * machines: with the way that it took, objects inside objects, hashes.
+ * Message display. Applies a protocol's display names (`guide.ts`) to a raw payload, which may
+ * contain routes, nested objects and hashes.
  *
  *     kvs.commit           { msg, namespace, ops: [{ key: 'car', dirent: { val 'sedan' } }] }
- *     what it says         { key: 'car', value: 'sedan' }
+ *     displayed as         { key: 'car', value: 'sedan' }
  */
 import { errorName } from '../base/errno.ts';
 import { isObject, type Fields } from '../base/fields.ts';
 import { timeWords } from '../base/time.ts';
 import type { Json } from '../base/json.ts';
+import type { TraceEvent } from './event.ts';
 import type { Names, PlainWords } from './guide.ts';
 
 export interface Said {
-  /** What the message is called. */
+  /** Display name of the message. */
   readonly type: string;
   readonly data: Json;
-  /** What matters of it, where its protocol says that: `vote: no`. `data` has the rest. */
+  /** Summary, if the guide has a template for it: `vote: no`. `data` holds the remaining fields. */
   readonly short?: string;
 }
 
@@ -46,7 +47,7 @@ function fieldOf(value: Json | undefined, field: string): Json | undefined {
   return isObject(value) ? value[field] : undefined;
 }
 
-/** `write 3` for a command, the names of what a record holds, `yes` or `no`. */
+/** Formats a value briefly: `write 3` for a command, the keys of an object, `yes` or `no`. */
 export function inShort(value: Json | undefined): string {
   if (value === undefined || value === null) return '';
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
@@ -56,7 +57,9 @@ export function inShort(value: Json | undefined): string {
   return op === undefined ? Object.keys(value).join(', ') : inShort([op, ...Object.values(others)]);
 }
 
-/** The same data, where there is nothing to say otherwise. What it is about stands first. */
+/**
+ * Renames and formats a payload's fields as the guide specifies. Flag fields are moved to the end.
+ */
 function saidIn(data: Json, words: PlainWords): Json {
   const { of, fields = {}, reads = {}, moments = [], nothing } = words;
   if (!isObject(data)) return data;
@@ -79,7 +82,7 @@ function saidIn(data: Json, words: PlainWords): Json {
   return Object.fromEntries(inOrder.filter(([, held]) => held !== '')) as Fields;
 }
 
-/** Undefined where the path leads nowhere, and for an `errnum` of 0: no error. */
+/** Returns undefined if the path does not exist, and for an `errnum` of 0, which means no error. */
 function valueAt(value: Json, [step = '', ...rest]: readonly string[]): Json | undefined {
   if (step === '') return plain(value);
   const [, field = step, which, isOptional] = /^(\w+)(?:\[(\w*)\])?(\??)$/.exec(step) ?? [];
@@ -98,7 +101,9 @@ function isNothing(value: Json): boolean {
   return value === null || (isObject(value) && Object.keys(value).length === 0);
 }
 
-/** An object of a tree by its text or its names, a list in a line, a hash by its beginning. */
+/**
+ * Simplifies a value: a tree object to its text or keys, a list to one line, a hash to its prefix.
+ */
 function plain(value: Json): Json {
   if (value === null) return 'gone';
   if (Array.isArray(value)) {
@@ -113,7 +118,7 @@ function plain(value: Json): Json {
   return type === 'valref' || type === 'dirref' ? plain(data) : value;
 }
 
-/** `WATCH_FULL`: not what a message is about, but how. */
+/** True for a flag such as `WATCH_FULL`. */
 function isConstant(word: string): boolean {
   return /^[A-Z][A-Z_]{2,}$/.test(word);
 }
@@ -122,7 +127,32 @@ function isHow(held: Json | undefined): boolean {
   return typeof held === 'string' && held !== '' && held.split(' ').every(isConstant);
 }
 
-/** "hash64-a934f17679047467" is a934: more than that is not compared by eye. */
+/** Shortens "hash64-a934f17679047467" to a934, which is enough to compare by eye. */
 export function shortHash(text: string): string {
   return /^\w+-([0-9a-f]{4})[0-9a-f]{12,}$/.exec(text)?.[1] ?? text;
+}
+
+const DEFAULT_TIMERS: Names = { patience: 'timeout' };
+
+/** Returns the display name of a timer. `name` does not include the part. */
+export function displayTimer(name: string, { timers = {} }: PlainWords = {}): string {
+  return nameIn(timers, name) || (nameIn(DEFAULT_TIMERS, name) ?? name);
+}
+
+/** Replaces every string in `data` that has a display name. Field names stay unchanged. */
+export function displayValues(data: Json, words: PlainWords = {}): Json {
+  if (!words.values) return data;
+  if (typeof data === 'string') return nameIn(words.values, data) ?? data;
+  if (Array.isArray(data)) return data.map((item) => displayValues(item as Json, words));
+  if (!isObject(data)) return data;
+  return Object.fromEntries(
+    Object.entries(data).map(([field, value]) => [field, displayValues(value, words)]),
+  );
+}
+
+/** Returns an event's type and data with the guide's display names applied. */
+export function displayEvent({ kind, type, data }: TraceEvent, words: PlainWords): Said {
+  if (kind.startsWith('timer')) return { type: displayTimer(type, words), data };
+  const shown = { type, data: displayValues(data, words) };
+  return kind === 'begin' || kind === 'end' ? shown : saidOf(shown, words);
 }

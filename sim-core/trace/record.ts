@@ -1,5 +1,5 @@
 /**
- * Records a run as columns. What it gives is complete: nothing has to be run again to look at it.
+ * Trace recorder. Stores a run as columns, with everything needed to inspect it without a replay.
  */
 import { assert } from '../base/assert.ts';
 import type { Instant } from '../base/time.ts';
@@ -16,17 +16,17 @@ import { Values } from './values.ts';
 
 const KIND_NUMBERS = new Map(EVENT_KINDS.map((kind, number) => [kind, number]));
 
-/** Of a trace's times, in microseconds: an hour and eleven minutes, longer than any run's bound. */
+/** Maximum event time in microseconds. It is about 71 minutes, longer than any run's time limit. */
 const LATEST = 0xffffffff;
 
-/** What a trace keeps of a node. */
+/** Extracts the node information that a trace stores. */
 export function nodeInfo({ name, group, parts }: NodeSpec): NodeInfo {
   const threads = parts.map(({ thread }) => thread ?? '');
   return { name, group, parts: parts.map((part) => part.name), threads };
 }
 
 export interface TraceRecorder extends Recorder {
-  /** The trace, once the run is over. */
+  /** Returns the trace. Call this after the run ends. */
   finish(ends: Instant, marks: readonly Mark[]): TraceData;
 }
 
@@ -47,7 +47,7 @@ export function recordTrace(nodes: readonly NodeInfo[]): TraceRecorder {
   const states = new StateChanges(nodes, values);
   return {
     event(event) {
-      assert(event.at <= LATEST, 'a run is over before its times need more than 32 bits');
+      assert(event.at <= LATEST, 'event times fit in 32 bits');
       at.push(event.at);
       kind.push(KIND_NUMBERS.get(event.kind) ?? 0);
       place.push(places.number(event.node, event.part));
@@ -89,7 +89,7 @@ function halves({ event, hash }: Mark): number[] {
   return [event, Number.parseInt(hash.slice(0, 8), 16), Number.parseInt(hash.slice(8), 16)];
 }
 
-/** Places by number, found without putting their names together each time. */
+/** Interns locations without concatenating node and part on every lookup. */
 class Places {
   private readonly names = new Names();
   private readonly known = new Map<string, Map<string, number>>();

@@ -8,8 +8,8 @@ import { watch } from '../testing/tiny.ts';
 import { watchTwice } from '../testing/twice.ts';
 import { spansOf } from './spans.ts';
 
-describe('a journey', () => {
-  it('begins where its copy set out and ends at most once, all of them together', () => {
+describe('a message span', () => {
+  it('exists for every copy, starts where the copy did and ends at most once', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const { trace, events } = watchTwice(tiny);
@@ -26,7 +26,7 @@ describe('a journey', () => {
     );
   });
 
-  it('tells how it ended', () => {
+  it('records its delivery outcome', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const { trace } = watchTwice(tiny);
@@ -61,8 +61,8 @@ describe('an operation', () => {
   });
 });
 
-describe('walls and timers', () => {
-  it('stand from where they were raised until all fall, or for good', () => {
+describe('partition and timer spans', () => {
+  it('partitions last from their start until a heal or the end of the run', () => {
     const wall = partition(['A'], ['B']);
     const script = [at(100, wall), at(200, wall), at(300, heal()), at(400, wall)];
     const { trace, events } = watch({ ...pingPong(0), script });
@@ -70,7 +70,7 @@ describe('walls and timers', () => {
     expect(spansOf(trace).walls.map((one) => one.fell)).toEqual([fell, fell, -1]);
   });
 
-  it('run until they fired or were cancelled', () => {
+  it('timers last until they fire or are cancelled', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const { trace } = watchTwice(tiny);

@@ -1,6 +1,6 @@
 /**
- * What a trace says over stretches of time: journeys of messages, operations of clients, walls,
- * timers, downtime. Everything a diagram draws that is longer than a point.
+ * Spans derived from a trace: messages, client operations, partitions, timers and downtime. These
+ * are all the diagram elements that extend over time.
  */
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
@@ -12,17 +12,17 @@ export type { Stretch } from './stretches.ts';
 
 /** One copy of a message. */
 export interface Journey {
-  /** The event of its sending. */
+  /** Index of the send event. */
   readonly sent: number;
-  /** Where this copy set out: the sending, or the event that doubled it. */
+  /** The event at which this copy started: the send or the duplication. */
   readonly from: number;
-  /** Its delivery or loss, or -1 while it is underway at the end of the run. */
+  /** The delivery or loss event, or -1 if the copy is still in flight when the run ends. */
   readonly until: number;
   readonly fate: 'delivered' | 'lost' | 'underway';
-  /** Why it was lost. */
+  /** Reason for the loss. */
   readonly why: string;
   readonly copy: number;
-  /** Times at which it was kept back. */
+  /** Indices of its delay events. */
   readonly delays: readonly number[];
 }
 
@@ -31,20 +31,22 @@ export interface Operation {
   readonly lane: number;
   readonly n: number;
   readonly process: number;
-  /** What was called: `put`. */
+  /** Operation name: `put`. */
   readonly name: string;
   readonly key: string;
   readonly args: { readonly [field: string]: Json };
   readonly begun: number;
-  /** The event that ended it. Every operation ends: the end of the run ends the open ones. */
+  /**
+   * Index of the end event. Every operation has one, because the end of the run ends all open ones.
+   */
   readonly ended: number;
   readonly outcome: OperationOutcome;
-  /** What it returned. */
+  /** The return value. */
   readonly value: Json;
   readonly error: string;
 }
 
-/** From the event that raised it until the one that let it fall, or -1: it stands at the end. */
+/** A partition, from its start event to its heal event. The latter is -1 if it never heals. */
 export interface WallSpan {
   readonly raised: number;
   readonly fell: number;
@@ -52,8 +54,8 @@ export interface WallSpan {
 }
 
 /**
- * A timer: from being set until it fired, was cancelled or went down with its process or instance,
- * or -1: armed at the end.
+ * A timer, from being set until it fires, is cancelled, or is lost with its process or instance.
+ * `ended` is -1 if it is still armed when the run ends.
  */
 export interface TimerSpan {
   readonly set: number;
@@ -71,7 +73,7 @@ export interface Spans {
   readonly stretches: readonly Stretch[];
 }
 
-/** One pass over the trace. */
+/** Computes all spans in one pass over the trace. */
 export function spansOf(trace: Trace): Spans {
   const reader = new Reader(trace);
   for (let index = 0; index < trace.length; index++) reader.see(index);
@@ -82,7 +84,7 @@ type Open<T> = { -readonly [K in keyof T]: T[K] };
 
 class Reader {
   private readonly journeys: Open<Journey>[] = [];
-  /** Underway: sending and copy give the journey. */
+  /** Copies in flight, keyed by send event and copy number. */
   private readonly underway = new Map<number | string, Open<Journey>>();
   private readonly operations: Open<Operation>[] = [];
   private readonly open = new Map<string, Open<Operation>>();
@@ -203,7 +205,7 @@ class Reader {
     this.standing.push(wall);
   }
 
-  /** The wall that the event names falls; all of them, where it names none. */
+  /** Heals the partition that the event names, or all partitions if it names none. */
   private heal(index: number): void {
     const { data, text } = this.trace.event(index);
     const falls = ({ raised }: WallSpan) => data === null || this.trace.event(raised).text === text;
@@ -226,7 +228,7 @@ class Reader {
     this.armed.delete(set);
   }
 
-  /** What was armed on this lane, by a part whose timers' names begin so. */
+  /** Ends the lane's armed timers whose names start with the prefix. */
   private disarmAll(index: number, of: string): void {
     const lane = this.trace.lane(index);
     for (const [set, timer] of this.armed) {
@@ -237,7 +239,7 @@ class Reader {
   }
 }
 
-/** Of a copy on its way: its sending, and for duplicates their number. */
+/** Key of a copy in flight: its send event, plus the copy number for a duplicate. */
 function copyKey(sent: number, copy: number): number | string {
   return copy === 0 ? sent : `${sent}~${copy}`;
 }

@@ -1,4 +1,4 @@
-/** Node states as they come: of each, what it changed of the one before, field by field. */
+/** Recording of node states as field-level changes from the previous state. */
 import { assert } from '../base/assert.ts';
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
@@ -11,9 +11,9 @@ import type { Values } from './values.ts';
 interface Slot {
   readonly number: number;
   value: Json | undefined;
-  /** 0 while it is not there. */
+  /** 0 while the field is absent. */
   ref: number;
-  /** The reading that last had it. */
+  /** Number of the last reading that contained the field. */
   seen: number;
 }
 
@@ -23,7 +23,7 @@ interface Part {
   readonly durable: Slot;
   readonly fields: Map<string, Slot>;
   context: PartReading['context'];
-  /** Fields of its context that are there. */
+  /** Number of context fields that are present. */
   present: number;
   seen: number;
 }
@@ -31,7 +31,7 @@ interface Part {
 interface Node {
   readonly lane: number;
   readonly parts: Map<string, Part>;
-  /** Those of its parts that are there: instances come and go. */
+  /** The parts that currently exist. Instances can be opened and closed. */
   readonly present: Set<Part>;
   readonly timers: Slot;
   /** The step of its last reading. */
@@ -46,7 +46,7 @@ export class StateChanges {
   private readonly value = words();
   private readonly nodes = new Map<NodeId, Node>();
   private readings = 0;
-  /** The step whose reading is being taken. */
+  /** The step that is being recorded. */
   private now = 0;
 
   constructor(
@@ -77,8 +77,8 @@ export class StateChanges {
   }
 
   /**
-   * A step in which others happened (it opened an instance, and that began) is over after them:
-   * what they left is its own.
+   * A step with nested steps (for example, it opened an instance that then started) finishes after
+   * them. Their changes are reassigned to the outer step.
    */
   private pullBack(step: number, { lane }: Node): void {
     for (let row = this.step.length - 1; row >= 0 && this.step.at(row) > step; row--) {
@@ -91,7 +91,7 @@ export class StateChanges {
     node.present.add(part);
     part.seen = this.readings;
     this.set(part.value, reading.value);
-    // Before what is durable: lists are then known when they are met on the disk.
+    // Read the context before the durable state, so that lists in both are already interned.
     if (part.context !== reading.context) this.readContext(node, part, reading.context);
     this.set(part.durable, reading.durable);
   }
@@ -145,7 +145,7 @@ export class StateChanges {
 
   private newNode(name: NodeId): Node {
     const lane = this.infos.findIndex((info) => info.name === name);
-    assert(lane >= 0, `a node that settles is one of the trace's: ${name}`);
+    assert(lane >= 0, `the node ${name} is in the trace`);
     const timers = this.newSlot(lane, 'timers');
     const node: Node = { lane, parts: new Map(), present: new Set(), timers, last: -1 };
     this.nodes.set(name, node);

@@ -1,4 +1,4 @@
-/** Node states against a plain list of copies, for nodes whose parts and fields come and go. */
+/** Node states compared with a plain list of copies, as parts and fields are added and removed. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { START } from '../base/time.ts';
@@ -18,7 +18,7 @@ import { openTrace, type Trace } from './trace.ts';
 
 const NODES = ['A', 'B'];
 
-/** One step on a node: a field of one of its parts changes, or a part comes, goes or moves. */
+/** One step on a node: a field changes, or a part is added, removed or changes state. */
 const anyStep = fc.record({
   node: fc.constantFrom(...NODES),
   part: fc.constantFrom('raft', 'watcher#1', 'watcher#7'),
@@ -29,7 +29,7 @@ const anyStep = fc.record({
 type Step = typeof anyStep extends fc.Arbitrary<infer T> ? T : never;
 
 describe('the state of a node', () => {
-  it('is what a plain list of copies has, at every event', () => {
+  it('equals a plain copy at every event', () => {
     fc.assert(
       fc.property(fc.array(anyStep, { minLength: 1, maxLength: 120, size: 'max' }), (steps) => {
         const events = told(steps);
@@ -58,7 +58,7 @@ describe('the state of a node', () => {
     expect(steps).toEqual([null, 1, 1, 3]);
   });
 
-  it('drops parts and fields that are gone, and has them again when they come back', () => {
+  it('drops removed parts and fields, and restores them when they return', () => {
     const both = { parts: { store: { context: {} }, 'watcher#7': { context: { key: 'x' } } } };
     const alone = { parts: { store: { context: {} } } };
     const dead = { parts: {} };
@@ -72,7 +72,7 @@ describe('the state of a node', () => {
     expect(trace.stateAt(0, 3)?.parts[1]?.context).toEqual({ key: 'x' });
   });
 
-  it('of a step in which others happened is that of its end', () => {
+  it('after a step with nested steps is the state at the end of that step', () => {
     const recorder = recordTrace([{ name: 'A', group: 'all', parts: [], threads: [] }]);
     const leave = (step: number, ...parts: string[]) =>
       recorder.settled?.(step, {
@@ -96,13 +96,13 @@ describe('the state of a node', () => {
     expect(trace.stateAt(0, 0)?.timers).toEqual(['raft/a', 'raft/b']);
   });
 
-  it('tells fields with a blank in their name apart', () => {
+  it('distinguishes fields whose names contain spaces', () => {
     const context = { 'next index': 1, 'next  index': 2, next: 3, ' ': 4, '': 5 };
     const trace = written(NODES, [step('A', { parts: { raft: { context } } })]);
     expect(trace.stateAt(0, 0)?.parts[0]?.context).toEqual(context);
   });
 
-  it('costs little where five servers append to one log, on disk as in memory', () => {
+  it('is compact when five servers append to one log, in memory and on disk', () => {
     const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
     const events: Written[] = [];
     let log: readonly EditedData[] = [];
@@ -114,12 +114,12 @@ describe('the state of a node', () => {
     }
     const trace = written(servers, events);
     expect(trace.stateAt(4, events.length - 1)?.parts[0]?.durable).toEqual({ currentTerm: 1, log });
-    // Eighteen columns' bytes, two changes of nine, and the fifth part of the new rows.
+    // 18 bytes of columns, two changes of 9 bytes each, and a fifth of the new rows.
     expect(sizeOf(trace.data) / trace.length).toBeLessThan(18 + 2 * 9 + 80);
   });
 });
 
-it('the changes of charts come step by step, with the ends of parts', () => {
+it('state machine changes are listed in step order, including removed parts', () => {
   const on = { parts: { a: { value: 'on', context: {} }, b: { value: { x: 'y' }, context: {} } } };
   const off = { parts: { a: { value: 'off', context: {} } } };
   const trace = written(NODES, [step('A', on), step('B', off), step('A', off)]);
@@ -138,7 +138,7 @@ function step(node: string, left: StateWritten): Written {
 
 type Parts = StateWritten['parts'];
 
-/** Every step as an event, with what it leaves on its node. */
+/** Converts each step to an event with the resulting state of its node. */
 function told(steps: readonly Step[]): Written[] {
   const nodes = new Map<string, Required<StateWritten>>();
   return steps.map((one) => {

@@ -1,15 +1,15 @@
 /**
- * What nodes were like at any event. A field's changes stand in order, so its value at an event is
- * found by halving; nothing is put together from further back.
+ * Node state lookup at any event. Each field's changes are stored in order, so its value is found
+ * by binary search without replaying earlier changes.
  */
 import type { Json } from '../base/json.ts';
 import { BETWEEN, type StateTable, type TraceData } from './columns.ts';
 import { openTexts } from './texts.ts';
 import { openValues } from './values.ts';
 
-/** All that a handler or a later delivery can depend on: no times, no counters. */
+/** All state that a handler or a later delivery can depend on. It excludes times and counters. */
 export interface NodeSnapshot {
-  /** The step that left it. */
+  /** The step that produced this state. */
   readonly step: number;
   readonly parts: readonly PartSnapshot[];
   /** Armed timers, `part/timer`. */
@@ -23,17 +23,17 @@ export interface PartSnapshot {
   readonly durable: Json;
 }
 
-/** A chart that a step led into another state; null where its part is no more. */
+/** A change of a state machine's state or context. The value is null if the part was removed. */
 export interface ChartChange {
   readonly step: number;
   readonly lane: number;
   readonly part: string;
-  /** '' for the chart's state; else the field of its context that changed. */
+  /** The context field that changed, or '' for the state itself. */
   readonly field: string;
   readonly value: Json;
 }
 
-/** A node's state as it was at this event, or null before its start. */
+/** Returns a node's state at this event, or null before the node starts. */
 export type StateAt = (lane: number, event: number) => NodeSnapshot | null;
 
 export function openStates(data: TraceData, valueOf: (ref: number) => Json): StateAt {
@@ -41,14 +41,14 @@ export function openStates(data: TraceData, valueOf: (ref: number) => Json): Sta
   const rows = bySlot(states);
   const lanes = data.nodes.map((): Slot[] => []);
   states.fields.forEach((name, number) => {
-    // Of a trace that was cut, some fields come up later.
+    // In a truncated trace, some fields have no changes yet.
     if (rows.starts[number] === rows.starts[number + 1]) return;
     lanes[states.node[number] ?? 0]?.push(slotOf(name, number));
   });
   return (lane, event) => {
     const state = new Gathered();
     for (const slot of lanes[lane] ?? []) {
-      if (slot.appears > event) break; // Slots are in the order in which they first came up.
+      if (slot.appears > event) break; // Slots are in order of first appearance.
       if (slot.gone <= event) state.left(slot.gone);
       else add(state, slot, lastBefore(slot, event));
     }
@@ -73,7 +73,7 @@ export function openStates(data: TraceData, valueOf: (ref: number) => Json): Sta
     if (ref !== 0) state.add(slot, valueOf(ref));
   }
 
-  /** The place of the last change at or before an event; there is one. */
+  /** Returns the position of the last change at or before an event. Such a change must exist. */
   function lastBefore({ from, until }: Slot, event: number): number {
     let low = from + 1;
     let high = until;
@@ -87,8 +87,8 @@ export function openStates(data: TraceData, valueOf: (ref: number) => Json): Sta
 }
 
 /**
- * Every change of a chart's state, in the order of the steps that led to it.
- * @param fields of contexts, whose changes are wanted too
+ * Lists every state change of every state machine, in step order.
+ * @param fields context fields whose changes are included too
  */
 export function chartChanges(
   data: TraceData,
@@ -109,7 +109,7 @@ export function chartChanges(
   return changes;
 }
 
-/** What a slot of the table of states is about. */
+/** The parsed name of a slot in the state table. */
 export interface FieldName {
   readonly part: string;
   /** `value`, `durable`, `context` or `timers`. */
@@ -117,24 +117,27 @@ export interface FieldName {
   readonly field: string;
 }
 
-/** Its changes have the places `from` .. `until - 1` in the order by slots. */
+/** The slot's changes are at positions `from` to `until - 1` of the rows sorted by slot. */
 interface Slot extends FieldName {
   readonly from: number;
   readonly until: number;
-  /** The step that first brought it. */
+  /** The step that first set the field. */
   readonly appears: number;
-  /** The step that took it away for good, or the trace's length. */
+  /** The step that removed the field permanently, or the trace's length. */
   readonly gone: number;
 }
 
-/** `timers`; or a part, `value` or `durable`; or a part, `context`, and a field. */
+/**
+ * Parses a slot name: `timers`, a part with `value` or `durable`, or a part with `context` and a
+ * field.
+ */
 export function nameOf(name: string): FieldName {
   if (name === 'timers') return { part: '', what: name, field: '' };
   const [part = '', what = '', ...field] = name.split(BETWEEN);
   return { part, what, field: field.join(BETWEEN) };
 }
 
-/** The rows slot by slot, each slot's in order: slot s has the places `starts[s]` and on. */
+/** Sorts the rows by slot, keeping their order. Slot s begins at position `starts[s]`. */
 function bySlot({ slot, fields }: StateTable) {
   const starts = new Uint32Array(fields.length + 1);
   slot.forEach((one) => (starts[one + 1] = (starts[one + 1] ?? 0) + 1));
@@ -156,7 +159,7 @@ interface OpenPart {
   durable: Json;
 }
 
-/** A node state that is being put together, field by field. */
+/** Assembles a node state field by field. */
 class Gathered {
   private step = -1;
   private timers: readonly string[] = [];

@@ -4,8 +4,8 @@ import { written, type Written } from '../testing/written.ts';
 import { openMoments } from './moment.ts';
 import { spansOf } from './spans.ts';
 
-describe('stretches', () => {
-  it('of downtime and pauses end with the restart, the resuming, or the crash', () => {
+describe('status intervals', () => {
+  it('of downtime and pauses end with a restart, a resume or a crash', () => {
     expect(
       inWords([
         on('A', 'pause'),
@@ -18,7 +18,7 @@ describe('stretches', () => {
     ).toEqual(['A paused 0..2', 'B paused 1..3', 'B down 3..5', 'A down 4..']);
   });
 
-  it('of work last from the taking to its step, whatever steps meanwhile', () => {
+  it('of work last from the take event to its step, ignoring other steps', () => {
     expect(
       inWords([
         on('A', 'take', { part: 'kvs' }),
@@ -39,7 +39,7 @@ describe('stretches', () => {
     ]);
   });
 
-  it('of blocking last until the event that says so', () => {
+  it('of blocking last until the unblocked event', () => {
     expect(
       inWords([
         on('A', 'blocked', { part: 'store', data: { state: 'waiting' } }),
@@ -49,7 +49,7 @@ describe('stretches', () => {
     ).toEqual(['A/store blocked 0..2', 'B/store blocked 1..']);
   });
 
-  it('of clogs end with the unclogging of the same links, or of all', () => {
+  it('of clogs end when the same links, or all links, are unclogged', () => {
     expect(
       inWords([
         { kind: 'clog', data: { from: 'A' } },
@@ -61,7 +61,7 @@ describe('stretches', () => {
     ).toEqual([' clogged 0..2', ' clogged 1..4', ' clogged 3..4']);
   });
 
-  it('of broken connections are one, whichever of its ends tells', () => {
+  it('of a broken connection count once, whichever end reports it', () => {
     expect(
       inWords([
         on('A', 'linkDown', { peer: 'B' }),
@@ -81,11 +81,11 @@ describe('timers', () => {
     on('B', 'timerSet', { part: 'watcher#7', type: 'expiry' }),
   ];
 
-  it('go down with their process', () => {
+  it('end when their process crashes', () => {
     expect(ends([...armed, on('A', 'crash')])).toEqual([3, 3, -1]);
   });
 
-  it('are gone with the instance that was closed', () => {
+  it('end when their instance is closed', () => {
     const close = on('A', 'close', { part: 'kvs', peer: 'A', peerPart: 'watcher#7' });
     expect(ends([...armed, close])).toEqual([-1, 3, -1]);
   });
@@ -97,13 +97,13 @@ describe('timers', () => {
   });
 });
 
-describe('walls', () => {
+describe('partitions', () => {
   const [one, two] = [
     { type: 'isolate', node: 'A' },
     { type: 'isolate', node: 'B' },
   ];
 
-  it('fall one by one where the event says which, and else all', () => {
+  it('heal individually if the event names one, and otherwise all at once', () => {
     const trace = written(NODES, [
       { kind: 'partition', data: one },
       { kind: 'partition', data: two },
@@ -116,7 +116,7 @@ describe('walls', () => {
   });
 });
 
-it('the moment of an event knows who is down and who is paused', () => {
+it('the snapshot at an event shows which nodes are down or paused', () => {
   const trace = written(NODES, [
     on('A', 'pause'),
     on('A', 'crash'),
@@ -148,7 +148,7 @@ function on(node: string, kind: TraceEvent['kind'], more: Partial<Written> = {})
   return { kind, node, ...more };
 }
 
-/** "A/kvs busy 0..3": in the order in which they began. */
+/** Formats the intervals in start order: "A/kvs busy 0..3". */
 function inWords(events: readonly Written[]): string[] {
   const trace = written(NODES, events);
   return spansOf(trace).stretches.map(({ kind, lane, part, from, until }) => {

@@ -1,27 +1,26 @@
 /**
- * Stretches of time in which something was not as usual: a process was down or stood still, a
- * thread worked on one input or took none but what it awaited, a link was clogged, a connection was
- * broken.
+ * Status intervals: a process was down or paused, a thread was busy or blocked, a link was clogged,
+ * or a connection was broken.
  */
 import type { Trace } from './trace.ts';
 
 export interface Stretch {
   readonly kind: 'down' | 'paused' | 'busy' | 'blocked' | 'clogged' | 'broken';
-  /** The node's; -1 for the network's. */
+  /** The node's lane, or -1 for the network. */
   readonly lane: number;
-  /** The part that works or blocks; '' for others. */
+  /** The part that is busy or blocked, or '' for other kinds. */
   readonly part: string;
   readonly from: number;
-  /** The event that ended it, or -1: it lasts to the end of the run. */
+  /** The event that ended the interval, or -1 if it lasts to the end of the run. */
   readonly until: number;
 }
 
 type Open = { -readonly [K in keyof Stretch]: Stretch[K] };
 
-/** Sees the events of a trace in order. */
+/** Builds the intervals from a trace's events, which must be passed in order. */
 export class Stretches {
   readonly found: Open[] = [];
-  /** By the event that began them. */
+  /** Open intervals, by start event. */
   private readonly open = new Map<number, Open>();
 
   constructor(private readonly trace: Trace) {}
@@ -77,7 +76,7 @@ export class Stretches {
     for (const stretch of this.open.values()) if (isOver(stretch)) this.end(until, stretch);
   }
 
-  /** Those of the node that this event is on. */
+  /** Ends the matching intervals on this event's node. */
   private endThose(until: number, isOver: (stretch: Stretch) => boolean): void {
     const lane = this.trace.lane(until);
     this.endWhere(until, (stretch) => stretch.lane === lane && isOver(stretch));
@@ -88,7 +87,7 @@ export class Stretches {
     this.endThose(index, ({ part }) => part === peerPart);
   }
 
-  /** Clogs of just these links; all, where it names no end. */
+  /** Ends the clogs of exactly these links, or all clogs if the event names no endpoint. */
   private unclogged(index: number): void {
     const { text } = this.trace.event(index);
     this.endWhere(index, ({ kind, from }) => {
@@ -96,7 +95,7 @@ export class Stretches {
     });
   }
 
-  /** Whether it is the breaking of the connection that this event is about, whichever end tells. */
+  /** True if the interval is an outage of this event's connection, as seen from either end. */
   private isConnection({ kind, from }: Stretch, index: number): boolean {
     if (kind !== 'broken') return false;
     const [lane, peer] = [this.trace.lane(index), this.trace.peerLane(index)];
@@ -105,5 +104,5 @@ export class Stretches {
   }
 }
 
-/** What a process that dies is no longer. */
+/** The kinds of interval that a crash ends. */
 const OF_A_PROCESS: ReadonlySet<Stretch['kind']> = new Set(['paused', 'busy', 'blocked']);

@@ -1,4 +1,4 @@
-/** Reads the texts of a trace. */
+/** Reader for the text table of a trace. */
 import { decodeUtf8 } from '../base/utf8.ts';
 import type { TextTable } from './columns.ts';
 import { boundedCache } from './bounded-cache.ts';

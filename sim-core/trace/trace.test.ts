@@ -1,4 +1,4 @@
-/** What was recorded, read back: events, states and moments, compared with plain lists. */
+/** Recorded events, states and snapshots, read back and compared with plain lists. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonical, type Loose } from '../base/json.ts';
@@ -14,7 +14,7 @@ import { spansOf, type Journey } from './spans.ts';
 import { openTrace } from './trace.ts';
 
 describe('a trace', () => {
-  it('gives back every event as it was told', () => {
+  it('returns every event as it was recorded', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const { trace, events } = watchTwice(tiny);
@@ -25,7 +25,7 @@ describe('a trace', () => {
     );
   });
 
-  it('gives its columns without their events', () => {
+  it('reads single columns without decoding the event', () => {
     const { trace, events } = watch(pingPong(40));
     const lanes = trace.nodes.map(({ name }) => name);
     for (const event of events) {
@@ -39,7 +39,7 @@ describe('a trace', () => {
     }
   });
 
-  it('gives the state that each step left, until the next', () => {
+  it('returns each step’s resulting state until the next step', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const run = watchTwice(tiny);
@@ -52,7 +52,7 @@ describe('a trace', () => {
     );
   });
 
-  it('gives the state on both sides of every step, over hundreds of them', () => {
+  it('returns the state before and after each of hundreds of steps', () => {
     const run = watch(pingPong(150));
     const own = run.states.filter(({ node }) => node === 'A');
     expect(own.length).toBeGreaterThan(128);
@@ -61,7 +61,7 @@ describe('a trace', () => {
     }
   });
 
-  it('has no state before a node starts, and no event outside', () => {
+  it('has no state before a node starts, and throws for an index out of range', () => {
     const { trace } = watch(pingPong(3));
     expect(trace.stateAt(1, 0)).toBeNull();
     for (const index of [-1, trace.length, 0.5 + trace.length]) {
@@ -77,7 +77,7 @@ describe('a trace', () => {
     }
   });
 
-  it('is complete in its columns: moved to another place, it says the same', () => {
+  it('reads the same after its buffers are transferred', () => {
     const { trace } = watch(pingPong(20));
     const copy = structuredClone(trace.data);
     const moved = structuredClone(copy, { transfer: buffersOf(copy) as ArrayBuffer[] });
@@ -87,7 +87,7 @@ describe('a trace', () => {
     expect(sizeOf(moved)).toBe(sizeOf(trace.data));
   });
 
-  it('of no nodes and no events can be read, too', () => {
+  it('of a node without parts can be read', () => {
     const { trace } = watch({ nodes: [defineNode('A', 'all', [])] });
     expect(trace.length).toBe(1);
     expect(trace.stateAt(0, 0)).toBeNull();
@@ -95,8 +95,8 @@ describe('a trace', () => {
   });
 });
 
-describe('the moment of an event', () => {
-  it('is the world as a plain count of everything has it', () => {
+describe('the snapshot at an event', () => {
+  it('agrees with a direct count of the events', () => {
     fc.assert(
       fc.property(anyGossip(2), fc.nat(), (tiny, luck) => {
         const run = watchTwice(tiny);
@@ -117,7 +117,7 @@ describe('the moment of an event', () => {
     );
   });
 
-  it('is right on both sides of a block of 512 events', () => {
+  it('is correct on both sides of a 512-event block boundary', () => {
     const run = watch(pingPong(300));
     const moments = openMoments(run.trace, spansOf(run.trace));
     for (const event of [0, 510, 511, 512, 513, 1023, 1024, run.trace.length - 1]) {
@@ -148,7 +148,7 @@ function nameOf({ sent, copy }: Journey): string {
   return `${sent}~${copy}`;
 }
 
-/** Sent or doubled by then, and neither delivered nor lost. */
+/** Lists the copies sent or duplicated by this event that are not yet delivered or lost. */
 function underwayAt({ events }: Watched, event: number): string[] {
   const left = new Set<string>();
   for (const { kind, index, cause, copy } of events.slice(0, event + 1)) {

@@ -1,21 +1,21 @@
-/** Reads a trace: events by number, node states by event, without running anything again. */
+/** Trace reader. Gives random access to events and node states without replaying the run. */
 import type { NodeId } from '../base/names.ts';
 import { parsePlace } from './places.ts';
 import type { Instant } from '../base/time.ts';
 import type { Narrow, NodeInfo, TraceData } from './columns.ts';
 import { openDetails } from './details.ts';
 import { EVENT_KINDS, type EventKind, type TraceEvent } from './event.ts';
-import { saidOf, type Said } from './plain-words.ts';
+import { displayEvent, type Said } from './plain-words.ts';
 import { openStates, type StateAt } from './states.ts';
 import { openTexts } from './texts.ts';
 import { openValues } from './values.ts';
 
 export type { NodeSnapshot, PartSnapshot } from './states.ts';
 
-/** An event, with what its message says where the trace has plain words for it. */
+/** An event, with the display form of its message if the trace has a guide. */
 export interface ToldEvent extends TraceEvent {
   readonly said?: Said;
-  /** Where the threads of a node are told apart: the thread that it is about, and another one. */
+  /** If the node's threads have separate lanes: the event's own thread and the peer thread. */
   readonly threads?: { readonly own: string; readonly other: string };
 }
 
@@ -23,24 +23,24 @@ export interface Trace {
   readonly data: TraceData;
   readonly length: number;
   readonly ends: Instant;
-  /** In the order in which they are shown: a node's lane is its index. */
+  /** Nodes in lane order. A node's lane is its index. */
   readonly nodes: readonly NodeInfo[];
-  /** The whole event. Throws outside 0 .. length - 1. */
+  /** Returns the full event. Throws if the index is out of range. */
   event(index: number): ToldEvent;
   kind(index: number): EventKind;
   at(index: number): Instant;
   cause(index: number): number;
-  /** The lane an event is on, or -1 for one of the network's. */
+  /** Returns an event's lane, or -1 for a network event. */
   lane(index: number): number;
   peerLane(index: number): number;
   type(index: number): string;
   copy(index: number): number;
   why(index: number): string;
-  /** Events with the same number bear the same request id; 0: none. */
+  /** Events with the same request id have the same number. 0 means no request id. */
   requestNumber(index: number): number;
-  /** A node's state as it was at this event, or null before its start. */
+  /** Returns a node's state at this event, or null before the node starts. */
   readonly stateAt: StateAt;
-  /** The last event at or before a time; -1 before the first. */
+  /** Returns the last event at or before a time, or -1 if there is none. */
   lastBefore(at: number): number;
 }
 
@@ -57,7 +57,7 @@ export function openTrace(data: TraceData): Trace {
   const detail = (index: number) => data.detail[index] ?? 0;
   const words = data.guide?.words;
   const unfolded = data.nodes.map(({ group }) => data.guide?.unfolds?.includes(group) ?? false);
-  /** A call between threads comes from the one that made it. */
+  /** The peer of a call between threads is the calling thread. */
   const threadsOf = ({ node, part, peer, peerPart, cause }: TraceEvent, lane: number) => {
     if (part === '' || !unfolded[lane]) return {};
     const caller = placeOf(data.place, cause).part;
@@ -94,7 +94,7 @@ export function openTrace(data: TraceData): Trace {
         n: data.n[index] ?? 0,
         ...details.all(detail(index), kind(index)),
       };
-      const told = words ? { ...event, said: saidOf(event, words) } : event;
+      const told = words ? { ...event, said: displayEvent(event, words) } : event;
       return { ...told, ...threadsOf(event, lane) };
     },
     stateAt: openStates(data, openValues(data, text)),
@@ -104,7 +104,7 @@ export function openTrace(data: TraceData): Trace {
 
 const NOWHERE = { node: '', part: '', lane: -1 };
 
-/** The first index whose value is greater. */
+/** Returns the first index whose value is greater than `value`. */
 function upperBound(values: Uint32Array, length: number, value: number): number {
   let low = 0;
   let high = length;

@@ -10,11 +10,11 @@ import { recordTrace } from './record.ts';
 import { openTrace } from './trace.ts';
 import { transcript } from './transcript.ts';
 
-// A file is its own expectation. `vitest -u` rewrites it; the diff is the change in behaviour.
+// Golden transcripts. `vitest -u` rewrites them, and the diff shows the change in behaviour.
 it.each([
-  ['what a reader needs', 'gossip.txt', {}],
+  ['the main events', 'gossip.txt', {}],
   ['every event', 'gossip-all.txt', { all: true }],
-])('a transcript tells %s, one event a line', async (_, file, options) => {
+])('a transcript lists %s, one per line', async (_, file, options) => {
   await expect(transcript(eventful(), options)).toMatchFileSnapshot(`testdata/${file}`);
 });
 
@@ -52,7 +52,7 @@ const PEER = { peer: 'S2', peerPart: 'raft' };
 const MESSAGE = { ...PEER, type: 'vote', data: { term: 1 } };
 const NETWORK = { node: '', part: '' };
 
-/** What is said in an event of each kind, where something is. */
+/** Sample fields for the event kinds that need them. */
 const SAID: { readonly [Kind in TraceEvent['kind']]?: Partial<TraceEvent> } = {
   crash: { data: { after: { part: 'raft', effect: 'persist', n: 0 }, unsynced: 'torn' } },
   take: { type: 'vote', data: { micros: 5 } },
@@ -86,7 +86,7 @@ const SAID: { readonly [Kind in TraceEvent['kind']]?: Partial<TraceEvent> } = {
   bound: { ...NETWORK, why: 'events' },
 };
 
-/** Two talkers in trouble: something of everything. */
+/** A run of two gossiping nodes with many kinds of fault. */
 function eventful() {
   return watch({
     nodes: gossips(['A', 'B'], 2),

@@ -1,6 +1,6 @@
 /**
- * A run as text, one event a line: when, where, what, and what it changed. Made to be read, kept as
- * a golden file, and compared line by line.
+ * Text transcript of a run, with one event per line: time, node, event and state changes. It is
+ * meant for reading, for golden files and for line-by-line diffs.
  *
  *     7.204  server <- A        put {"alias":"car","content":"roadster"}
  */
@@ -8,14 +8,14 @@ import { canonical, type Json } from '../base/json.ts';
 import type { EventKind, TraceEvent } from './event.ts';
 import type { NodeSnapshot, Trace } from './trace.ts';
 
-/** Kinds that a reader can do without: they repeat what the line before says. */
+/** Event kinds that are omitted by default, because they repeat the previous line. */
 const LEFT_OUT: ReadonlySet<EventKind> = new Set<EventKind>([
   ...(['step', 'start', 'persist', 'timerSet', 'timerCancelled', 'call'] as const),
   ...(['take', 'synced', 'blocked', 'unblocked'] as const),
 ]);
 
 export interface TranscriptOptions {
-  /** Every event, bookkeeping included. */
+  /** Includes bookkeeping events. */
   readonly all?: boolean;
 }
 
@@ -31,7 +31,7 @@ export function transcript(trace: Trace, { all = false }: TranscriptOptions = {}
   return lines.join('\n');
 }
 
-/** One event's line, as a transcript of all events has it. */
+/** Formats one event as it appears in a full transcript. */
 export function printEvent(trace: Trace, index: number): string {
   const event = trace.event(index);
   const changed = event.kind === 'step' ? changedBy(trace, index) : '';
@@ -55,7 +55,7 @@ function inMillis3(micros: number): string {
 function who({ kind, node, peer }: TraceEvent): string {
   if (kind === 'send') return `${node} -> ${peer}`;
   if (kind === 'linkDown' || kind === 'linkUp') return `${node} -- ${peer}`;
-  // Parts of one node: the part that is called or opened follows the node's name.
+  // For events within one node, the description names the called or opened part.
   return peer === '' || peer === node ? node : `${node} <- ${peer}`;
 }
 
@@ -65,7 +65,7 @@ function what(event: TraceEvent): string {
   return WORDS[event.kind]({ ...event, what: `${type}${twin}`, where: part }).trimEnd();
 }
 
-/** An event, with its message named as a whole. */
+/** An event with its full message name and its part. */
 interface Told extends TraceEvent {
   readonly what: string;
   readonly where: string;
@@ -77,16 +77,17 @@ const WORDS: Readonly<Record<EventKind, (event: Told) => string>> = {
   restart: ({ data }) => `↻ restart${data === null ? '' : ', disk empty'}`,
   pause: () => '‖ pause',
   resume: () => '▸ resume',
-  take: ({ where, type }) => `${where}: works on ${type}`,
+  take: ({ where, type }) => `${where}: processing ${type}`,
   step: ({ where, type }) => `${where}: ${type}`,
   call: ({ where, peerPart, type, text }) => `${where} -> ${peerPart}: ${type} ${text}`,
   send: ({ what, text }) => `${what} ${text}`,
   deliver: ({ what, text }) => `${what} ${text}`,
-  lose: ({ what, text, why }) => `✕ ${what} ${text} lost: ${why}`,
-  duplicate: ({ type, what }) => `${type} doubled${what.slice(type.length)}`,
-  delay: ({ what, why }) => `… ${what} kept back: ${why}`,
+  lose: ({ what, text, why }) =>
+    `✕ ${what} ${text} ${why === 'you' ? 'dropped by hand' : `lost: ${why}`}`,
+  duplicate: ({ type, what }) => `${type} duplicated${what.slice(type.length)}`,
+  delay: ({ what, why }) => `… ${what} delayed${why === 'you' ? ' by hand' : `: ${why}`}`,
   timerSet: ({ where, type, text }) => `${where}: ${type} set ${text}`,
-  timerFired: ({ where, type }) => `${where}: ${type} is over`,
+  timerFired: ({ where, type }) => `${where}: ${type} fired`,
   timerCancelled: ({ where, type }) => `${where}: ${type} cancelled`,
   persist: () => 'persist',
   synced: ({ where }) => `${where}: synced`,
@@ -96,22 +97,22 @@ const WORDS: Readonly<Record<EventKind, (event: Told) => string>> = {
   end: ({ type, why, text }) => `] ${type} ${why} ${text === '{}' ? '' : text}`,
   fact: ({ type, text }) => `: ${type} ${text}`,
   note: ({ data }) => `# ${String(data)}`,
-  partition: ({ text }) => `wall ${text}`,
-  heal: ({ text }) => (text === '' ? 'the walls fall' : `wall falls ${text}`),
+  partition: ({ text }) => `partition ${text}`,
+  heal: ({ text }) => (text === '' ? 'all partitions heal' : `partition heals ${text}`),
   clog: ({ text }) => `clog ${text}`,
   unclog: ({ text }) => `unclog ${text}`,
-  linkDown: () => '✕ the connection is broken',
-  linkUp: () => 'the connection stands',
-  weather: ({ text }) => `weather ${text}`,
+  linkDown: () => '✕ connection broken',
+  linkUp: () => 'reconnected',
+  weather: ({ text }) => `network ${text}`,
   clock: ({ text }) => `clock ${text}`,
   slowSync: ({ text }) => `disk ${text}`,
   liveness: ({ text }) => `liveness ${text}`,
   blocked: ({ where, text }) => `${where}: blocked ${text}`,
-  unblocked: ({ where }) => `${where}: no longer blocked`,
+  unblocked: ({ where }) => `${where}: unblocked`,
   bound: ({ why }) => `the run is cut off: ${why}`,
 };
 
-/** Where in a step, and what of the disk is left, where that is not as usual. */
+/** Describes a crash, including a mid-step crash point or torn writes. */
 function crashWords(data: Json): string {
   const { after, exit, unsynced } = (data ?? {}) as {
     readonly after?: Json;
@@ -128,7 +129,7 @@ function argsOf(data: Json): string {
   return canonical(args);
 }
 
-/** The fields that a step gave another value. */
+/** Formats the fields that a step changed. */
 function changedBy(trace: Trace, step: number): string {
   const lane = trace.lane(step);
   const after = trace.stateAt(lane, step);

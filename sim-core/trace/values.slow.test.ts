@@ -1,4 +1,4 @@
-/** Values by reference: what was put in comes out, and equal values are one. */
+/** Interned values round-trip, and equal values have the same reference. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { canonical, type Json } from '../base/json.ts';
@@ -8,7 +8,7 @@ import { openTexts } from './texts.ts';
 import { openValues, Values } from './values.ts';
 
 describe('values', () => {
-  it('come out as they were put in, however they grew, shrank and changed', () => {
+  it('round-trip through any sequence of edits', () => {
     fc.assert(
       fc.property(anyEdits(60), (edits) => {
         const stages = edited(edits);
@@ -34,31 +34,31 @@ describe('values', () => {
     );
   });
 
-  it('of every length around the width of a row come out whole', () => {
+  it('round-trip for list lengths around the row width', () => {
     const lists = [0, 1, 15, 16, 17, 31, 32, 33, 255, 256, 257, 258, 4096, 4097, 5000].map(upTo);
     const { refs, read } = stored([...lists, ...lists.toReversed(), { deep: [lists] }]);
     expect(refs.map(read)).toEqual([...lists, ...lists.toReversed(), { deep: [lists] }]);
   });
 
-  it('share a growing list: one more entry costs one more row on each level', () => {
+  it('share a growing list: each new entry adds one row per level', () => {
     const logs: Json[][] = [[]];
     for (let i = 0; i < 600; i++) logs.push([...(logs.at(-1) ?? []), { term: 3, command: i }]);
     const { table, refs } = stored(logs);
     const others = stored([...logs, ...logs.map(rebuilt)]);
-    // An entry, its fields, a row of entries, at most two of rows above; keys once.
+    // An entry, its fields, one leaf row and at most two tree rows. Keys are stored once.
     expect(table.refs.length / logs.length).toBeLessThan(2 + 2 + 9 + 2 * 9);
     expect(others.table.refs.length).toBe(table.refs.length);
     expect(new Set(refs).size).toBe(logs.length);
   });
 
-  it('share an object of many fields of which one changes', () => {
+  it('share the unchanged fields of a large object', () => {
     const first = Object.fromEntries(upTo(1000).map((i) => [`key${i}`, `value${i}`]));
     const stages = upTo(50).map((i) => ({ ...first, [`key${i * 17}`]: 'new' }));
     const { table } = stored([first, ...stages]);
     expect(table.refs.length).toBeLessThan(2 * 1100 + 50 * (2 + 3 * 16));
   });
 
-  it('cannot be changed by their readers', () => {
+  it('are immutable for readers', () => {
     const { refs, read } = stored([{ log: upTo(40).map((i) => ({ i, tags: ['a'] })) }]);
     const { log } = read(refs[0]!) as { log: { i: number; tags: string[] }[] };
     expect(() => log.push(log[0]!)).toThrow(TypeError);
@@ -66,19 +66,19 @@ describe('values', () => {
     expect(() => log[39]!.tags.pop()).toThrow(TypeError);
   });
 
-  it('leave out fields that are undefined, as their text does', () => {
+  it('omit undefined fields, as canonical JSON does', () => {
     const { refs } = stored([{ a: 1 }, { a: 1, b: undefined } as unknown as Json]);
     expect(refs[1]).toBe(refs[0]);
   });
 
-  it('keep names that mean something to the language', () => {
+  it('keep keys that are special in JavaScript', () => {
     const odd = JSON.parse('{"__proto__":{"constructor":1},"2":"b","10":"a","":[]}') as Json;
     const { refs, read } = stored([odd]);
     expect(canonical(read(refs[0]!))).toBe(canonical(odd));
   });
 });
 
-/** Each a change of the one before, as a run gives them. */
+/** Stores each stage with the previous one as its hint, as a run does. */
 function stored(stages: readonly Json[]) {
   const texts = new Texts();
   const values = new Values(texts);
@@ -87,7 +87,7 @@ function stored(stages: readonly Json[]) {
   return { table, refs, read: openValues({ values: table }, openTexts(texts.finish())) };
 }
 
-/** The same data with nothing of the original in it, and the fields in another order. */
+/** Returns a deep copy with the fields in reverse order. */
 function rebuilt(value: Json): Json {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(rebuilt);

@@ -1,13 +1,15 @@
 /**
- * Values of node states, each different one once over all nodes and times. A value is a scalar, or
- * it is made of others; so what two values have in common is stored once. A long list is a tree of
- * short ones: an entry that joins a log of a thousand adds one short row on each level, and servers
- * with the same log share all of it.
+ * Hash-consed storage for node state values. Each distinct value is stored once across all nodes
+ * and times. A value is a scalar or is composed of other values, so values share their common
+ * parts.
+ *
+ * A long list is a tree of short rows. Appending to a log of 1,000 entries adds one row per level,
+ * and servers with the same log share all of it.
  *
  *     tree ───┬──────────┬─────────────┐
  *     list  [16 items] [16 items]    [3 items]
  *
- * A reference says where a value is and, in its two lowest bits, what it is. 0 is no value.
+ * A reference holds a value's position, and its kind in the two lowest bits. 0 means no value.
  */
 import { canonical, type Json } from '../base/json.ts';
 import { compareNames } from '../base/names.ts';
@@ -16,16 +18,16 @@ import { words, type Texts } from './growing.ts';
 import { boundedCache } from './bounded-cache.ts';
 import type { ReadText } from './texts.ts';
 
-/** A canonical text, by its number. */
+/** The number of a canonical JSON text. */
 const SCALAR = 0;
-/** The items. */
+/** A row of item references. */
 const LIST = 1;
-/** Lists, or trees, that stand one after the other. */
+/** A row of lists or trees to concatenate. */
 const TREE = 2;
 /** Two lists: the keys in order, and their values. */
 const OBJECT = 3;
 
-/** The most that a row of a list or tree names. */
+/** Maximum number of references in a list or tree row. */
 const WIDTH = 16;
 
 type List = readonly Json[];
@@ -38,20 +40,24 @@ interface Spread {
 
 const NOTHING: List = [];
 
-/** Takes values to be immutable: one that was seen before is not looked at again. */
+/**
+ * Interns values. They must be immutable, because an object that was seen before is not read again.
+ */
 export class Values {
   private readonly refs = words();
   private readonly starts = words();
   private readonly rows = new Map<string, number>();
   private readonly seen = new WeakMap<object, number>();
-  /** Of long lists: the references of their lowest rows. */
+  /** References to the leaf rows of each long list. */
   private readonly chunks = new WeakMap<object, readonly number[]>();
-  /** Of objects with many fields: these as two lists. */
+  /** Keys and values of each object with many fields. */
   private readonly spreads = new WeakMap<object, Spread>();
 
   constructor(private readonly texts: Texts) {}
 
-  /** A value's reference. What stood in its place before is a hint: its stretches are known. */
+  /**
+   * Returns a value's reference. The previous value is a hint that lets unchanged chunks be reused.
+   */
   ref(value: Json, before: Json | undefined): number {
     if (typeof value !== 'object' || value === null) return this.scalar(value);
     const seen = this.seen.get(value);
@@ -82,7 +88,7 @@ export class Values {
     return this.tree(chunks);
   }
 
-  /** The row of the items from here on, at most a row's width of them. */
+  /** Interns the row of up to `WIDTH` items that starts at `from`. */
   private items(items: List, before: List, from: number): number {
     const stretch = items.slice(from, from + WIDTH);
     return this.row(
@@ -128,14 +134,14 @@ export class Values {
 
 const NO_FIELDS: Spread = { keys: [], values: NOTHING };
 
-/** Fields that are `undefined` are left out, as from the canonical text. */
+/** Omits fields that are `undefined`, as canonical JSON does. */
 function spreadOf(fields: Fields): Spread {
   const keys = Object.keys(fields).filter((key) => fields[key] !== undefined);
   keys.sort(compareNames);
   return { keys, values: keys.map((key) => fields[key] ?? null) };
 }
 
-/** Whether the row that begins here has the same items, and as many. */
+/** True if both lists have the same items in the row that starts at `from`. */
 function isSameStretch(items: List, before: List, from: number): boolean {
   const until = Math.min(from + WIDTH, items.length);
   if (until !== Math.min(from + WIDTH, before.length)) return false;
@@ -151,7 +157,7 @@ function isList(value: object): value is List {
   return Array.isArray(value);
 }
 
-/** Gives values by their reference: frozen, since all readers of a reference share one object. */
+/** Returns a reader for values by reference. Values are frozen because all readers share them. */
 export function openValues(
   { values }: Pick<TraceData, 'values'>,
   text: ReadText,
