@@ -28,7 +28,11 @@ export const question: Question = {
       happened: `B has the ${isOld ? 'old' : 'new'} configuration.`,
       because: isOld
         ? prose`It read the key ${by} before the new one reached its machine.
-          ${run.variant === 'commit-version' ? 'It had waited, but for the previous version.' : 'Nothing prompts it to read again.'}`
+          ${
+            run.variant === 'commit-version'
+              ? 'It had waited, but for the previous version.'
+              : 'Nothing prompts it to read again.'
+          }`
         : (REASONS[run.variant] ??
           `By chance, the new one reached B’s machine ${by} before B read it.`),
       decides: asked,

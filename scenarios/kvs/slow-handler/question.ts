@@ -32,7 +32,11 @@ export const question: Question = {
         right === 0
           ? (REASONS[run.variant] ?? '')
           : prose`It asked ${apart(work, asks)} after the service had started the report.
-            ${run.variant === 'slices' ? 'The service checks its inbox every 10 ms.' : 'The service’s only thread was busy.'}`,
+            ${
+              run.variant === 'slices'
+                ? 'The service checks its inbox every 10 ms.'
+                : 'The service’s only thread was busy.'
+            }`,
       decides: right === 0 ? asks : work,
       label: right === 0 ? 'the service is free' : 'the service is busy',
       shows: answered,

@@ -1,4 +1,4 @@
-/** Claims about a version that a rank never heard of, and about the clients that needed it. */
+/** Claims about a setroot that a rank missed, and about the clients that depended on it. */
 import { count } from '../../base/numbers-in-words.ts';
 import { holds, type Claim } from '../../checkers/claim.ts';
 import { asData } from '../../checkers/kept.ts';
@@ -7,7 +7,7 @@ import { stated } from '../../checkers/stated.ts';
 import { gatherLostWrites, lostWords, WRITES } from './lost-writes.ts';
 import { RANKS_CATCH_UP, WATCHER_NEVER_TOLD } from './gap-claim-words.ts';
 
-/** @param watcher a client that says what it takes the key to be */
+/** @param watcher a client that reports its view of the key in `believes` facts */
 export function watcherNeverTold(watcher: string, key: string): Claim {
   return {
     ...WATCHER_NEVER_TOLD,
@@ -30,7 +30,7 @@ export function watcherNeverTold(watcher: string, key: string): Claim {
           if (lost.key() !== null) return holds(lostWords(key), 0);
           if (is.value === believed)
             return holds(`${watcher} knows that ${key} is ${is.value}.`, 1);
-          const sentence = `${watcher} takes ${key} to be ${believed}, and it is ${is.value}.`;
+          const sentence = `${watcher} believes that ${key} is ${believed}, but it is ${is.value}.`;
           return notYet(sentence, run, { witness: [is.event], premises: 1 });
         },
       };
@@ -38,7 +38,7 @@ export function watcherNeverTold(watcher: string, key: string): Claim {
   };
 }
 
-/** @param ranks how many ranks there are, the first among them */
+/** @param ranks number of ranks, including rank 0 */
 export function ranksCatchUp(ranks: number): Claim {
   return {
     ...RANKS_CATCH_UP,
@@ -56,7 +56,7 @@ export function ranksCatchUp(ranks: number): Claim {
           const latest = Math.max(0, ...all);
           const late = all.filter((version) => version < latest).length + ranks - all.length;
           if (late === 0) return holds(`All ranks have version ${latest}.`, ranks);
-          return notYet(`${count(late, 'rank')} never came to version ${latest}.`, run);
+          return notYet(`${count(late, 'rank')} never reached version ${latest}.`, run);
         },
       };
     },

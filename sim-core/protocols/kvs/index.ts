@@ -1,6 +1,6 @@
 /**
- * Flux's key-value store: the modules `kvs` and `kvs-watch` of every rank, and the calls of its
- * clients. After flux-core, and RFC 10 and 11.
+ * Flux's key-value store: the modules `kvs` and `kvs-watch` on every rank, and the client API.
+ * Follows flux-core, RFC 10 and RFC 11.
  */
 import type { AnyStateMachine } from 'xstate';
 import type { Range } from '../../base/integers.ts';
@@ -19,35 +19,39 @@ export { agentModule, operator, worker, type Announcement } from './programs/mai
 export type { WatchFlag } from './watch-messages.ts';
 
 export interface KvsOptions {
-  /** What the primary namespace holds at first, by key. Usual: nothing. */
+  /** Initial contents of the primary namespace, by key. Default: empty. */
   readonly contents?: Readonly<Record<string, string>>;
   /**
-   * Namespaces that may be created, besides the primary one: charts take no events of others.
-   * Usual: none.
+   * Additional namespaces that may be created. The state machines accept no events for others.
+   * Default: none.
    */
   readonly namespaces?: readonly string[];
-  /** Whether rank 0 does neighbouring transactions as one (`transaction-merge`). Usual: true. */
+  /** True if rank 0 merges adjacent transactions (`transaction-merge`). Default: true. */
   readonly merges?: boolean;
   /**
-   * Whether the transactions of a batch that has failed are done one by one. Usual: true, as built.
+   * True if the transactions of a failed batch are retried one by one. Default: true, as in
+   * flux-core.
    */
   readonly fallsBack?: boolean;
-  /** How long rank 0 takes to store a transaction, merged ones as one. Usual: no time. */
+  /** Time that rank 0 takes to store a transaction or a merged batch. Default: 0. */
   readonly busy?: Range;
   /**
-   * Whether a rank answers a commit before it adopts the new root, and so with the version before
-   * it. Usual: true, as built.
+   * True if a rank responds to a commit before it adopts the new root, and so returns the previous
+   * version. Default: true, as in flux-core.
    */
   readonly answersFirst?: boolean;
-  /** Whether followers have the objects of the contents. Usual: true. */
+  /** True if followers start with the initial objects in their caches. Default: true. */
   readonly warm?: boolean;
-  /** Whether `kvs-watch` begins with its own root, as it did until 2018. Usual: false. */
+  /**
+   * True if a watch starts from the root cached by `kvs-watch`, as it did until 2018. Default:
+   * false.
+   */
   readonly watchesOwnRoot?: boolean;
-  /** How much later than `kvs` the module `kvs-watch` hears of a new root. Usual: no time. */
+  /** Time by which `kvs-watch` receives a new root later than `kvs`. Default: 0. */
   readonly watchBehind?: Range;
 }
 
-/** What a rank loads: for `fluxInstance`. */
+/** Creates a rank's modules, for `fluxInstance`. */
 export function kvsModules(rank: number, options: KvsOptions = {}): readonly Part[] {
   const { merges = true, fallsBack = true, answersFirst = true, warm = true } = options;
   const { busy, watchesOwnRoot = false, watchBehind } = options;
@@ -97,14 +101,14 @@ export function kvsModules(rank: number, options: KvsOptions = {}): readonly Par
   return [kvs, watch, watcher];
 }
 
-/** A module asks its broker for events: as quick as a message within a machine. */
+/** Time that a module takes to subscribe at its broker, the same as a local message. */
 const SUBSCRIBING: Range = { low: 100, high: 300 };
 
 const charts = new Map<string, AnyStateMachine>();
 
 /**
- * A chart, made once for each set of settings: making one costs more than many steps, and a
- * scenario makes its nodes anew for every run.
+ * Memoizes a state machine by its settings. Creating one costs more than many steps, and a scenario
+ * rebuilds its nodes for every run.
  */
 function shared<Settings extends Json>(
   name: string,

@@ -1,10 +1,10 @@
 /**
- * The module `kvs` (`kvs.c`): one on every rank. It answers clients from what its rank has, and
- * asks the rank above for what that lacks. Commits go to rank 0, and come back as an event with the
- * new root.
+ * State machines of the `kvs` module (`kvs.c`), which runs on every rank. It serves clients from
+ * the rank's cache and fetches missing data from the parent. Commits go to rank 0 and come back as
+ * an event with the new root.
  *
- * A follower is never anything but following. Rank 0 has one more thing to do: when its reactor has
- * come round (`check`) it takes up the first transactions, as one if it may.
+ * A follower has only one state. Rank 0 also processes transactions. On each reactor iteration
+ * (`check`) it takes the first ones from the queue, and merges them if it can.
  *
  *   prepare --> check --> INIT --> LOAD_ROOT --> APPLY_OPS --> STORE --> GENERATE_KEYS
  *      ^                   |           |             |                     ^       |
@@ -12,8 +12,8 @@
  *      +----- ERROR <------+-------------------------+                             v
  *      +----- FINISHED <------------------------------------------ (SYNC_CHECKPOINT)
  *
- * The names in capitals are those of the original's transactions (`KVSTXN_STATE_…`). Rank 0 has
- * every object in memory, so none of them has to wait for one.
+ * The names in capitals are flux-core's transaction states (`KVSTXN_STATE_…`). Rank 0 has every
+ * object in memory, so no transaction waits for an object.
  */
 import { call, chartOf, fact, persist, setTimer, update, when } from '../../kernel/chart.ts';
 import type { PartInput } from '../../kernel/part.ts';
@@ -25,25 +25,25 @@ import * as waiting from './wait-version.ts';
 import type { Kvs } from './rules.ts';
 import type { Cache } from './treeobj.ts';
 
-/** What a rank is given when it starts. */
+/** Startup input of a rank. */
 export type KvsPlace = {
   readonly rank: number;
-  /** The primary namespace at first, and the objects that this rank has of it. */
+  /** Initial version of the primary namespace. `cache` has this rank's objects of it. */
   readonly primary: Version;
   readonly cache: Cache;
 };
 
-/** What is the same for all ranks, and so makes the charts. */
+/** Settings that are shared by all ranks and determine the state machines. */
 export type KvsSettings = {
-  /** Every namespace that there may ever be: a chart names all events that it takes. */
+  /** All namespaces that may ever exist, since a state machine must name every event it accepts. */
   readonly namespaces: readonly string[];
-  /** Rank 0: whether neighbouring transactions are done as one. */
+  /** Rank 0: true if adjacent transactions are merged. */
   readonly merges: boolean;
-  /** Rank 0: whether they are done one by one where they cannot be done as one. */
+  /** Rank 0: true if a failed batch is retried one transaction at a time. */
   readonly fallsBack: boolean;
-  /** Whether a client's commit is answered before its rank adopts the new root, as built. */
+  /** True if a rank responds to a commit before it adopts the new root, as in flux-core. */
   readonly answersFirst: boolean;
-  /** Rank 0: whether it takes time to store the objects of a transaction. */
+  /** Rank 0: true if storing a transaction's objects takes time. */
   readonly storesSlowly?: boolean;
 };
 
@@ -79,7 +79,8 @@ export function followerChart(settings: KvsSettings) {
           actions: [update(objects.keep), call(rules.resume), update(rules.forget)],
         },
         {
-          // What waits for the root goes on when its events come, too (`getroot_completion`).
+          // Requests waiting for the root resume once the rank has subscribed
+          // (`getroot_completion`).
           guard: when(rules.isRoot),
           actions: [update(rules.keepRoot), setTimer(rules.subscribing)],
         },
@@ -117,7 +118,7 @@ export function leaderChart(settings: KvsSettings) {
       prepare: { always: { guard: when(leading.hasWork), target: 'check' } },
       check: {
         after: {
-          // A namespace can be removed meanwhile, and all that waited in it.
+          // The namespace and its queued transactions may have been removed meanwhile.
           check: [{ guard: when(leading.hasWork), target: 'INIT' }, { target: 'prepare' }],
         },
       },
@@ -137,7 +138,7 @@ export function leaderChart(settings: KvsSettings) {
   });
 }
 
-/** From the first transactions in the queue to a new root, stored. */
+/** Creates the states from dequeuing transactions to storing the new root. */
 function applying({ merges, storesSlowly = false }: KvsSettings) {
   const stored = [
     { guard: when(leading.isDropped), target: 'prepare' },
@@ -159,7 +160,7 @@ function applying({ merges, storesSlowly = false }: KvsSettings) {
       entry: update(leading.apply),
       always: [{ guard: when(leading.hasFailed), target: 'ERROR' }, 'STORE'],
     }),
-    // Only the transaction waits (`kvstxn_apply`, `stall`): lookups are answered from the old root.
+    // Only the transaction waits (`kvstxn_apply`, `stall`). Lookups are served from the old root.
     STORE: kvs.createStateConfig({
       entry: update(leading.store),
       ...(storesSlowly ? { after: { store: stored } } : { always: 'GENERATE_KEYS' }),
@@ -167,12 +168,12 @@ function applying({ merges, storesSlowly = false }: KvsSettings) {
   };
 }
 
-/** From there until all ranks are told. */
+/** States from the stored root to its announcement. */
 const done = {
   GENERATE_KEYS: kvs.createStateConfig({
     always: [{ guard: when(leading.wantsCheckpoint), target: 'SYNC_CHECKPOINT' }, 'FINISHED'],
   }),
-  // The disk has the root before any other rank is told of it.
+  // The root is persisted before it is announced to other ranks.
   SYNC_CHECKPOINT: kvs.createStateConfig({ entry: persist(), always: 'FINISHED' }),
   FINISHED: kvs.createStateConfig({
     entry: [
@@ -194,7 +195,7 @@ const parting = {
   actions: update(leading.part),
 };
 
-/** No client gets a version, and each whose transaction it was is told why. */
+/** No version is created, and each client in the batch gets the error. */
 const failing = {
   target: 'prepare',
   actions: [call(leading.announceError), update(leading.finish)],
@@ -211,7 +212,9 @@ const ofNamespaces = {
   ],
 };
 
-/** What every rank is asked. Where it lacks a namespace, or objects, they differ. */
+/**
+ * Request handlers of every rank. Leader and followers differ if a namespace or object is missing.
+ */
 function requests<Unknown, Missing>(unknown: Unknown, missing: Missing) {
   const reads = { actions: [fact(objects.reads), call(objects.answerLookup)] };
   return {
@@ -237,7 +240,7 @@ function requests<Unknown, Missing>(unknown: Unknown, missing: Missing) {
   };
 }
 
-/** What every rank is told of its namespaces. */
+/** Handlers for namespace events, on every rank. */
 function events({ namespaces, answersFirst }: KvsSettings) {
   const answer = call(rules.answerCommits);
   const adopt = [fact(rules.adopts), update(rules.adopt)];
@@ -264,8 +267,8 @@ function events({ namespaces, answersFirst }: KvsSettings) {
 }
 
 /**
- * After a restart rank 0 has what was last on the disk: the latest checkpoint. A follower has
- * nothing, and asks above for the root when a client needs it.
+ * After a restart, rank 0 recovers the latest checkpoint from disk. A follower starts empty, and
+ * fetches the root from its parent when a client needs it.
  */
 function initialKvs({ restored, opened, lives = 0 }: PartInput): Kvs {
   const { rank, primary, cache } = opened as KvsPlace;
@@ -276,7 +279,7 @@ function initialKvs({ restored, opened, lives = 0 }: PartInput): Kvs {
     rank,
     namespaces: isForgetful ? {} : { [PRIMARY]: rules.newRoot({ rootseq, rootref }) },
     cache: isForgetful ? {} : (disk.cache ?? cache),
-    // Answers to requests of an earlier life are not taken for its own.
+    // The offset keeps responses from before the restart from matching new requests.
     seq: 1000 * lives,
     matchtag: 1000 * lives,
     asked: {},

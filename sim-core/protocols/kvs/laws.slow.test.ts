@@ -1,6 +1,6 @@
 /**
- * The KVS against a plain map, over random histories of one client; and its contract, over random
- * clients, trees and all that can happen to connections without losing messages.
+ * Property tests. One compares the KVS with a plain map over random single-client histories. The
+ * other checks the contract over random clients, trees and faults that lose no messages.
  */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
@@ -39,7 +39,7 @@ const anyEdit: fc.Arbitrary<StepOrWait> = fc.oneof(
 const anyEdits = fc.array(anyEdit, { minLength: 1, maxLength: 15 });
 
 describe('one client', () => {
-  it('is answered as by a plain map with a list of its versions, at whatever rank it is', () => {
+  it('gets the same results on any rank as from a plain versioned map', () => {
     const property = fc.property(fc.nat(4), anySteps, fc.nat(), (rank, steps, seed) => {
       const { events } = watch({
         nodes: [
@@ -49,7 +49,7 @@ describe('one client', () => {
         network: LATENCY,
         seed,
       });
-      // Before the first version is remembered there is none to look in.
+      // There is no snapshot to read until the first version has been saved.
       const first = steps.findIndex((step) => step.do === 'version');
       const asked = steps.map((step, place): Step =>
         step.do === 'get then' && (first < 0 || place < first)
@@ -69,7 +69,7 @@ const LATENCY = {
   rules: [{ type: 'latency', latency: { shape: 'uniform', low: 100, high: ms(10) } }],
 } as const;
 
-/** Of a commit only that it was done: which version its answer names is a lesson of its own. */
+/** Returns an operation's result. A commit's version is ignored, since a lesson covers that. */
 function told({ type, data }: TraceEvent): Told {
   const { error, value: found = null } = data as { error?: string; value?: unknown };
   if (error !== undefined) return { error };
@@ -77,18 +77,18 @@ function told({ type, data }: TraceEvent): Told {
   return { value: type === 'getroot' ? (found as { rootseq: number }).rootseq : (found as string) };
 }
 
-/** A rank stands still, or is walled off, for a while. What is sent to it waits. */
+/** A rank is temporarily paused or partitioned. Messages to it are delayed. */
 const anyTrouble = fc
   .record({
     rank: fc.nat(),
     from: fc.nat(60),
     lasts: fc.integer({ min: 1, max: 40 }),
-    walls: fc.boolean(),
+    isPartition: fc.boolean(),
   })
   .map((trouble) => (size: number): ScriptedFault[] => {
     const node = rankName(trouble.rank % size);
     const [begins, ends] = [ms(trouble.from), ms(trouble.from + trouble.lasts)];
-    return trouble.walls
+    return trouble.isPartition
       ? [at(begins, isolate(node)), at(ends, heal())]
       : [at(begins, pause(node)), at(ends, resume(node))];
   });
@@ -111,7 +111,7 @@ const anyRun = fc.record({
 });
 
 describe('many clients', () => {
-  it('are kept to the contract, whatever holds messages back', () => {
+  it('never see the contract violated, however messages are delayed', () => {
     const property = fc.property(anyRun, ({ size, fanout, clients, watcher, options, ...run }) => {
       const { events, outcome } = watch({
         nodes: [

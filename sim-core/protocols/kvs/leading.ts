@@ -1,6 +1,6 @@
 /**
- * What only rank 0 does: it brings all commits of a namespace into one order, makes new roots of
- * them and tells all ranks. The states of a transaction (`kvstxn.c`) are in the leader's chart.
+ * Leader rules. Rank 0 orders all commits of a namespace, creates new roots from them and announces
+ * these to all ranks. The transaction states (`kvstxn.c`) are in the leader's state machine.
  */
 import { assert } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
@@ -26,7 +26,10 @@ import { blobrefOf, cachedDir, EMPTY, normalized, type TreeObj } from './treeobj
 
 // The ready queue.
 
-/** 0, or why a commit cannot even wait. Rank 0 knows all namespaces, and how big a fence is. */
+/**
+ * Returns the error that prevents queuing a commit, or 0. Rank 0 knows all namespaces and the size
+ * of each fence.
+ */
 function faultIn(kvs: Kvs, { namespace, fence }: Commit | Relaycommit): number {
   const root = rootOf(kvs, namespace);
   if (!root) return ERRNO.EOPNOTSUPP;
@@ -42,17 +45,17 @@ export function refuseOwn(kvs: Kvs, commit: Commit): PartCall {
   return respond(commit.msg, { errnum: faultIn(kvs, commit) });
 }
 
-/** No rank waits for an answer to a relayed commit: its error is published like any other. */
+/** A relayed commit has no response, so its error is published like any other commit error. */
 export function refuseRelayed(kvs: Kvs, commit: Relaycommit): PartCall {
   return tellError(commit.namespace, [commit.name], faultIn(kvs, commit));
 }
 
-/** Of a client of its own, by the name under which it will be parked. */
+/** Queues a local client's commit, with the name under which it will be parked. */
 export function queueOwn(kvs: Kvs, commit: Commit): Partial<Kvs> {
   return queue(kvs, { ...commit, type: 'kvs.relaycommit', name: nameOf(kvs) });
 }
 
-/** A fence waits aside until the last of its requests has come. */
+/** Queues a commit. A fence is held aside until its last request has arrived. */
 export function queue(kvs: Kvs, commit: Relaycommit): Partial<Kvs> {
   const { namespace, name, ops, flags, fence, msg } = commit;
   const { ready = [], fences = [] } = rootOf(kvs, namespace) ?? {};
@@ -66,7 +69,7 @@ export function queue(kvs: Kvs, commit: Relaycommit): Partial<Kvs> {
   return withRoot(kvs, namespace, begun ? { ...queued, fences: others } : queued);
 }
 
-/** Namespaces in which there is a transaction to be done. */
+/** Returns the namespaces that have queued transactions. */
 function withWork({ namespaces }: Kvs): readonly string[] {
   const found = Object.entries(namespaces).filter(([, { ready }]) => ready.length > 0);
   return found.map(([name]) => name).sort();
@@ -76,7 +79,7 @@ export function hasWork(kvs: Kvs): boolean {
   return withWork(kvs).length > 0;
 }
 
-// A transaction, state by state.
+// Transaction processing, state by state.
 
 export function takeUp(kvs: Kvs): Partial<Kvs> {
   return takeForemost(kvs, () => 1);
@@ -86,20 +89,22 @@ export function takeUpMerged(kvs: Kvs): Partial<Kvs> {
   return takeForemost(kvs, mergeable);
 }
 
-/** Namespaces take turns: one in which much is done does not hold up the others. */
+/**
+ * Starts the next batch. Namespaces are served round-robin, so a busy one cannot starve the others.
+ */
 function takeForemost(kvs: Kvs, countOf: (ready: readonly Transaction[]) => number): Partial<Kvs> {
   const { turn = '' } = kvs;
   const all = withWork(kvs);
   const namespace = all.find((name) => name > turn) ?? all[0] ?? '';
   const root = rootOf(kvs, namespace);
-  assert(root !== undefined, 'there is a transaction to be done');
+  assert(root !== undefined, 'a transaction is queued');
   const unchanged = { errnum: 0, rootcpy: null, blobs: [], entries: [], newroot: root.rootref };
   const txn: CommitsInProgress = { namespace, merged: countOf(root.ready), ...unchanged };
   return all.length === 1 ? { txn } : { txn, turn: namespace };
 }
 
 function inHand({ txn }: Kvs): CommitsInProgress {
-  assert(txn !== null, 'a transaction is in hand');
+  assert(txn !== null, 'a transaction is in progress');
   return txn;
 }
 
@@ -112,7 +117,7 @@ function requestsOf(kvs: Kvs): readonly TransactionRequest[] {
   return transactionsOf(kvs).flatMap(({ requests }) => requests);
 }
 
-/** Each with the request that it is for. */
+/** Returns the batch's operations, each with its request. */
 function opsOf(kvs: Kvs): readonly (Op & Pick<TransactionRequest, 'request'>)[] {
   return requestsOf(kvs).flatMap(({ ops, request }) => ops.map((op) => ({ ...op, request })));
 }
@@ -141,7 +146,7 @@ export function loadRoot(kvs: Kvs): Partial<Kvs> {
   return { txn: { ...txn, rootcpy } };
 }
 
-/** All of them, or none. */
+/** Applies all operations atomically. */
 export function apply(kvs: Kvs): Partial<Kvs> {
   const txn = inHand(kvs);
   return { txn: { ...txn, ...applyOps(kvs.cache, txn.rootcpy ?? EMPTY, opsOf(kvs)) } };
@@ -160,18 +165,20 @@ export function store(kvs: Kvs): Partial<Kvs> {
   };
 }
 
-/** Its namespace was removed meanwhile, and its clients were told. */
+/** True if the batch's namespace was removed. Its clients have already received an error. */
 export function isDropped({ txn }: Kvs): boolean {
   return txn === null;
 }
 
-/** The new version: one number, however many transactions are in it. */
+/** Returns the new version, which has one number however many transactions it contains. */
 function made(kvs: Kvs): InNamespace & Version {
   const { namespace, newroot } = inHand(kvs);
   return { namespace, rootseq: versionOf(kvs, namespace).rootseq + 1, rootref: newroot };
 }
 
-/** Stated before the root is adopted: whose requests are done, and what they did, in its order. */
+/**
+ * Reports the executed requests and their writes, in order. Must run before the root is adopted.
+ */
 export function commits(kvs: Kvs): Fact[] {
   const { namespace: store, rootseq: version } = made(kvs);
   const { entries } = inHand(kvs);
@@ -183,7 +190,7 @@ export function commits(kvs: Kvs): Fact[] {
   return [...done, ...changes];
 }
 
-/** A value as a text; of a directory the object itself. */
+/** Returns a value as text, or a directory as its object. */
 function contentsOf({ cache }: Kvs, entry: TreeObj | null): Json {
   const found = entry && valueOf(cache, entry, []);
   return found?.is === 'found' && found.val?.type === 'val' ? found.val.data : entry;
@@ -207,9 +214,9 @@ export function forgetWoken(kvs: Kvs): Partial<Kvs> {
   return forgetWokenIn(kvs, inHand(kvs));
 }
 
-// Telling all ranks.
+// Announcements.
 
-/** Whose commits are in the version, and which keys they named: the whole message is small. */
+/** Publishes the setroot. It is small, since it lists only the commit names and their keys. */
 export function announce(kvs: Kvs): PartCall {
   const { namespace } = inHand(kvs);
   const names = requestsOf(kvs).map(({ name }) => name);
@@ -236,7 +243,10 @@ export function finish(kvs: Kvs): Partial<Kvs> {
   return { txn: null, ...withRoot(kvs, namespace, { ready }) };
 }
 
-/** One of several has failed, and the others should not: each is done by itself. */
+/**
+ * True for a merged batch. If it fails, its transactions are retried one by one so that the valid
+ * ones succeed.
+ */
 export function isMerged(kvs: Kvs): boolean {
   return inHand(kvs).merged > 1;
 }
@@ -280,7 +290,7 @@ export function refusePrimary(_kvs: Kvs, { msg }: NamespaceRemove): PartCall {
   return respond(msg, { errnum: ERRNO.EOPNOTSUPP });
 }
 
-/** If there is none of this name there is nothing to tell. */
+/** Publishes nothing if the namespace does not exist. */
 export function announceRemoved(kvs: Kvs, { namespace }: NamespaceRemove): PartCall[] {
   const removed = { topic: `kvs.namespace-${namespace}-removed`, payload: { namespace } };
   return rootOf(kvs, namespace) ? [publish(removed)] : [];

@@ -15,31 +15,31 @@ const all: Cache = Object.fromEntries([root, job, piece].map((one) => [blobrefOf
 describe('a lookup', () => {
   it.each([
     ['a value', 'job.state', [], val('running')],
-    ['a value in pieces', 'job.log', [], piece],
-    ['a directory, if it is asked for one', 'job', ['READDIR'], job],
+    ['a value in chunks', 'job.log', [], piece],
+    ['a directory with READDIR', 'job', ['READDIR'], job],
     ['the root', '.', ['READDIR'], root],
     ['the object itself', 'job.log', ['TREEOBJ'], job.data['log']],
-    ['nothing where there is nothing', 'job.start', [], null],
+    ['nothing for a missing key', 'job.start', [], null],
     ['nothing below a value', 'job.state.x', [], null],
-    ['nothing that every object has', 'job.constructor', [], null],
+    ['nothing for an Object.prototype property', 'job.constructor', [], null],
   ])('finds %s', (_, key, flags, found) => {
     expect(lookup(all, { key, flags, rootref })).toEqual({ is: 'found', val: found });
   });
 
   it.each([
-    ['a directory for a value', 'job', [], ERRNO.EISDIR],
-    ['a value for a directory', 'job.state', ['READDIR'], ERRNO.ENOTDIR],
-    ['pieces for a directory', 'job.log', ['READDIR'], ERRNO.ENOTDIR],
-    ['a value for a link', 'job.state', ['READLINK'], ERRNO.EINVAL],
-  ])('does not take %s', (_, key, flags, errnum) => {
+    ['a directory read as a value', 'job', [], ERRNO.EISDIR],
+    ['a value read as a directory', 'job.state', ['READDIR'], ERRNO.ENOTDIR],
+    ['chunks read as a directory', 'job.log', ['READDIR'], ERRNO.ENOTDIR],
+    ['a value read as a link', 'job.state', ['READLINK'], ERRNO.EINVAL],
+  ])('rejects %s', (_, key, flags, errnum) => {
     expect(lookup(all, { key, flags, rootref })).toEqual({ is: 'error', errnum });
   });
 
   it.each([
     ['the root', {}, rootref],
-    ['a directory on its way', { [rootref]: root }, blobrefOf(job)],
-    ['a piece', { [rootref]: root, [blobrefOf(job)]: job }, blobrefOf(piece)],
-  ])('says that it lacks %s', (_, cache, ref) => {
+    ['a directory on the path', { [rootref]: root }, blobrefOf(job)],
+    ['a chunk', { [rootref]: root, [blobrefOf(job)]: job }, blobrefOf(piece)],
+  ])('reports %s as missing', (_, cache, ref) => {
     expect(lookup(cache, { key: 'job.log', flags: [], rootref })).toEqual({
       is: 'missing',
       refs: [ref],

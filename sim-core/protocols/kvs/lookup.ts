@@ -1,7 +1,7 @@
 /**
- * Looking up a key in a snapshot (`lookup.c`): from the root down, object by object. Every object
- * is named by its hash, so a rank that does not have one can ask for it, and what comes is right
- * whatever has happened to the key meanwhile.
+ * Key lookup in a snapshot (`lookup.c`), object by object from the root. Objects are named by their
+ * hashes, so a rank can fetch a missing one and get the right data even if the key has changed
+ * since.
  */
 import { unreachable } from '../../base/assert.ts';
 import { ERRNO } from '../flux/index.ts';
@@ -18,7 +18,7 @@ import {
 } from './treeobj.ts';
 
 export type LookupResult =
-  /** What the key is; null: it is not there. Whether that is an error, the caller decides. */
+  /** The key's object, or null if it does not exist. The caller decides if that is an error. */
   | { readonly is: 'found'; readonly val: TreeObj | null }
   | { readonly is: 'error'; readonly errnum: number }
   /** `LOOKUP_PROCESS_LOAD_MISSING_REFS`: these objects are not in the cache. */
@@ -26,9 +26,9 @@ export type LookupResult =
 
 export interface Sought {
   readonly key: string;
-  /** Of `flux_kvs_lookup`, those about what comes back: `READDIR`, `READLINK`, `TREEOBJ`. */
+  /** Flags of `flux_kvs_lookup` that select the result: `READDIR`, `READLINK`, `TREEOBJ`. */
   readonly flags: readonly string[];
-  /** The snapshot: whatever happens to the key while objects are fetched, it stays this one. */
+  /** Root of the snapshot. It stays fixed even if the key changes while objects are fetched. */
   readonly rootref: Blobref;
 }
 
@@ -38,11 +38,11 @@ export function lookup(cache: Cache, { key, flags, rootref }: Sought): LookupRes
   return flags.includes('TREEOBJ') ? walked : valueOf(cache, walked.val, flags);
 }
 
-/** WALK: one directory after the other. */
+/** WALK: follows the path one directory at a time. */
 function walk(cache: Cache, rootref: Blobref, path: readonly string[]): LookupResult {
   let entry: TreeObj | undefined = { type: 'dirref', data: [rootref] };
   for (const name of path) {
-    if (entry.type !== 'dirref') return NOT_THERE; // A value has nothing below it.
+    if (entry.type !== 'dirref') return NOT_THERE; // A value has no children.
     const ref = refOf(entry);
     const dir = cachedDir(cache, ref);
     if (!dir) return { is: 'missing', refs: [ref] };
@@ -54,9 +54,9 @@ function walk(cache: Cache, rootref: Blobref, path: readonly string[]): LookupRe
 
 const NOT_THERE: LookupResult = { is: 'found', val: null };
 
-/** VALUE: what is behind the references. */
+/** VALUE: resolves an entry's references. */
 export function valueOf(cache: Cache, entry: TreeObj, flags: readonly string[]): LookupResult {
-  // There are no links to be read.
+  // Symlinks are not supported.
   if (flags.includes('READLINK')) return { is: 'error', errnum: ERRNO.EINVAL };
   const wantsDir = flags.includes('READDIR');
   switch (entry.type) {
@@ -77,14 +77,14 @@ export function valueOf(cache: Cache, entry: TreeObj, flags: readonly string[]):
   }
 }
 
-/** The pieces of a `valref`, one after the other. */
+/** Concatenates the chunks of a `valref`. */
 function joined(cache: Cache, refs: readonly Blobref[]): LookupResult {
   const missing = refs.filter((ref) => !cached(cache, ref));
   if (missing.length > 0) return { is: 'missing', refs: [...new Set(missing)] };
   return { is: 'found', val: val(refs.map((ref) => contentOf(cache, ref)).join('')) };
 }
 
-/** The text of a piece; nothing where it is missing, or no piece of contents. */
+/** Returns a chunk's text, or '' if the object is missing or is not a value. */
 function contentOf(cache: Cache, ref: Blobref): string {
   const piece = cached(cache, ref);
   return piece?.type === 'val' ? piece.data : '';

@@ -1,4 +1,4 @@
-/** Claims about the last value of a key, on runs made by hand in which rank 0 dies. */
+/** Claims about a key's latest value, on hand-written runs in which rank 0 crashes. */
 import { describe, expect, it } from 'vitest';
 import type { Claim } from '../../checkers/claim.ts';
 import { crashes, states } from '../../testing/posted.ts';
@@ -33,22 +33,22 @@ const CLAIMS: readonly Claim[] = [
 ];
 
 describe.each(CLAIMS.map((claim) => ({ name: claim.name, claim })))('$name', ({ claim }) => {
-  it('asks for no value that rank 0 has lost', () => {
+  it('does not require a value that rank 0 has lost', () => {
     const lost = [...written, crashes('rank0'), readsOld];
     expect(judged(claim, lost)).toMatchObject({ outcome: 'holds', premises: 0 });
     const another = [...written, crashes('rank1'), readsOld];
     expect(judged(claim, another).outcome).toBe('violated');
   });
 
-  it('asks for one that was written again, if only with its directory', () => {
+  it('requires a value that was rewritten, even through its directory', () => {
     const again = [...written, crashes('rank0'), readsOld, commits('queue'), believes('A', '20')];
     expect(judged(claim, again).outcome).toBe('violated');
   });
 });
 
-it('a value that rank 0 has lost is not in the KVS', () => {
+it('does not count a value that rank 0 has lost as stored', () => {
   expect(judged(valueChanges(changing), written).outcome).toBe('holds');
   const lost = judged(valueChanges(changing), [...written, crashes('rank0')]);
   expect(lost).toMatchObject({ outcome: 'violated' });
-  expect(lost.sentence).toBe('Rank 0 died, and lost what was written to queue.limit.');
+  expect(lost.sentence).toBe('Rank 0 crashed and lost the write to queue.limit.');
 });

@@ -1,22 +1,22 @@
-/** Whether rank 0 still has what was committed: claims about the last value of a key ask for it. */
+/** Tracking of commits lost in a crash of rank 0, for claims about a key's latest value. */
 import type { Json } from '../../base/json.ts';
 import { asData } from '../../checkers/kept.ts';
 import { stated } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
-/** What tells of them. */
+/** Events that the tracker observes. */
 export const WRITES = ['committed', 'crash'] as const;
 
 export interface LostWrites {
   readonly see: (event: TraceEvent) => void;
-  /** One of the keys whose last commit is lost; null if there is none. */
+  /** Returns a key whose last commit was lost, or null if there is none. */
   readonly key: () => string | null;
   readonly kept: () => Json;
 }
 
 /**
- * When rank 0 dies it loses what had no checkpoint. No program of a lesson commits with `SYNC`, and
- * so that is all that was committed.
+ * Tracks lost writes. A crash of rank 0 loses everything since the last checkpoint. No lesson
+ * commits with `SYNC`, so that means all commits.
  */
 export function gatherLostWrites(keys: readonly string[]): LostWrites {
   const written = new Set<string>();
@@ -39,11 +39,11 @@ export function gatherLostWrites(keys: readonly string[]): LostWrites {
   };
 }
 
-/** A commit of its directory changes a key as well. */
+/** True if the commit changes the key, directly or through one of its directories. */
 function isWithin(key: string, committed: string): boolean {
   return `${key}.`.startsWith(`${committed}.`);
 }
 
 export function lostWords(key: string): string {
-  return `Rank 0 died, and lost what was written to ${key}.`;
+  return `Rank 0 crashed and lost the write to ${key}.`;
 }

@@ -1,4 +1,4 @@
-/** Claims about an announcement: which workers are told, and what that costs. */
+/** Claims about an announcement: which workers learn of it, and at what cost. */
 import type { NodeId } from '../../base/names.ts';
 import { count } from '../../base/numbers-in-words.ts';
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
@@ -22,7 +22,7 @@ function knows(event: TraceEvent): boolean {
   return stated(event, 'believes') !== null;
 }
 
-/** A rank adopts a new root when it is told of one; what is in it, it may have to ask for. */
+/** A rank adopts a new root as soon as it is notified, but may still have to fetch its contents. */
 export function toldThatAndNotWhat(): Claim {
   return {
     ...TOLD_THAT_AND_NOT_WHAT,
@@ -39,10 +39,11 @@ export function toldThatAndNotWhat(): Claim {
           known++;
           const before = told.get(node);
           if (!before || before.at === at) return;
-          const sentence = `${node} was told of a change, and had to ask what it was.`;
+          const sentence = `${node} was notified of a change, but had to fetch the new value.`;
           broken ??= violated(sentence, [before.event, index]);
         },
-        verdict: () => broken ?? holds(`${count(known, 'time')} a worker was told all.`, known),
+        verdict: () =>
+          broken ?? holds(`${count(known, 'notification')} carried the whole announcement.`, known),
       };
     },
   };
@@ -62,8 +63,8 @@ export function everybodyKnows(all: readonly NodeId[]): Claim {
         verdict(run) {
           const others = all.filter((node) => !knowing.has(node));
           const witness = inOrder(knowing.values());
-          if (others.length === 0) return holds('All know.', all.length, witness);
-          const sentence = `${others.join(' and ')} never heard of it.`;
+          if (others.length === 0) return holds('All recipients know.', all.length, witness);
+          const sentence = `${others.join(' and ')} never learned of the announcement.`;
           return notYet(sentence, run, { witness, premises: all.length });
         },
       };
@@ -79,7 +80,7 @@ export function earlyBirdNeverKnows(workers: readonly NodeId[]): Claim {
   return neverKnows(EARLY_BIRD_NEVER_KNOWS, workers, (asked, announced) => asked < announced);
 }
 
-/** @param isMeant by the events at which a worker first asks, and the announcement is answered */
+/** @param isMeant compares the indexes of a worker's first request and the announcement's ack */
 function neverKnows(
   words: typeof LATE_JOINER_NEVER_KNOWS,
   workers: readonly NodeId[],
@@ -110,10 +111,14 @@ function neverKnows(
             ([, first]) => announced >= 0 && isMeant(first, announced),
           );
           const [left] = meant.filter(([node]) => !knowing.has(node));
-          if (!left) return holds(`${count(meant.length, 'worker')} of that kind.`, meant.length);
+          if (!left)
+            return holds(`${count(meant.length, 'such worker')}, none missed.`, meant.length);
           const [node, first] = left;
           const witness = inOrder([first, announced]);
-          return notYet(`${node} never heard of it.`, run, { witness, premises: meant.length });
+          return notYet(`${node} never learned of the announcement.`, run, {
+            witness,
+            premises: meant.length,
+          });
         },
       };
     },
@@ -122,7 +127,7 @@ function neverKnows(
 
 export function itIsAnnounced(): Claim {
   const shown = onOperationEnd(({ outcome, node, ended }) =>
-    outcome === 'ok' ? holds(`${node} was told that it is announced.`, 1, [ended]) : null,
+    outcome === 'ok' ? holds(`${node}’s announcement was acknowledged.`, 1, [ended]) : null,
   );
   return eventually(IT_IS_ANNOUNCED, shown, 'There was no announcement.');
 }

@@ -1,4 +1,4 @@
-/** Claims about commits that rank 0 does as one: what each client is told. */
+/** Claims about the responses that clients get for merged commits. */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { count } from '../../base/numbers-in-words.ts';
@@ -25,23 +25,24 @@ export function numberGivenTwice(): Claim {
       const number = (commit.value as { readonly rootseq: number }).rootseq;
       const other = given.get(number);
       if (other) {
-        const sentence = `${other.node} and ${commit.node} both have number ${number}.`;
+        const sentence = `${other.node} and ${commit.node} both got version ${number}.`;
         return violated(sentence, [other.ended, commit.ended], commits.length);
       }
       given.set(number, commit);
     }
-    return holds(`${count(given.size, 'number')} given, each once.`, given.size);
+    return holds(`${count(given.size, 'version')} returned, each once.`, given.size);
   });
 }
 
-/** @param bad the client that is refused with good reason */
+/** @param bad the client whose commit is invalid */
 export function refusedForAnother(bad: NodeId): Claim {
   return onCommits(REFUSED_FOR_ANOTHER, (commits) => {
     const good = commits.filter(({ node }) => node !== bad);
     const refused = good.find(({ outcome }) => outcome === 'fail');
-    if (!refused) return holds(`${count(good.length, 'good commit')}, none refused.`, good.length);
+    if (!refused)
+      return holds(`${count(good.length, 'valid commit')}, none rejected.`, good.length);
     const { node, error, begun, ended } = refused;
-    const sentence = `${node} is told ${error}, and has done nothing wrong.`;
+    const sentence = `${node} got ${error} for a valid commit.`;
     return violated(sentence, [begun, ended], good.length);
   });
 }
@@ -50,13 +51,13 @@ export function badCommitRefused(bad: NodeId): Claim {
   return eventually(
     BAD_COMMIT_REFUSED,
     onOperationEnd(({ node, outcome, error, ended }) =>
-      node === bad && outcome === 'fail' ? holds(`${bad} is told ${error}.`, 1, [ended]) : null,
+      node === bad && outcome === 'fail' ? holds(`${bad} got ${error}.`, 1, [ended]) : null,
     ),
-    `${bad} was never told that its commit cannot be done.`,
+    `${bad} never got an error for its invalid commit.`,
   );
 }
 
-/** In the order in which they were answered. */
+/** Creates a claim over all commits, in the order in which they ended. */
 function onCommits(
   words: ClaimWords,
   verdict: (commits: readonly HistoryOperation[]) => Judgement,

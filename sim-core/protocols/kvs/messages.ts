@@ -1,37 +1,37 @@
 /**
- * What the module `kvs` is asked and told, with the names and fields of `kvs.c`. A key is the whole
- * path; a version is a root's number and its hash.
+ * Messages of the `kvs` module, with the names and fields of `kvs.c`. A key is a full path. A
+ * version is a root's sequence number and hash.
  */
 import type { ModuleRequest, Published, Response } from '../flux/index.ts';
 import type { CommitFlag, Op } from './transaction.ts';
 import type { Blobref, Dir, Dirref, TreeObj, Val } from './treeobj.ts';
 
-/** Of all messages that are about a namespace. */
+/** Field shared by all messages about a namespace. */
 export type InNamespace = { readonly namespace: string };
 
 export const PRIMARY = 'primary';
 
-/** A snapshot of a namespace: its number, and its root by its hash. */
+/** A snapshot of a namespace: its sequence number and root hash. */
 export type Version = { readonly rootseq: number; readonly rootref: Blobref };
 
-/** A client commits, to the module of its own rank. Answered with a `Version`. */
+/** A client's commit, sent to its own rank's module. The response is a `Version`. */
 export type Commit = ModuleRequest<'kvs.commit' | 'kvs.fence', InNamespace & Committing>;
 type Committing = {
   readonly ops: readonly Op[];
   readonly flags: readonly CommitFlag[];
-  /** Of `kvs.fence` alone. */
+  /** Only in `kvs.fence`. */
   readonly fence?: Fence;
 };
 
 /**
- * A commit that several clients make together: when `nprocs` of them have come under one name, what
- * all of them want is done as one transaction (`flux_kvs_fence`). Removed upstream in 2025.
+ * A commit shared by several clients (`flux_kvs_fence`). Once `nprocs` requests with the same name
+ * have arrived, their operations are applied as one transaction. Removed upstream in 2025.
  */
 export type Fence = { readonly name: string; readonly nprocs: number };
 
 /**
- * A follower passes a commit on to rank 0. There is no response: the setroot is the answer, with
- * the name.
+ * A commit that a follower relays to rank 0. There is no response, since the setroot that lists its
+ * name acknowledges it.
  */
 export type Relaycommit = ModuleRequest<
   'kvs.relaycommit' | 'kvs.relayfence',
@@ -39,8 +39,8 @@ export type Relaycommit = ModuleRequest<
 >;
 
 /**
- * Answered with `{ val }`, or ENOENT. Either with a namespace, whose current root it is then, or at
- * a root that the caller names.
+ * A lookup at a namespace's current root, or at a root that the caller names. The response is `{
+ * val }` or ENOENT.
  */
 export type Lookup = ModuleRequest<'kvs.lookup', LookupFields>;
 export type LookupFields = {
@@ -48,11 +48,11 @@ export type LookupFields = {
   readonly flags: readonly string[];
   readonly namespace?: string;
   readonly rootdir?: Dirref;
-  /** Only returned to the caller. */
+  /** Only echoed to the caller. */
   readonly rootseq?: number;
 };
 
-/** The same with the version that was read; there ENOENT is no error, but an answer as well. */
+/** A lookup that also returns the version read. ENOENT is then part of a normal response. */
 export type LookupPlus = ModuleRequest<'kvs.lookup-plus', LookupFields>;
 
 export type LookedUp =
@@ -61,20 +61,20 @@ export type LookedUp =
 
 export type Getroot = ModuleRequest<'kvs.getroot', InNamespace>;
 
-/** Answered when this rank has that version, or a later one. */
+/** The rank responds once it has this version or a later one. */
 export type WaitVersion = ModuleRequest<
   'kvs.wait-version',
   InNamespace & { readonly rootseq: number }
 >;
 
 /**
- * One object, for the rank below. So it was before there was a content service: today it is
- * `content.load`, of a module with a cache of its own.
+ * Fetches one object for a child rank. This predates the content service. Today it is
+ * `content.load`, in a module with its own cache.
  */
 export type Load = ModuleRequest<'kvs.load', { readonly ref: Blobref }>;
 export type Loaded = { readonly object: Dir | Val };
 
-/** The original's own tool for tests: a rank that hears of no new root until it is resumed. */
+/** flux-core's test hook. The rank adopts no new root until it is unpaused. */
 export type SetrootPause = ModuleRequest<'kvs.setroot-pause' | 'kvs.setroot-unpause', InNamespace>;
 
 type Dropcache = ModuleRequest<'kvs.dropcache'>;
@@ -83,13 +83,13 @@ export type NamespaceCreate = ModuleRequest<'kvs.namespace-create', InNamespace>
 export type NamespaceRemove = ModuleRequest<'kvs.namespace-remove', InNamespace>;
 export type NamespaceList = ModuleRequest<'kvs.namespace-list'>;
 
-/** Tells all ranks of a new version: the names of its commits, and the keys that they named. */
+/** Announces a new version to all ranks, with the names of its commits and the keys they wrote. */
 export type Setroot = Published<
   `kvs.namespace-${string}-setroot`,
   InNamespace & Version & { readonly names: readonly string[]; readonly keys: readonly string[] }
 >;
 
-/** Or that there is none, and why. */
+/** Announces that commits failed, and why. */
 export type CommitError = Published<
   `kvs.namespace-${string}-error`,
   InNamespace & { readonly names: readonly string[]; readonly errnum: number }
@@ -109,7 +109,7 @@ export type KvsRequest =
   | Dropcache
   | NamespaceList;
 
-/** To rank 0 only. */
+/** Sent only to rank 0. */
 type LeaderRequest = Relaycommit | NamespaceCreate | NamespaceRemove;
 
 export type KvsInput =
@@ -122,5 +122,5 @@ export type KvsInput =
   | Subscribed
   | { readonly type: 'check' };
 
-/** A rank hears of a namespace from now on: the RPC for its root had this matchtag. */
+/** The rank's subscription to a namespace is active. `key` is the matchtag of its getroot RPC. */
 export type Subscribed = { readonly type: 'subscribed'; readonly key: string };

@@ -1,6 +1,6 @@
 /**
- * Claims about news: one client goes through states, another follows. Both state what they take to
- * be true (`believes`), so it does not matter how the news comes.
+ * Claims about notifications. One client goes through states and another follows it. Both report
+ * their views in `believes` facts, so the claims do not depend on the notification mechanism.
  */
 import type { Json } from '../../base/json.ts';
 import { count } from '../../base/numbers-in-words.ts';
@@ -26,9 +26,9 @@ import {
 } from './claim-words.ts';
 
 export interface Followed {
-  /** What goes through the states: `job 7`. */
+  /** Subject of the states, such as `job 7`. */
   readonly about: string;
-  /** The client that makes it, and the one that is to be told. */
+  /** The client that changes the state. `follower` is the client to be notified. */
   readonly maker: string;
   readonly follower: string;
   readonly states: readonly string[];
@@ -39,7 +39,7 @@ interface Heard {
   readonly event: number;
 }
 
-/** What happened, and what was heard of it. */
+/** States that were written, and states that the follower saw. */
 interface News {
   readonly made: readonly Heard[];
   readonly heard: readonly Heard[];
@@ -51,11 +51,11 @@ export function statesMissed(followed: Followed): Claim {
     onNews(STATES_MISSED, followed, ({ made, heard }, run) => {
       const missed = made.filter(({ value }) => !heard.some((one) => one.value === value));
       const [first] = missed;
-      if (!first) return holds(`${follower} heard of ${count(made.length, 'state')}.`, made.length);
+      if (!first) return holds(`${follower} saw ${count(made.length, 'state')}.`, made.length);
       const names = missed.map(({ value }) => String(value)).join(', ');
       const next = heard.find(({ event }) => event > first.event);
       const witness = inOrder([...missed.map(({ event }) => event), ...(next ? [next.event] : [])]);
-      const sentence = `${follower} never heard that ${about} was ${names}.`;
+      const sentence = `${follower} never saw that ${about} was ${names}.`;
       return notYet(sentence, run, { witness, premises: made.length });
     }),
   );
@@ -68,11 +68,11 @@ export function everyStateInOrder(followed: Followed): Claim {
       const place = heard.findIndex(({ value }, index) => value !== made[index]?.value);
       const [wrong, due] = [heard[place], made[place] ?? made[heard.length]];
       if (!wrong && heard.length === made.length) {
-        return holds(`${follower} heard ${count(heard.length, 'thing')}, in order.`, heard.length);
+        return holds(`${follower} saw ${count(heard.length, 'state')}, in order.`, heard.length);
       }
       const [got, want] = [String(wrong?.value ?? 'nothing'), String(due?.value ?? 'nothing')];
       const witness = inOrder([wrong, due].flatMap((one) => (one ? [one.event] : [])));
-      const sentence = `${follower} heard ${got} where ${want} was due.`;
+      const sentence = `${follower} saw ${got} instead of ${want}.`;
       if (wrong) return violated(sentence, witness, made.length);
       return notYet(sentence, run, { witness, premises: made.length });
     }),
@@ -85,7 +85,7 @@ export function hearsTheEnd(followed: Followed): Claim {
   return onNews(HEARS_THE_END, followed, ({ heard }, run) => {
     const found = heard.find(({ value }) => value === last);
     if (found) return holds(`${follower} knows that ${about} is ${last}.`, 1, [found.event]);
-    return notYet(`${follower} never heard that ${about} is ${last}.`, run, { premises: 1 });
+    return notYet(`${follower} never saw that ${about} is ${last}.`, run, { premises: 1 });
   });
 }
 
@@ -96,7 +96,7 @@ export function reachesTheEnd(followed: Followed): Claim {
     if (made.length === states.length) {
       return holds(`${about} went through ${count(made.length, 'state')}.`, 1, witness);
     }
-    return notYet(`${about} stayed on its way.`, run, { premises: 1, witness });
+    return notYet(`${about} never reached its final state.`, run, { premises: 1, witness });
   });
 }
 
@@ -125,7 +125,7 @@ function onNews(
   };
 }
 
-/** A client notices that a watch it relied on is over: the error is what it noticed. */
+/** Violated when a client reports, in a `noticed` fact, the error that ended its watch. */
 export function watchEnded(): Claim {
   return {
     ...WATCH_ENDED,
@@ -142,12 +142,11 @@ export function watchEnded(): Claim {
           ended ??= violated(sentence, [event.index]);
         },
         kept: () => keptUntil(ended, null),
-        verdict: () =>
-          ended ?? holds(`${count(watches, 'time')} a watch stood, and none ended.`, watches),
+        verdict: () => ended ?? holds(`No watch ended (${watches} started).`, watches),
       };
     },
   };
 }
 
-/** What clients call a watch when they state how it ended. */
+/** Prefix of `about` in the facts that report the end of a watch. */
 const WATCH_OF = 'watch of ';

@@ -1,7 +1,6 @@
 /**
- * Objects and lookups on every rank. A lookup is of one snapshot from its beginning to its end:
- * while objects are fetched for it the root may change, and it stays with the one that it began
- * with.
+ * Object fetching and lookups on every rank. A lookup reads one snapshot from start to finish, even
+ * if the root changes while its objects are fetched.
  */
 import type { PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
@@ -13,7 +12,7 @@ import { blobrefOf, cached, normalized, refOf, type Blobref } from './treeobj.ts
 
 type AnyLookup = Lookup | LookupPlus;
 
-/** CHECK_NAMESPACE: the root that the caller names, or the one that this rank has now. */
+/** CHECK_NAMESPACE: returns the root that the caller names, or else this rank's current root. */
 function rootFor(kvs: Kvs, { namespace = '', rootdir, rootseq = -1 }: LookupFields): Version {
   return rootdir ? { rootref: refOf(rootdir), rootseq } : versionOf(kvs, namespace);
 }
@@ -43,7 +42,7 @@ export function awaitObjects(kvs: Kvs, request: AnyLookup | Load): Partial<Kvs> 
   return stall(kvs, missing(kvs, request), again(pinned));
 }
 
-/** A lookup is put aside with its root. */
+/** Pins a lookup to its root before it stalls. */
 function withRootdir(kvs: Kvs, request: AnyLookup): AnyLookup {
   const { rootref, rootseq } = rootFor(kvs, request);
   return { ...request, rootdir: { type: 'dirref', data: [rootref] }, rootseq };
@@ -56,7 +55,7 @@ export function answerLookup(kvs: Kvs, request: Lookup): PartCall {
   return respond(request.msg, val ? { payload: { val } } : { errnum: ERRNO.ENOENT });
 }
 
-/** With the version that it read, also where there is nothing. */
+/** Responds with the version read, even if the key does not exist. */
 export function answerLookupPlus(kvs: Kvs, request: LookupPlus): PartCall {
   const found = find(kvs, request);
   if (found.is !== 'found') return respond(request.msg, { errnum: errnumOf(found) });
@@ -68,7 +67,7 @@ function errnumOf(found: LookupResult): number {
   return found.is === 'error' ? found.errnum : ERRNO.EPROTO;
 }
 
-/** The age of a root without a number is unknown. */
+/** Reports a read, unless the root has no sequence number and so its age is unknown. */
 export function reads(kvs: Kvs, request: Lookup): Fact[] {
   const { rootseq } = rootFor(kvs, request);
   if (rootseq < 0) return [];
@@ -77,7 +76,7 @@ export function reads(kvs: Kvs, request: Lookup): Fact[] {
   return [namespace === undefined ? read : { ...read, store: namespace }];
 }
 
-/** Rank 0 has all objects that there are: what is not here is nowhere. */
+/** Rank 0 has every object, so an object that is missing here does not exist. */
 export function refuseAbsent(_kvs: Kvs, { msg }: AnyLookup | Load): PartCall {
   return respond(msg, { errnum: ERRNO.ENOENT });
 }
@@ -93,7 +92,7 @@ export function isObject(_kvs: Kvs, { topic }: Response): boolean {
   return topic === 'kvs.load';
 }
 
-/** An object says itself what it is called. */
+/** Caches a fetched object under its content hash. */
 export function keep({ cache }: Kvs, { payload }: Response): Partial<Kvs> {
   const { object } = payload as unknown as Loaded;
   return { cache: { ...cache, [blobrefOf(object)]: object } };

@@ -1,6 +1,6 @@
 /**
- * Claims about answers that cross. A client that looks states what it takes the value to be. Each
- * value is there once.
+ * Claims about reordered responses. The reader reports its view of the value in `believes` facts.
+ * Each value occurs only once.
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -15,7 +15,7 @@ import { IS_ANSWERED, LEARNS_THE_LAST, OLDER_AFTER_NEWER } from './order-claim-w
 export interface PolledKey {
   readonly key: string;
   readonly looker: NodeId;
-  /** What it becomes, one after the other. */
+  /** The key's successive values. */
   readonly values: readonly string[];
 }
 
@@ -30,14 +30,14 @@ export function olderAfterNewer(looking: PolledKey): Claim {
   return onSeen(OLDER_AFTER_NEWER, looking, (seen) => {
     const place = seen.findIndex((one, n) => n > 0 && ageOf(one) < ageOf(seen[n - 1] ?? one));
     const [newer, older] = [seen[place - 1], seen[place]];
-    if (!newer || !older) return holds(`${looker} never went back.`, seen.length);
+    if (!newer || !older) return holds(`${looker} never went back to an older value.`, seen.length);
     const [now, before] = [String(older.value), String(newer.value)];
-    const sentence = `${looker} takes ${key} to be ${now}, and knew already that it is ${before}.`;
+    const sentence = `${looker} believes that ${key} is ${now} after seeing the newer ${before}.`;
     return violated(sentence, [newer.event, older.event], seen.length);
   });
 }
 
-/** @param words where it is asked for another reason */
+/** @param words description to use if a lesson checks this under another name */
 export function learnsTheLast(looking: PolledKey, words: ClaimWords = LEARNS_THE_LAST): Claim {
   const { key, looker, values } = looking;
   return onSeen(words, looking, (seen, run, isLost) => {
@@ -45,15 +45,15 @@ export function learnsTheLast(looking: PolledKey, words: ClaimWords = LEARNS_THE
     const value = values.at(-1) ?? '';
     if (isLost) return holds(lostWords(key), 0);
     if (last?.value === value) return holds(`${looker} knows that ${key} is ${value}.`, 1);
-    return notYet(`${looker} never learns that ${key} is ${value}.`, run, { premises: 1 });
+    return notYet(`${looker} never learned that ${key} is ${value}.`, run, { premises: 1 });
   });
 }
 
 export function isAnswered(looking: PolledKey, words: ClaimWords = IS_ANSWERED): Claim {
   return onSeen(words, looking, (seen, run) => {
     const [first] = seen;
-    if (first) return holds(`${looking.looker} saw something.`, seen.length, [first.event]);
-    return notYet(`${looking.looker} never saw anything.`, run);
+    if (first) return holds(`${looking.looker} read a value.`, seen.length, [first.event]);
+    return notYet(`${looking.looker} never read a value.`, run);
   });
 }
 
@@ -75,7 +75,7 @@ function onSeen(
           if (belief?.about === key) seen.push({ value: belief.value, event: event.index });
         },
         kept: () => {
-          // The same value again tells nothing new.
+          // Repeated values add no information.
           const values = seen.map(({ value }) => value);
           return asData([values.filter((value, place) => value !== values[place - 1]), lost]);
         },

@@ -1,4 +1,4 @@
-/** Claims about brokers that die: which clients that cuts off, and what these believe. */
+/** Claims about broker crashes: which clients are cut off, and which errors they get. */
 import type { NodeId } from '../../base/names.ts';
 import { count } from '../../base/numbers-in-words.ts';
 import { holds, violated, type Claim, type Judgement, type Monitor } from '../../checkers/claim.ts';
@@ -14,14 +14,16 @@ import { ALL_IS_WRITTEN, DONE_AND_NOT_TOLD, OTHERS_ARE_CUT_OFF } from './outage-
 const BROKEN: readonly string[] = ['ECONNRESET', 'EHOSTUNREACH'];
 
 export interface Outage {
-  /** The broker that fails of itself: others may be made to restart by that. */
+  /** The broker that crashes first, which may force others to restart. */
   readonly failed: NodeId;
   /** Clients of other brokers. */
   readonly clients: readonly NodeId[];
   readonly tree: Tree;
 }
 
-/** Not if a client loses its broker for another reason: a viewer may break more. */
+/**
+ * Ignores clients that lose their broker for another reason, since the user may inject more faults.
+ */
 export function othersAreCutOff(outage: Outage): Claim {
   return {
     ...OTHERS_ARE_CUT_OFF,
@@ -43,7 +45,7 @@ function cutOffMonitor({ failed, clients }: Outage, failures: Failures): Monitor
       failures.see(event);
       if (event.kind === 'crash' && event.node === failed) hasFailed = true;
       const ended = history.see(event);
-      // One that asks for nothing at that moment is cut off as well.
+      // An idle client also counts as cut off.
       if (event.kind === 'linkDown' && clients.includes(event.node)) {
         const failure = failures.behind(event);
         const sentence = `${failed} failed, and ${event.node} lost its broker.`;
@@ -53,7 +55,8 @@ function cutOffMonitor({ failed, clients }: Outage, failures: Failures): Monitor
       if (!BROKEN.includes(ended.error)) calls++;
     },
     kept: () => keptUntil(broken, failures),
-    verdict: () => broken ?? holds(`${count(calls, 'call')} of others went on undisturbed.`, calls),
+    verdict: () =>
+      broken ?? holds(`${count(calls, 'call')} of other clients completed normally.`, calls),
   };
 }
 
@@ -81,10 +84,10 @@ export function doneAndNotTold(): Claim {
             ({ error, request }) => BROKEN.includes(error) && committed.has(request),
           );
           if (!wronged)
-            return holds('No client that was told of an error had written.', commits.length);
+            return holds('No commit that returned an error took effect.', commits.length);
           const { node, key, args, error, begun, request } = wronged;
           const what = `${node}'s write of ${shown(args['value'] ?? null)} to ${key}`;
-          const sentence = `${what} was committed, and ${node} was told ${error}.`;
+          const sentence = `${what} was committed, but ${node} got ${error}.`;
           return violated(
             sentence,
             inOrder([begun, committed.get(request) ?? begun]),
@@ -96,7 +99,7 @@ export function doneAndNotTold(): Claim {
   };
 }
 
-/** @param last by key: the value that is to be committed in the end */
+/** @param last final value that must be committed, by key */
 export function allIsWritten(last: Readonly<Record<string, string>>): Claim {
   const keys = Object.keys(last);
   const shown = (): Look<Judgement | null> => {
@@ -110,10 +113,10 @@ export function allIsWritten(last: Readonly<Record<string, string>>): Claim {
           done.set(committed.key, event.index);
         const all = keys.every((key) => done.has(key));
         return all
-          ? holds('All was written that there was to write.', keys.length, [...done.values()])
+          ? holds('Every final value was written.', keys.length, [...done.values()])
           : null;
       },
     };
   };
-  return eventually(ALL_IS_WRITTEN, shown, 'Not all was written that there was to write.');
+  return eventually(ALL_IS_WRITTEN, shown, 'At least one final value was never written.');
 }

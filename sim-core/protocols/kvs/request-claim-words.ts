@@ -1,4 +1,4 @@
-/** The words of the claims about requests and responses by way of the KVS: `request-claims.ts`. */
+/** Descriptions of the claims about requests through the KVS, which `request-claims.ts` checks. */
 import type { ClaimWords } from '../../checkers/claim.ts';
 
 const PATTERN = 'Flux RFC 9, KVS request and response, L79–85';
@@ -13,13 +13,13 @@ export const SERVED_TWICE: ClaimWords = {
 export const REQUEST_FORGOTTEN: ClaimWords = {
   name: 'request-forgotten',
   kind: 'never',
-  sentence: 'A request is in the KVS, and is never served.',
+  sentence: 'A request is in the KVS but is never served.',
   source: `${PATTERN}: a touch-point or a trigger SHOULD be provided`,
 };
 
 export const EACH_REQUEST_WRITTEN: ClaimWords = {
   name: 'each-request-written',
   kind: 'eventually',
-  sentence: 'Every client is told that its request is in the KVS.',
+  sentence: 'Every client gets an ack for writing its request to the KVS.',
   source: 'guards against the other claims holding vacuously',
 };

@@ -1,4 +1,4 @@
-/** Claims about requests and responses by way of the KVS, on runs made by hand. */
+/** Claims about requests and responses through the KVS, on hand-written runs. */
 import { describe, expect, it } from 'vitest';
 import { begins, ends } from '../../testing/posted.ts';
 import { event, judged, type Said } from '../../testing/told.ts';
@@ -6,7 +6,7 @@ import { eachRequestWritten, requestForgotten, servedTwice } from './request-cla
 
 const requests = [{ client: 'A', response: 'A.response' }];
 
-/** The KVS has the request, and so its client is told. */
+/** The request is committed and acknowledged. */
 const written = [begins('A', 'A#1', 'commit'), commits('A.request', 'A#1'), ends('A', 'A#1')];
 
 const response = commits('A.response', 'clerk#1');
@@ -17,7 +17,7 @@ function commits(key: string, request: string): Said {
 }
 
 describe('a request in the KVS', () => {
-  it('is forgotten if it is not served, whatever its client was told', () => {
+  it('is forgotten if it is never served, whether or not it was acknowledged', () => {
     const forgotten = requestForgotten(requests);
     expect(judged(forgotten, written)).toMatchObject({ outcome: 'violated', witness: [1] });
     expect(judged(forgotten, written.slice(0, 2)).outcome).toBe('violated');
@@ -27,14 +27,14 @@ describe('a request in the KVS', () => {
     });
   });
 
-  it('is not forgotten before it is there, or while it may still be served', () => {
+  it('is not forgotten before it is written or while it may still be served', () => {
     const forgotten = requestForgotten(requests);
     expect(judged(forgotten, written.slice(0, 1))).toMatchObject({ outcome: 'holds', premises: 0 });
     expect(judged(forgotten, written, true).outcome).toBe('unknown');
     expect(judged(eachRequestWritten(requests), written.slice(0, 2)).outcome).toBe('violated');
   });
 
-  it('is served once, or twice', () => {
+  it('may be served once, but not twice', () => {
     const twice = servedTwice(requests);
     expect(judged(twice, [...written, response]).outcome).toBe('holds');
     expect(judged(twice, [...written, response, response])).toMatchObject({

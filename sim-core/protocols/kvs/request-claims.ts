@@ -1,6 +1,6 @@
 /**
- * Claims about requests and responses by way of the KVS. A request is served when its response is
- * committed: the clerk that served it may have died since, and then only the store knows.
+ * Claims about requests and responses through the KVS. A request counts as served when its response
+ * is committed, because the clerk may crash afterwards and only the store has a record.
  */
 import type { NodeId } from '../../base/names.ts';
 import { count } from '../../base/numbers-in-words.ts';
@@ -15,7 +15,7 @@ import { EACH_REQUEST_WRITTEN, REQUEST_FORGOTTEN, SERVED_TWICE } from './request
 
 export interface WrittenRequest {
   readonly client: NodeId;
-  /** Where its response is written. */
+  /** Key of the response. */
   readonly response: string;
 }
 
@@ -24,7 +24,7 @@ export function eachRequestWritten(requests: readonly WrittenRequest[]): Claim {
   return eachEventually(EACH_REQUEST_WRITTEN, clients, () => ({
     shows: ({ name, outcome }) => name === 'commit' && outcome === 'ok',
     fine: () => `${count(clients.length, 'request')} written.`,
-    otherwise: (who) => `${who} was never told that the request is written.`,
+    otherwise: (who) => `${who} never got an ack for writing its request.`,
   }));
 }
 
@@ -36,7 +36,7 @@ export function requestForgotten(requests: readonly WrittenRequest[]): Claim {
       if (left.length === 0) return holds('Every request was served.', written.length);
       const who = left.map(({ client }) => client).join(' and ');
       const witness = inOrder(left.map(({ writtenAt }) => writtenAt));
-      return notYet(`${who} waited for a response in vain.`, run, { witness, premises: 1 });
+      return notYet(`${who} never got a response.`, run, { witness, premises: 1 });
     }),
   );
 }
@@ -48,16 +48,16 @@ export function servedTwice(requests: readonly WrittenRequest[]): Claim {
     if (!again) return holds(`${count(served, 'request')} served, none twice.`, served);
     const { client, servedAt } = again;
     const times = count(servedAt.length, 'time');
-    return violated(`The request of ${client} was served ${times}.`, servedAt);
+    return violated(`${client}’s request was served ${times}.`, servedAt);
   });
 }
 
-/** What the KVS says of a request; its client may not have been told. */
+/** State of a request according to the KVS, which its client may not know. */
 interface Account {
   readonly client: NodeId;
-  /** The event at which the request was in the KVS; -1: it never was. */
+  /** Index of the event that committed the request, or -1 if there is none. */
   readonly writtenAt: number;
-  /** Each event at which a response was. */
+  /** Indexes of the events that committed a response. */
   readonly servedAt: readonly number[];
 }
 

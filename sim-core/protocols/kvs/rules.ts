@@ -1,8 +1,8 @@
 /**
- * What the module `kvs` does on every rank, in the order of `kvs.c`. Rank 0 leads; the others are
- * caches whose roots follow by events. A request that needs what is not here yet is parked as it
- * is, and taken again when that has come. Objects are in `objects.ts`, requests that wait for
- * a version in `wait-version.ts`, and what only rank 0 does in `leading.ts`.
+ * Rules of the `kvs` module on every rank, in the order of `kvs.c`. Rank 0 is the leader, and the
+ * other ranks are caches whose roots are updated by events. A request that needs missing data is
+ * parked unchanged and replayed when the data arrives. See `objects.ts` for objects,
+ * `wait-version.ts` for version waits and `leading.ts` for the rules of rank 0.
  */
 import { assert } from '../../base/assert.ts';
 import type { KeyedTimer, PartCall, Payload } from '../../kernel/effects.ts';
@@ -28,37 +28,37 @@ import type { Blobref, Cache, Dir, TreeObj } from './treeobj.ts';
 export type Kvs = {
   readonly rank: number;
   readonly namespaces: { readonly [name: string]: Root };
-  /** Objects by their hashes. Rank 0 has all that there ever were. */
+  /** Objects by hash. Rank 0 has every object ever stored. */
   readonly cache: Cache;
-  /** Commits of this rank's clients so far. */
+  /** Number of commits by this rank's clients so far. */
   readonly seq: number;
-  /** RPCs to the rank above so far. */
+  /** Number of upstream RPCs so far. */
   readonly matchtag: number;
-  /** Those that are not answered: what they are for, an object or a namespace's root. */
+  /** Pending RPCs, each with the object or namespace whose root it fetches. */
   readonly asked: { readonly [matchtag: string]: string };
   readonly stalled: readonly ObjectWait[];
-  /** Rank 0: what it works on. */
+  /** Rank 0: the batch in progress. */
   readonly txn: CommitsInProgress | null;
-  /** Roots that it was told of, by the RPC; left out: none so far. */
+  /** Roots received in getroot responses, by matchtag. Default: none. */
   readonly roots?: { readonly [matchtag: string]: FoundRoot };
-  /** The namespace that it served last, of several that had something to do. */
+  /** The namespace served last when several had work. */
   readonly turn?: string;
 };
 
-/** A namespace, as this rank knows it (`struct kvsroot`). */
+/** This rank's state of a namespace (`struct kvsroot`). */
 export type Root = Version & {
-  /** Commits of this rank's clients that wait for their setroot, by name. */
+  /** Local commits that are waiting for their setroot, by name. */
   readonly transaction_requests: { readonly [name: string]: Msg };
   readonly wait_version_list: readonly VersionWait[];
-  /** Setroots that are held back; null: they are not. */
+  /** Setroots queued during a pause, or null if not paused. */
   readonly setroot_queue: readonly Again[] | null;
-  /** Rank 0: transactions to be done, in their order. */
+  /** Rank 0: queued transactions, in order. */
   readonly ready: readonly Transaction[];
-  /** Rank 0: fences that are not complete. */
+  /** Rank 0: incomplete fences. */
   readonly fences?: readonly Gathering[];
 };
 
-/** The part of a fence that has come so far. */
+/** A fence with the requests that have arrived so far. */
 type Gathering = Fence & Transaction;
 
 /** A request that waits for an object, or for a namespace's root. */
@@ -67,16 +67,16 @@ type ObjectWait = { readonly until: string; readonly again: Again };
 /** A request that waits for a version. */
 type VersionWait = { readonly rootseq: number; readonly again: Again };
 
-/** An input that is to be taken anew. */
+/** An input saved for replay. */
 export type Again = { readonly type: string; readonly payload: Payload };
 
-/** The first transactions of a namespace, on their way through the leader's chart. */
+/** The batch of transactions that the leader's state machine is processing. */
 export type CommitsInProgress = {
   readonly namespace: string;
-  /** How many are done as one. */
+  /** Number of transactions in the batch. */
   readonly merged: number;
   readonly errnum: number;
-  /** The root with the changes so far, until it is stored. */
+  /** Working copy of the root, until it is stored. */
   readonly rootcpy: Dir | null;
   readonly newroot: Blobref;
 } & Pick<Changed, 'blobs' | 'entries'>;
@@ -98,13 +98,13 @@ export function withRoot(kvs: Kvs, namespace: string, change: Partial<Root>): Pa
   return { namespaces: { ...kvs.namespaces, [namespace]: { ...root, ...change } } };
 }
 
-/** A lookup at a root that it names itself needs no namespace. */
+/** True if the request's namespace is unknown. A lookup at an explicit root needs no namespace. */
 export function isUnknown(kvs: Kvs, request: Partial<InNamespace>): boolean {
   const isPinned = 'rootdir' in request;
   return !isPinned && rootOf(kvs, request.namespace ?? '') === undefined;
 }
 
-/** Rank 0 knows all that there are. */
+/** Rank 0 knows every namespace, so an unknown one does not exist. */
 export function refuseUnknown(_kvs: Kvs, { msg }: KvsRequest): PartCall {
   return respond(msg, { errnum: ERRNO.EOPNOTSUPP });
 }
@@ -117,7 +117,7 @@ export function awaitRoot(kvs: Kvs, request: KvsRequest & Partial<InNamespace>):
   return stall(kvs, [request.namespace ?? ''], again(request));
 }
 
-/** At the start: rank 0 to the events of all namespaces, the others to those that they know. */
+/** Subscribes at startup: rank 0 to all namespaces, other ranks to those that they know. */
 export function listenToAll({ rank, namespaces }: Kvs): PartCall[] {
   const names = rank === 0 ? [''] : Object.keys(namespaces);
   return names.map((name) => subscribe(`kvs.namespace-${name}`));
@@ -127,7 +127,7 @@ export function getroot(kvs: Kvs, { msg, namespace }: Getroot): PartCall {
   return respond(msg, { payload: { namespace, ...versionOf(kvs, namespace) } });
 }
 
-/** Those that this rank knows. */
+/** Lists the namespaces that this rank knows. */
 export function list({ namespaces }: Kvs, { msg }: NamespaceList): PartCall {
   return respond(msg, { payload: { namespaces: Object.keys(namespaces).sort() } });
 }
@@ -147,7 +147,7 @@ export function isRoot(_kvs: Kvs, { topic }: Response): boolean {
   return topic === 'kvs.getroot';
 }
 
-/** An answer of `kvs.getroot`, until this rank has subscribed to the namespace's events. */
+/** A `kvs.getroot` response, kept until this rank has subscribed to the namespace's events. */
 type FoundRoot = InNamespace & Version;
 
 export function keepRoot({ roots }: Kvs, { matchtag, payload }: Response): Partial<Kvs> {
@@ -155,8 +155,8 @@ export function keepRoot({ roots }: Kvs, { matchtag, payload }: Response): Parti
 }
 
 /**
- * It takes a moment. A version that passes meanwhile is missed: then this rank stays one behind
- * until the next.
+ * Subscribing takes time. A version published meanwhile is missed, and this rank stays one version
+ * behind until the next.
  */
 export function subscribing(_kvs: Kvs, { matchtag }: Response): KeyedTimer {
   return { name: 'subscribed', key: String(matchtag) };
@@ -164,11 +164,11 @@ export function subscribing(_kvs: Kvs, { matchtag }: Response): KeyedTimer {
 
 function foundRoot({ roots = {} }: Kvs, { key }: Subscribed): FoundRoot {
   const found = roots[key];
-  assert(found !== undefined, 'a subscription follows an answer');
+  assert(found !== undefined, 'a subscription follows a getroot response');
   return found;
 }
 
-/** From now on its events come. */
+/** Subscribes to the namespace's events. */
 export function listen(kvs: Kvs, subscribed: Subscribed): PartCall {
   return subscribe(`kvs.namespace-${foundRoot(kvs, subscribed).namespace}`);
 }
@@ -178,8 +178,7 @@ export function learnRoot(kvs: Kvs, subscribed: Subscribed): Partial<Kvs> {
   return { namespaces: { ...kvs.namespaces, [namespace]: newRoot(version) } };
 }
 
-// Stalling. What this rank does not have it asks the one above for: once, however many requests
-// wait for it.
+// Stalling. A rank fetches missing data from its parent once, however many requests wait for it.
 
 interface Question {
   readonly topic: string;
@@ -196,7 +195,7 @@ export function ask(
   );
 }
 
-/** @param request as it is to be taken when the last of these has come */
+/** @param request the input to replay once the last item has arrived */
 export function stall(kvs: Kvs, what: readonly string[], request: Again): Partial<Kvs> {
   const tags = notYetAsked(kvs, what).map((one, index) => [kvs.matchtag + index + 1, one]);
   return {
@@ -211,13 +210,16 @@ function notYetAsked({ asked }: Kvs, what: readonly string[]): readonly string[]
   return what.filter((one) => !known.includes(one));
 }
 
-/** Everything that the answer is for, before anything else that has arrived meanwhile. */
+/** Replays all requests that waited for this response, ahead of any newer inputs. */
 export function resume({ asked, stalled }: Kvs, answer: Response | Subscribed): PartCall[] {
   const what = asked[tagOf(answer)];
   return stalled.filter(({ until }) => until === what).map((one) => anew(one.again));
 }
 
-/** There is no such namespace, or no rank above can be reached. */
+/**
+ * Fails the stalled requests, because the namespace does not exist or no upstream rank is
+ * reachable.
+ */
 export function fail({ asked, stalled }: Kvs, { matchtag, errnum }: Response): PartCall[] {
   const waiting = stalled.filter(({ until }) => until === asked[matchtag]);
   return waiting.map((one) => respond(msgOf(one.again), { errnum }));
@@ -247,7 +249,7 @@ function msgOf({ payload }: Again): Msg {
 
 // kvs.commit
 
-/** Specified (RFC 11), and not here. */
+/** RFC 11 specifies symlinks, but they are not supported here. */
 export function hasSymlink(_kvs: Kvs, { ops }: Commit): boolean {
   return ops.some(({ dirent }) => dirent !== null && leadsElsewhere(dirent));
 }
@@ -261,7 +263,7 @@ export function refuseSymlink(_kvs: Kvs, { msg }: Commit): PartCall {
   return respond(msg, { errnum: ERRNO.EOPNOTSUPP });
 }
 
-/** Known by this name until its setroot comes: that is when the client is answered. */
+/** Returns the name that identifies the next commit until its setroot triggers the response. */
 export function nameOf({ rank, seq }: Kvs): string {
   return `transaction_req.${rank}.${seq}`;
 }
@@ -272,7 +274,7 @@ export function park(kvs: Kvs, { namespace, msg }: Commit): Partial<Kvs> {
   return { seq: kvs.seq + 1, ...withRoot(kvs, namespace, { transaction_requests }) };
 }
 
-/** @returns a request without a response: the answer is the setroot */
+/** @returns a request without a response, since the setroot acknowledges it */
 export function relay(kvs: Kvs, { namespace, ops, flags, fence, msg }: Commit): PartCall {
   const payload = { namespace, name: nameOf(kvs), ops, flags, ...(fence ? { fence } : {}) };
   const topic = fence ? 'kvs.relayfence' : 'kvs.relaycommit';
@@ -280,7 +282,7 @@ export function relay(kvs: Kvs, { namespace, ops, flags, fence, msg }: Commit): 
   return rpc({ topic, nodeid: 0, payload, ...unanswered, about: msg.request });
 }
 
-// The events setroot and error.
+// The setroot and error events.
 
 export function isHeldBack(kvs: Kvs, { namespace }: Setroot): boolean {
   return (rootOf(kvs, namespace)?.setroot_queue ?? null) !== null;
@@ -292,8 +294,8 @@ export function holdBack(kvs: Kvs, setroot: Setroot): Partial<Kvs> {
 }
 
 /**
- * Answers the clients of this rank whose commits are in this version. The answer has the root as
- * this rank has it at this moment (`finalize_transaction_bynames`).
+ * Responds to the local commits in this version. The response contains this rank's current root
+ * (`finalize_transaction_bynames`).
  */
 export function answerCommits(kvs: Kvs, { namespace, names }: Setroot): PartCall[] {
   const version = versionOf(kvs, namespace);
@@ -316,12 +318,15 @@ export function forgetCommits(kvs: Kvs, { namespace, names }: Setroot | CommitEr
   return withRoot(kvs, namespace, { transaction_requests: Object.fromEntries(others) });
 }
 
-/** A snapshot is whole: a rank that missed one is right again with the next. Never back. */
+/**
+ * Only newer roots are adopted. Each is a complete snapshot, so the next one makes up for a missed
+ * one.
+ */
 function isNewer(kvs: Kvs, { namespace, rootseq }: Setroot): boolean {
   return versionOf(kvs, namespace).rootseq < rootseq;
 }
 
-/** Stated before the root is adopted. */
+/** Must run before the root is adopted. */
 export function adopts(kvs: Kvs, setroot: Setroot): Fact[] {
   if (!isNewer(kvs, setroot)) return [];
   return [{ fact: 'adopted', store: setroot.namespace, version: setroot.rootseq }];
@@ -334,7 +339,7 @@ export function adopt(kvs: Kvs, setroot: Setroot): Partial<Kvs> {
 
 // kvs.setroot-pause and -unpause
 
-/** What is held back already stays so. */
+/** Keeps any setroots that are already queued. */
 export function pause(kvs: Kvs, { namespace }: SetrootPause): Partial<Kvs> {
   const setroot_queue = rootOf(kvs, namespace)?.setroot_queue ?? [];
   return withRoot(kvs, namespace, { setroot_queue });
@@ -344,7 +349,7 @@ export function unpause(kvs: Kvs, { namespace }: SetrootPause): Partial<Kvs> {
   return withRoot(kvs, namespace, { setroot_queue: null });
 }
 
-/** In the order in which they came. */
+/** Replays the queued setroots in arrival order. */
 export function takeHeldBack(kvs: Kvs, { namespace }: SetrootPause): PartCall[] {
   return (rootOf(kvs, namespace)?.setroot_queue ?? []).map(anew);
 }
@@ -353,9 +358,9 @@ export function acknowledge(_kvs: Kvs, { msg }: { readonly msg: Msg }): PartCall
   return respond(msg);
 }
 
-// The event removed.
+// The removed event.
 
-/** Requests that wait for a namespace that is gone are refused. */
+/** Rejects requests that are waiting on the removed namespace. */
 export function refuseWaiting(kvs: Kvs, { namespace }: Removed): PartCall[] {
   const root = rootOf(kvs, namespace);
   if (!root) return [];
@@ -364,7 +369,10 @@ export function refuseWaiting(kvs: Kvs, { namespace }: Removed): PartCall[] {
   return [...commits, ...others].map((msg) => respond(msg, { errnum: ERRNO.EOPNOTSUPP }));
 }
 
-/** With what is being done in it: one of the same name may be created before that is stored. */
+/**
+ * Also drops the namespace's batch in progress, because the namespace may be recreated before that
+ * is stored.
+ */
 export function removeRoot({ namespaces, txn }: Kvs, { namespace }: Removed): Partial<Kvs> {
   const { [namespace]: _removed, ...others } = namespaces;
   return { namespaces: others, ...(txn?.namespace === namespace ? { txn: null } : {}) };

@@ -6,7 +6,7 @@ import { fluxClient, fluxInstance, invoke } from '../flux/index.ts';
 import * as kvs from './calls.ts';
 import { kvsModules } from './index.ts';
 
-it('answers lookups at once, from the old root, while a transaction is stored', () => {
+it('serves lookups immediately from the old root while storing a transaction', () => {
   const options = { contents: { k: 'old' }, busy: { low: ms(100), high: ms(100) } };
   const looks = [20, 60, 120].map((at) => ({ at: ms(at), call: kvs.lookup('k') }));
   const { events } = watch({
@@ -30,7 +30,7 @@ it('answers lookups at once, from the old root, while a transaction is stored', 
   expect(told.find(([, node]) => node === 'A')?.[0]).toBe(ms(100));
 });
 
-it('drops a transaction whose namespace is removed meanwhile, if only to be made again', () => {
+it('drops a transaction whose namespace is removed, even if it is recreated', () => {
   const options = { busy: { low: ms(100), high: ms(100) }, namespaces: ['x'] };
   const administer = (what: string) =>
     invoke({
@@ -72,7 +72,7 @@ it('drops a transaction whose namespace is removed meanwhile, if only to be made
   const ends = events.filter(({ kind, type }) => kind === 'end' && type === 'commit');
   expect(ends.map(({ at, node, why }) => [at, node, why])).toEqual([
     [ms(30), 'A', 'fail'],
-    // It waits for what was being stored, and is stored itself.
+    // B's commit waits for the store in progress, and is then stored itself.
     [ms(210), 'B', 'ok'],
   ]);
   const committed = events.filter(({ kind, type }) => kind === 'fact' && type === 'committed');

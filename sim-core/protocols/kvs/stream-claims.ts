@@ -1,6 +1,6 @@
 /**
- * Claims about a key that many values go through. Writers and the watcher say what they take to be
- * true: a writer when its value is acknowledged, the watcher whenever it is told of one.
+ * Claims about a key used as a stream of values. A writer reports a `believes` fact when its value
+ * is acknowledged, and the watcher reports one for each notification.
  */
 import { count } from '../../base/numbers-in-words.ts';
 import {
@@ -29,13 +29,13 @@ interface Told {
 interface Values {
   readonly written: readonly Told[];
   readonly heard: readonly Told[];
-  /** The key's last line, as the store states it. */
+  /** Last line of the key's committed value. */
   readonly latest: Told | null;
-  /** Whether rank 0 has lost it. */
+  /** True if rank 0 has lost the value. */
   readonly isLost: boolean;
 }
 
-/** Two equal values are two events, and to be told of twice. */
+/** Two equal values are two events and need two notifications. */
 export function valueNeverSeen(stream: Stream): Claim {
   return onMissing(VALUE_NEVER_SEEN, stream, {
     sentence: (left, values) => missedWords(stream.watcher, left, values),
@@ -50,25 +50,26 @@ export function valueNeverSeen(stream: Stream): Claim {
   });
 }
 
-/** Of a value that came twice the watcher may have been told once. */
+/** Describes the missed values. The watcher may have seen a repeated value only once. */
 function missedWords(watcher: string, left: readonly Told[], { written, heard }: Values): string {
   const isHeard = ({ value }: Told) => heard.some((one) => one.value === value);
   const never = left.filter((one) => !isHeard(one));
   const [first] = left;
-  if (never.length > 0 || !first) return `${watcher} was never told of ${namesOf(never)}.`;
+  if (never.length > 0 || !first) return `${watcher} never saw ${namesOf(never)}.`;
   const times = (all: readonly Told[]) =>
     count(all.filter(({ value }) => value === first.value).length, 'time');
-  return `${first.value} was written ${times(written)}, and ${watcher} was told ${times(heard)}.`;
+  return `${first.value} was written ${times(written)}, but ${watcher} saw it ${times(heard)}.`;
 }
 
 function namesOf(values: readonly Told[]): string {
   return values.map(({ value }) => value).join(' or ');
 }
 
-/** @param goesByOne whether the watcher knows that between 3 and 5 there was 4 */
+/** @param goesByOne true if the watcher can infer a 4 between 3 and 5 */
 export function historyInferred(stream: Stream, goesByOne: boolean): Claim {
   return onMissing(HISTORY_INFERRED, stream, {
-    sentence: (left) => `${stream.watcher} cannot tell whether there was ever ${namesOf(left)}.`,
+    sentence: (left) =>
+      `${stream.watcher} cannot infer whether the value was ever ${namesOf(left)}.`,
     missing({ written, heard }) {
       const most = heard.reduce((highest, { value }) => Math.max(highest, Number(value)), 0);
       return written.filter(
@@ -89,7 +90,7 @@ function onMissing(words: ClaimWords, stream: Stream, { missing, sentence }: Mis
     const premises = values.written.length;
     const left = missing(values);
     if (left.length === 0) {
-      return holds(`${count(premises, 'value')}, and none of them missing.`, premises);
+      return holds(`${count(premises, 'value')}, none missed.`, premises);
     }
     const witness = inOrder(left.map(({ event }) => event));
     return notYet(sentence(left, values), run, { witness, premises });
@@ -102,7 +103,7 @@ export function latestKnown(stream: Stream): Claim {
     const last = heard.at(-1);
     if (latest && last?.value === latest.value) {
       const witness = inOrder([latest.event, last.event]);
-      return holds(`${stream.watcher} knows that the latest is ${latest.value}.`, 1, witness);
+      return holds(`${stream.watcher} knows that the latest value is ${latest.value}.`, 1, witness);
     }
     return notYet(`${stream.watcher} does not know the latest value.`, run, { premises: 1 });
   });

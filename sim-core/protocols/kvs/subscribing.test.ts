@@ -1,4 +1,4 @@
-/** A rank that has started again, and hears of versions from when it has subscribed. */
+/** A restarted rank, which receives only the versions published after it subscribes. */
 import { expect, it } from 'vitest';
 import { ms, type Micros } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';
@@ -11,7 +11,7 @@ import { kvsModules } from './index.ts';
 import type { Setroot } from './messages.ts';
 import { adopt, newRoot, type Kvs } from './rules.ts';
 
-/** The versions that a client of rank 1 is told, if others commit at these moments. */
+/** Returns the versions that a client of rank 1 reads if another client commits at these times. */
 function versions(...commits: readonly Micros[]): unknown[] {
   const asked = [ms(20), ms(30), ms(50)].map((at) => ({ at, call: kvs.getVersion() }));
   const done = commits.map((at) => ({ at, call: kvs.commit([kvs.put('k', `${at}`)]) }));
@@ -28,11 +28,11 @@ function versions(...commits: readonly Micros[]): unknown[] {
   return ends.map(({ data }) => (data as { readonly value: unknown }).value);
 }
 
-it('is told of what comes when it has subscribed', () => {
+it('receives the versions published after it subscribes', () => {
   expect(versions(ms(25), ms(40))).toEqual([0, 1, 2]);
 });
 
-it('stays one version behind until the next, if one comes between the answer and that', () => {
+it('misses a version published between the getroot response and the subscription', () => {
   const between = ms(20) + 50;
   expect(versions(between)).toEqual([0, 0, 0]);
   expect(versions(between, ms(40))).toEqual([0, 0, 2]);

@@ -14,14 +14,14 @@ interface Store {
 const NEW: Store = { cache: { [blobrefOf(EMPTY)]: EMPTY }, rootref: blobrefOf(EMPTY) };
 
 describe('a transaction', () => {
-  it('makes the directories on its way, and a new root', () => {
+  it('creates the directories on its path and a new root', () => {
     const { cache, rootref } = commit(NEW, put('lwj.7.state', 'running'), put('lwj.next-id', '8'));
     expect(read({ cache, rootref }, 'lwj.7.state')).toBe('running');
     expect(read({ cache, rootref }, 'lwj.next-id')).toBe('8');
     expect(rootref).not.toBe(NEW.rootref);
   });
 
-  it('shares with the version before it what it did not change', () => {
+  it('shares unchanged objects with the previous version', () => {
     const one = commit(NEW, put('a.x', '1'), put('b.x', '1'));
     const two = commit(one, put('b.x', '2'));
     const fresh = Object.keys(two.cache).filter((ref) => !Object.hasOwn(one.cache, ref));
@@ -29,12 +29,12 @@ describe('a transaction', () => {
     expect(read(one, 'b.x')).toBe('1');
   });
 
-  it('that puts back what was there before has the root of that time', () => {
+  it('that restores earlier contents yields the earlier root', () => {
     const one = commit(NEW, put('a', '1'));
     expect(commit(commit(one, put('a', '2')), put('a', '1')).rootref).toBe(one.rootref);
   });
 
-  it('is done as a whole or not at all', () => {
+  it('is atomic', () => {
     const root = { type: 'dir', data: { d: { type: 'dir', data: {} } } } as const;
     expect(applyOps({}, root, [put('a', '1'), append('d', 'x')])).toEqual({ errnum: ERRNO.EISDIR });
   });
@@ -56,7 +56,7 @@ describe('a transaction', () => {
     expect(applyOps({}, EMPTY, ops)).toEqual({ errnum });
   });
 
-  it('says what each operation made of its key, and not what was there before', () => {
+  it('reports each key’s entry after each operation', () => {
     const one = commit(NEW, put('a.b', 'old'));
     const ops = [append('a.b', 'er'), unlink('a'), append('a.b', 'new')];
     const pieces = ['old', 'er'].map((text) => blobrefOf(val(text)));
@@ -65,13 +65,13 @@ describe('a transaction', () => {
     });
   });
 
-  it('names its keys as they are normalised, each once', () => {
+  it('lists each normalised key once', () => {
     expect(keysOf([put('a..b', '1'), put('.a.b.', '2'), unlink('c')])).toEqual(['a.b', 'c']);
   });
 });
 
 describe('an append', () => {
-  it('makes a piece of its own, and leaves the others as they are', () => {
+  it('adds its own chunk and leaves the others unchanged', () => {
     const one = commit(NEW, append('log', 'a'));
     const two = commit(commit(one, append('log', 'b')), append('log', 'c'));
     expect(read(one, 'log')).toBe('a');
@@ -82,7 +82,7 @@ describe('an append', () => {
 });
 
 describe('a long value', () => {
-  it('is an object of its own', () => {
+  it('is stored as its own object', () => {
     const text = 'x'.repeat(55);
     const store = commit(NEW, put('a', text));
     expect(find(store, 'a', 'TREEOBJ')).toEqual({ type: 'valref', data: [blobrefOf(val(text))] });
@@ -93,17 +93,17 @@ describe('a long value', () => {
 describe('merging takes', () => {
   it.each<[string, readonly CommitFlag[][], number]>([
     ['nothing from an empty queue', [], 0],
-    ['all neighbours that let it', [[], [], []], 3],
-    ['only those before one that does not', [[], [], ['NO_MERGE'], []], 2],
-    ['none with one that does not', [['NO_MERGE'], [], []], 1],
-    ['none with a checkpoint', [['SYNC'], []], 1],
+    ['all adjacent transactions that allow it', [[], [], []], 3],
+    ['only the transactions before a NO_MERGE', [[], [], ['NO_MERGE'], []], 2],
+    ['a NO_MERGE transaction alone', [['NO_MERGE'], [], []], 1],
+    ['a SYNC transaction alone', [['SYNC'], []], 1],
   ])('%s', (_, queue, merged) => {
     const ready = queue.map((flags) => ({ requests: [], flags }));
     expect(mergeable(ready)).toBe(merged);
   });
 });
 
-/** A model of the tree without any hash: values by their whole keys, and no empty directories. */
+/** Model of the tree without hashes: values by full key, and no empty directories. */
 function carryOut(values: ReadonlyMap<string, string>, { key, flags, dirent }: Op) {
   const rest = [...values].filter(([other]) => {
     const isBelow = other.startsWith(`${key}.`);
@@ -135,7 +135,7 @@ describe('the tree', () => {
     );
   });
 
-  it('never changes an object that it has', () => {
+  it('never changes a stored object', () => {
     fc.assert(
       fc.property(fc.array(op, { minLength: 1 }), (ops) => {
         const { cache } = ops.reduce((before, each) => commit(before, each), NEW);

@@ -1,7 +1,7 @@
 /**
- * What a transaction does to the tree (`kvstxn.c`). Its states are in the leader's chart; this is
- * what happens in them: the ready queue is merged, the operations are applied to a copy of the
- * root, the copy is stored object by object, up to a new root.
+ * Transaction processing on the tree (`kvstxn.c`). The leader's state machine calls these steps. It
+ * merges the ready queue, applies the operations to a copy of the root, and stores the copy object
+ * by object up to a new root.
  */
 import { ERRNO } from '../flux/index.ts';
 import {
@@ -20,7 +20,7 @@ import {
 } from './treeobj.ts';
 import { assert, unreachable } from '../../base/assert.ts';
 
-/** One operation: the key is this object from now on, or (`null`) gone. */
+/** An operation sets a key to `dirent`, or removes the key if that is null. */
 export type Op = {
   readonly key: string;
   readonly flags: readonly 'APPEND'[];
@@ -29,26 +29,26 @@ export type Op = {
 
 export type CommitFlag = 'NO_MERGE' | 'SYNC';
 
-/** What one client wants of a transaction (`treq_t`). */
+/** One client's part of a transaction (`treq_t`). */
 export type TransactionRequest = {
-  /** `transaction_req.<rank>.<counter>`: the client that waits for it knows it by this. */
+  /** `transaction_req.<rank>.<counter>`, which identifies the waiting client's request. */
   readonly name: string;
   readonly ops: readonly Op[];
   /** The client's request, for the trace. */
   readonly request: string;
 };
 
-/** As it waits at rank 0, to be done as a whole or not at all. */
+/** A transaction queued at rank 0, to be applied atomically. */
 export type Transaction = {
-  /** One; of a fence as many as it has clients. */
+  /** One request, or one per client for a fence. */
   readonly requests: readonly TransactionRequest[];
   readonly flags: readonly CommitFlag[];
 };
 
 /**
- * How many of the first transactions are done as one (`kvstxn_mgr_merge_ready_transactions`): only
- * neighbours, with the same flags, and none that does not want it. If the first and the third were
- * merged around the second, its value would come after theirs.
+ * Returns how many leading transactions can be merged (`kvstxn_mgr_merge_ready_transactions`). They
+ * must be adjacent, have the same flags and allow merging. Merging the first and third around the
+ * second would apply the second's value after theirs.
  */
 export function mergeable([first, ...others]: readonly Transaction[]): number {
   if (!first) return 0;
@@ -57,7 +57,7 @@ export function mergeable([first, ...others]: readonly Transaction[]): number {
   return 1 + (end < 0 ? others.length : end);
 }
 
-/** `SYNC` implies it: the checkpoint is of this very commit. */
+/** `SYNC` implies `NO_MERGE`, because the checkpoint is of exactly this commit. */
 function wantsNoMerge({ flags }: Transaction): boolean {
   return flags.length > 0;
 }
@@ -66,15 +66,15 @@ export type Applied = { readonly errnum: number } | Changed;
 
 export type Changed = {
   readonly rootcpy: Dir;
-  /** Pieces of contents that are to be stored with it. */
+  /** Value chunks to store with the root. */
   readonly blobs: readonly Val[];
-  /** What each operation made of its key; null: nothing is there. */
+  /** The key's entry after each operation, or null if there is none. */
   readonly entries: readonly (TreeObj | null)[];
 };
 
 /**
- * APPLY_OPS: all operations in their order, or none. Directories on their way are in the copy
- * itself until it is stored.
+ * APPLY_OPS: applies all operations in order, or none. Directories on their paths stay inline in
+ * the copy until it is stored.
  */
 export function applyOps(cache: Cache, root: Dir, ops: readonly Op[]): Applied {
   const blobs: Val[] = [];
@@ -90,7 +90,7 @@ export function applyOps(cache: Cache, root: Dir, ops: readonly Op[]): Applied {
   return { rootcpy, blobs, entries };
 }
 
-/** Whatever is on the way to a key that was changed is in the copy itself. */
+/** Every directory on the path to a changed key is inline in the copy. */
 function entryAt(dir: Dir, [name = '', ...rest]: readonly string[]): TreeObj | null {
   const entry = entryOf(dir, name) ?? null;
   if (rest.length === 0) return entry;
@@ -99,13 +99,13 @@ function entryAt(dir: Dir, [name = '', ...rest]: readonly string[]): TreeObj | n
 
 interface Linking {
   readonly op: Op;
-  /** What is left of its key. */
+  /** Remaining components of the key. */
   readonly path: readonly string[];
-  /** Takes the pieces of contents that have to be stored. */
+  /** Collects the value chunks that have to be stored. */
   readonly blobs: Val[];
 }
 
-/** The directory with the operation done below it, or an error (`kvstxn_link_dirent`). */
+/** Returns the directory with the operation applied, or an error number (`kvstxn_link_dirent`). */
 function link(cache: Cache, dir: Dir, { op, path, blobs }: Linking): Dir | number {
   const [name, ...rest] = path;
   if (name === undefined) return ERRNO.EINVAL; // The root itself cannot be replaced.
@@ -117,7 +117,10 @@ function link(cache: Cache, dir: Dir, { op, path, blobs }: Linking): Dir | numbe
   return typeof linked === 'number' ? linked : insert(dir, name, linked);
 }
 
-/** The directory that an entry is; null for none, and for a value: a directory takes its place. */
+/**
+ * Returns an entry's directory, or null if the entry is missing or a value, which a directory then
+ * replaces.
+ */
 function asDir(cache: Cache, entry: TreeObj | undefined): Dir | null {
   if (entry?.type === 'dir') return entry;
   if (entry?.type !== 'dirref') return null;
@@ -141,8 +144,8 @@ function change(dir: Dir, name: string, { op, entry, blobs }: Changing): Dir | n
 }
 
 /**
- * One more piece: no read, no write back, and so nothing that could come in between
- * (`kvstxn_append`).
+ * Appends one chunk (`kvstxn_append`). There is no read-modify-write, so no other write can
+ * interleave.
  */
 function append(entry: TreeObj | undefined, dirent: TreeObj, blobs: Val[]): TreeObj | number {
   if (dirent.type !== 'val') return ERRNO.EPROTO;
@@ -172,12 +175,12 @@ function remove({ data }: Dir, name: string): Dir {
   return { type: 'dir', data: others };
 }
 
-/** The longest that a value may be within its directory: in base64, as long as a reference. */
+/** Maximum length of an inline value. In base64 it is as long as a reference. */
 const LONGEST_INLINE = 54;
 
 /**
- * STORE: every directory and every long value becomes an object of its own, the deepest first
- * (`kvstxn_unroll`). What has not changed has its old hash, and is there already.
+ * STORE: turns every directory and long value into its own object, deepest first (`kvstxn_unroll`).
+ * Unchanged objects keep their hashes and are already stored.
  */
 export function unroll(rootcpy: Dir, blobs: readonly Val[]): { newroot: Blobref; stored: Cache } {
   const stored: Record<Blobref, Dir | Val> = {};
@@ -200,8 +203,8 @@ export function unroll(rootcpy: Dir, blobs: readonly Val[]): { newroot: Blobref;
 }
 
 /**
- * GENERATE_KEYS: every key that was named, as it is normalised. Of what changed with them, as the
- * entries of a directory that was replaced, it says nothing.
+ * GENERATE_KEYS: returns the normalised keys that the operations named. Keys that changed
+ * indirectly, such as the entries of a replaced directory, are not included.
  */
 export function keysOf(ops: readonly Op[]): readonly string[] {
   return [...new Set(ops.map(({ key }) => normalized(key)))];

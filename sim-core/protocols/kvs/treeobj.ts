@@ -1,35 +1,34 @@
 /**
- * Tree objects (Flux RFC 11), and the content-addressed store that they are in (RFC 10): a hash
- * tree. A directory names its entries; what is too big for it, other directories first of all, is
- * an object of its own and is named by its hash. Any change makes new objects up to a new root, so
- * a root is a snapshot that never changes.
+ * Tree objects (Flux RFC 11) in a content-addressed store (RFC 10), which form a hash tree. A
+ * directory lists its entries. Subdirectories and large values are separate objects, named by their
+ * hashes. Every change creates new objects up to a new root, so a root is an immutable snapshot.
  *
  *     root  dir { lwj: dirref --> dir { next-id: val "7", log: valref --> "a", "b" } }
  *
- * Contents are texts here, and base64 there.
+ * Contents are plain text here, and base64 in Flux.
  */
 import { assert } from '../../base/assert.ts';
 import { Hash64 } from '../../base/hash.ts';
 import { canonical } from '../../base/json.ts';
 
-/** `<hash>-<hex>`. The hash is ours, of 64 bits; the original takes SHA-1. */
+/** `<hash>-<hex>`. This model uses its own 64-bit hash, where Flux uses SHA-1. */
 export type Blobref = string;
 
-/** `symlink` is specified as well, and refused here by name: see `docs/flux.md`. */
+/** RFC 11 also specifies `symlink`, which is explicitly rejected here. See `docs/flux.md`. */
 export type TreeObj = Val | Valref | Dir | Dirref;
 
 export type Val = { readonly type: 'val'; readonly data: string };
 
-/** Contents in pieces, one after the other: every append adds one. */
+/** A value stored as a sequence of chunks. Every append adds one. */
 type Valref = { readonly type: 'valref'; readonly data: readonly Blobref[] };
 
 export type Dir = { readonly type: 'dir'; readonly data: Entries };
 type Entries = { readonly [name: string]: TreeObj };
 
-/** A list of one. */
+/** `data` has exactly one reference. */
 export type Dirref = { readonly type: 'dirref'; readonly data: readonly Blobref[] };
 
-/** Objects by their hashes: directories, and the pieces of contents. */
+/** Directories and value chunks, by hash. */
 export type Cache = { readonly [ref: Blobref]: Dir | Val };
 
 export const EMPTY: Dir = { type: 'dir', data: {} };
@@ -44,15 +43,15 @@ export function blobrefOf(object: Dir | Val): Blobref {
   return `hash64-${hash.digest()}`;
 }
 
-/** The object, if it is in the cache. */
+/** Returns the object if it is cached. */
 export function cached(cache: Cache, ref: Blobref): Dir | Val | undefined {
   return Object.hasOwn(cache, ref) ? cache[ref] : undefined;
 }
 
-/** The directory of this hash, if it is in the cache. */
+/** Returns the directory with this hash if it is cached. */
 export function cachedDir(cache: Cache, ref: Blobref): Dir | undefined {
   const found = cached(cache, ref);
-  assert(found?.type !== 'val', 'a reference to a directory leads to one');
+  assert(found?.type !== 'val', 'a directory reference resolves to a directory');
   return found;
 }
 
@@ -60,7 +59,7 @@ export function entryOf({ data }: Dir, name: string): TreeObj | undefined {
   return Object.hasOwn(data, name) ? data[name] : undefined;
 }
 
-/** The only reference of a `dirref`. */
+/** Returns the only reference of a `dirref`. */
 export function refOf({ data }: Dirref): Blobref {
   const [ref] = data;
   assert(ref !== undefined && data.length === 1, 'a dirref has one reference');
@@ -68,7 +67,8 @@ export function refOf({ data }: Dirref): Blobref {
 }
 
 /**
- * The steps of a key: `a..b.` is `a.b` (`kvs_util_normalize_key`). None for the root, which is `.`.
+ * Splits a key into components, so `a..b.` is `a.b` (`kvs_util_normalize_key`). The root, `.`, has
+ * none.
  */
 export function pathOf(key: string): readonly string[] {
   return key.split('.').filter((name) => name !== '');

@@ -1,4 +1,4 @@
-/** The words of the claims about keys that others watch for changes: `trigger-claims.ts`. */
+/** Descriptions of the claims about watched trigger keys, which `trigger-claims.ts` checks. */
 import type { ClaimWords } from '../../checkers/claim.ts';
 
 const PATTERN = 'Flux RFC 9, Centralize update triggers, L74–77';
@@ -6,20 +6,20 @@ const PATTERN = 'Flux RFC 9, Centralize update triggers, L74–77';
 export const STALE_PAIR: ClaimWords = {
   name: 'stale-pair-of-triggers',
   kind: 'never',
-  sentence: 'A client acts on two values that were never there at the same time.',
+  sentence: 'A client acts on two values that never existed at the same time.',
   source: `${PATTERN}: services SHOULD group the points to be watched`,
 };
 
 export const TRANSITION_MISSED: ClaimWords = {
   name: 'transition-missed',
   kind: 'never',
-  sentence: 'A value was written, and a client that follows is never told of it.',
+  sentence: 'A value is written, but a watching client never sees it.',
   source: `${PATTERN}: services SHOULD retain the updates made by appending to values`,
 };
 
 export const KNOWS_IN_THE_END: ClaimWords = {
   name: 'knows-in-the-end',
   kind: 'eventually',
-  sentence: 'A client that follows ends up with the last values.',
+  sentence: 'A watching client ends up with the latest values.',
   source: 'flux_kvs_lookup(3): a watch responds to every change of its key',
 };

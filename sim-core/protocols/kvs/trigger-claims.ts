@@ -1,6 +1,6 @@
 /**
- * Claims about keys that others watch to learn of changes. The writer states what is true from now
- * on, a follower what it takes to be true: of each key, and of what they mean together.
+ * Claims about keys that are watched for changes. The writer reports the actual values and the
+ * follower reports its view, both for each key and for their combined value.
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -23,9 +23,9 @@ import { KNOWS_IN_THE_END, STALE_PAIR, TRANSITION_MISSED } from './trigger-claim
 export interface Trigger {
   readonly writer: NodeId;
   readonly follower: NodeId;
-  /** The keys. */
+  /** The watched keys. */
   readonly points: readonly string[];
-  /** What their values mean together, and what it was at first. */
+  /** Name of the combined value. `first` is its initial value. */
   readonly about: string;
   readonly first: string;
 }
@@ -55,7 +55,7 @@ export function stalePair(trigger: Trigger): Claim {
       const stale = acted.find(({ value }) => !real.includes(value));
       if (!stale) return holds(`${follower} acted ${count(acted.length, 'time')}.`, acted.length);
       const last = heard.findLast(({ event }) => event < stale.event);
-      const taken = `${follower} took ${about} to be ${String(stale.value)}`;
+      const taken = `${follower} believed that ${about} was ${String(stale.value)}`;
       const sentence = `${taken}, which it never was.`;
       return violated(sentence, [...(last ? [last.event] : []), stale.event], acted.length);
     }),
@@ -72,9 +72,9 @@ export function transitionMissed(trigger: Trigger): Claim {
       const missed = changes.filter((change) => !isHeard(change));
       const [first] = missed;
       if (!first) {
-        return holds(`${follower} was told of ${count(changes.length, 'change')}.`, changes.length);
+        return holds(`${follower} saw ${count(changes.length, 'change')}.`, changes.length);
       }
-      const sentence = `${follower} never heard that ${first.about} was ${String(first.value)}.`;
+      const sentence = `${follower} never saw that ${first.about} was ${String(first.value)}.`;
       return notYet(sentence, run, { witness: [first.event], premises: changes.length });
     }),
   );
@@ -88,11 +88,11 @@ export function knowsInTheEnd(trigger: Trigger): Claim {
     if (is && taken && is.value === taken.value) {
       return holds(`${follower} knows that ${about} is ${String(is.value)}.`, 1, [taken.event]);
     }
-    return notYet(`${follower} does not know what ${about} is now.`, run, { premises: 1 });
+    return notYet(`${follower} does not know the current value of ${about}.`, run, { premises: 1 });
   });
 }
 
-/** By what they are about: all values, and the last. */
+/** Returns all values and the latest one, by subject. */
 function valuesOf(beliefs: readonly Belief[]): Keepable {
   const values = new Map<string, readonly Json[]>();
   for (const { about, value } of beliefs) values.set(about, [...(values.get(about) ?? []), value]);

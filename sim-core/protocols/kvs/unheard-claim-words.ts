@@ -1,13 +1,15 @@
-/** The words of the claims about changes that a watcher does not hear of: `unheard-claims.ts`. */
+/**
+ * Descriptions of the claims about changes that a watcher misses, which `unheard-claims.ts` checks.
+ */
 import type { ClaimWords } from '../../checkers/claim.ts';
 
 export const WATCH_FLAGS = ['WATCH', 'WATCH_UNIQ', 'WATCH_FULL'] as const;
 
-/** One for each flag: they differ in what they hear. */
+/** One claim per flag, since the flags detect different changes. */
 export const UNHEARD: readonly ClaimWords[] = WATCH_FLAGS.map((flag) => ({
   name: `unheard-by-${flag.toLowerCase().replace('_', '-')}`,
   kind: 'never',
-  sentence: `The value changes, and a watcher with ${flag} is told nothing, not even an error.`,
+  sentence: `The value changes, but a watcher with ${flag} gets no notification or error.`,
   source: `flux_kvs_lookup(3): FLUX_KVS_${flag}`,
 }));
 

@@ -1,6 +1,6 @@
 /**
- * Claims that a client is never told of something, on runs made by hand. If a run was cut off, the
- * message may still have been underway.
+ * Claims that a client is never notified, on hand-written runs. If a run was cut short, the
+ * notification may still have been in flight.
  */
 import { describe, expect, it } from 'vitest';
 import type { Claim } from '../../checkers/claim.ts';
@@ -31,7 +31,7 @@ const stream = { key: 'limit', watcher: 'W' };
 const trigger = { writer: 'A', follower: 'W', points: ['limit'], about: 'all', first: '' };
 const announced = [begins('A', 'A#1', 'commit'), ends('A', 'A#1')];
 
-/** What is made known, before W hears of it. */
+/** Each claim with a run in which W has not been notified yet. */
 const CASES: readonly (readonly [Claim, readonly Said[]])[] = [
   [watcherNeverTold('W', 'limit'), [believes('W', '10'), committed]],
   [
@@ -50,18 +50,18 @@ const CASES: readonly (readonly [Claim, readonly Said[]])[] = [
 describe.each(CASES.map(([claim, told]) => ({ name: claim.name, claim, told })))(
   '$name',
   ({ claim, told }) => {
-    it('is violated when the run is over, and open while it is not', () => {
+    it('is violated in a complete run, and unknown in a run cut short', () => {
       expect(judged(claim, told)).toMatchObject({ outcome: 'violated', premises: 1 });
       expect(judged(claim, told, true).outcome).toBe('unknown');
     });
 
-    it('holds when word comes', () => {
+    it('holds once the notification arrives', () => {
       expect(judged(claim, [...told, believes('W', '20')]).outcome).toBe('holds');
     });
   },
 );
 
-it('is not open whether something came out of order', () => {
+it('reports an out-of-order state even in a run cut short', () => {
   const told = [believes('A', '10'), believes('A', '20'), believes('W', '20')];
   expect(judged(everyStateInOrder(job), told, true).outcome).toBe('violated');
 });

@@ -1,4 +1,4 @@
-/** Claims about a value that changes, and watchers who take the old one to be true for good. */
+/** Claims about a value that changes while its watchers keep the old one permanently. */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { holds, type Claim, type ClaimWords } from '../../checkers/claim.ts';
@@ -10,12 +10,15 @@ import { VALUE_CHANGES } from './unheard-claim-words.ts';
 
 export interface Changing {
   readonly key: string;
-  /** Its last value, and the node that writes it. */
+  /** The final value. `writer` is the node that writes it. */
   readonly value: string;
   readonly writer: NodeId;
 }
 
-/** A watcher that is told that its watch is over knows that it may have missed something. */
+/**
+ * A watcher whose watch ends with an error knows that it may have missed a change, so it does not
+ * count.
+ */
 export function unheard(words: ClaimWords, watcher: NodeId, changing: Changing): Claim {
   const { key, value, writer } = changing;
   return {
@@ -35,11 +38,12 @@ export function unheard(words: ClaimWords, watcher: NodeId, changing: Changing):
         },
         kept: () => asData([last && [last.value], written >= 0, lost]),
         verdict(run) {
-          if (last === null || written < 0) return holds(`${watcher} watches nothing.`, 0);
+          if (last === null || written < 0) return holds(`${watcher} had no change to observe.`, 0);
           if (lost.key() !== null) return holds(lostWords(key), 0);
           const { value: heard, event } = last;
-          if (!isOld(heard, value)) return holds(`${watcher} heard ${String(heard)}.`, 1, [event]);
-          const sentence = `${watcher} takes ${key} to be ${String(heard)}; it is ${value}.`;
+          if (!isOld(heard, value))
+            return holds(`${watcher} received ${String(heard)}.`, 1, [event]);
+          const sentence = `${watcher} believes ${key} is ${String(heard)}, but it is ${value}.`;
           return notYet(sentence, run, { witness: inOrder([event, written]), premises: 1 });
         },
       };

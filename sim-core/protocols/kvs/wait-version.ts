@@ -1,4 +1,4 @@
-/** `kvs.wait-version`: a request that waits until its rank has a version, or a newer one. */
+/** `kvs.wait-version`: a request that waits until its rank has a given version or a newer one. */
 import type { PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import { respond } from '../flux/index.ts';
@@ -13,7 +13,7 @@ export function awaitVersion(kvs: Kvs, request: WaitVersion): Partial<Kvs> {
   const { namespace, rootseq } = request;
   const waiting = rootOf(kvs, namespace)?.wait_version_list ?? [];
   const list = [...waiting, { rootseq, again: again(request) }];
-  // The sort is stable: of requests for one version the first comes first.
+  // The sort is stable, so requests for the same version stay in arrival order.
   const wait_version_list = list.sort((a, b) => a.rootseq - b.rootseq);
   return withRoot(kvs, namespace, { wait_version_list });
 }
@@ -22,7 +22,7 @@ export function answerVersion(kvs: Kvs, { msg, namespace }: WaitVersion): PartCa
   return respond(msg, { payload: versionOf(kvs, namespace) });
 }
 
-/** Answers the requests whose version is here now. */
+/** Replays the requests whose version has arrived. */
 export function wake(kvs: Kvs, { namespace }: InNamespace): PartCall[] {
   const root = rootOf(kvs, namespace);
   if (!root) return [];
@@ -38,7 +38,7 @@ export function forgetWoken(kvs: Kvs, { namespace }: InNamespace): Partial<Kvs> 
   return withRoot(kvs, namespace, { wait_version_list: waiting });
 }
 
-/** A client that asks for a version is told which one this rank has: that, too, is a read of it. */
+/** Returning this rank's version to a client counts as a read of that version. */
 export function readsVersion(kvs: Kvs, { msg, namespace }: Getroot | WaitVersion): Fact {
   const { rootseq } = versionOf(kvs, namespace);
   return { fact: 'read', store: namespace, key: '.', version: rootseq, for: msg.request };

@@ -1,27 +1,27 @@
 /**
- * What the module `kvs-watch` is asked and told, with the names of `kvs-watch.c`. A lookup that is
- * to last comes here, any other goes to `kvs` itself.
+ * Messages of the `kvs-watch` module, with the names of `kvs-watch.c`. Long-lived lookups go to
+ * this module, and all others go to `kvs`.
  */
 import { senderOf, type ModuleRequest, type Msg, type Response } from '../flux/index.ts';
 import type { Created, InNamespace, Removed, Setroot, Version } from './messages.ts';
 
-/** Of `flux_kvs_lookup`. Their numbers are in `docs/flux.md`. */
+/** Flags of `flux_kvs_lookup`. Their numbers are in `docs/flux.md`. */
 export type WatchFlag =
-  /** A response whenever a commit names the key. */
+  /** Responds whenever a commit names the key. */
   | 'WATCH'
-  /** Not before the key is there. Without `WATCH`, one response. */
+  /** Waits until the key exists. Without `WATCH` there is one response. */
   | 'WAITCREATE'
-  /** Looks at every commit, and responds when the value is another one. */
+  /** Checks every commit, and responds when the value differs. */
   | 'WATCH_FULL'
-  /** Responds when the value is another one. */
+  /** Responds only when the value differs. */
   | 'WATCH_UNIQ'
-  /** Responds with what was appended. */
+  /** Responds with the appended data. */
   | 'WATCH_APPEND'
-  /** An empty response when all that was there at first has been sent. */
+  /** Sends an empty response after the initial data. */
   | 'WATCH_INITIAL_SENTINEL'
-  /** One response for each piece of the value, and the end. */
+  /** Sends one response per chunk of the value, and then ends. */
   | 'STREAM'
-  /** What is to come back, as of any lookup: they are passed on to `kvs`. */
+  /** These two select the result, as in any lookup, and are passed on to `kvs`. */
   | 'READDIR'
   | 'TREEOBJ';
 
@@ -30,7 +30,7 @@ export type WatchLookup = ModuleRequest<
   InNamespace & { readonly key: string; readonly flags: readonly WatchFlag[] }
 >;
 
-/** From the client that sent the lookup, with its matchtag. */
+/** Sent by the lookup's client, with the lookup's matchtag. */
 export type Cancel = ModuleRequest<'kvs-watch.cancel', { readonly matchtag: number }>;
 export type Disconnect = ModuleRequest<'kvs-watch.disconnect'>;
 
@@ -45,23 +45,23 @@ export type MonitorInput =
   | Response
   | WatcherEnded;
 
-/** A setroot that the module hears of late. */
+/** A setroot that reaches the module late. */
 type Late = Omit<Setroot, 'type'> & { readonly type: 'setroot' };
 
-/** What `kvs-watch` tells each of its watchers. */
+/** Inputs that `kvs-watch` sends to its watchers. */
 export type WatcherInput =
-  /** A version of the namespace, and the keys that it named. */
+  /** A new version of the namespace, with the keys that it wrote. */
   | ({ readonly type: 'commit'; readonly keys: readonly string[] } & Version)
-  /** It is over: cancelled, or there is no such namespace. */
+  /** Ends the watch, because it was cancelled or the namespace does not exist. */
   | { readonly type: 'end'; readonly errnum: number }
-  /** It is over, and its client is gone. */
+  /** Ends the watch without a response, because its client has disconnected. */
   | { readonly type: 'mute' }
   | Response;
 
-/** A watcher tells that it is over. */
+/** A watcher's report that it has ended. */
 export type WatcherEnded = { readonly type: 'ended'; readonly watcher: string };
 
-/** A watcher by its client and the number of the client's request. */
+/** Returns a watcher's name, made of its client and the request's matchtag. */
 export function watcherOf(msg: Msg): string {
   return `${senderOf(msg)}.${msg.matchtag}`;
 }

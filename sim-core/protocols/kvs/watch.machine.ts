@@ -1,14 +1,14 @@
 /**
- * The module `kvs-watch`, and its watchers. The module follows the roots of namespaces, and passes
- * each new one to all watchers there; a watcher looks when it is concerned, and responds when that
- * brought something.
+ * State machines of the `kvs-watch` module and its watchers. The module tracks the roots of
+ * namespaces and passes each new one to their watchers. A watcher looks up its key if the version
+ * may affect it, and responds if there is a result to report.
  *
- *               a version that may concern it / look up
+ *               a version that may affect it / look up
  *   watching ---------------------------------------------> watching
  *      |      ---------------------------------------------> watching
- *      |        a lookup is answered, and all before it / respond, if there is something to say
+ *      |        a lookup and all earlier ones have returned / respond, if there is a result
  *      |
- *      +--> over: an error, cancelled, or all has been said.  Its last answers are waited for.
+ *      +--> over: failed, cancelled or complete. Waits for its pending RPCs.
  */
 import { call, chartOf, close, fact, open, update, when } from '../../kernel/chart.ts';
 import type { PartInput } from '../../kernel/part.ts';
@@ -21,9 +21,9 @@ import type { KvsWatch } from './watching.ts';
 const kvsWatch = chartOf<KvsWatch, MonitorInput>()('behind');
 
 export interface KvsWatchSettings {
-  /** Every namespace that there may ever be. */
+  /** All namespaces that may ever exist. */
   readonly namespaces: readonly string[];
-  /** Whether it hears of new roots some time after `kvs`. */
+  /** True if the module receives new roots some time after `kvs`. */
   readonly isBehind: boolean;
 }
 
@@ -86,7 +86,7 @@ export function kvsWatchChart({ namespaces, isBehind }: KvsWatchSettings) {
 
 const one = chartOf<Watcher, WatcherInput>()();
 
-/** @param hasOwnRoot whether its first lookup is of the module's own root, as it was before */
+/** @param hasOwnRoot true if the first lookup uses the module's own root, as it did until 2018 */
 export function watcherChart(hasOwnRoot: boolean) {
   const answers = {
     response: [

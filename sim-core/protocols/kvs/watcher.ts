@@ -1,7 +1,7 @@
 /**
- * What one watcher does (`struct watcher` of `kvs-watch.c`): it looks its key up whenever a version
- * may have changed it, and compares. Lookups are answered in any order, some from a cache and some
- * from far up the tree; what they bring is taken in the order of the versions.
+ * Rules of one watcher (`struct watcher` in `kvs-watch.c`). It looks up its key whenever a version
+ * may have changed it, and compares the result. Lookups return in any order, some from a cache and
+ * some from far up the tree. Their results are processed in version order.
  */
 import { assert } from '../../base/assert.ts';
 import { canonical, type Json } from '../../base/json.ts';
@@ -13,32 +13,32 @@ import type { Blobref, TreeObj, Val } from './treeobj.ts';
 import { watcherOf, type WatcherInput, type WatchFlag } from './watch-messages.ts';
 
 export type Watcher = {
-  /** Which instance it is. */
+  /** Key of this instance. */
   readonly id: string;
   readonly namespace: string;
   readonly key: string;
   readonly flags: readonly WatchFlag[];
   readonly msg: Msg;
-  /** The last version that it looked at; -1 before the first. */
+  /** The last version looked up, or -1 before the first. */
   readonly rootseq: number;
-  /** The version that its first lookup was answered out of. */
+  /** The version that served the first lookup. */
   readonly initial_rootseq: number;
-  /** RPCs so far. */
+  /** Number of RPCs so far. */
   readonly matchtag: number;
-  /** In the order of versions. */
+  /** Pending lookups, in version order. */
   readonly lookups: readonly Pending<LookedUp | Failed>[];
-  /** Pieces of a value that are on their way to the client, in their order. */
+  /** Value chunks being fetched for the client, in order. */
   readonly loads: readonly Pending<Val | Failed>[];
-  /** How many pieces the value had when it last looked; 0 while it has seen none. */
+  /** Number of chunks in the value at the last lookup, or 0 if none has been seen. */
   readonly pieces: number;
-  /** What it last sent, and how much it has sent. */
+  /** The last value sent. `responses` counts the responses so far. */
   readonly prev: TreeObj | null;
   readonly responses: number;
-  /** Whether the client knows where the beginning ends, if it wants to. */
+  /** True if the initial sentinel has been sent. */
   readonly sentinel: boolean;
 };
 
-/** Something that was asked for, because of a version; null until it is here. */
+/** An RPC made for a version. `answer` is null until the response arrives. */
 type Pending<Answer> = {
   readonly matchtag: number;
   readonly rootseq: number;
@@ -63,21 +63,23 @@ function goesByPieces(watcher: Watcher): boolean {
 
 // A new version of the namespace.
 
-/** The first one always; later ones if they name the key, or all. */
+/**
+ * True for the first version, for one that names the key, and for every version with `WATCH_FULL`.
+ */
 export function isConcerned(watcher: Watcher, { rootseq, keys }: CommitSeen): boolean {
   if (rootseq <= watcher.rootseq) return false;
   return watcher.rootseq < 0 || has(watcher, 'WATCH_FULL') || keys.includes(watcher.key);
 }
 
 /**
- * First it looks at the root that `kvs` has by now, and not at the one that this module has heard
- * of: else a client might not find what it has just written.
+ * Looks up the key. The first lookup uses the current root of `kvs` instead of this module's,
+ * because otherwise a client might not see its own write.
  */
 export function look(watcher: Watcher, version: CommitSeen): PartCall {
   return lookAt(watcher, watcher.rootseq < 0 ? null : version);
 }
 
-/** As it was before: two modules, and each goes by its own root. */
+/** The behaviour until 2018, when each of the two modules used its own root. */
 export function lookAtOwnRoot(watcher: Watcher, version: CommitSeen): PartCall {
   return lookAt(watcher, version);
 }
@@ -99,7 +101,7 @@ export function looking(watcher: Watcher, { rootseq }: CommitSeen): Partial<Watc
   return { rootseq, matchtag, lookups: [...watcher.lookups, { matchtag, rootseq, answer: null }] };
 }
 
-// Answers of `kvs`.
+// Responses from `kvs`.
 
 export function isPiece(_watcher: Watcher, { topic }: Response): boolean {
   return topic === 'kvs.load';
@@ -112,7 +114,7 @@ export function takePiece({ loads }: Watcher, response: Response): Partial<Watch
 
 function pieceIn(payload: Payload): Val {
   const { object } = payload as unknown as Loaded;
-  assert(object.type === 'val', 'contents are made of pieces of contents');
+  assert(object.type === 'val', 'every chunk of a value is a val object');
   return object;
 }
 
@@ -134,14 +136,14 @@ export function waitsForNothing({ lookups, loads }: Watcher): boolean {
   return [...lookups, ...loads].every(({ answer }) => answer !== null);
 }
 
-// What the first lookup brings, or that a piece of what it brought cannot be fetched.
+// Result of the oldest pending lookup, or the failure to fetch one of its chunks.
 
 type News =
-  /** It is not answered yet. */
-  | { readonly is: 'underway' }
+  /** No response yet. */
+  | { readonly is: 'pending' }
   | { readonly is: 'nothing' }
   | { readonly is: 'value'; readonly val: TreeObj }
-  /** Pieces that have to be fetched. */
+  /** Chunks that have to be fetched. */
   | { readonly is: 'pieces'; readonly refs: readonly Blobref[] }
   | { readonly is: 'end'; readonly errnum: number };
 
@@ -150,16 +152,17 @@ const NOTHING: News = { is: 'nothing' };
 function newsOf(watcher: Watcher): News {
   const [piece, answer] = [foremost(watcher.loads), foremost(watcher.lookups)];
   if (piece && 'errnum' in piece) return { is: 'end', errnum: piece.errnum };
-  if (answer === null) return { is: 'underway' };
+  if (answer === null) return { is: 'pending' };
   if ('errnum' in answer) return { is: 'end', errnum: answer.errnum };
   if ('errno' in answer) {
     const forgives = isInitial(watcher) && has(watcher, 'WAITCREATE');
     return forgives ? NOTHING : { is: 'end', errnum: answer.errno };
   }
-  // Versions that came before the first answer, and that it had in it.
+  // Skips versions that the first response already included.
   if (!isInitial(watcher) && answer.rootseq <= watcher.initial_rootseq) return NOTHING;
-  // As built: after the first answer these flags are asked first (`handle_lookup_response`). So
-  // with `WATCH_APPEND` the client is sent all references, and cannot read them: EINVAL.
+  // As in flux-core, these flags take precedence after the first response
+  // (`handle_lookup_response`). With `WATCH_APPEND`, the client then gets all references and cannot
+  // read them (EINVAL).
   const compares = !isInitial(watcher) && has(watcher, 'WATCH_FULL', 'WATCH_UNIQ');
   const isByPieces = goesByPieces(watcher) && !compares;
   return isByPieces ? appended(watcher, answer.val) : compared(watcher, answer.val);
@@ -175,16 +178,13 @@ function compared(watcher: Watcher, found: TreeObj): News {
   return isSame ? NOTHING : { is: 'value', val: found };
 }
 
-/**
- * Pieces are counted, not compared: a value that was replaced by a longer one looks as if something
- * had been appended.
- */
+/** Chunks are counted, not compared, so a value replaced by a longer one looks like an append. */
 function appended({ pieces, flags, responses }: Watcher, found: TreeObj): News {
   const isDirectory = found.type === 'dir' || found.type === 'dirref';
   if (isDirectory && responses === 0) return { is: 'end', errnum: ERRNO.EISDIR };
   if (pieces === 0 && found.type === 'val') return { is: 'value', val: found };
   if (flags.includes('STREAM') && pieces > 0) return NOTHING;
-  // Overwritten, or cut short.
+  // Overwritten or truncated.
   const refs = found.type === 'valref' ? found.data : [];
   if (refs.length < pieces) return { is: 'end', errnum: ERRNO.EINVAL };
   return refs.length === pieces ? NOTHING : { is: 'pieces', refs: refs.slice(pieces) };
@@ -224,7 +224,7 @@ export function sentValue(watcher: Watcher): Partial<Watcher> {
   return { ...passes(watcher), prev, pieces: 1, responses: watcher.responses + 1 };
 }
 
-/** The client is told of a version, and with the first response from which one on it watches. */
+/** Reports the notification and, with the first response, the version at which the watch starts. */
 export function tellsValue(watcher: Watcher): Fact[] {
   const news = newsOf(watcher);
   const found = news.is === 'value' ? news.val : null;
@@ -232,14 +232,14 @@ export function tellsValue(watcher: Watcher): Fact[] {
   return tells(watcher, versionOf(watcher), value);
 }
 
-/** Of the first lookup's answer. */
+/** Returns the version in the oldest lookup's response. */
 function versionOf({ lookups }: Watcher): number {
   const answer = foremost(lookups);
-  assert(answer !== null && 'rootseq' in answer, 'a lookup is passed when it is answered');
+  assert(answer !== null && 'rootseq' in answer, 'a lookup has a response before it is processed');
   return answer.rootseq;
 }
 
-/** A client that begins to watch reads what there is, even if there is nothing. */
+/** A watch's first lookup counts as a read, even if the key does not exist. */
 export function readsNothing(watcher: Watcher): Fact[] {
   const answer = foremost(watcher.lookups);
   const isFirst = watcher.responses === 0 && answer !== null && 'errno' in answer;
@@ -315,11 +315,11 @@ export function sentPiece({ loads, responses }: Watcher): Partial<Watcher> {
 export function tellsPiece(watcher: Watcher): Fact[] {
   const [piece] = watcher.loads;
   const answer = foremost(watcher.loads);
-  assert(piece !== undefined && answer !== null && 'data' in answer, 'the piece is here');
+  assert(piece !== undefined && answer !== null && 'data' in answer, 'the chunk has arrived');
   return tells(watcher, piece.rootseq, answer.data);
 }
 
-/** All that there was at first has been sent, or that is nothing; and the client wants to know. */
+/** True if the client asked for a sentinel and all initial data, if any, has been sent. */
 export function owesSentinel(watcher: Watcher): boolean {
   const { sentinel, loads, initial_rootseq } = watcher;
   const isSent = !isInitial(watcher) && loads.every(({ rootseq }) => rootseq > initial_rootseq);
@@ -334,14 +334,14 @@ export function sentSentinel(): Partial<Watcher> {
   return { sentinel: true };
 }
 
-// The end.
+// Ending the watch.
 
 export function respondEnd(watcher: Watcher): PartCall {
   const news = newsOf(watcher);
   return respond(watcher.msg, { errnum: news.is === 'end' ? news.errnum : ERRNO.ENODATA });
 }
 
-/** A client that only waited for the key has it, and is not told that this was all. */
+/** True if a client that only waited for the key has received it. No end response follows. */
 export function hasWaited(watcher: Watcher): boolean {
   return watcher.responses > 0 && !has(watcher, 'WATCH', 'STREAM');
 }
@@ -350,7 +350,7 @@ export function isStreamed(watcher: Watcher): boolean {
   return has(watcher, 'STREAM') && watcher.responses > 0 && watcher.loads.length === 0;
 }
 
-/** From outside: cancelled, or there is no such namespace. */
+/** Ends the watch because it was cancelled or the namespace does not exist. */
 export function respondError({ msg }: Watcher, { errnum }: { readonly errnum: number }): PartCall {
   return respond(msg, { errnum });
 }

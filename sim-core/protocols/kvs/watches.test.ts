@@ -1,4 +1,7 @@
-/** Watches where namespaces come and go, and what is watched changes its kind, or comes late. */
+/**
+ * Watches on namespaces that are created and removed, on keys that change type, and with a lagging
+ * module.
+ */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import type { PartCall } from '../../kernel/effects.ts';
@@ -17,22 +20,23 @@ describe('a watch in a namespace', () => {
   const first = commit('x', kvs.put('k', 'first'));
   const second = commit('x', kvs.put('k', 'second'));
 
-  it('is refused where there is none, however often one asks', () => {
+  it('is rejected every time if the namespace does not exist', () => {
     const asked = [after(0, watches('one', 'x')), after(5, watches('other', 'x'))];
     expect(told(asked)).toEqual(['one EOPNOTSUPP', 'other EOPNOTSUPP']);
   });
 
-  it('waits for the namespace as for the key, if it waits at all', () => {
+  it('waits for the namespace too, if it has WAITCREATE', () => {
     const [hasty, waiting] = [watches('hasty', 'x'), watches('waiting', 'x', 'WAITCREATE')];
     const done = [after(5, namespace('create')), after(6, first)];
     const before = [after(0, hasty), after(1, waiting)];
     expect(told(before, done)).toEqual(['hasty EOPNOTSUPP', 'waiting first']);
-    // As built: the module has asked already, and will hear of the namespace when it is there.
+    // As in flux-core, the module has already asked, and learns of the namespace once it is
+    // created.
     const meanwhile = [after(0, waiting), after(1, hasty)];
     expect(told(meanwhile, done)).toEqual(['hasty ENOENT', 'waiting first']);
   });
 
-  it('ends with the namespace, and does not see the next one of that name', () => {
+  it('ends with the namespace, and does not see a recreated one', () => {
     const made = [after(0, namespace('create')), after(1, first), after(2, second)];
     const asked = [after(5, watches('old', 'x')), after(25, watches('new', 'x', 'WAITCREATE'))];
     const again = [after(20, namespace('remove')), after(30, namespace('create'))];
@@ -41,11 +45,11 @@ describe('a watch in a namespace', () => {
   });
 });
 
-describe('what is watched', () => {
+describe('a watched key', () => {
   const log = [after(0, commit('primary', kvs.append('k', 'a')))];
   const becomes = (dirent: TreeObj) => after(9, commit('primary', { key: 'k', flags: [], dirent }));
 
-  it('may be a directory, if one wants to see it', () => {
+  it('may be a directory with READDIR', () => {
     const made = [after(0, commit('primary', kvs.put('k.a', '1'))), becomes(EMPTY)];
     const asked = [
       after(5, watches('value', 'primary')),
@@ -54,14 +58,14 @@ describe('what is watched', () => {
     expect(told(asked, made)).toEqual(['value EISDIR', 'directory dir a', 'directory dir ']);
   });
 
-  it('was overwritten, if it is no log any more', () => {
+  it('ends an append watch with EINVAL when it is overwritten', () => {
     const asked = [after(5, watches('log', 'primary', 'WATCH_APPEND'))];
     for (const dirent of [EMPTY, val('ab')]) {
       expect(told(asked, [...log, becomes(dirent)])).toEqual(['log a', 'log EINVAL']);
     }
   });
 
-  it('is sent as references with WATCH_APPEND and another flag, and cannot be read', () => {
+  it('is sent as unreadable references with WATCH_APPEND and another flag', () => {
     const more = after(9, commit('primary', kvs.append('k', 'b')));
     for (const flag of ['WATCH_FULL', 'WATCH_UNIQ'] as const) {
       const asked = [after(5, watches('log', 'primary', 'WATCH_APPEND', flag))];
@@ -69,7 +73,7 @@ describe('what is watched', () => {
     }
   });
 
-  it('is told no further when the connection breaks on which a piece was to come', () => {
+  it('ends the watch if the connection breaks while a chunk is fetched', () => {
     const asked = [after(5, watches('log', 'primary', 'WATCH_APPEND'))];
     const pieces = [...log, after(1, commit('primary', kvs.append('k', 'b')))];
     const loads = { kind: 'send', type: 'kvs.load', nth: 2 } as const;
@@ -78,7 +82,7 @@ describe('what is watched', () => {
   });
 });
 
-describe('a watch that begins before its module has heard of the latest versions', () => {
+describe('a watch that starts while its module lags behind', () => {
   const ten = { low: ms(10), high: ms(10) };
   const more = { options: { contents: { k: 'old' }, watchBehind: ten } };
   const asked = [after(0, watches('early', 'primary')), after(25, watches('late', 'primary'))];
@@ -87,18 +91,18 @@ describe('a watch that begins before its module has heard of the latest versions
     after(21, commit('primary', kvs.put('k', 'new'))),
   ];
 
-  it('begins with the latest, and leaves the others aside', () => {
+  it('starts with the latest version and skips the older ones', () => {
     const all = told(asked, changes(kvs.put('k', 'newer')), more);
     expect(all).toEqual(['early old', 'late new', 'early newer', 'early new']);
   });
 
-  it('is over all the same, as built, if the key was not there in one of them', () => {
+  it('still ends, as in flux-core, if the key was missing in a skipped version', () => {
     const all = told(asked, changes(kvs.unlink('k')), more);
     expect(all).toEqual(['early old', 'late new', 'early ENOENT', 'late ENOENT']);
   });
 });
 
-it('is refused where only one answer is expected', () => {
+it('rejects a watch request that is not streaming', () => {
   const payload = { key: 'k', flags: ['WATCH'], namespace: 'primary' };
   const once = invoke({ topic: 'kvs-watch.lookup', payload, operation: 'lookup', key: 'k' });
   const ends = run([after(0, once)], []).events.filter(({ kind }) => kind === 'end');
@@ -129,7 +133,7 @@ interface More {
   readonly options?: KvsOptions;
 }
 
-/** W watches at rank 1, and O changes things at rank 0. */
+/** W watches at rank 1, and O makes changes at rank 0. */
 function run(
   asked: readonly TimedCall[],
   done: readonly TimedCall[],
@@ -147,7 +151,7 @@ function run(
   });
 }
 
-/** What W is told of its watches, each by its name. */
+/** Returns W's watch responses, each with the name of its watch. */
 function told(asked: readonly TimedCall[], done: readonly TimedCall[] = [], more?: More) {
   return run(asked, done, more).events.flatMap((event) => wordsOf(event));
 }

@@ -1,6 +1,6 @@
 /**
- * What the module `kvs-watch` does on every rank (`kvs-watch.c`): it follows the roots of the
- * namespaces that are watched, and tells each watcher of them. A watcher is an instance of its own.
+ * Rules of the `kvs-watch` module on every rank (`kvs-watch.c`). It tracks the roots of watched
+ * namespaces and passes them to each watcher. Each watcher is a separate instance.
  */
 import type { Close, Open, PartCall } from '../../kernel/effects.ts';
 import { ERRNO, respond, rpc, senderOf, subscribe, type Response } from '../flux/index.ts';
@@ -17,28 +17,28 @@ import {
 
 export type KvsWatch = {
   readonly namespaces: { readonly [name: string]: NamespaceMonitor };
-  /** Watchers so far. */
+  /** Number of watchers opened so far. */
   readonly opened: number;
-  /** RPCs so far. */
+  /** Number of RPCs so far. */
   readonly matchtag: number;
-  /** Where it is behind `kvs`: the roots that it has yet to hear of. */
+  /** Setroots not yet processed, if the module lags behind `kvs`. */
   readonly ahead?: readonly Again[];
 };
 
-/** A namespace that is watched (`struct ns_monitor`). */
+/** A watched namespace (`struct ns_monitor`). */
 type NamespaceMonitor = {
-  /** The matchtag with which it asked `kvs` for the root. */
+  /** Matchtag of the getroot request to `kvs`. */
   readonly getroot: number;
-  /** The version that this module has last heard of; null while it has heard of none. */
+  /** The latest version that this module knows, or null before the first. */
   readonly commit: Version | null;
   readonly watchers: readonly Watching[];
 };
 
 type Watching = {
-  /** Which instance it is, and the client's name of it. */
+  /** Key of the instance. `name` identifies the client's request. */
   readonly key: string;
   readonly name: string;
-  /** Whether it would wait for the namespace, too. */
+  /** True if the watcher also waits for the namespace to be created. */
   readonly waits: boolean;
 };
 
@@ -48,7 +48,7 @@ function monitorOf({ namespaces }: KvsWatch, namespace: string): NamespaceMonito
 
 // kvs-watch.lookup
 
-/** 0, or what is wrong with the request. */
+/** Returns the error number for an invalid request, or 0. */
 function misuse({ msg, flags }: WatchLookup): number {
   const isStreaming = msg.flags?.includes('streaming') ?? false;
   const [watches, streams] = [flags.includes('WATCH'), flags.includes('STREAM')];
@@ -72,12 +72,12 @@ export function openWatcher(watch: KvsWatch, { msg, key, flags, namespace }: Wat
   return { part: 'watcher', key: nextKey(watch), payload };
 }
 
-/** A client that has restarted numbers its requests from 1 again. */
+/** Instances have their own counter, because a restarted client may reuse its matchtags. */
 function nextKey({ opened }: KvsWatch): string {
   return String(opened + 1);
 }
 
-/** What the watcher is to look at, if this is known; else it is found out. */
+/** Sends the current version to a new watcher, or requests it if it is not known yet. */
 export function begin(watch: KvsWatch, { namespace }: WatchLookup): PartCall[] {
   const monitor = monitorOf(watch, namespace);
   if (monitor?.commit) return [tell(nextKey(watch), monitor.commit, [])];
@@ -108,7 +108,7 @@ function toWatcher(key: string, type: string, payload: PartCall['payload'] = {})
   return { part: `watcher#${key}`, type, payload };
 }
 
-// What the module hears of the namespace.
+// Namespace updates.
 
 export function isFirstVersion(watch: KvsWatch, { payload }: Response): boolean {
   const { namespace } = payload as unknown as InNamespace;
@@ -120,7 +120,8 @@ export function isError(_watch: KvsWatch, { errnum }: Response): boolean {
 }
 
 /**
- * There is no such namespace so far, or that is unknown: some watchers wait for it, others do not.
+ * Returns the watchers that a failed getroot ends. If the namespace does not exist yet, watchers
+ * with `WAITCREATE` keep waiting.
  */
 function refusedWatchers({ namespaces }: KvsWatch, { matchtag, errnum }: Response) {
   const monitor = Object.values(namespaces).find(({ getroot }) => getroot === matchtag);
@@ -157,13 +158,13 @@ export function tellSetroot(watch: KvsWatch, setroot: Setroot): PartCall[] {
   return tellAll(watch, setroot, setroot.keys);
 }
 
-// Where the module is behind.
+// Lagging behind `kvs`.
 
 export function fallBehind({ ahead = [] }: KvsWatch, setroot: Setroot): Partial<KvsWatch> {
   return { ahead: [...ahead, again(setroot)] };
 }
 
-/** In the order in which they came. */
+/** Replays the queued setroots in arrival order. */
 export function catchUp({ ahead = [] }: KvsWatch): PartCall[] {
   return ahead.map(({ payload }) => ({ part: 'kvs-watch', type: 'setroot', payload }));
 }
@@ -206,12 +207,12 @@ export function tellRemoved(watch: KvsWatch, { namespace }: Removed): PartCall[]
   return endAll(watchersIn(watch, namespace), ERRNO.EOPNOTSUPP);
 }
 
-/** If there is one of that name again, its versions begin anew, and so do its watchers. */
+/** A recreated namespace starts with new versions and new watchers. */
 export function forgetAll(watch: KvsWatch, { namespace }: Removed): Partial<KvsWatch> {
   return without(watch, watchersIn(watch, namespace));
 }
 
-// kvs-watch.cancel, and a client that is gone.
+// kvs-watch.cancel and client disconnects.
 
 export function cancel(watch: KvsWatch, { msg, matchtag }: Cancel): PartCall[] {
   const cancelled = watcherOf({ ...msg, matchtag });
@@ -230,7 +231,7 @@ function everyWatcher({ namespaces }: KvsWatch): readonly Watching[] {
   return Object.values(namespaces).flatMap(({ watchers }) => watchers);
 }
 
-// A watcher that has nothing more to say.
+// Finished watchers.
 
 export function closeWatcher(_watch: KvsWatch, { watcher }: WatcherEnded): Close {
   return { part: 'watcher', key: watcher };
@@ -243,7 +244,10 @@ export function removeWatcher(watch: KvsWatch, { watcher }: WatcherEnded): Parti
   );
 }
 
-/** A namespace without watchers is forgotten, and asked for anew by the next one. */
+/**
+ * Removes watchers. A namespace without watchers is dropped, and the next watcher requests it
+ * again.
+ */
 function without({ namespaces }: KvsWatch, gone: readonly Watching[]): Partial<KvsWatch> {
   const left = Object.entries(namespaces).flatMap(([name, monitor]) => {
     const watchers = monitor.watchers.filter((one) => !gone.includes(one));

@@ -1,6 +1,6 @@
 /**
- * The clerk that serves the requests of `requests.ts`. When it dies it loses its memory: after that
- * it knows what the KVS tells it.
+ * The clerk, which serves the requests of `requests.ts`. A crash erases its memory, and it recovers
+ * from the KVS.
  *
  *   starting --> opening --> idle <--------------------------+
  *                              | something to do             | nothing left
@@ -24,11 +24,13 @@ import * as kvs from '../calls.ts';
 import { LOG, logged, LOOK, requestKey, responseKey, type Touching } from './requests.ts';
 
 type Clerk = {
-  /** The clients whose requests are to be served, in order. */
+  /** Clients with pending requests, in order. */
   readonly todo: readonly string[];
-  /** Why it is to look: calls that wait for an answer, or events. The first is the current one. */
+  /**
+   * Pending triggers: RPCs that need a response, or null for events. The first is the current one.
+   */
   readonly looks: readonly (Msg | null)[];
-  /** The call that is answered next. */
+  /** The RPC to respond to next. */
   readonly looked: Msg | null;
 };
 
@@ -37,13 +39,13 @@ type Look = { readonly type: typeof LOOK; readonly msg?: Msg };
 type Input = HandleResult | Told | Look;
 type States = Readonly<Record<string, ProgramState<Clerk, Input>>>;
 
-/** @param clients whose keys it watches, if each has its own */
+/** @param clients clients to watch, if each has its own key */
 export function clerk(by: Touching, clients: readonly string[]): Part {
   return connectedProgram<Clerk, Input>({
     memory: { todo: [], looks: [], looked: null },
     begins: 'starting',
     opens: by === 'event' ? 'returning' : 'opening',
-    // What was to be done is found again, in the log or by its watches.
+    // Pending requests are found again through the log or the watches.
     learns: () => ({ todo: [], looks: by === 'event' ? [null] : [] }),
     timers: { start: { low: ms(1), high: ms(5) } },
     states: { starting: waits('start', 'opening'), ...WAYS[by](clients) },
@@ -75,7 +77,7 @@ function watchesAll(clients: readonly string[]): States {
 
 function watchesLog(): States {
   return {
-    // How the log begins says what has been served. Nothing is done before it was read to its end.
+    // The existing log shows what has been served, so the clerk reads all of it before serving.
     opening: {
       asks: () => kvs.watch(LOG, LOG, ['WAITCREATE', 'WATCH_APPEND', 'WATCH_INITIAL_SENTINEL']),
       on: {
@@ -99,7 +101,7 @@ function watchesLog(): States {
   };
 }
 
-/** It reads the log when it is told to, and not otherwise. */
+/** Creates the states of a clerk that reads the log only when triggered. */
 function isTold(open: () => PartCall, tell: Path<Clerk, HandleResult>): States {
   const look = { [LOOK]: { learns: called, go: 'reading' } };
   const done: readonly Path<Clerk, HandleResult>[] = [
@@ -115,13 +117,13 @@ function isTold(open: () => PartCall, tell: Path<Clerk, HandleResult>): States {
     opening: { asks: open, on: look },
     idle: { on: look },
     reading: { asks: readLog, on: { result: asRead } },
-    // Events that came while it was cut off are lost.
+    // Events published while the clerk was disconnected are lost.
     returning: { asks: [open, readLog], on: { result: asRead } },
     serving: serving(respondAndLog, ...done),
   };
 }
 
-/** One after the other. */
+/** Serves the pending requests one at a time. */
 function serving(
   respond: (clerk: Clerk) => PartCall,
   ...done: readonly Path<Clerk, HandleResult>[]
@@ -137,7 +139,7 @@ function respond({ todo: [client = ''] }: Clerk): PartCall {
   return kvs.commit([kvs.put(responseKey(client), 'yes')]);
 }
 
-/** In one commit: whatever happens to the clerk, both are there or neither is. */
+/** Writes the response and its log entry in one commit, so a crash cannot separate them. */
 function respondAndLog({ todo: [client = ''] }: Clerk): PartCall {
   return kvs.commit([kvs.put(responseKey(client), 'yes'), logged(client, 'response')]);
 }
@@ -146,13 +148,13 @@ function serveNext({ todo }: Clerk): Partial<Clerk> {
   return { todo: todo.slice(1) };
 }
 
-// What it is told.
+// Watch responses.
 
 function hearFrom({ todo }: Clerk, { future }: Told): Partial<Clerk> {
   return { todo: [...todo, future] };
 }
 
-/** The text that a watch brings; a sentinel has none. */
+/** A sentinel is a watch response without text. */
 function isSentinel(told: Told): boolean {
   return kvs.textIn(told) === '';
 }
@@ -166,7 +168,7 @@ function readOn({ todo }: Clerk, told: Told): Partial<Clerk> {
   return isRequest(line) ? { todo: [...todo, whoseIn(line)] } : {};
 }
 
-/** What its former life has served is not to be done again. */
+/** Replays a log line, so that requests served before a crash are not served again. */
 function readAgain({ todo }: Clerk, told: Told): Partial<Clerk> {
   return { todo: openAfter(todo, kvs.textIn(told)) };
 }
@@ -188,7 +190,7 @@ function read(_clerk: Clerk, { value }: HandleResult): Partial<Clerk> {
   return { todo: openIn(value) };
 }
 
-// What makes it look.
+// Triggers.
 
 function called({ looks }: Clerk, { msg }: Look): Partial<Clerk> {
   return { looks: [...looks, msg ?? null] };
@@ -199,6 +201,6 @@ function hasLooked({ looks: [looked = null, ...looks] }: Clerk): Partial<Clerk> 
 }
 
 function answerTo(call: Msg | null): PartCall {
-  assert(call !== null, 'who calls waits for an answer');
+  assert(call !== null, 'the caller is waiting for a response');
   return answer(call);
 }

@@ -1,11 +1,11 @@
 /**
- * A client that writes one page of its diary after the other, and never takes one for written that
- * it was not told of: it looks first.
+ * Client that writes diary pages in sequence. If a write is not acknowledged, it reads the key to
+ * find out whether the write took effect.
  *
  *   thinking --> writing --ok--> thinking ... --> done
  *                  |                ^  ^
- *                  |  not ok        |  | it is there after all
- *                  +--> waiting --> looking --> writing     it is not, or no rank can be asked
+ *                  |  not ok        |  | the page is stored
+ *                  +--> waiting --> looking --> writing     not stored, or no rank is reachable
  */
 import type { Micros } from '../../../base/time.ts';
 import type { Fact } from '../../../kernel/facts.ts';
@@ -17,13 +17,13 @@ import * as kvs from '../calls.ts';
 export interface Diary {
   readonly key: string;
   readonly pages: number;
-  /** The most that passes before each page. */
+  /** Maximum think time before each page. */
   readonly think: Micros;
 }
 
 type Memory = { readonly page: number };
 
-/** How long it waits before it looks, or looks again. */
+/** Delay before each attempt to read the key. */
 const PATIENCE = { low: 20_000, high: 20_000 };
 
 export function diary({ key, pages, think }: Diary): Part {

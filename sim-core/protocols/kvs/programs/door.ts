@@ -1,6 +1,6 @@
 /**
- * A door that is opened and closed, and a watchman far away who looks whenever an event says that
- * it moved. Two lookups can be underway at once; what differs is how their answers are used.
+ * A keeper that opens and closes a door, and a remote watchman that looks up its state after each
+ * event. Two lookups can be in flight at once. The variants differ in how the responses are used.
  */
 import { ms, type Micros } from '../../../base/time.ts';
 import type { Fact } from '../../../kernel/facts.ts';
@@ -23,7 +23,7 @@ const MOVED = 'door.moved';
 
 type Moves = { readonly moves: number };
 
-/** @param open the most that it stays open */
+/** @param open maximum time that the door stays open */
 export function keeper(open: Micros): Part {
   const next = ({ moves }: Moves) => DOOR_STATES[moves] ?? '';
   return connectedProgram<Moves, HandleResult>({
@@ -31,7 +31,7 @@ export function keeper(open: Micros): Part {
     begins: open === 0 ? 'moving' : 'waiting',
     timers: { wait: { low: ms(10), high: ms(20) }, open: { low: 0, high: open } },
     states: {
-      // Until the watchman listens.
+      // Gives the watchman time to subscribe.
       waiting: waits('wait', 'moving'),
       moving: asks((door) => kvs.commit([kvs.put(DOOR, next(door))]), {
         states: (door) => is(next(door)),
@@ -59,18 +59,18 @@ function is(value: string): Fact {
 }
 
 export type AnswerOrder =
-  /** The answer that comes last is the one that counts. */
+  /** The last response to arrive wins. */
   | 'as they come'
-  /** It does not ask again before it was answered. */
+  /** Sends the next lookup only after the previous response. */
   | 'one by one'
-  /** It numbers its lookups. An answer to an older one than the last that was answered is old. */
+  /** Numbers the lookups, and ignores a response that is older than the last one accepted. */
   | 'by number';
 
 type Watchman = {
-  /** Lookups so far, and the latest that was answered. */
+  /** Number of lookups so far. `answered` is the number of the last accepted response. */
   readonly asked: number;
   readonly answered: number;
-  /** Events that came while it waited for an answer. */
+  /** Number of events received while waiting for a response. */
   readonly missed: number;
 };
 
@@ -81,7 +81,7 @@ export function watchman(taking: AnswerOrder): Part {
   return connectedProgram<Watchman, Input>({
     memory: { asked: 0, answered: 0, missed: 0 },
     begins: 'listening',
-    // The door may have moved while it was cut off.
+    // The door may have moved while the watchman was disconnected.
     opens: 'returning',
     learns: ({ asked }) => ({ asked: asked + 1, missed: 0 }),
     timers: {},

@@ -1,7 +1,6 @@
 /**
- * A job that goes through its states, and a program that is to act on each of them: the two
- * programs of flux-core's issue 206. `wreck` starts jobs and writes their states into the KVS; JSC
- * ("job status and control") follows.
+ * The two programs of flux-core issue 206. `wreck` starts jobs and writes their states to the KVS.
+ * JSC ("job status and control") has to act on each state.
  */
 import type { Micros } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
@@ -29,34 +28,34 @@ const STATE = 'lwj.7.state';
 const WATCHED = 'lwj.7.watched';
 const EVENTLOG = 'lwj.eventlog';
 
-/** Six jobs have been there. */
+/** Initial contents, after six earlier jobs. */
 export const BEFORE_THE_JOB = { [NEXT_ID]: '6', [EVENTLOG]: '6 complete\n' };
 
 export type Following =
-  /** A watch for the next job's number, and in its callback one for that job's state. */
+  /** Watches the next job number, and starts a watch on that job's state in the callback. */
   | { readonly by: 'chained watches'; readonly flags: readonly WatchFlag[] }
-  /** The same, and the job does not go on before it is watched. */
+  /** Chained watches, but the job waits until it is watched. */
   | { readonly by: 'handshake' }
-  /** One key, there from the beginning: all states of all jobs are appended to it. */
+  /** All states of all jobs are appended to one key that exists from the start. */
   | { readonly by: 'touch-point' }
   /**
-   * An event for each state, with the version in which it is to be found. A listener that is late
-   * has missed it: the job may wait for one.
+   * An event announces each state and its version. A late subscriber misses events, so the job may
+   * wait for a subscriber.
    */
   | { readonly by: 'events'; readonly awaitsListener: boolean };
 
 // wreck
 
 type Progress = {
-  /** States that the job has been through. */
+  /** Number of states that the job has passed. */
   readonly done: number;
-  /** The version that has the latest. */
+  /** Version that contains the latest state. */
   readonly version: Version | null;
 };
 
 export interface JobPlan {
   readonly states: readonly string[];
-  /** The most that passes between two of them; 0: it does not pause at all. */
+  /** Maximum time between two states. With 0 there is no pause. */
   readonly gap: Micros;
 }
 
@@ -131,7 +130,7 @@ type Told = Response & { readonly future: string };
 type StateEvent = Published<'wreck.state', Version & { readonly jobid: number }>;
 type Nothing = Record<never, never>;
 
-/** @param busy the most that one callback takes; meanwhile the others wait */
+/** @param busy maximum duration of a callback, during which the others wait */
 export function jsc(following: Following, busy: Micros): Part {
   const program = connectedProgram<Nothing, Told | StateEvent>({
     memory: {},
@@ -171,12 +170,12 @@ function statesOf(following: Following): States {
 function onEvents(asks: readonly (() => PartCall)[]): States {
   const on: States[string]['on'] = {
     'wreck.state': { asks: (_memory, event) => kvs.startLookup(`${event.seq}`, STATE, event) },
-    // There may be no state yet when it looks of itself.
+    // The lookup after a reconnect may find no state yet.
     response: { if: (_memory, { errnum }) => errnum === 0, states: hears },
   };
   return {
     waiting: { asks, on },
-    // Events that came while it was cut off are lost: it looks for the last state.
+    // Events published while JSC was disconnected are lost, so it looks up the latest state.
     returning: { asks: [...asks, () => kvs.startLookup('missed', STATE)], on },
   };
 }
@@ -185,7 +184,7 @@ function isThere(): PartCall {
   return kvs.commit([kvs.put(WATCHED, 'yes')]);
 }
 
-/** @param follow what it does in the callback that brings the number of a new job */
+/** @param follow calls to make in the callback for a new job number */
 function chained(follow: ProgramState<Nothing, Told>['asks'] & object): States {
   return {
     waiting: {
@@ -200,7 +199,7 @@ function chained(follow: ProgramState<Nothing, Told>['asks'] & object): States {
   };
 }
 
-/** What a lookup brought: "7 running" of the log, "running" of a key. */
+/** A response contains "7 running" if it is from the log, and "running" if it is from the key. */
 function isOfTheJob(_memory: Nothing, told: Told): boolean {
   return kvs.textIn(told).startsWith('7 ');
 }

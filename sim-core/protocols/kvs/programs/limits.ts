@@ -1,6 +1,6 @@
 /**
- * An admin who changes a limit, a governor that has to keep to it, and others that write other
- * things: what it takes for one version to be lost and the next to arrive.
+ * An admin that changes a limit, a governor that watches it, and a logger that writes other keys.
+ * Together they let one version be lost and the next one arrive.
  */
 import type { Range } from '../../../base/integers.ts';
 import { ms } from '../../../base/time.ts';
@@ -20,7 +20,7 @@ export function admin(after: Range): Part {
   return committer([{ op: kvs.put(LIMIT, NEW_LIMIT), after }]);
 }
 
-/** One line at the beginning, and one when it has something to say again. */
+/** Writes one line at the start and another one later. */
 export function logger(first: Range, second: Range): Part {
   return committer([
     { op: kvs.put('log.1', 'all well'), after: first },
@@ -32,7 +32,7 @@ type Done = { readonly done: number };
 
 interface TimedCommit {
   readonly op: Op;
-  /** How long it waits before. */
+  /** Delay before the commit. */
   readonly after: Range;
 }
 
@@ -55,10 +55,10 @@ function committer(commits: readonly TimedCommit[]): Part {
   });
 }
 
-/** A way to rank 0 that is broken may stand again by then. */
+/** Delay before watching again, which gives a broken path to rank 0 time to recover. */
 const PATIENCE = { low: ms(5), high: ms(10) };
 
-/** Takes the limit to be what it was last told. A watch that ends with an error it sets anew. */
+/** Client that tracks the limit. It restarts a watch that ends with an error. */
 export function governor(flags: readonly WatchFlag[]): Part {
   return connectedProgram<Record<never, never>, Response>({
     memory: {},

@@ -1,6 +1,6 @@
 /**
- * An operator announces maintenance, and all workers are to be told: by an event, or by a key that
- * they watch. On every rank a module `agent` waits for it, or clients do, which may come late.
+ * An operator announces maintenance to all workers, by an event or by a watched key. The workers
+ * are either an `agent` module on every rank, or clients that may join late.
  */
 import type { Micros } from '../../../base/time.ts';
 import { call, chartOf, fact, when } from '../../../kernel/chart.ts';
@@ -21,12 +21,12 @@ import { asks, waits } from '../../program/index.ts';
 import * as kvs from '../calls.ts';
 import type { WatchFlag } from '../watch-messages.ts';
 
-/** The event's topic, and the key. */
+/** Used as both the event topic and the key. */
 const MAINTENANCE = 'maintenance';
 
 export type Announcement = 'event' | 'key';
 
-/** @param think the most that passes before it is announced */
+/** @param think maximum delay before the announcement */
 export function operator(by: Announcement, think: Micros): Part {
   return connectedProgram<Record<never, never>, HandleResult>({
     memory: {},
@@ -58,7 +58,7 @@ function writing(): PartCall {
 
 type News = Published<typeof MAINTENANCE> | Response;
 
-/** A key may say that there is none. */
+/** The key may also hold a value that means no maintenance. */
 function isNews(_state: unknown, told: Response): boolean {
   return kvs.textIn(told) === 'tonight';
 }
@@ -99,16 +99,16 @@ const AGENTS: Readonly<Record<Announcement, Part>> = {
   key: definePart({ ...common, machine: watching }),
 };
 
-/** The module of a rank that is to know. */
+/** Returns the module that waits for the announcement on a rank. */
 export function agentModule(by: Announcement): Part {
   return AGENTS[by];
 }
 
 /**
- * A client that is to know.
+ * Client that waits for the announcement.
  *
- * @param flags of its watch, if it watches the key
- * @param late when it begins to listen, at the latest
+ * @param flags flags of its watch, if it watches the key
+ * @param late latest time at which it starts listening
  */
 export function worker(by: Announcement, flags: readonly WatchFlag[], late: Micros): Part {
   return connectedProgram<Record<never, never>, News>({

@@ -1,6 +1,7 @@
 /**
- * A service that moves from host to host and says where it is, and a client that follows it. What
- * differs is whether host and port are in one place, and whether they are replaced or appended.
+ * A service that moves between hosts and publishes its address, and a client that follows it. The
+ * variants differ in whether host and port share a key, and whether values are replaced or
+ * appended.
  */
 import type { Micros } from '../../../base/time.ts';
 import type { Fact } from '../../../kernel/facts.ts';
@@ -11,9 +12,9 @@ import * as kvs from '../calls.ts';
 import type { Op } from '../transaction.ts';
 
 export interface Points {
-  /** One key for host and port, or one for each, in different directories. */
+  /** True if host and port share one key. Otherwise they are in different directories. */
   readonly grouped: boolean;
-  /** Every value stays: the next is appended to it. */
+  /** True if values are appended instead of replaced. */
   readonly appends: boolean;
 }
 
@@ -22,7 +23,7 @@ interface Place {
   readonly port: string;
 }
 
-/** Where it was before, and where it moves to. */
+/** The initial address, followed by the addresses that the service moves to. */
 const PLACES: readonly Place[] = [
   { host: 'n1', port: '7001' },
   { host: 'n2', port: '7002' },
@@ -32,7 +33,7 @@ const PLACES: readonly Place[] = [
 
 export const SERVICE = 'db';
 
-/** What is written where. */
+/** Returns the values to write for an address, by key. */
 function pointsOf({ host, port }: Place, { grouped }: Points): Readonly<Record<string, string>> {
   return grouped ? { 'places.db': `${host}:${port}` } : { 'hosts.db': host, 'ports.db': port };
 }
@@ -41,7 +42,7 @@ export function pointNames(points: Points): readonly string[] {
   return Object.keys(pointsOf({ host: '', port: '' }, points));
 }
 
-/** Where it is before it moves. */
+/** The address before the first move. */
 export const FIRST_PLACE = 'n1:7001';
 
 export function contentsAtFirst(points: Points): Readonly<Record<string, string>> {
@@ -58,7 +59,7 @@ function lineOf(value: string, { appends }: Points): string {
 
 type Moves = { readonly moves: number };
 
-/** @param gap the most that passes before each move */
+/** @param gap maximum delay before each move */
 export function mover(points: Points, gap: Micros): Part {
   const next = ({ moves }: Moves) => PLACES[moves + 1] ?? { host: '', port: '' };
   const write = ([key, value]: readonly [string, string]): Op =>
@@ -76,7 +77,7 @@ export function mover(points: Points, gap: Micros): Part {
     timers: { gap: { low: 0, high: gap } },
     states: {
       staying: waits('gap', 'moving'),
-      // One commit: no client can read the one without the other.
+      // Uses one commit, so that no version has the new host without the new port.
       moving: asks(
         (memory) => kvs.commit(Object.entries(pointsOf(next(memory), points)).map(write)),
         { ...moved, if: ({ moves }) => moves === PLACES.length - 2, go: 'settled' },
@@ -93,14 +94,14 @@ function is(about: string, value: string): Fact {
 
 // The client.
 
-/** By point: what it was told last. */
+/** Last value received, by key. */
 type Known = { readonly [point: string]: string };
 type Told = Response & { readonly future: string };
 
 export interface Follower {
-  /** The most that passes before it begins to watch. */
+  /** Maximum delay before the client starts watching. */
   readonly late: Micros;
-  /** The most that passes from when it is told of something until it connects. */
+  /** Maximum delay between a notification and the connection attempt. */
   readonly react: Micros;
 }
 
@@ -136,13 +137,13 @@ export function follower(points: Points, { late, react }: Follower): Part {
   });
 }
 
-/** Whether it knows something of every point with this. */
+/** Returns a guard that is true if this response gives the client a value for every key. */
 function isLast(names: readonly string[]) {
   return (known: Known, { future }: Told): boolean =>
     names.every((name) => name === future || Object.hasOwn(known, name));
 }
 
-/** Of what was there when it began to watch, the last line. */
+/** Returns the last line of a response. The first response may contain several. */
 function lineIn(told: Told): string {
   return kvs.textIn(told).split('\n').at(-1) ?? '';
 }

@@ -9,7 +9,7 @@ import { kvsModules } from '../index.ts';
 import { configReader, configWriter, type Saying } from './reload.ts';
 
 it.each<Saying>(['version of the commit', 'root'])(
-  'writes when its broker is back, and then says: %s',
+  'writes once its broker has restarted, then notifies with: %s',
   (says) => {
     const writer = configWriter({ says, reader: 'B', looks: false });
     const { events } = watch({
@@ -23,7 +23,7 @@ it.each<Saying>(['version of the commit', 'root'])(
     });
     const [told] = events.filter(({ node, type }) => node === 'B' && type === 'updated');
     expect(told?.at).toBeGreaterThanOrEqual(ms(50));
-    // As built, the answer has the version before the commit.
+    // As in flux-core, the response contains the version before the commit.
     expect(told?.data).toMatchObject({ rootseq: says === 'root' ? 1 : 0 });
   },
 );

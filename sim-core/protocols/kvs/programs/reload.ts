@@ -1,6 +1,6 @@
 /**
- * A configuration that a writer changes; it then tells a reader at another rank, which loads it.
- * What differs is what the reader is told, and how.
+ * A writer changes a configuration and notifies a reader on another rank, which loads it. The
+ * variants differ in the content and the path of the notification.
  */
 import type { Range } from '../../../base/integers.ts';
 import type { Json } from '../../../base/json.ts';
@@ -24,42 +24,44 @@ import type { Version } from '../messages.ts';
 
 export const CONFIG = 'config';
 
-/** What it is at first, and what it becomes. */
+/** The initial value and the new value. */
 export const CONFIGS = ['old', 'new'];
 const [OLD = '', NEW = ''] = CONFIGS;
 export const CONFIG_AT_FIRST = { [CONFIG]: OLD };
 
 export type Saying =
-  /** That there is something new, and no more. */
+  /** Says only that something changed. */
   | 'changed'
-  /** The number that came with the commit's answer. */
+  /** Carries the version number from the commit's response. */
   | 'version of the commit'
-  /** The number that the writer's rank has after the commit. */
+  /** Carries the version number that the writer's rank has after the commit. */
   | 'version afterwards'
-  /** That version itself: with its root a client can look up in it. */
+  /** Carries the version with its root, at which the reader can look up keys. */
   | 'root'
-  /** That there is something new, by an event of Flux. */
+  /** Says only that something changed, as a Flux event. */
   | 'event'
-  /** The same, by a request to a service that the reader has registered. */
+  /** Says only that something changed, as a request to the reader's registered service. */
   | 'request';
 
 const RELOAD = 'config.reload';
 
-/** A number is to be waited for; with a root there is nothing to wait for. */
+/**
+ * Content of a notification. The reader waits for a version number, unless it also has the root.
+ */
 type Said = { readonly rootseq?: number; readonly rootref?: string };
 type Knows = {
   readonly said: Said;
-  /** How often it has looked again in vain; left out: never. */
+  /** Number of repeated reads that were still stale. Default: 0. */
   readonly looks?: number;
 };
 
 export interface Writer {
   readonly says: Saying;
-  /** The client that is told. */
+  /** The client to notify. */
   readonly reader: string;
-  /** Whether it looks up itself what it wrote, when it has said so. */
+  /** True if the writer reads its own write after sending the notification. */
   readonly looks: boolean;
-  /** The reader's rank, where it is asked by a request. */
+  /** The reader's rank, if the notification is a request. */
   readonly at?: number;
 }
 
@@ -83,7 +85,7 @@ export function configWriter({ says, reader, looks, at = 0 }: Writer): Part {
     begins: 'waiting',
     timers: { wait: { low: ms(10), high: ms(20) } },
     states: {
-      // Until the reader listens.
+      // Gives the reader time to subscribe.
       waiting: waits('wait', 'writing'),
       writing: asks(() => kvs.commit([kvs.put(CONFIG, NEW)]), {
         states: () => is(NEW),
@@ -107,7 +109,7 @@ export function configWriter({ says, reader, looks, at = 0 }: Writer): Part {
   });
 }
 
-/** There is none in an error. */
+/** An error result has no version. */
 function versionIn(value: Json): Said {
   if (value === null) return {};
   const { rootseq, rootref } = value as Version;
@@ -123,23 +125,23 @@ function requestReload(nodeid: number): PartCall {
   return invoke({ topic: RELOAD, nodeid, operation: 'reload', key: CONFIG });
 }
 
-/** An event, or a request that wants an answer. */
+/** An event, or a request that needs a response. */
 type Reload = { readonly type: typeof RELOAD; readonly msg?: Msg };
 
 type Told = ({ readonly type: 'updated' } & Said) | Reload | HandleResult | Response;
 
-/** The lookup after it has connected anew. */
+/** Name of the future for the lookup after a reconnect. */
 const MISSED = 'missed';
 
-/** How a reader begins to listen, by what it is told. */
+/** Call with which the reader starts listening, by kind of notification. */
 const LISTENS: Partial<Readonly<Record<Saying, () => PartCall>>> = {
   event: () => listen(RELOAD),
   request: () => serve(CONFIG),
 };
 
 /**
- * @param again how long after the first time it looks once more, at whatever its rank has then, and
- *   later again if that is still old; null: it does not
+ * @param again delay before a second read from the reader's own rank, which is repeated while the
+ *   value is stale; null to read only once
  */
 export function configReader(says: Saying, again: Micros | null): Part {
   const listens = LISTENS[says];
@@ -148,7 +150,7 @@ export function configReader(says: Saying, again: Micros | null): Part {
   return connectedProgram<Knows, Told>({
     memory: { said: {} },
     begins: 'listening',
-    // It may have been told while it was cut off.
+    // The reader may have missed a notification while it was disconnected.
     again: listens ? [listens, () => kvs.startLookup(MISSED, CONFIG)] : [],
     timers: { again: (knows) => pauseBefore((knows as Knows).looks ?? 0, again ?? 0) },
     states: {
@@ -188,7 +190,7 @@ export function configReader(says: Saying, again: Micros | null): Part {
 
 const MOST_LOOKS = 12;
 
-/** Longer each time, up to some seconds in all. */
+/** Returns the delay before the next read. It grows exponentially, to a few seconds in total. */
 function pauseBefore(looks: number, again: Micros): Range {
   const length = looks === 0 ? again : again + ms(1 << looks);
   return { low: length, high: length };

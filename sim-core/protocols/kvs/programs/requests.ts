@@ -1,6 +1,6 @@
 /**
- * Requests and responses by way of the KVS: what clients do. They write what they want and wait
- * for the response of a clerk (`clerk.ts`).
+ * Client side of requests and responses through the KVS. A client writes its request and waits for
+ * the clerk's response (`clerk.ts`).
  */
 import { ms, type Micros } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
@@ -11,24 +11,24 @@ import * as kvs from '../calls.ts';
 import type { Op } from '../transaction.ts';
 
 export type Touching =
-  /** Each client has a key for its request, and the clerk watches them all. */
+  /** Each client has its own request key, and the clerk watches all of them. */
   | 'scattered'
   /** All requests and responses are appended to one key, which the clerk watches. */
   | 'touch-point'
-  /** The same key, but the clerk reads it when there is an event. */
+  /** The same key, but the clerk reads it when it receives an event. */
   | 'event'
-  /** Or when it is called; it answers when nothing is left to be served. */
+  /** The same key, but the clerk reads it on an RPC, and responds once all requests are served. */
   | 'rpc';
 
-/** The touch-point. Its lines: `A request`, and later `A response`. */
+/** The touch-point key. It has lines such as `A request` and, later, `A response`. */
 export const LOG = 'requests';
 
 export const LOOK = 'clerk.look';
 
-/** How often a client calls a clerk that does not answer. */
+/** Maximum number of retries if the clerk does not respond. */
 const PATIENCE = 100;
 
-/** Where a client finds the response. */
+/** Returns the key of a client's response. */
 export function responseKey(client: string): string {
   return `${client}.response`;
 }
@@ -41,12 +41,12 @@ export function logged(client: string, what: 'request' | 'response'): Op {
   return kvs.append(LOG, `${client} ${what}\n`);
 }
 
-// A client.
+// The client.
 
 export interface Requester {
   readonly name: string;
   readonly by: Touching;
-  /** The most that passes before it asks; 0: it asks at once. */
+  /** Maximum delay before the request. With 0 it is sent immediately. */
   readonly think: Micros;
 }
 
@@ -76,7 +76,7 @@ export function requester({ name, by, think }: Requester): Part {
         { if: ({ calls }) => calls === PATIENCE, go: 'unserved' },
         { learns: ({ calls }) => ({ calls: calls + 1 }), go: 'pausing' },
       ),
-      // It was told that there is no clerk, or that the outcome is unknown: it asks again.
+      // Retries if the clerk is not registered or the outcome is unknown.
       pausing: waits('again', 'calling'),
       served: {},
       unserved: {},

@@ -1,4 +1,4 @@
-/** Programs that are told by events: those that came while they were cut off are lost. */
+/** Reconnecting programs, which miss the events published while they were disconnected. */
 import { expect, it } from 'vitest';
 import { ms } from '../../../base/time.ts';
 import { at } from '../../../kernel/script.ts';
@@ -9,7 +9,7 @@ import { kvsModules } from '../index.ts';
 import { DOOR_AT_FIRST, keeper, watchman, type AnswerOrder } from './door.ts';
 import { configReader, configWriter } from './reload.ts';
 
-/** The broker of the client that is told is gone while there is something to tell. */
+/** The subscriber's broker is down while the events are published. */
 const outage = {
   script: [at(ms(5), crash('rank1')), at(ms(100), restart('rank1'))],
   network: { links: 'ordered', rules: [] },
@@ -21,7 +21,7 @@ function beliefsOf(node: string, events: ReturnType<typeof watch>['events']): un
 }
 
 it.each<AnswerOrder>(['as they come', 'one by one', 'by number'])(
-  'a watchman looks when it is connected again: %s',
+  'the watchman reads the key after reconnecting: %s',
   (taking) => {
     const { events } = watch({
       nodes: [
@@ -38,7 +38,7 @@ it.each<AnswerOrder>(['as they come', 'one by one', 'by number'])(
   },
 );
 
-it('a reader looks when it is connected again', () => {
+it('the reader reads the key after reconnecting', () => {
   const writer = configWriter({ says: 'event', reader: 'B', looks: false });
   const { events } = watch({
     nodes: [

@@ -1,6 +1,6 @@
 /**
- * A setting that an admin changes, and clients that watch it: `queue.limit`. What differs is how it
- * is changed, and with which flag it is watched.
+ * An admin that changes the setting `queue.limit`, and clients that watch it. The variants differ
+ * in how it is changed and in the watch flags.
  */
 import { ms, type Micros } from '../../../base/time.ts';
 import type { Fact } from '../../../kernel/facts.ts';
@@ -17,18 +17,18 @@ const DIRECTORY = 'queue';
 export const SETTING = 'queue.limit';
 export const SETTING_AT_FIRST = { [SETTING]: '10' };
 
-/** Its last value. */
+/** The setting's final value. */
 export const NEW_VALUE = '20';
 
 export type Change =
-  /** With the value that it has, then with another one. */
+  /** Writes the existing value, then the new one. */
   | 'written'
-  /** As part of the whole directory, which was made ready elsewhere. */
+  /** Replaces the whole directory with one prepared elsewhere. */
   | 'directory replaced'
-  /** Removed first, and then put there again. */
+  /** Unlinks the key, then recreates it. */
   | 'made again';
 
-/** Commits, one after the other. */
+/** Operations for each kind of change, committed one at a time. */
 const CHANGES: Readonly<Record<Change, readonly Op[]>> = {
   written: [kvs.put(SETTING, '10'), kvs.put(SETTING, NEW_VALUE)],
   'directory replaced': [
@@ -39,7 +39,7 @@ const CHANGES: Readonly<Record<Change, readonly Op[]>> = {
 
 type Changes = { readonly done: number };
 
-/** @param think the most that passes before it begins */
+/** @param think maximum delay before the first commit */
 export function admin(change: Change, think: Micros): Part {
   const ops = CHANGES[change];
   const isLast = ({ done }: Changes) => done === ops.length - 1;
@@ -64,7 +64,7 @@ function is(value: string): Fact {
   return { fact: 'believes', about: SETTING, value };
 }
 
-/** @param late the most that passes before it begins to watch */
+/** @param late maximum delay before the watch starts */
 export function watcherOf(flags: readonly WatchFlag[], late: Micros): Part {
   return connectedProgram<Record<never, never>, Response>({
     memory: {},
@@ -90,9 +90,9 @@ export function watcherOf(flags: readonly WatchFlag[], late: Micros): Part {
 type Told = HandleResult | Response;
 
 /**
- * Changes the setting, and then watches it itself.
+ * Client that changes the setting and then watches it.
  *
- * @param pause the most that passes between the two
+ * @param pause maximum delay between the write and the watch
  */
 export function selfWatcher(pause: Micros): Part {
   return connectedProgram<Record<never, never>, Told>({
@@ -101,7 +101,7 @@ export function selfWatcher(pause: Micros): Part {
     opens: 'changing',
     timers: { wait: { low: ms(10), high: ms(20) }, pause: { low: 0, high: pause } },
     states: {
-      // Until another client watches.
+      // Gives another client time to start watching.
       waiting: waits('wait', 'changing'),
       changing: {
         asks: () => kvs.commit([kvs.put(SETTING, NEW_VALUE)]),

@@ -1,6 +1,6 @@
 /**
- * Clients who submit jobs by writing one key, and a scheduler who watches it and starts a job for
- * each value: a stream of events in place of one value.
+ * Clients that submit jobs by writing one key, and a scheduler that watches it and starts a job for
+ * each value. The key is used as an event stream.
  */
 import type { Micros } from '../../../base/time.ts';
 import type { Fact } from '../../../kernel/facts.ts';
@@ -13,17 +13,17 @@ import type { WatchFlag } from '../watch-messages.ts';
 
 export const SUBMITTED = 'sched.submitted';
 
-/** What it holds before the first submission. */
+/** Contents before the first submission. */
 export const NOTHING_SUBMITTED = { [SUBMITTED]: '0\n' };
 
 export interface Submission {
   readonly value: string;
-  /** Whether it is appended to those before it. */
+  /** True if the value is appended instead of replacing the previous one. */
   readonly appends: boolean;
   readonly flags: readonly CommitFlag[];
 }
 
-/** @param think the most that passes before it submits */
+/** @param think maximum delay before the submission */
 export function submitter({ value, appends, flags }: Submission, think: Micros): Part {
   const op = appends ? kvs.append(SUBMITTED, `${value}\n`) : kvs.put(SUBMITTED, value);
   return connectedProgram<Nothing, HandleResult>({
@@ -41,10 +41,10 @@ export function submitter({ value, appends, flags }: Submission, think: Micros):
 type Nothing = Record<never, never>;
 
 /**
- * Counts what it has submitted, and writes the sum, again and again. It does not wait for answers:
- * only so can its commits be merged with each other.
+ * Client that repeatedly writes its running total of jobs. It does not wait for responses, because
+ * otherwise its commits could not be merged with each other.
  *
- * @param step the most that passes between two of them
+ * @param step maximum time between two writes
  */
 export function counting(sums: readonly number[], step: Micros): Part {
   const isLast = ({ done }: Counted) => done === sums.length;
@@ -76,7 +76,7 @@ function oneMore({ done }: Counted): Counted {
   return { done: done + 1 };
 }
 
-/** After a crash it watches again, without what it had been told before. */
+/** Watches the key. After a crash it watches again, and remembers no earlier values. */
 export function scheduler(flags: readonly WatchFlag[]): Part {
   return connectedProgram<Nothing, Response>({
     memory: {},
@@ -93,7 +93,7 @@ export function scheduler(flags: readonly WatchFlag[]): Part {
   });
 }
 
-/** One value, or all lines that there are. */
+/** Reports one belief per line of the response. */
 function hears(_memory: Nothing, told: Response): readonly Fact[] {
   return kvs.textIn(told).split('\n').map(is);
 }

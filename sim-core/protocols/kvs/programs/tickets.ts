@@ -1,6 +1,6 @@
 /**
- * Clients that draw a number: each writes its name into the queue, and takes the version that comes
- * back for its place in it. And one that commits what cannot be done.
+ * Clients that take a ticket. Each writes its name to the queue and uses the returned version as
+ * its position. One more client sends an invalid commit.
  */
 import type { Micros } from '../../../base/time.ts';
 import type { Part } from '../../../kernel/part.ts';
@@ -11,14 +11,14 @@ import type { CommitFlag, Op } from '../transaction.ts';
 
 const QUEUE = 'queue';
 
-/** One client was there before. */
+/** The queue starts with one entry. */
 export const FIRST_IN_QUEUE = { [`${QUEUE}.first`]: 'here' };
 
 export function customer(name: string, think: Micros, flags: readonly CommitFlag[]): Part {
   return committer(kvs.put(`${QUEUE}.${name}`, 'here'), think, flags);
 }
 
-/** Appends to the queue itself, which is a directory: EISDIR. */
+/** Appends to the queue directory itself, which fails with EISDIR. */
 export function invalidCustomer(think: Micros, flags: readonly CommitFlag[]): Part {
   return committer(kvs.append(QUEUE, 'here'), think, flags);
 }

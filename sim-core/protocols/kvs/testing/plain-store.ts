@@ -1,14 +1,14 @@
 /**
- * The KVS as plain code, for one client at a time: a nested map, and a list of what it was. No
- * hashes, no ranks, no events. What the real one answers a client who waits for each answer has to
- * be the same.
+ * Reference model of the KVS for a single client: a nested map and a list of snapshots, without
+ * hashes, ranks or events. A client that waits for each response must get the same results from the
+ * real KVS.
  */
 export type Step =
   | Write
   | { readonly do: 'unlink' | 'get'; readonly key: string }
-  /** Remembers the version that there is, for later. */
+  /** Saves the current version for later reads. */
   | { readonly do: 'version' }
-  /** In one of those that it remembers. */
+  /** Reads from a saved version. */
   | { readonly do: 'get then'; readonly key: string; readonly which: number };
 
 type Plain = string | Map<string, Plain>;
@@ -19,7 +19,7 @@ interface Write {
   readonly value: string;
 }
 
-/** What a client is told: a value, or an error's name. */
+/** Result of a step: a value or an error name. */
 export type Told = { readonly value: string | number | null } | { readonly error: string };
 
 const OK: Told = { value: null };
@@ -78,7 +78,7 @@ function read(root: Map<string, Plain>, key: string): Told {
   return found instanceof Map ? { error: 'EISDIR' } : { value: found };
 }
 
-/** The directory that a key is in; made, over a value if there is one, if it is to be written. */
+/** Returns a key's parent directory. For a write it is created, replacing any value on the path. */
 function directoryOf(root: Map<string, Plain>, key: string, makes: boolean) {
   let directory = root;
   for (const name of key.split('.').slice(0, -1)) {

@@ -1,4 +1,4 @@
-/** A client that makes one call after the other, and waits for each answer. */
+/** Client that makes calls in sequence and waits for each response. */
 import type { Micros } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
@@ -10,13 +10,13 @@ import type { Step } from './plain-store.ts';
 
 type Memory = { readonly done: number; readonly versions: readonly Version[] };
 
-/** Besides, it can wait for a version that it does not know of yet, or for a key. */
+/** A step, or a wait for the next version or for a key. */
 export type StepOrWait =
   | Step
   | { readonly do: 'wait' }
   | { readonly do: 'wait for'; readonly key: string };
 
-/** @param pause the most that passes before each step */
+/** @param pause maximum delay before each step */
 export function stepwise(steps: readonly StepOrWait[], pause: Micros): Part {
   const isLast = ({ done }: Memory) => done === steps.length - 1;
   return programPart<Memory, HandleResult>({

@@ -1,25 +1,25 @@
 /**
- * Stories about the KVS: commands, and after each what came of it. Between brokers a message takes
- * a millisecond, to a client no time; every command has a second to itself.
+ * Data-driven KVS tests. Each command is followed by its effects. A message takes one millisecond
+ * between brokers and no time to a client. Every command gets its own second.
  *
- *     ranks 3 test=1            how many, and what the store holds
- *     ranks 1 busy=10           rank 0 works so long on a commit
+ *     ranks 3 test=1            rank count and initial contents
+ *     ranks 1 busy=10           time that rank 0 takes per commit
  *     ranks 2 namespaces=x,y    besides the primary one
- *     ranks 1 behind=5          kvs-watch hears of roots so much later, and begins with its own
- *     ranks 2 breaks=unnoticed  a connection breaks, and no broker starts again for it
+ *     ranks 1 behind=5          kvs-watch lags by this time, and starts from its own root
+ *     ranks 2 breaks=unnoticed  a connection breaks, and no broker restarts
  *     client A 2                a client of rank 2
  *     A put test 2              append, unlink, get; version, wait 3; pause, unpause, dropcache
  *     A put test 2 SYNC         with this flag
  *     A create x                remove, list; A put test 2 namespace=x
  *     A watch test WATCH_UNIQ   with these flags; cancel test
- *     A stream test             piece by piece, once; with these flags as well
- *     A fence up 3 a 1          its part of a commit that three make together
- *     A reconnect               when its broker was gone
+ *     A stream test             chunk by chunk, once; also takes flags
+ *     A fence up 3 a 1          one part of a commit shared by three clients
+ *     A reconnect               after its broker was down
  *     A link test a             a symlink to `a`, in a directory that is put as a whole
  *     A put a 1 & B put a 2 @4  two in one second, the second 4 ms later
- *     A start one test          a lookup for which it does not wait, under a name
+ *     A start one test          a named asynchronous lookup
  *
- * and those of `story-faults.ts`.
+ * The commands of `story-faults.ts` are also available.
  */
 import { assert } from '../../../base/assert.ts';
 import { ms } from '../../../base/time.ts';
@@ -133,7 +133,7 @@ function ofNamespace(operation: string, namespace: string): PartCall {
   return invoke({ topic: `kvs.namespace-${operation}`, payload, operation, key: namespace });
 }
 
-/** RFC 11 has such objects, and `TreeObj` does not. */
+/** RFC 11 has symlink objects, but `TreeObj` does not. */
 function linked(target: string): TreeObj {
   const symlink = { type: 'symlink', data: { target } } as unknown as TreeObj;
   return { type: 'dir', data: { link: symlink } };
@@ -143,13 +143,13 @@ const WHERE = 'namespace=';
 
 function callFor(how: string, words: readonly string[]): PartCall {
   const call = CALLS[how];
-  assert(call !== undefined, `a story knows the call: ${how}`);
+  assert(call !== undefined, `the story call ${how} exists`);
   const asked = call(...words.filter((word) => !word.startsWith(WHERE)));
   const where = words.find((word) => word.startsWith(WHERE));
   return where === undefined ? asked : within(where.slice(WHERE.length), asked);
 }
 
-/** The same call, in another namespace. */
+/** Returns the same call for another namespace. */
 function within(namespace: string, { payload }: PartCall): PartCall {
   const { invocation } = payload as unknown as { readonly invocation: Invocation };
   return invoke({ ...invocation, payload: { ...invocation.payload, namespace } });

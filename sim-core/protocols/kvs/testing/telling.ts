@@ -1,4 +1,4 @@
-/** An event of a story in a few words: what was asked and answered, and which rank has what. */
+/** Transcript format of the KVS stories: requests, responses and each rank's version. */
 import type { Json } from '../../../base/json.ts';
 import { stated } from '../../../checkers/stated.ts';
 import type { TraceEvent } from '../../../kernel/event.ts';
@@ -6,7 +6,7 @@ import { errorName, type Response } from '../../flux/index.ts';
 import { textIn } from '../calls.ts';
 import { PRIMARY } from '../messages.ts';
 
-/** @param since when its chapter began */
+/** @param since start time of the chapter */
 export function lineOf(event: TraceEvent, since: number): string[] {
   const words = wordsOf(event);
   if (words === null) return [];
@@ -36,18 +36,18 @@ function wordsOf(event: TraceEvent): string | null {
   }
 }
 
-// Within a machine messages take no time, and what follows from them is told; but for the responses
-// of a watch that bring nothing.
+// Describes a send. Local messages are instant and only their effects are shown, except for watch
+// responses without a value.
 function sentWords({ node, peer, type, data }: TraceEvent): string | null {
   if (!node.startsWith('rank')) return null;
   if (peer.startsWith('rank')) return `-> ${peer}  ${type}`;
   if (type !== 'kvs-watch.lookup response') return null;
   const { msg, val } = data as { readonly msg: { readonly errnum?: number }; readonly val?: Json };
-  if (msg.errnum) return `tells ${peer}: ${errorName(msg.errnum)}, the watch is over`;
-  return val === null ? `tells ${peer}: that was all there was` : null;
+  if (msg.errnum) return `notifies ${peer}: ${errorName(msg.errnum)}, the watch ends`;
+  return val === null ? `notifies ${peer}: end of initial data` : null;
 }
 
-/** Of a watch it is told where it is answered. */
+/** Describes a lookup's response. Watch responses are shown at the rank that sends them. */
 function futureWords(data: Json): string | null {
   const { topic, future, errnum, payload } = data as unknown as FutureTold;
   if (topic !== 'kvs.lookup') return null;
@@ -82,14 +82,14 @@ function factWords(event: TraceEvent): string | null {
   const committed = stated(event, 'committed');
   if (committed) {
     const { store, key, version, value } = committed;
-    return `makes version ${version}${of(store)}: ${key} = ${String(value)}`;
+    return `creates version ${version}${of(store)}: ${key} = ${String(value)}`;
   }
   const adopted = stated(event, 'adopted');
   if (adopted) return `has version ${adopted.version}${of(adopted.store)}`;
   const read = stated(event, 'read');
   if (read && read.key !== '.') return `reads ${read.key} in version ${read.version}`;
   const told = stated(event, 'observed');
-  return told ? `tells ${told.watcher}: ${told.key} = ${String(told.value)}` : null;
+  return told ? `notifies ${told.watcher}: ${told.key} = ${String(told.value)}` : null;
 }
 
 function of(store: string): string {
