@@ -18,3 +18,11 @@ export const RAFT_STEPS: NonNullable<Guide['steps']> = {
   sends: { 'vote: yes': 'votes for {peer}', 'vote: no': 'denies {peer} its vote' },
   gets: { 'vote: yes': 'receives {peer}’s vote', 'vote: no': 'is denied {peer}’s vote' },
 };
+
+export const RAFT_TIMERS: Names = { patience: 'timeout' };
+
+export const RAFT_VALUES: Names = {
+  'it leads already': 'already the leader',
+  'it is no voter': 'not a voter',
+  'given to another worker': 'reassigned',
+};

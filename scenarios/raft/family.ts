@@ -1,7 +1,7 @@
 /** The Raft family: its lessons, sources and display names. */
 import type { Family } from '../../sim-core/run/family.ts';
 import { DOCUMENT } from '../ring/document.ts';
-import { RAFT_SAYS, RAFT_STEPS } from '../raft-words.ts';
+import { RAFT_SAYS, RAFT_STEPS, RAFT_TIMERS, RAFT_VALUES } from '../raft-words.ts';
 import { LESSONS } from './lessons.ts';
 
 export const FAMILY: Family = {
@@ -19,10 +19,11 @@ export const FAMILY: Family = {
   lessons: LESSONS,
   protocols: ['raft', 'program'],
   guide: {
-    words: { of: [], says: RAFT_SAYS },
+    words: { of: [], says: RAFT_SAYS, timers: RAFT_TIMERS, values: RAFT_VALUES },
     steps: RAFT_STEPS,
     transport: ['heartbeat', 'lease'],
     claims: {
+      'a-command-commits': 'a command is committed',
       'one-leader': 'a leader is elected',
       'no-leader': 'there is no leader',
       'leader-append-only': 'a leader only appends to its log',
@@ -54,6 +55,27 @@ export const FAMILY: Family = {
       'read-older-than-acknowledged': 'A client read a stale value',
       'committed-on-both-sides': 'Both sides of the partition committed commands',
       'nothing-commits-meanwhile': 'Commits stalled until the new server caught up',
+    },
+    didNotHappen: {
+      'split-vote': 'No vote was split',
+      'committed-entry-lost': 'No committed entry was lost',
+      'its-client-is-told-nothing': 'The minority’s client was not left without a reply',
+      'committed-while-walled-off': 'No entry was committed without a majority',
+      'two-leaders-in-a-term': 'No term had two leaders',
+      'refused-by-own-lock': 'No client was denied a lock that it holds',
+      'applied-twice': 'No command was executed twice',
+      'committed-entry-overwritten': 'No committed entry was overwritten',
+      'same-log-other-state': 'Servers with the same log never differed in state',
+      'executed-twice': 'No step was executed twice',
+      'result-recorded-twice': 'No job got two results',
+      'no-leader-for-long': 'The cluster was never without a leader for 100 ms',
+      'healthy-leader-deposed': 'No healthy leader was deposed',
+      'no-leader-lasts': 'There were no endless elections',
+      'leads-for-ever-without-a-majority': 'No leader stayed on without a majority',
+      'answered-for-another-command': 'No client got an ack for another client’s command',
+      'read-older-than-acknowledged': 'No client read a stale value',
+      'committed-on-both-sides': 'At most one side of the partition committed commands',
+      'nothing-commits-meanwhile': 'No commit had to wait for the new server',
     },
   },
 };

@@ -36,7 +36,8 @@ export const NO_CONFIGURATION: Configuration = configurationOf([]);
 // Majorities.
 
 /**
- * Returns the highest index that a majority of the voters has reached. During a joint change, a↵ * majority of the outgoing voters must have reached it too. Other servers do not count.
+ * Returns the highest index that a majority of the voters has reached. During a joint change, a
+ * majority of the outgoing voters must have reached it too. Other servers do not count.
  *
  * @param placeOf returns the index that a server has reached, or 0 if it has not started
  */

@@ -1,7 +1,7 @@
 /**
- * Known answers, most of them computed with etcd's raft (etcd-io/raft at cdfbeed3, Apache License
- * 2.0): who has won, what is committed, what a change makes of a configuration, snapshots, reads
- * and votes. Rows in which etcd differs from Ongaro's thesis are not among them.
+ * Known-answer tests, most of them computed with etcd's raft (etcd-io/raft at cdfbeed3, Apache
+ * License 2.0). They cover election results, commit indexes, configuration changes, snapshots,
+ * reads and votes. Cases in which etcd differs from Ongaro's thesis are omitted.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -25,7 +25,7 @@ const ROWS = readFileSync(file, 'utf8')
   .split('\n')
   .map((line) => JSON.parse(line));
 
-/** The rows of a kind, and how many there have to be. */
+/** Returns the rows of one kind and checks their number. */
 function rows(about, count) {
   const found = ROWS.filter((row) => row.about === about);
   it(`has ${count} rows about ${about}`, () => expect(found.length).toBe(count));
@@ -198,7 +198,9 @@ const LEAST_ELECTION_TIMEOUT = 150;
 
 const NOTHING = { state: null, sessions: {}, clock: 0 };
 
-/** A snapshot up to an index, if that is not 0, and entries of these terms behind it. */
+/**
+ * Returns a disk with a snapshot up to an index (none for 0), followed by entries of these terms.
+ */
 function diskWith(lastIndex, lastTerm, terms) {
   const snapshot = { lastIndex, lastTerm, configuration: configurationOf(VOTERS), ...NOTHING };
   return {

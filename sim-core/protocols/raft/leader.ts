@@ -1,7 +1,7 @@
 /**
- * A Raft leader's state: when it does what `replication.ts` says, and what the parts of the thesis
- * add to it. Their rules need no input of their own: each looks, after whatever came in, whether it
- * is due.
+ * The leader state of a Raft server. It decides when the rules in `replication.ts` and the thesis's
+ * extensions run. The extensions need no inputs of their own, because their guards are checked
+ * after every input.
  */
 import {
   clearTimer,
@@ -88,13 +88,13 @@ export function leader(settings: Settings) {
   });
 }
 
-/** A round of heartbeats, with what the others lack. */
+/** Sends a round of heartbeats, with the entries that each follower lacks. */
 function beat({ reads: way }: Settings) {
   const round = way === 'lease' ? [update(reads.startRound), startLease] : [];
   return [...round, send(replication.appendEntries)];
 }
 
-/** What enough servers have is committed, applied and answered. */
+/** Commits and applies the entries that enough servers have, and replies to their clients. */
 function commit({ applying, commitment }: Settings) {
   return [
     update((server: Server) => replication.commit(server, commitment)),
@@ -104,7 +104,7 @@ function commit({ applying, commitment }: Settings) {
   ];
 }
 
-/** Most answers bring no news: then nothing is changed, and nothing said. */
+/** Most replies carry no new information, and cause neither an update nor a fact. */
 function appendEntriesReply(settings: Settings) {
   const hear = hearFollower(settings);
   const isHeard = countsRounds(settings) ? replication.isOfThisTerm : replication.isFirstReply;
@@ -121,7 +121,7 @@ function appendEntriesReply(settings: Settings) {
   ];
 }
 
-/** Any answer says that its sender is there, and follows no later leader. */
+/** Any reply shows that its sender is up and follows no later leader. */
 function hearFollower(settings: Settings) {
   return [
     ...(settings.stepsDownWithoutQuorum ? [update(replication.noteReply)] : []),
@@ -152,25 +152,25 @@ function clientRequest(settings: Settings) {
   ];
 }
 
-/** It takes nothing more into its log. */
+/** Redirects requests during a transfer, so that the log stops growing. */
 function whileHandingOver({ transfers }: Settings) {
   const elsewhere = { guard: when(transfer.isTransferring), actions: reply(transfer.sendToTarget) };
   return transfers ? [elsewhere] : [];
 }
 
-/** Each retry begins a session of its own: what is not used expires. */
+/** Each retry starts its own session. Unused sessions expire. */
 function sessionCalls(settings: Settings) {
   const append = [...stamp(settings), update(replication.appendCommand), ...spread(settings)];
   const taken = [...whileHandingOver(settings), { actions: append }];
   return { RegisterClient: taken, KeepAlive: taken };
 }
 
-/** Where entries bear the cluster's time. */
+/** Advances the cluster time, if entries carry timestamps. */
 function stamp({ sessionsExpire }: Settings) {
   return sessionsExpire ? [update(tellTime)] : [];
 }
 
-/** What has just been appended goes to the disk, and to the others. */
+/** Persists the entry that was just appended and replicates it. */
 function spread(settings: Settings) {
   return [
     fact(replication.appended),
@@ -199,7 +199,7 @@ function snapshotCalls(settings: Settings) {
   };
 }
 
-// Members.
+// Membership.
 
 function operatorCalls(settings: Settings) {
   const known = { guard: when(membership.isKnownChange), actions: [] };
@@ -290,7 +290,7 @@ function timedOut(server: Server) {
   return membership.answerChange(server, 'TIMEOUT', null);
 }
 
-// Handing over.
+// Leadership transfer.
 
 function transferRules({ transfers }: Settings) {
   if (!transfers) return [];
@@ -311,7 +311,10 @@ function transferFailed(server: Server) {
   return transfer.answerTransfer(server, 'TIMEOUT');
 }
 
-/** It steps down: because of the target, if that was told to stand and there is a newer term. */
+/**
+ * Replies to the operator on stepping down. The transfer succeeded if TimeoutNow was sent and there
+ * is a newer term.
+ */
 function handedOver(server: Server, input: Input) {
   const isDone = server.transfer?.isSent && 'term' in input && isNewer(server, input);
   return transfer.answerTransfer(server, isDone ? 'OK' : 'NOT_LEADER');
@@ -359,7 +362,7 @@ function readRules(settings: Settings) {
   ];
 }
 
-/** What waits for this leader is told to look for the next one. */
+/** Redirects all pending requests when the leader steps down. */
 function endParts(settings: Settings) {
   const changes = [
     clearTimer(() => ROUND),

@@ -1,20 +1,20 @@
-/** Which of the timers that leases run on ends a lease. */
+/** Lease timers: which of them ends the lease when it fires. */
 import { expect, it } from 'vitest';
 import { endLease, isLeaseNews, leaseOfRound, NO_READS } from './reads.ts';
 import { server } from './testing/servers.ts';
 
 it.each([
-  ['the newest round that a majority has answered', '5', { ended: 5 }],
-  ['a round that is still to be answered', '6', { ended: 6 }],
-  ['an earlier one, which does not matter any more', '4', {}],
-  ['one of an earlier term, when there were more', '9', {}],
-])('the time is over of %s', (_, key, told) => {
+  ['the newest round that a majority has acknowledged', '5', { ended: 5 }],
+  ['a round that is not acknowledged yet', '6', { ended: 6 }],
+  ['an earlier round, which no longer matters', '4', {}],
+  ['a higher round from an earlier term', '9', {}],
+])('handles the timer of %s', (_, key, told) => {
   const reading = { ...NO_READS, round: 6, acknowledged: { S2: 5, S3: 3 } };
   const changed = endLease(server({ currentTerm: 2, reading }), { type: 'lease', key });
   expect(changed).toEqual('ended' in told ? { reading: { ...reading, ...told } } : {});
 });
 
-/** A leader in this round, of which a majority has answered that one. */
+/** Returns a leader in `round`, with an earlier round acknowledged by a majority. */
 function inRound(round, answered) {
   return server({
     currentTerm: 2,
@@ -22,7 +22,7 @@ function inRound(round, answered) {
   });
 }
 
-it('a leader of long standing uses its timers again, and knows whose time is over', () => {
+it('a long-lived leader reuses its timers and maps each to the right round', () => {
   const keys = Array.from({ length: 2000 }, (_, round) => leaseOfRound(inRound(round, 0)).key);
   expect(new Set(keys).size).toBe(256);
   const over = (round) => endLease(inRound(1026, 1023), { type: 'lease', key: keys[round] });
@@ -31,7 +31,7 @@ it('a leader of long standing uses its timers again, and knows whose time is ove
   expect(over(1025).reading.ended).toBe(1025);
 });
 
-it('a round whose timer a later one has taken gives no lease', () => {
+it('a round whose timer was reused by a later round gives no lease', () => {
   expect(isLeaseNews(inRound(260, 5))).toBe(true);
   expect(isLeaseNews(inRound(261, 5))).toBe(false);
 });

@@ -1,14 +1,15 @@
 /**
- * A client library: other parts of its node give it commands, and are told the answers. So the next
- * command may depend on the last answer, which a client with a list of commands cannot have.
+ * Raft client library. Other parts of its node submit commands and are called back with the
+ * responses. So the next command can depend on the last response, which a client with a fixed list
+ * of commands cannot do.
  *
  *     program                        library                           servers
  *        | -- command {command} ------> | -- ClientRequest -------------> |
  *        |                              | <- ClientReply OK ------------- |
  *        | <- answered {command, ...} - |
  *
- * It has one command underway at a time; the others wait, in the order in which they came. It looks
- * for the leader as `client.machine.ts` does, and its commands are as safe to ask for again.
+ * One command is in flight at a time, and the others wait in a FIFO queue. The library finds the
+ * leader as `client.machine.ts` does, and its retries are equally safe.
  */
 import type { Json } from '../../base/json.ts';
 import { address, type NodeId } from '../../base/names.ts';
@@ -28,24 +29,26 @@ import { requestId, type ClientReply, type Command, type Delivered } from './mes
 
 export interface LibraryProgram {
   readonly servers: readonly NodeId[];
-  /** After so many requests of one command it gives up: its outcome is unknown. */
+  /**
+   * Number of attempts after which the library gives up on a command. The outcome is then unknown.
+   */
   readonly attempts: number;
-  /** What answers on each server. */
+  /** The part that handles requests on each server. */
   readonly part: string;
-  /** What its operations are on, in histories; null: its commands are none. */
+  /** The key of the library's operations in histories, or null to record none. */
   readonly key: string | null;
 }
 
-/** A command, and the part that waits for its answer. */
+/** A command, and the part that waits for its response. */
 type Asked = { readonly part: string; readonly command: Json };
 
 export type Library = {
   readonly self: NodeId;
-  /** Of the command underway, and so the number of commands it has taken up. */
+  /** Sequence number of the command in flight, which is also the number of commands started. */
   readonly sequenceNum: number;
   /** The server that the client currently contacts. */
   readonly server: NodeId;
-  /** How often it asked for the command underway. */
+  /** Number of attempts for the command in flight. */
   readonly asked: number;
   readonly underway: Asked | null;
   readonly waiting: readonly Asked[];
@@ -69,7 +72,7 @@ export function libraryChart({ servers, attempts, part, key }: LibraryProgram) {
   const operation = (current: Library) => operationOn(key ?? '', current);
   const begins = key === null ? [] : [beginOperation(operation)];
   const begin = [update(takeUp), persist(), ...begins, ...ask];
-  /** To the next command, if one waits. */
+  /** Returns the transitions that finish a command and start the next, if one is queued. */
   function over<I>(isOver: Rule<I, boolean>, tell: Rule<I, PartCall>, ending: Rule<I, End>) {
     const tells = [...(key === null ? [] : [end(ending)]), call(tell)];
     const isOverAndMore = (library: Library, input: I) =>
@@ -116,7 +119,7 @@ export function libraryChart({ servers, attempts, part, key }: LibraryProgram) {
   });
 }
 
-// What it is asked for.
+// Commands from other parts.
 
 function queue({ waiting }: Library, { from, command }: Ask): Partial<Library> {
   return { waiting: [...waiting, { part: from, command }] };
@@ -135,7 +138,7 @@ function rest(): Partial<Library> {
   return { underway: null };
 }
 
-// What it asks for.
+// Requests to servers.
 
 function count({ asked }: Library): Partial<Library> {
   return { asked: asked + 1 };
@@ -161,7 +164,7 @@ function follow({ server }: Library, { leaderHint }: ClientReply): Partial<Libra
   return { server: leaderHint ?? server };
 }
 
-// What it is told, and tells.
+// Replies and callbacks.
 
 function isAwaited({ self, sequenceNum }: Library, { request: about }: { request: string }) {
   return about === requestId({ clientId: self, sequenceNum, command: null });
@@ -188,7 +191,7 @@ function unknown(): End {
   return { outcome: 'info', error: 'gave up' };
 }
 
-/** It may have been carried out, or yet be. */
+/** Reports an unknown outcome: the command may have been executed, or may still be. */
 function gaveUp({ underway }: Library): PartCall {
   const command = underway?.command ?? null;
   return { part: underway?.part ?? '', type: 'unanswered', payload: { command } };

@@ -1,4 +1,4 @@
-/** A client library whose program decides by the last answer what it asks next. */
+/** The client library, with a program whose next command depends on the last response. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { defineNode } from '../../kernel/part.ts';
@@ -17,7 +17,7 @@ interface Answered {
 
 type Memory = { readonly value: number; readonly answers: readonly number[] };
 
-/** Adds as much as there is already: 1, 2, 4, 8 ... Each command needs the answer before it. */
+/** Doubles the counter: 1, 2, 4, 8 ... Each command needs the previous response. */
 const doubling = programPart<Memory, Answered>({
   memory: { value: 1, answers: [] },
   begins: 'waiting',
@@ -44,11 +44,11 @@ const doubling = programPart<Memory, Answered>({
 });
 
 describe('a program with a Raft client library', () => {
-  it('asks for what the last answer makes it want', () => {
+  it('derives each command from the last response', () => {
     expect(answersIn({})).toEqual([1, 2, 4, 8, 16]);
   });
 
-  it('is not wronged by lost messages, or by a leader that dies', () => {
+  it('tolerates lost messages and a leader crash', () => {
     const network = {
       links: 'unordered',
       rules: [
@@ -63,7 +63,7 @@ describe('a program with a Raft client library', () => {
     }
   });
 
-  it('is told when the library gives up, and that says nothing of the command', () => {
+  it('is notified when the library gives up', () => {
     const dead = SERVERS.map((server) => at(ms(300), crash(server)));
     expect(stateAfter({ script: dead }, { attempts: 3 })).toMatchObject({ value: 'givenUp' });
   });

@@ -1,11 +1,11 @@
 /**
- * Liveness mode: five servers suffer a swarm of faults; then a majority of them and the client are
- * healed, everything else stays as broken as it is, and from then on there must be a leader, and
- * every command be answered in time.
+ * Liveness mode. Five servers suffer a swarm of faults. Then a core of three servers and the client
+ * is healed, while all other faults remain. From then on there must be a leader, and every command
+ * must get a reply in time.
  *
- * Without walls and clogs, that is. Outside the core these stay, and a server that can send but not
- * receive goes on standing for election and deposes every leader: plain Raft does not converge
- * then. With PreVote the core keeps its leader (thesis, 9.6).
+ * This excludes partitions and clogs, which remain outside the core. A server that can send but not
+ * receive keeps starting elections and deposes every leader, so plain Raft does not converge. With
+ * PreVote the core keeps its leader (thesis, 9.6).
  */
 import { expect, it } from 'vitest';
 import { ratio } from '../../base/integers.ts';
@@ -23,7 +23,7 @@ import { safety } from './claims/claims.ts';
 import { counter, raftClient, raftServer, type RaftOptions } from './index.ts';
 
 const RUNS = 50;
-/** In the midst of it: the swarm would have gone on until the end. */
+/** The core is healed while the swarm, which would last until the end, is still active. */
 const HEALED = ms(2000);
 const CONVERGED = ms(4000);
 const SERVERS = ['S1', 'S2', 'S3', 'S4', 'S5'];
@@ -38,21 +38,21 @@ const swarm = {
 
 const healed: Intervention = { do: 'fault', at: HEALED, fault: { type: 'liveness', core: CORE } };
 
-it('a healed majority answers a command, whatever else stays broken', () => {
+it('a healed majority replies to a command, whatever else stays broken', () => {
   const silent = seeds(RUNS).filter((seed) => {
     const { answers, wrong } = runWith(seed, [swarm, healed]);
     expect(wrong, `seed ${seed}`).toEqual([]);
     return answers === 0;
   });
-  expect(silent, 'seeds without an answer').toEqual([]);
+  expect(silent, 'seeds without a reply').toEqual([]);
 });
 
-it('needs the core: left alone, some swarms leave no server to answer', () => {
+it('without a healed core, some swarms leave no server able to reply', () => {
   const silent = seeds(RUNS).filter((seed) => runWith(seed, [swarm]).answers === 0);
   expect(silent.length).toBeGreaterThan(0);
 });
 
-it('does not converge under every wall: a server that receives nothing deposes all', () => {
+it('does not converge if a server that receives nothing deposes every leader', () => {
   const walled = { ...swarm, kinds: SWARM_KINDS };
   const runs = seeds(RUNS).map((seed) => runWith(seed, [walled, healed]));
   const silent = runs.filter(({ answers }) => answers === 0);
@@ -64,7 +64,7 @@ it('does not converge under every wall: a server that receives nothing deposes a
   }
 });
 
-it('keeps its leader under every wall with PreVote, if one without a majority steps down', () => {
+it('keeps its leader under every partition with PreVote and CheckQuorum', () => {
   const walled = { ...swarm, kinds: SWARM_KINDS };
   const deposed = (built: Built) =>
     seeds(RUNS).filter((seed) => {
@@ -79,8 +79,8 @@ function seeds(count: number): number[] {
 }
 
 /**
- * How often the client was answered after the healing, how many leaders were deposed once that was
- * over, and which properties were broken.
+ * Returns the number of acks after healing, the number of leaders deposed after the cluster had
+ * time to settle, and the verdicts that do not hold.
  */
 function runWith(seed: number, interventions: readonly Intervention[], built = BUILT) {
   let answers = 0;
@@ -126,11 +126,12 @@ function cluster(more: Partial<RaftOptions> = {}): Built {
 const CONVERGES: ClaimWords = {
   name: 'converges',
   kind: 'eventually',
-  sentence: 'Once a majority is healed, it has a leader and answers every command within a second.',
+  sentence:
+    'Once a majority is healed, it has a leader and replies to every command within a second.',
   source: 'In Search of an Understandable Consensus Algorithm, section 5.6',
 };
 
-/** The newest leader leads still. It may be one of the others: not healed, but well. */
+/** Holds if the newest leader is still leader. It may be a working server outside the core. */
 function oneLeads(): Settled {
   return {
     otherwise: 'There is no leader in the newest term',

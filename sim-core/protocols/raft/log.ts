@@ -1,11 +1,11 @@
 /**
- * A server's log, which may have a beginning (section 7): a snapshot stands for what was before.
+ * A server's log, whose prefix may be replaced by a snapshot (section 7).
  *
  *     index         1  2  3 | 4  5  6
  *     term          1  1  2 | 2  2  3       snapshot.lastIndex 3, firstIndex 4, log of 3 entries
  *
  * After a crash between the two writes of a snapshot, the log may still have entries that the
- * snapshot stands for: `firstIndex` is on the disk with the log, and says so.
+ * snapshot covers. `firstIndex` is persisted with the log and reveals this.
  */
 import type { Fact } from '../../kernel/facts.ts';
 import type { Configuration } from './configuration.ts';
@@ -18,7 +18,7 @@ export function lastIndex({ log, firstIndex }: Pick<Server, 'log' | 'firstIndex'
   return firstIndex + log.length - 1;
 }
 
-/** 0 for the place before the first entry of all; `UNKNOWN` where a server has no entry. */
+/** Returns the term at an index: 0 for index 0, and `UNKNOWN` if the server has no entry there. */
 export function termAt({ log, firstIndex, snapshot }: Log, index: number): number {
   const entry = log[index - firstIndex];
   if (entry !== undefined) return entry.term;
@@ -26,20 +26,23 @@ export function termAt({ log, firstIndex, snapshot }: Log, index: number): numbe
   return snapshot && index === snapshot.lastIndex ? snapshot.lastTerm : UNKNOWN;
 }
 
-/** No term equals it. */
+/** Differs from every real term. */
 const UNKNOWN = -1;
 
-/** Whether it has committed an entry of its own term: then no more was ever committed. */
+/**
+ * True if the leader has committed an entry of its own term, so that its commit index is up to
+ * date.
+ */
 export function knowsCommitted(server: Server): boolean {
   return termAt(server, server.commitIndex) === server.currentTerm;
 }
 
-/** The entries from this index on. */
+/** Returns the entries from this index on. */
 export function entriesFrom({ log, firstIndex }: Log, index: number): readonly LogEntry[] {
   return index >= firstIndex + log.length ? NO_ENTRIES : log.slice(index - firstIndex);
 }
 
-/** The last index that a snapshot stands for; 0 if there is none. */
+/** Returns the last index that the snapshot covers, or 0 if there is none. */
 export function snapshotIndex({ firstIndex }: Pick<Server, 'firstIndex'>): number {
   return firstIndex - 1;
 }
@@ -50,10 +53,11 @@ export function appendedAfter(index: number, entries: readonly LogEntry[]): read
 
 export const NO_ENTRIES: readonly LogEntry[] = [];
 
-// The configuration out of the log.
+// Configurations in the log.
 
 /**
- * The latest one up to an index; what a snapshot says, or the first one, where the log has none.
+ * Returns the latest configuration up to an index, falling back to the snapshot's and then the
+ * initial one.
  */
 export function configurationAt(server: Server, index: number): Configuration {
   const { log, firstIndex, snapshot, first, configuration } = server;
@@ -64,13 +68,13 @@ export function configurationAt(server: Server, index: number): Configuration {
   return snapshot?.configuration ?? first ?? configuration;
 }
 
-/** After the log has changed: cutting it off brings the one before back. */
+/** Recomputes the configuration after the log has changed. Truncation restores the previous one. */
 export function recallConfiguration(server: Server): Partial<Server> {
   const configuration = configurationAt(server, lastIndex(server));
   return configuration === server.configuration ? {} : { configuration };
 }
 
-/** Where the latest one is; 0 if it is not in the log. */
+/** Returns the index of the latest configuration, or 0 if it is not in the log. */
 export function configurationIndex({ log, firstIndex }: Server): number {
   const place = log.findLastIndex(({ configuration }) => configuration !== undefined);
   return place < 0 ? 0 : firstIndex + place;

@@ -1,4 +1,4 @@
-/** One server while members change, input by input. */
+/** Membership changes on one server, input by input. */
 import { describe, expect, it } from 'vitest';
 import { configurationOf } from './configuration.ts';
 import { answer, elect, leading, sentBy, startServer, told } from './testing/one-server.ts';
@@ -16,7 +16,7 @@ function write(driven, sequenceNum) {
   return driven.take({ type: 'ClientRequest', from: 'A', clientId: 'A', sequenceNum, command });
 }
 
-/** The first entry of a log, from S2. */
+/** Delivers the first log entry from S2. */
 function brings(driven, first, leaderCommit = 0) {
   const from = { term: first.term, leaderId: 'S2', from: 'S2', leaderCommit };
   driven.take({
@@ -30,7 +30,7 @@ function brings(driven, first, leaderCommit = 0) {
 
 const statuses = (effects) => told(effects).map(({ payload }) => payload.status);
 
-it('a configuration that is cut off a log brings the one before it back', () => {
+it('truncating a configuration restores the previous one', () => {
   const driven = startServer(FOUR);
   brings(driven, { ...entry(1), configuration: configurationOf(['S1', 'S2']) });
   expect(driven.server.configuration.voters).toEqual(['S1', 'S2']);
@@ -38,13 +38,13 @@ it('a configuration that is cut off a log brings the one before it back', () => 
   expect(driven.server.configuration.voters).toEqual(THREE);
 });
 
-it('a smaller majority commits at once what it has already', () => {
+it('a smaller majority immediately commits the entries that it has', () => {
   const driven = leading({ servers: ['S1', 'S2'], changes: 'repaired' });
   expect(statuses(write(driven, 1))).toEqual([]);
   expect(statuses(operate(driven, { op: 'RemoveServer', oldServer: 'S2' }))).toEqual(['OK', 'OK']);
 });
 
-it('a new leader leaves the joint configuration that another one began', () => {
+it('a new leader leaves the joint configuration that another leader began', () => {
   const driven = startServer({ changes: 'joint' });
   const configuration = { ...configurationOf(['S1', 'S2']), outgoing: THREE };
   brings(driven, { ...entry(1), configuration });
@@ -54,13 +54,13 @@ it('a new leader leaves the joint configuration that another one began', () => {
 });
 
 describe('a learner', () => {
-  it('gets entries', () => {
+  it('receives entries', () => {
     const driven = leading(FOUR);
     const sent = sentBy(operate(driven, { op: 'AddLearner', newServer: 'S4' }));
     expect(sent.map(({ to }) => to)).toEqual(['S2/raft', 'S3/raft', 'S4/raft']);
   });
 
-  it('does not stand, although it was told to while it was a voter', () => {
+  it('ignores a TimeoutNow that was sent while it was a voter', () => {
     const driven = startServer({ ...FOUR, transfers: true });
     const configuration = { ...configurationOf(['S2', 'S3']), learners: ['S1'] };
     brings(driven, { ...entry(1), configuration }, 1);
@@ -68,7 +68,7 @@ describe('a learner', () => {
     expect(driven.state).toBe('follower');
   });
 
-  it('votes if it is asked: it may be a voter, and not know yet', () => {
+  it('votes on request, because it may be a voter without knowing it', () => {
     const driven = startServer(FOUR);
     const configuration = { ...configurationOf(['S2', 'S3']), learners: ['S1'] };
     brings(driven, { ...entry(1), configuration });
@@ -82,7 +82,7 @@ describe('a server that is added', () => {
   const ADD = { op: 'AddServer', newServer: 'S4' };
   const ROUND_IS_LONG = { type: 'roundTimeout', key: '' };
 
-  it('has until the next check to answer', () => {
+  it('has until the next quorum check to reply', () => {
     const driven = leading({ ...FOUR, catchesUp: false, stepsDownWithoutQuorum: true });
     operate(driven, ADD);
     driven.take({ type: 'quorumTimeout', key: '' });
@@ -90,7 +90,7 @@ describe('a server that is added', () => {
   });
 
   it.each(['AddServer', 'AddLearner'])(
-    'is taken to have nothing, whatever it once had: %s',
+    'is assumed to have an empty log, even if it was a member: %s',
     (op) => {
       const driven = leading(FOUR);
       answer(driven, { from: 'S3', matchIndex: 1 });
@@ -102,14 +102,14 @@ describe('a server that is added', () => {
     },
   );
 
-  it('is given up if it gets no further for an election timeout', () => {
+  it('is abandoned if it makes no progress for an election timeout', () => {
     const driven = leading(FOUR);
     operate(driven, ADD);
     expect(statuses(driven.take(ROUND_IS_LONG))).toEqual(['TIMEOUT']);
     expect(driven.server.configuration.voters).toEqual(THREE);
   });
 
-  /** Two commands come in each round: S4 has all that was there when that began, and no more. */
+  /** Two commands arrive in each round. S4 gets only the entries from before the round began. */
   function afterTenRounds(slow) {
     const driven = leading(FOUR);
     operate(driven, ADD);
@@ -123,14 +123,14 @@ describe('a server that is added', () => {
       }
       effects = answer(driven, { from: 'S4', matchIndex: until });
     }
-    return { told: statuses(effects), voters: driven.server.configuration.voters };
+    return { replies: statuses(effects), voters: driven.server.configuration.voters };
   }
 
   it('votes after ten rounds, if the last was short', () => {
-    expect(afterTenRounds(9)).toEqual({ told: [], voters: FOUR.servers });
+    expect(afterTenRounds(9)).toEqual({ replies: [], voters: FOUR.servers });
   });
 
-  it('is given up if the last was not', () => {
-    expect(afterTenRounds(10)).toEqual({ told: ['TIMEOUT'], voters: THREE });
+  it('is abandoned if the last round was slow', () => {
+    expect(afterTenRounds(10)).toEqual({ replies: ['TIMEOUT'], voters: THREE });
   });
 });

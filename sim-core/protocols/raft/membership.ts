@@ -1,12 +1,12 @@
 /**
- * How a cluster gets other members (thesis, chapter 4). A configuration is an entry of the log, and
- * counts as soon as it is there; the leader makes one change after the other:
+ * Membership changes (thesis, chapter 4). A configuration is a log entry and takes effect as soon
+ * as it is appended. The leader makes one change at a time:
  *
- *     asked -> new voters are brought up to date -> the last change is committed -> an entry
+ *     request -> new voters catch up -> the previous change is committed -> append
  *
- * One server at a time has a gap as it was published: another leader's change may sit in a log
- * where this leader does not see it. The repair (Ongaro, raft-dev, 2015) waits for an entry of the
- * leader's own term to be committed.
+ * Single-server changes have a bug as published: another leader's change may be in a log that this
+ * leader cannot see. The fix (Ongaro, raft-dev, 2015) waits until an entry of the leader's own term
+ * is committed.
  */
 import type { Outgoing } from '../../kernel/effects.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -28,36 +28,39 @@ import { requestId, type Command, type ConfigurationRequest, type Status } from 
 import { appendEntriesTo, appendOwn, followersOf, toClient } from './replication.ts';
 import type { Places, Server } from './server.ts';
 
-/** Published: one server at a time, without the repair. */
+/** `published` is one server at a time without the fix, and `repaired` is with it. */
 export type ChangeRule = 'published' | 'repaired' | 'joint';
 
-/** What a leader has been asked for and has not yet in its log. */
+/** Changes that the leader has accepted but not yet appended. */
 export type Changing = {
-  /** The oldest first. */
+  /** Oldest first. */
   readonly asked: readonly AskedChange[];
-  /** For the oldest: servers that are to become voters, and are not up to date. */
+  /** Catch-up of the servers that the oldest change makes voters. */
   readonly catchUp: CatchUp | null;
 };
 
 type AskedChange = Command & { readonly changes: readonly Change[] };
 
-/** In rounds: each is over when they have what the log had when it began (section 4.2.1). */
+/**
+ * Catch-up proceeds in rounds. A round ends when the new servers have every entry that the log had
+ * at its start (section 4.2.1).
+ */
 type CatchUp = {
   readonly servers: readonly NodeId[];
   readonly round: number;
   readonly until: number;
-  /** How far they were when the timer was set. */
+  /** The slowest new server's match index when the timer was set. */
   readonly matched: number;
-  /** This round has taken longer than an election timeout. */
+  /** True if this round has taken longer than an election timeout. */
   readonly isSlow: boolean;
 };
 
 const NOTHING_ASKED: Changing = { asked: [], catchUp: null };
 
-/** After so many the last one has to have been short. */
+/** Number of catch-up rounds. The last must be shorter than an election timeout. */
 const ROUNDS = 10;
 
-// Changes that are asked for.
+// Change requests.
 
 export function askChange(server: Server, request: ConfigurationRequest): Partial<Server> {
   const { clientId, sequenceNum, command } = request;
@@ -66,7 +69,7 @@ export function askChange(server: Server, request: ConfigurationRequest): Partia
   return { changing: { ...changing, asked: [...changing.asked, asked] } };
 }
 
-/** The operator has asked again, and will be answered when it is done. */
+/** True for a retry of a pending change. The operator gets a reply when the change completes. */
 export function isKnownChange(server: Server, request: ConfigurationRequest): boolean {
   const id = requestId(request);
   const { log, firstIndex, commitIndex, changing = NOTHING_ASKED } = server;
@@ -84,7 +87,8 @@ interface Arguments {
 }
 
 function changesOf({ type, command }: ConfigurationRequest): readonly Change[] {
-  const { newServer = '', oldServer = '', changes = [] } = command as Arguments; // See there.
+  // See `ConfigurationRequest`.
+  const { newServer = '', oldServer = '', changes = [] } = command as Arguments;
   switch (type) {
     case 'AddServer':
       return [{ do: 'voter', server: newServer }];
@@ -97,7 +101,7 @@ function changesOf({ type, command }: ConfigurationRequest): readonly Change[] {
   }
 }
 
-// New voters are brought up to date.
+// Catch-up of new voters.
 
 function newVotersOf({ configuration, changing }: Server): readonly NodeId[] {
   const changes = changing?.asked[0]?.changes ?? [];
@@ -117,7 +121,10 @@ export function startCatchUp(server: Server): Partial<Server> {
   return { ...places, changing: { ...(server.changing ?? NOTHING_ASKED), catchUp } };
 }
 
-/** One of these that is no member may once have been, and have another disk by now. */
+/**
+ * Forgets the progress of those given servers that are not members. A former member may have a new
+ * disk by now.
+ */
 function forgetStrangers(
   server: Server,
   servers: readonly NodeId[],
@@ -134,7 +141,7 @@ export function sendToNew(server: Server): readonly Outgoing[] {
   return servers.map((one) => appendEntriesTo(server, one));
 }
 
-/** How far the slowest of them is. */
+/** Returns the lowest match index among these servers. */
 function slowestOf({ matchIndex }: Pick<Server, 'matchIndex'>, servers: readonly NodeId[]): number {
   return Math.min(...servers.map((server) => matchIndex[server] ?? 0));
 }
@@ -145,7 +152,7 @@ export function isRoundOver(server: Server): boolean {
   return catchUp.until <= slowestOf(server, catchUp.servers);
 }
 
-/** The last one has to be short: else they would hold the cluster up as voters. */
+/** The last round must be short, or the new voters would stall the cluster. */
 export function nextRound(server: Server): Partial<Server> {
   return caughtUp(server, ({ round, isSlow, ...catchUp }) => {
     const isLast = round === ROUNDS;
@@ -155,7 +162,7 @@ export function nextRound(server: Server): Partial<Server> {
   });
 }
 
-/** An election timeout has passed. */
+/** True if the new servers made no progress during an election timeout. */
 export function isStuck(server: Server): boolean {
   const catchUp = server.changing?.catchUp;
   if (!catchUp || ROUNDS < catchUp.round) return false;
@@ -190,13 +197,15 @@ export function isCatchingUp({ changing }: Server): boolean {
 
 // One change at a time.
 
-/** The latest change is committed, and with the repair an entry of this leader's term, too. */
+/**
+ * True if the latest change is committed and, with the fix, so is an entry of this leader's term.
+ */
 export function mayChange(server: Server, rule: ChangeRule): boolean {
   if (server.commitIndex < configurationIndex(server)) return false;
   return rule !== 'repaired' || knowsCommitted(server);
 }
 
-/** A change that was asked for is due: it is made, refused, or there is nothing to change. */
+/** True if a requested change can now be handled: appended, rejected or found to change nothing. */
 export function isChangeDue(server: Server, rule: ChangeRule): boolean {
   const { changing = NOTHING_ASKED, configuration } = server;
   if (changing.asked.length === 0 || isJoint(configuration)) return false;
@@ -211,7 +220,7 @@ function nextConfiguration(
   return (rule === 'joint' ? enterJoint : changeOne)(configuration, changes);
 }
 
-/** Why a change cannot be, or that all is as it should be already; null: it makes a difference. */
+/** Returns why a change is invalid or unnecessary, or null if it should be appended. */
 export function changeVerdict(server: Server, rule: ChangeRule): Refusal | 'nothing to do' | null {
   const next = nextConfiguration(server, rule);
   if (!next.ok) return next.error;
@@ -225,13 +234,16 @@ export function appendConfiguration(server: Server, rule: ChangeRule): Partial<S
   const [asked] = server.changing?.asked ?? [];
   if (!next.ok || !asked) return {};
   const { changes: _, ...command } = asked;
-  // It has just got to know them: they have until the next check to answer.
+  // New voters have until the next quorum check to reply.
   const heard = [...new Set([...server.heard, ...newVotersOf(server)])];
   const places = forgetStrangers(server, membersOf(next.value));
   return { ...appendAs(server, next.value, command), ...dropChange(server), ...places, heard };
 }
 
-/** Both majorities have it: from now on the new one is enough. Any leader does this. */
+/**
+ * True once both majorities have the joint configuration, so that the new one suffices. Any leader
+ * may complete the change.
+ */
 export function mayLeaveJoint(server: Server): boolean {
   return isJoint(server.configuration) && configurationIndex(server) <= server.commitIndex;
 }
@@ -254,7 +266,7 @@ export function dropChange({ changing = NOTHING_ASKED }: Server): Partial<Server
   return { changing: { asked: changing.asked.slice(1), catchUp: null } };
 }
 
-/** Right after a change: the servers that were members before it, and are none now. */
+/** Sends the change that was just appended to the servers that it removes. */
 export function sendToRemoved(server: Server): readonly Outgoing[] {
   const before = configurationAt(server, configurationIndex(server) - 1);
   const members = membersOf(server.configuration);
@@ -262,7 +274,7 @@ export function sendToRemoved(server: Server): readonly Outgoing[] {
   return removed.filter((one) => one !== server.self).map((one) => appendEntriesTo(server, one));
 }
 
-/** To the operator whose change is the oldest. */
+/** Replies to the operator of the oldest change. */
 export function answerChange(server: Server, status: Status, response: string | null): Outgoing[] {
   const [asked] = server.changing?.asked ?? [];
   const leaderHint = server.leaderId;
@@ -270,15 +282,15 @@ export function answerChange(server: Server, status: Status, response: string | 
 }
 
 /**
- * It votes no more, and knows that this is committed. Until then a leader leads on, although it
- * does not count itself (section 4.2.2).
+ * True if the server is no longer a voter and knows that this is committed. Until then a leader
+ * stays in office, but does not count itself (section 4.2.2).
  */
 export function isRemoved(server: Server): boolean {
   const { configuration, self, commitIndex } = server;
   return !isVoter(configuration, self) && configurationIndex(server) <= commitIndex;
 }
 
-/** It leads no more: operators ask the next leader. */
+/** Redirects the operators of pending changes when the leader steps down. */
 export function refuseChanges({ changing = NOTHING_ASKED }: Server): readonly Outgoing[] {
   const payload = { status: 'NOT_LEADER', response: null, leaderHint: null } as const;
   return changing.asked.map((asked) => toClient(asked, payload));

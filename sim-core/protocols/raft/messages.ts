@@ -1,29 +1,35 @@
 /**
- * Raft's remote calls and their answers, with the names of Figure 2 (Ongaro and Ousterhout, "In
- * Search of an Understandable Consensus Algorithm", 2014), and what Ongaro's thesis (2014) adds to
- * them: PreVote, TimeoutNow and what clients and operators ask (Figures 4.1 and 6.1). A remote call
- * is two messages here, since either may be lost.
+ * Raft's RPCs, named as in Figure 2 of Ongaro and Ousterhout, "In Search of an Understandable
+ * Consensus Algorithm" (2014). Ongaro's thesis (2014) adds PreVote, TimeoutNow and the client and
+ * operator requests (Figures 4.1 and 6.1). Each RPC is two messages here, because either may be
+ * lost.
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import type { Configuration } from './configuration.ts';
 
-/** What a client asks: the command, and which of its commands it is (thesis, section 6.3). */
+/** A client's command with its sequence number (thesis, section 6.3). */
 export type Command = {
   readonly clientId: NodeId;
   readonly sequenceNum: number;
   readonly command: Json;
-  /** Where sessions expire: the one that the client has, by the index of its RegisterClient. */
+  /** The client's session, if sessions expire. Its id is the index of the RegisterClient entry. */
   readonly session?: number;
 };
 
-/** A place in the log. The no-op with which a leader begins has no command. */
+/** A log entry. A new leader's no-op has no command. */
 export type LogEntry = {
   readonly term: number;
   readonly command: Command | null;
-  /** Who votes from here on: it counts as soon as it is in a log (thesis, section 4.1). */
+  /**
+   * The configuration from this entry on. It takes effect as soon as it is appended (thesis,
+   * section 4.1).
+   */
   readonly configuration?: Configuration;
-  /** Where sessions expire: the cluster's time when the leader appended it, in microseconds. */
+  /**
+   * The cluster time at which the leader appended the entry, in microseconds. Set only if sessions
+   * expire.
+   */
   readonly clock?: number;
 };
 
@@ -35,7 +41,9 @@ export interface RequestVote {
   readonly candidateId: NodeId;
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;
-  /** The old leader wants it so: servers that hear from one vote all the same (thesis, 4.2.3). */
+  /**
+   * Marks a leadership transfer, so that servers with a recent leader still vote (thesis, 4.2.3).
+   */
   readonly leadershipTransfer?: true;
 }
 
@@ -45,10 +53,10 @@ export interface RequestVoteReply {
   readonly voteGranted: boolean;
 }
 
-/** Would I win? Asked before a server raises its term (thesis, section 9.6). */
+/** Asks whether the sender would win, before it increments its term (thesis, section 9.6). */
 export interface PreVote {
   readonly type: 'PreVote';
-  /** The term in which it would stand. No server adopts it. */
+  /** The term in which the sender would campaign. No server adopts it. */
   readonly nextTerm: number;
   readonly candidateId: NodeId;
   readonly lastLogIndex: number;
@@ -57,13 +65,13 @@ export interface PreVote {
 
 export interface PreVoteReply {
   readonly type: 'PreVoteReply';
-  /** The voter's own: a server that is behind finds out by it. */
+  /** The voter's own term, from which a sender learns that it is behind. */
   readonly term: number;
   readonly nextTerm: number;
   readonly voteGranted: boolean;
 }
 
-/** From a leader that hands over: stand now (thesis, section 3.10). */
+/** Asks the target of a leadership transfer to start an election now (thesis, section 3.10). */
 export interface TimeoutNow {
   readonly type: 'TimeoutNow';
   readonly term: number;
@@ -72,7 +80,7 @@ export interface TimeoutNow {
 
 // Replication.
 
-/** Without entries it is a heartbeat. */
+/** An AppendEntries without entries is a heartbeat. */
 export interface AppendEntries {
   readonly type: 'AppendEntries';
   readonly term: number;
@@ -81,7 +89,7 @@ export interface AppendEntries {
   readonly prevLogTerm: number;
   readonly entries: readonly LogEntry[];
   readonly leaderCommit: number;
-  /** Where reads ask for one: which round of heartbeats it belongs to. */
+  /** The heartbeat round of this message, if reads need rounds. */
   readonly round?: Round;
 }
 
@@ -89,33 +97,51 @@ export interface AppendEntriesReply {
   readonly type: 'AppendEntriesReply';
   readonly term: number;
   readonly success: boolean;
-  /** How far the follower's log now matches. Ours: a reply that is late or doubled still says. */
+  /**
+   * The index up to which the follower's log now matches. Not in the paper: it keeps late and
+   * duplicated replies meaningful.
+   */
   readonly matchIndex: number;
-  /** Where the logs differ; null if the message was only of an old term, or all is well. */
+  /**
+   * The point at which the logs differ. Null on success, or if the request was rejected only for
+   * its term.
+   */
   readonly conflict: Conflict | null;
-  /** As it came. */
+  /** Echoed from the request. */
   readonly round?: Round;
 }
 
-/** The leader's own number; or, by mistake, the name of a read: see `reads-by-name.ts`. */
+/**
+ * A number chosen by the leader or, as a deliberate bug, a read's request id. See
+ * `reads-by-name.ts`.
+ */
 export type Round = number | string;
 
-/** What lets a leader go back by a whole term at once (end of section 5.3). */
+/** Lets a leader back up by a whole term at once (end of section 5.3). */
 export type Conflict = {
-  /** Of the message that was refused. Ours: so that the leader acts on a refusal once. */
+  /**
+   * Echoed from the rejected request. Not in the paper: it lets the leader act on each rejection
+   * only once.
+   */
   readonly prevLogIndex: number;
-  /** The term of the follower's entry there; null if it has none. */
+  /** The term of the follower's entry at that index, or null if it has none. */
   readonly conflictTerm: number | null;
-  /** The first index of that term in the follower's log; one past its last if it has none. */
+  /**
+   * The first index of that term in the follower's log, or one past its last index if it has no
+   * entry there.
+   */
   readonly conflictIndex: number;
 };
 
-/** For a follower that needs entries which the leader has no more. It comes whole. */
+/**
+ * Sent to a follower that needs entries which the leader has discarded. The snapshot is not split
+ * into chunks.
+ */
 export interface InstallSnapshot {
   readonly type: 'InstallSnapshot';
   readonly term: number;
   readonly leaderId: NodeId;
-  /** It stands for all entries up to this one. The paper: lastIncludedIndex. */
+  /** The last entry that the snapshot covers. The paper calls it lastIncludedIndex. */
   readonly lastIndex: number;
   readonly lastTerm: number;
   readonly lastConfig: Configuration;
@@ -126,29 +152,29 @@ export interface InstallSnapshot {
 export interface InstallSnapshotReply {
   readonly type: 'InstallSnapshotReply';
   readonly term: number;
-  /** How far the follower's log now matches. */
+  /** The index up to which the follower's log now matches. */
   readonly matchIndex: number;
   readonly round?: number;
 }
 
-/** What the entries came to. */
+/** The replicated state after the snapshot's last entry. */
 export type SnapshotData = {
   readonly state: Json;
   readonly sessions: Sessions;
-  /** The cluster's time at its last entry; 0 where sessions do not expire. */
+  /** The cluster time at the last entry, or 0 if sessions do not expire. */
   readonly clock: number;
 };
 
 /**
- * Each client's last command that was applied, and its result (thesis, 6.3): by the client's name,
- * or by its session where sessions expire.
+ * Each client's last applied command and its result (thesis, 6.3). The key is the client's name, or
+ * its session id if sessions expire.
  */
 export type Sessions = { readonly [session: string]: Session };
 
 export type Session = {
   readonly sequenceNum: number;
   readonly response: Json;
-  /** Where sessions expire: when the client was last heard, in microseconds. */
+  /** Time of the client's last activity, in microseconds. Set only if sessions expire. */
   readonly lastActive?: number;
 };
 
@@ -156,28 +182,28 @@ export type Session = {
 
 export type ClientRequest = Command & { readonly type: 'ClientRequest' };
 
-/** A read that is not written into the log (thesis, section 6.4). */
+/** A read that bypasses the log (thesis, section 6.4). */
 export interface ClientQuery {
   readonly type: 'ClientQuery';
   readonly query: Json;
 }
 
 /**
- * NOT_LEADER promises nothing of the command: an earlier leader may have it, and commit it. Nor
- * does SESSION_EXPIRED: an earlier copy may have been carried out.
+ * NOT_LEADER does not mean that the command failed, because an earlier leader may have it and
+ * commit it. Nor does SESSION_EXPIRED, because an earlier copy may have been executed.
  */
 export interface ClientReply {
   readonly type: 'ClientReply';
   readonly status: Status;
-  /** What the state machine answered. */
+  /** The state machine's response. */
   readonly response: Json;
   readonly leaderHint: NodeId | null;
 }
 
-/** REFUSED: a change of the configuration, or a transfer, that cannot be; the response says why. */
+/** REFUSED marks an invalid configuration change or transfer. The response gives the reason. */
 export type Status = 'OK' | 'NOT_LEADER' | 'SESSION_EXPIRED' | 'TIMEOUT' | 'REFUSED';
 
-/** A follower that was asked a query wants to know from which index on it may answer. */
+/** A follower's request for the index that it must apply before it serves a query. */
 export interface ReadIndex {
   readonly type: 'ReadIndex';
   readonly id: string;
@@ -186,27 +212,29 @@ export interface ReadIndex {
 export interface ReadIndexReply {
   readonly type: 'ReadIndexReply';
   readonly id: string;
-  /** Null: its receiver does not lead. */
+  /** Null if the sender of this reply is not the leader. */
   readonly readIndex: number | null;
 }
 
 // Operators.
 
 /**
- * The thesis's AddServer and RemoveServer (Figure 4.1), etcd's AddLearner, and any change at once.
- * The command has their arguments: `newServer`, `oldServer`, or a list of `changes`.
+ * The thesis's AddServer and RemoveServer (Figure 4.1), etcd's AddLearner, and an arbitrary change.
+ * The command holds the arguments: `newServer`, `oldServer`, or a list of `changes`.
  */
 export type ConfigurationRequest = Command & { readonly type: ConfigurationRequestType };
 
 type ConfigurationRequestType = 'AddServer' | 'AddLearner' | 'RemoveServer' | 'ChangeConfiguration';
 
-/** The leader is to hand over to the `target` of the command (thesis, section 3.10). */
+/** Asks the leader to transfer leadership to the command's `target` (thesis, section 3.10). */
 export type TransferLeadership = Command & { readonly type: 'TransferLeadership' };
 
-/** A message as it arrives, with its sender and the request that it is about. */
+/** A delivered message, with its sender and request id. */
 export type Delivered<M> = M & { readonly from: NodeId; readonly request: string };
 
-/** `C1#3`: the third command of C1. Every copy and retry has this name. */
+/**
+ * Returns an id such as `C1#3`, the third command of C1. Every duplicate and retry has the same id.
+ */
 export function requestId({
   clientId,
   sequenceNum,

@@ -3,7 +3,7 @@ import { ms } from '../../base/time.ts';
 import { watch } from '../../testing/tiny.ts';
 import { raftClient, raftServer, register } from './index.ts';
 
-it('a server that answers by index answers only clients that have asked it', () => {
+it('a server that replies by index replies only to its own clients', () => {
   const servers = ['S1', 'S2', 'S3'];
   const options = { servers, heartbeat: ms(50), machine: register() };
   const { events } = watch({

@@ -1,22 +1,21 @@
 /**
- * Mistakes that real implementations of Raft have made, each as a switch of the one core: a server
- * makes one of them, or none. What the paper allows, and differs from usual, is an option of its
- * own.
+ * Bugs from real Raft implementations, each a switch on the same core. A server has at most one of
+ * them. Non-default behaviour that the paper allows is a separate option instead.
  */
 export type Mistake =
-  /** AppendEntries deletes all behind its prevLogIndex, also where nothing differs. */
+  /** AppendEntries deletes everything after prevLogIndex, even without a conflict. */
   | 'truncates without a conflict'
-  /** It compacts its log and has nothing to send in the place of what is gone. */
+  /** The server compacts its log but cannot send a snapshot instead of the discarded entries. */
   | 'sends no snapshots'
-  /** InstallSnapshot replaces the log, whatever the server has. */
+  /** InstallSnapshot always replaces the log, whatever it contains. */
   | 'installs every snapshot'
-  /** The table of sessions is not replicated with the state. */
+  /** Snapshots omit the session table. */
   | 'snapshots without sessions'
-  /** A client is answered when its index is applied, whichever entry is there by then. */
+  /** A client gets an ack when its index is applied, whichever entry is there by then. */
   | 'answers by index'
-  /** A round of heartbeats has the name of the read that asked for it: etcd's, until 2026. */
+  /** A heartbeat round is identified by the read that requested it, as in etcd until 2026. */
   | 'names rounds after reads'
-  /** Each server drops silent clients by its own clock, and then takes them for new. */
+  /** Each server expires sessions by its own clock, and then treats their clients as new. */
   | 'expires sessions by its own clock'
-  /** A command of a session that has expired is carried out, in a new one. */
+  /** A command from an expired session is executed in a new session. */
   | 'makes sessions anew';

@@ -33,7 +33,7 @@ it.each([
   [false, true],
   [true, false],
 ])(
-  'answers as it would vote: with refusesVotesWhileLed %s, it grants: %s',
+  'replies as it would vote: with refusesVotesWhileLed %s, it grants: %s',
   (refusesVotesWhileLed, voteGranted) => {
     const leader = leading({ refusesVotesWhileLed });
     const request = { nextTerm: 2, candidateId: 'S2', lastLogIndex: 1, lastLogTerm: 1 };

@@ -1,4 +1,4 @@
-/** One server and its parts, input by input: what a run would show only with much luck. */
+/** Raft's extensions on one server, input by input. Random runs rarely reach these cases. */
 import { describe, expect, it } from 'vitest';
 import { configurationOf } from './configuration.ts';
 import { termAt } from './log.ts';
@@ -34,7 +34,7 @@ describe('with PreVote', () => {
     return driven;
   }
 
-  it('a candidate that has not won in time asks again before it raises its term', () => {
+  it('a candidate that times out pre-votes again before it increments its term', () => {
     const driven = asking();
     driven.take({ type: 'PreVoteReply', from: 'S2', term: 1, nextTerm: 2, voteGranted: true });
     expect(driven.state).toBe('candidate');
@@ -42,24 +42,24 @@ describe('with PreVote', () => {
     expect([driven.state, driven.server.currentTerm]).toEqual(['preCandidate', 2]);
   });
 
-  it('a server that asks learns of a newer term by a refusal', () => {
+  it('a pre-candidate learns of a newer term from a rejection', () => {
     const driven = asking();
     driven.take({ type: 'PreVoteReply', from: 'S2', term: 7, nextTerm: 2, voteGranted: false });
     expect([driven.state, driven.server.currentTerm]).toEqual(['follower', 7]);
   });
 
-  it('a server that asks follows a leader of its own term', () => {
+  it('a pre-candidate follows a leader of its own term', () => {
     const driven = asking();
     driven.take(HEARTBEAT);
     expect([driven.state, driven.server.leaderId]).toEqual(['follower', 'S2']);
   });
 
-  it('a leader says no', () => {
+  it('a leader denies a pre-vote', () => {
     const driven = leading({ preVote: 'full' });
     expect(isGranted(driven.take({ type: 'PreVote', nextTerm: 9, ...asks }))).toBe(false);
   });
 
-  it('a yes puts no election off', () => {
+  it('granting a pre-vote does not reset the election timer', () => {
     const effects = startServer({ preVote: 'full' }).take({
       type: 'PreVote',
       nextTerm: 9,
@@ -68,13 +68,13 @@ describe('with PreVote', () => {
     expect([isGranted(effects), setsTimer(effects, 'electionTimeout')]).toEqual([true, false]);
   });
 
-  it('a vote that was granted is no word of a leader', () => {
+  it('granting a vote does not count as contact with a leader', () => {
     const driven = startServer({ preVote: 'full' });
     expect(isGranted(driven.take({ type: 'RequestVote', term: 9, ...asks }))).toBe(true);
     expect(isGranted(driven.take({ type: 'PreVote', nextTerm: 10, ...asks }))).toBe(true);
   });
 
-  it('a server that is told to stand does not ask', () => {
+  it('TimeoutNow skips the pre-vote', () => {
     const driven = startServer({ preVote: 'full', transfers: true }, { currentTerm: 1 });
     driven.take({ type: 'TimeoutNow', term: 1, leaderId: 'S2', from: 'S2' });
     expect([driven.state, driven.server.currentTerm]).toEqual(['candidate', 2]);
@@ -82,7 +82,7 @@ describe('with PreVote', () => {
 });
 
 describe('a read', () => {
-  it('waits for answers of this very term', () => {
+  it('waits for replies from the current term', () => {
     const driven = leading({ reads: 'readIndex' });
     expect(told(ask(driven))).toEqual([]);
     const { round } = driven.server.reading;
@@ -91,7 +91,7 @@ describe('a read', () => {
     expect(told(answer(driven, { matchIndex: 1, round }))).toHaveLength(1);
   });
 
-  it('may be confirmed by a refusal', () => {
+  it('may be confirmed by a rejection', () => {
     const driven = leading({ reads: 'readIndex' });
     driven.take({ type: 'AppendEntriesReply', from: 'S2', term: 2 });
     elect(driven);
@@ -113,7 +113,7 @@ describe('a read', () => {
     expect(told(ask(driven))).toEqual([]);
   });
 
-  it('that was refused in one term is not answered in the next', () => {
+  it('that was rejected in one term is not served in the next', () => {
     const driven = leading({ reads: 'readIndex' });
     ask(driven);
     const [refused] = told(driven.take({ type: 'AppendEntriesReply', from: 'S2', term: 2 }));
@@ -122,7 +122,7 @@ describe('a read', () => {
     expect(told(answer(driven, { term: 3, matchIndex: 2, round: 1 }))).toEqual([]);
   });
 
-  it('that a follower is asked again waits for the answer to the second time', () => {
+  it('that is retried at a follower waits for the second read index', () => {
     const driven = startServer({ reads: 'readIndex', followersRead: true });
     driven.take(HEARTBEAT);
     const [first, second] = [1, 2].map(() => sentBy(ask(driven))[0].payload.id);
@@ -131,14 +131,14 @@ describe('a read', () => {
     expect(told(reply(second))).toHaveLength(1);
   });
 
-  it('is answered at once under a lease, and no longer when that is over', () => {
+  it('is served at once under a lease, but not after the lease expires', () => {
     const driven = leading({ reads: 'lease' });
     expect(told(ask(driven))).toHaveLength(1);
     driven.take({ type: 'lease', key: '1' });
     expect(told(ask(driven, 'A#2'))).toEqual([]);
   });
 
-  it('needs a majority once another server has been told to stand', () => {
+  it('needs a majority once TimeoutNow has been sent', () => {
     const driven = leading({ reads: 'lease', transfers: true });
     answer(driven, { matchIndex: 1, round: 1 });
     const sent = sentBy(driven.take(transferTo('S2')));
@@ -152,7 +152,7 @@ describe('a server that restarts', () => {
   const asks = { type: 'RequestVote', from: 'S3', candidateId: 'S3', term: 4 };
   const last = { lastLogIndex: 1, lastLogTerm: 3 };
 
-  it('refuses votes for a while, for a leader may count on its word', () => {
+  it("denies votes for a while, because a leader's lease may rely on it", () => {
     const driven = startServer({ reads: 'lease' }, disk);
     const vote = () => sentBy(driven.take({ ...asks, ...last }))[0].payload.voteGranted;
     expect(vote()).toBe(false);
@@ -160,12 +160,12 @@ describe('a server that restarts', () => {
     expect(vote()).toBe(true);
   });
 
-  it('votes at once where there are no leases', () => {
+  it('votes at once if there are no leases', () => {
     const driven = startServer({ refusesVotesWhileLed: true }, disk);
     expect(sentBy(driven.take({ ...asks, ...last }))[0].payload.voteGranted).toBe(true);
   });
 
-  it('has what its snapshot stands for, and drops what the log still has of it', () => {
+  it('restores its snapshot and drops the log entries that it covers', () => {
     const snapshot = {
       lastIndex: 2,
       lastTerm: 1,
@@ -182,7 +182,7 @@ describe('a server that restarts', () => {
   });
 });
 
-/** What its disk may have if it dies while it writes: each beginning of the fields. */
+/** Returns the possible disks after a crash during a write: one for each prefix of the fields. */
 function tornDisks(before, { server: after, part: { durable, records } }) {
   return durable.map((_, last) => {
     const some = durable.slice(0, last + 1);
@@ -192,7 +192,7 @@ function tornDisks(before, { server: after, part: { durable, records } }) {
   });
 }
 
-describe('a server that restarts after half of a write', () => {
+describe('a server that restarts after a torn write', () => {
   it('has lost nothing, wherever the write of a snapshot was torn', () => {
     const options = { snapshotAfter: 2 };
     const driven = startServer(options);
@@ -222,7 +222,7 @@ describe('a server that restarts after half of a write', () => {
     expect(new Set(withSnapshot.map(({ currentTerm }) => currentTerm))).toEqual(new Set([2]));
   });
 
-  it('throws away what the snapshot was to replace', () => {
+  it('discards the entries that the snapshot was to replace', () => {
     const brought = { lastIndex: 2, lastTerm: 2, state: 'x', sessions: {}, clock: 0 };
     const snapshot = { ...brought, configuration: configurationOf(['S1', 'S2', 'S3']) };
     const disk = { currentTerm: 2, votedFor: null, snapshot, log: [1, 1, 1].map(entry) };
@@ -236,7 +236,7 @@ describe('a snapshot', () => {
   const lastConfig = configurationOf(['S1', 'S2', 'S3']);
   const data = { state: 'x', sessions: {}, clock: 0 };
 
-  it('is on the disk before it is answered', () => {
+  it('is persisted before the reply', () => {
     const driven = startServer({ snapshotAfter: 9 });
     const effects = driven.take({ ...brings, lastIndex: 4, lastTerm: 1, lastConfig, data });
     const types = effects.map(({ type }) => type);
@@ -244,7 +244,7 @@ describe('a snapshot', () => {
     expect(types.indexOf('persist')).toBeLessThan(types.indexOf('reply'));
   });
 
-  it('brings sessions, members and the time, and is word of the leader', () => {
+  it('carries sessions, members and the time, and resets the election timer', () => {
     const driven = startServer({ snapshotAfter: 9, changes: 'joint', sessionTimeout: 1000 });
     const sessions = { 2: { sequenceNum: 1, response: 'x', lastActive: 70 } };
     const effects = driven.take({
@@ -260,7 +260,7 @@ describe('a snapshot', () => {
     expect(driven.server.log).toMatchObject([{ term: 2, clock: 70 }]);
   });
 
-  it('of a leader of an older term is refused', () => {
+  it('from a leader of an older term is rejected', () => {
     const driven = startServer({ snapshotAfter: 9 }, { currentTerm: 2 });
     const effects = driven.take({ ...brings, lastIndex: 4, lastTerm: 1, lastConfig, data });
     expect(sentBy(effects)[0].payload).toEqual({ term: 2, matchIndex: 0 });
@@ -274,13 +274,13 @@ describe('a snapshot', () => {
     expect(driven.server).toMatchObject({ snapshot: { clock: 70 }, log: [] });
   });
 
-  it('leaves the terms before its end unknown: none is that of an empty log', () => {
+  it('leaves earlier terms unknown, which differs from term 0 of an empty log', () => {
     const snapshot = { lastIndex: 4, lastTerm: 1, configuration: lastConfig, ...data };
     const terms = [0, 3, 4].map((index) => termAt({ snapshot, log: [], firstIndex: 5 }, index));
     expect(terms).toEqual([0, -1, 1]);
   });
 
-  it('takes no server back to an older state', () => {
+  it('never rolls a server back to an older state', () => {
     const snapshot = { lastIndex: 4, lastTerm: 1, configuration: lastConfig, ...data };
     const disk = { currentTerm: 1, votedFor: null, snapshot, log: [], firstIndex: 5 };
     const driven = startServer({ snapshotAfter: 9 }, disk);
@@ -289,7 +289,7 @@ describe('a snapshot', () => {
     expect(driven.server).toMatchObject({ state: 'x', lastApplied: 4, firstIndex: 5 });
   });
 
-  it('is taken by no server that does not know the members', () => {
+  it('is not taken by a server that does not know the members', () => {
     const driven = startServer({ snapshotAfter: 1, changes: 'joint', members: ['S2', 'S3'] });
     driven.take({
       type: 'AppendEntries',
@@ -304,7 +304,7 @@ describe('a snapshot', () => {
     expect(driven.server).toMatchObject({ lastApplied: 2, firstIndex: 1 });
   });
 
-  it('that is answered counts as word from a follower', () => {
+  it('reply counts as contact with a follower', () => {
     const driven = leading({ snapshotAfter: 1, stepsDownWithoutQuorum: true });
     driven.take({ type: 'quorumTimeout', key: '' });
     driven.take({ type: 'InstallSnapshotReply', from: 'S2', term: 1, matchIndex: 0 });
@@ -312,7 +312,7 @@ describe('a snapshot', () => {
     expect(driven.state).toBe('leader');
   });
 
-  it('has the members of its last entry, and not those that are to come', () => {
+  it('has the configuration at its last entry, not a later one', () => {
     const driven = leading({ snapshotAfter: 2, changes: 'repaired', appendsNoOp: true });
     const command = { op: 'write', value: 1 };
     driven.take({ type: 'ClientRequest', from: 'A', clientId: 'A', sequenceNum: 1, command });
@@ -326,8 +326,8 @@ describe('a snapshot', () => {
   });
 });
 
-describe('a leader that hands over', () => {
-  it('waits until the other one has all entries, and takes no more commands', () => {
+describe('a leader that transfers leadership', () => {
+  it('waits until the target has all entries, and accepts no more commands', () => {
     const driven = leading({ transfers: true });
     const types = (effects) => sentBy(effects).map(({ type }) => type);
     expect(types(driven.take(transferTo('S3')))).not.toContain('TimeoutNow');
@@ -338,7 +338,7 @@ describe('a leader that hands over', () => {
     expect(types(answer(driven, { from: 'S3', matchIndex: 1 }))).toContain('TimeoutNow');
   });
 
-  it('refuses to hand over to itself, and to a server that does not vote', () => {
+  it('rejects a transfer to itself or to a non-voter', () => {
     const driven = leading({ transfers: true });
     expect(['S1', 'S9'].map((to) => told(driven.take(transferTo(to)))[0].payload)).toMatchObject([
       { status: 'REFUSED', response: 'it leads already' },
@@ -346,7 +346,7 @@ describe('a leader that hands over', () => {
     ]);
   });
 
-  it('takes no longer because it is asked again', () => {
+  it('does not extend the transfer on a retry', () => {
     const driven = leading({ transfers: true });
     driven.take(transferTo('S3'));
     const again = driven.take({ ...transferTo('S3'), sequenceNum: 2 });
@@ -355,14 +355,14 @@ describe('a leader that hands over', () => {
     expect(answered.request).toBe('O#2');
   });
 
-  it('says that it failed if another server was elected before it could', () => {
+  it('reports failure if another server is elected first', () => {
     const driven = leading({ transfers: true });
     driven.take(transferTo('S3'));
     const [answered] = told(driven.take({ type: 'AppendEntriesReply', from: 'S2', term: 2 }));
     expect(answered.payload.status).toBe('NOT_LEADER');
   });
 
-  it('does not say that it has if it steps down because no server answers', () => {
+  it('does not report success if it steps down for lack of a quorum', () => {
     const driven = leading({ transfers: true, stepsDownWithoutQuorum: true });
     driven.take({ type: 'quorumTimeout', key: '' });
     expect(sentBy(driven.take(transferTo('S2'))).at(-1).type).toBe('TimeoutNow');
@@ -370,7 +370,7 @@ describe('a leader that hands over', () => {
     expect([driven.state, answered.payload.status]).toEqual(['follower', 'NOT_LEADER']);
   });
 
-  it('changes no members until that is over', () => {
+  it('makes no membership change until the transfer ends', () => {
     const driven = leading({ transfers: true, changes: 'repaired' });
     driven.take(transferTo('S3'));
     const command = { op: 'RemoveServer', oldServer: 'S3' };
@@ -380,7 +380,7 @@ describe('a leader that hands over', () => {
     expect(driven.server.configuration.voters).toEqual(['S1', 'S2']);
   });
 
-  it('leaves no joint configuration meanwhile, and begins no session', () => {
+  it('neither leaves a joint configuration nor starts a session meanwhile', () => {
     const driven = leading({ transfers: true, changes: 'joint', sessionTimeout: 1000 });
     const command = { op: 'RemoveServer', oldServer: 'S2' };
     const asked = { from: 'O', clientId: 'O', sequenceNum: 1 };
@@ -394,7 +394,7 @@ describe('a leader that hands over', () => {
     expect(driven.server.log).toHaveLength(2);
   });
 
-  it('leads on if no other server does in time', () => {
+  it('stays leader if the transfer times out', () => {
     const driven = leading({ transfers: true });
     driven.take(transferTo('S3'));
     const [answered] = told(driven.take({ type: 'transferTimeout', key: '' }));
@@ -405,7 +405,7 @@ describe('a leader that hands over', () => {
   });
 });
 
-describe('options that do not go together are refused in a sentence:', () => {
+describe('contradictory options are rejected with an error:', () => {
   it.each([
     ['follower reads need readIndex or lease reads', { followersRead: true }],
     [
@@ -413,9 +413,9 @@ describe('options that do not go together are refused in a sentence:', () => {
       { reads: 'lease', lease: 1_000_000 },
     ],
     ['a snapshot must cover at least one entry', { snapshotAfter: 0 }],
-    ['a lease needs servers that refuse votes', { reads: 'lease', refusesVotesWhileLed: false }],
+    ['a lease needs servers that deny votes', { reads: 'lease', refusesVotesWhileLed: false }],
     ['a lease duration needs lease reads', { reads: 'readIndex', lease: 1000 }],
-    ['a server that is no member at first needs changes', { members: ['S1'] }],
+    ['a server that is not an initial member needs', { members: ['S1'] }],
     ['a session timeout needs sessions', { sessions: false, sessionTimeout: 1000 }],
   ])('%s', (sentence, options) => {
     expect(() => startServer(options)).toThrow(sentence);

@@ -12,23 +12,23 @@ const leader = server({
   mistake: 'names rounds after reads',
 });
 
-describe('a round that has the name of a read', () => {
-  it('confirms that read and all that have waited for longer', () => {
+describe('a round that is named after a read', () => {
+  it('confirms that read and all that have waited longer', () => {
     const confirmed = answered(ask(leader, 'B#1', 'A#1', 'C#1'), 'A#1');
     expect(namesOf(reads.readableOf(confirmed))).toEqual(['B#1', 'A#1']);
   });
 
-  it('confirms nothing that is not waiting any more', () => {
+  it('confirms nothing if the read is no longer pending', () => {
     expect(reads.hasReadable(answered(ask(leader, 'B#1'), 'A#1'))).toBe(false);
   });
 
-  it('is the newest read’s, in every heartbeat', () => {
+  it('takes the newest read’s name in every heartbeat', () => {
     const { reading = reads.NO_READS } = ask(leader, 'B#1', 'A#1');
     expect(roundOf(leader, reading)).toBe('A#1');
     expect(roundOf(leader, { ...reading, waiting: [] })).toBe(reading.round);
   });
 
-  it('leaves a read that is asked again in its place', () => {
+  it('keeps a retried read in its position', () => {
     expect(namesOf(ask(leader, 'A#1', 'B#1', 'A#1').reading?.waiting ?? [])).toEqual([
       'A#1',
       'B#1',
@@ -36,7 +36,7 @@ describe('a round that has the name of a read', () => {
   });
 });
 
-/** Each is asked and gets its index before the next one comes. */
+/** Submits reads in turn. Each gets its read index before the next arrives. */
 function ask(first: Server, ...names: readonly string[]): Server {
   return names.reduce((before, request) => {
     const [from = ''] = request.split('#');

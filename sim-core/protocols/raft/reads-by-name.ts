@@ -1,11 +1,11 @@
 /**
- * Reads as etcd confirmed them until 2026, by mistake (etcd issue 20418): a round of heartbeats has
- * no number of the leader's own, but the name that the caller gave to the newest read. Who answers
- * it confirms that read, and with it all that have waited for longer. But a caller that asks again
- * uses the same name, and so an answer to the first time counts for the second:
+ * Read confirmation by request id: a bug that etcd had until 2026 (etcd issue 20418). A heartbeat
+ * round is identified not by a number that the leader chooses, but by the caller's id for the
+ * newest read. A reply confirms that read and all reads that have waited longer. But a caller that
+ * retries uses the same id, so a reply to the first attempt counts for the second:
  *
- *     S1   a asked, confirmed by S2    b asked   a asked again    old answer of S3 to a
- *     waiting:  a | -                    b         b, a             -   both are answered
+ *     S1   a sent, confirmed by S2     b sent    a retried        old reply of S3 to a
+ *     waiting:  a | -                    b         b, a             -   both are served
  */
 import type { NodeId } from '../../base/names.ts';
 import { isQuorum } from './configuration.ts';
@@ -17,13 +17,13 @@ export function isByName({ mistake }: Server): boolean {
   return mistake === 'names rounds after reads';
 }
 
-/** What a heartbeat bears: the newest read stands for all that wait. */
+/** Returns the round that a heartbeat carries. The newest read represents all pending reads. */
 export function roundOf(server: Server, { round, waiting }: Reading): Round {
   if (!isByName(server)) return round;
   return waiting.findLast(({ readIndex }) => readIndex !== null)?.request ?? round;
 }
 
-/** It waits already, in its old place. */
+/** True if the read is already pending. It keeps its position in the queue. */
 export function isAskedAgain(server: Server, { request }: Read): boolean {
   return (
     isByName(server) && (server.reading?.waiting ?? []).some((read) => read.request === request)
@@ -38,7 +38,7 @@ export function acknowledgeByName(reading: Reading, from: NodeId, name: string):
   return { ...reading, waiting };
 }
 
-/** Up to the newest that a majority has answered. */
+/** Returns the reads up to the newest one that a majority has confirmed. */
 export function readableByName(
   { configuration, self }: Server,
   { waiting }: Reading,

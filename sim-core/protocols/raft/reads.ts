@@ -1,7 +1,7 @@
 /**
- * Reads that are not written into the log (thesis, section 6.4). A leader may be deposed without
- * knowing it, so it asks a majority whether it still leads: that is a round of heartbeats, and one
- * round serves all reads that wait for it.
+ * Reads that bypass the log (thesis, section 6.4). A leader may have been deposed without knowing
+ * it, so it confirms its leadership with a round of heartbeats to a majority. One round serves all
+ * reads that wait for it.
  *
  *     client     S1 (leads)            S2         S3
  *       | query -> | readIndex = commitIndex
@@ -9,8 +9,8 @@
  *       |          | <- round 7 ------- |
  *       | <- state | a majority; applied up to readIndex
  *
- * With a lease it does not ask: the last round that a majority answered is good for the least
- * election timeout, less what clocks may be apart (section 6.4.1), counted from when it was sent.
+ * A leader with a lease skips the round. The last round that a majority acknowledged is valid for
+ * the minimum election timeout less the clock drift (section 6.4.1), counted from when it was sent.
  */
 import { address, type NodeId } from '../../base/names.ts';
 import type { Json } from '../../base/json.ts';
@@ -30,38 +30,44 @@ import type {
 import { acknowledgeByName, isAskedAgain, isByName, readableByName } from './reads-by-name.ts';
 import type { Places, Server } from './server.ts';
 
-/** What a leader knows of its heartbeats' rounds, and the reads that wait for one. */
+/** A leader's heartbeat rounds and the reads that wait for them. */
 export type Reading = {
-  /** The newest. */
+  /** The newest round. */
   readonly round: number;
-  /** By server: the newest that it has answered. */
+  /** The newest round that each server has acknowledged. */
   readonly acknowledged: Places;
   readonly waiting: readonly Read[];
-  /** The newest whose lease is over. */
+  /** The newest round whose lease has expired. */
   readonly ended: number;
-  /** It has said that it has a lease. */
+  /** True if the leader has reported that it holds a lease. */
   readonly isLeased: boolean;
   /**
-   * It has told another server to stand: that may be late, so in this term it has no lease again.
+   * True after TimeoutNow was sent. That message may be delayed, so the leader takes no further
+   * lease in this term.
    */
   readonly handsOver: boolean;
 };
 
 export type Read = {
-  /** The client, or a follower that a client has asked. */
+  /** The client, or a follower acting for a client. */
   readonly from: NodeId;
   readonly request: string;
-  /** Null: a follower wants the index alone. */
+  /** Null if a follower wants only the read index. */
   readonly query: Json;
   readonly id: string | null;
-  /** Null: this leader has committed nothing of its own term yet, and may know too little. */
+  /**
+   * Null until the leader has committed an entry of its own term, because its commit index may be
+   * behind.
+   */
   readonly readIndex: number | null;
   readonly round: number;
-  /** The servers that have answered it by its name: a mistake. */
+  /**
+   * Servers that confirmed this read by its request id. Used only by the bug in `reads-by-name.ts`.
+   */
   readonly acknowledgedBy?: readonly NodeId[];
 };
 
-/** A client's query, for which a follower has asked the leader. */
+/** A client's query for which a follower has requested a read index. */
 export type FollowerRead = {
   readonly id: string;
   readonly from: NodeId;
@@ -79,7 +85,7 @@ export const NO_READS: Reading = {
   handsOver: false,
 };
 
-/** What the state machine answers, without a change. */
+/** Evaluates a read-only query on the state machine. */
 export type AnswerQuery = (state: Json, query: Json) => Json;
 
 // Leaders.
@@ -112,12 +118,15 @@ export function needsRound(server: Server): boolean {
   return hasNewReads(server) && knowsCommitted(server);
 }
 
-/** Heartbeats that are sent from now on belong to it. */
+/** Starts a round. Heartbeats sent from now on belong to it. */
 export function startRound({ reading = NO_READS }: Server): Partial<Server> {
   return { reading: { ...reading, round: reading.round + 1 } };
 }
 
-/** New reads may be answered as of what is committed now, if this leader leads in this round. */
+/**
+ * Gives new reads the current commit index. They may be served once the current round confirms the
+ * leader.
+ */
 export function placeReads(server: Server): Partial<Server> {
   return placedIn(server, (server.reading ?? NO_READS).round);
 }
@@ -129,7 +138,9 @@ function placedIn({ reading = NO_READS, commitIndex }: Server, round: number): P
   return { reading: { ...reading, waiting } };
 }
 
-/** Any answer of this term will do, a refusal too: its sender follows no later leader. */
+/**
+ * Any reply from this term counts, even a rejection, because its sender follows no later leader.
+ */
 export function acknowledge(
   { reading = NO_READS }: Server,
   { from, round = 0 }: Delivered<AppendEntriesReply | InstallSnapshotReply>,
@@ -139,14 +150,17 @@ export function acknowledge(
   return { reading: { ...reading, acknowledged: { ...reading.acknowledged, [from]: round } } };
 }
 
-/** The newest round that a majority has answered. It has answered its own. */
+/** Returns the newest round that a majority, including the leader, has acknowledged. */
 function quorumRound({ reading = NO_READS, configuration, self }: Server): number {
   return quorumIndex(configuration, (server) => {
     return server === self ? reading.round : (reading.acknowledged[server] ?? 0);
   });
 }
 
-/** Reads whose round a majority has answered. What is committed is applied. */
+/**
+ * Returns the reads whose round a majority has acknowledged. A leader has already applied
+ * everything that it committed.
+ */
 export function readableOf(server: Server): readonly Read[] {
   const { reading = NO_READS } = server;
   if (reading.waiting.length === 0) return [];
@@ -174,7 +188,7 @@ export function forgetReadable(server: Server): Partial<Server> {
   return { reading: { ...reading, waiting } };
 }
 
-/** It leads no more. A read has no effect: to ask again is safe. */
+/** Redirects pending reads when the leader steps down. Reads have no effect, so a retry is safe. */
 export function refuseReads({ reading = NO_READS }: Server): readonly Outgoing[] {
   const payload = { status: 'NOT_LEADER', response: null, leaderHint: null } as const;
   return reading.waiting.map((read) =>
@@ -182,7 +196,7 @@ export function refuseReads({ reading = NO_READS }: Server): readonly Outgoing[]
   );
 }
 
-/** Rounds begin anew in each term. */
+/** Round numbers restart in each term. */
 export function forgetReads(): Partial<Server> {
   return { reading: NO_READS };
 }
@@ -199,22 +213,26 @@ function indexFor({ from, request, id }: Read, readIndex: number | null): Outgoi
   return { to: address(from, 'raft'), type: 'ReadIndexReply', payload, request };
 }
 
-/** It does not lead: the follower tells its client so. */
+/** Replies that this server is not the leader. The follower passes that on to its client. */
 export function refuseReadIndex(_server: Server, { id }: ReadIndex) {
   return { type: 'ReadIndexReply', payload: { id, readIndex: null } };
 }
 
 // Leases.
 
-/** Rounds take turns with so many timers: a leader keeps no more, however long it leads. */
+/** Rounds reuse this many timers, which bounds their number however long the leader lasts. */
 const LEASE_TIMERS = 256;
 
-/** A timer for each round: the lease is over when that of the newest answered one is. */
+/**
+ * Each round has a timer. The lease expires when the timer of the newest acknowledged round fires.
+ */
 export function leaseOfRound({ reading = NO_READS }: Server): KeyedTimer {
   return { name: 'lease', key: String(reading.round % LEASE_TIMERS) };
 }
 
-/** It matters no more if a majority has answered a later round, or if it is of an earlier term. */
+/**
+ * Ignores the timer if a majority has acknowledged a later round, or if it is from an earlier term.
+ */
 export function endLease(
   server: Server,
   { key }: { readonly type: string; readonly key: string },
@@ -224,12 +242,12 @@ export function endLease(
   return round < quorumRound(server) ? {} : { reading: { ...reading, ended: round } };
 }
 
-/** Before another server is told to stand: from now on a majority has to be asked. */
+/** Ends the lease before TimeoutNow is sent. From now on every read needs a majority. */
 export function endAllLeases({ reading }: Server): Partial<Server> {
   return reading === undefined ? {} : { reading: { ...reading, isLeased: false, handsOver: true } };
 }
 
-/** A round whose timer a later one has taken gives none: its end would not be noticed. */
+/** A round whose timer has been reused gives no lease, because its expiry would go unnoticed. */
 function hasLease(server: Server): boolean {
   const { round, ended, handsOver } = server.reading ?? NO_READS;
   return !handsOver && Math.max(ended, round - LEASE_TIMERS) < quorumRound(server);
@@ -239,12 +257,12 @@ export function mayReadByLease(server: Server): boolean {
   return needsRound(server) && hasLease(server);
 }
 
-/** No round has to be answered: 0 always is. */
+/** Assigns round 0, which always counts as acknowledged. */
 export function placeByLease(server: Server): Partial<Server> {
   return placedIn(server, 0);
 }
 
-/** What the lease is differs from what was last said of it. */
+/** True if the lease has been gained or lost since it was last reported. */
 export function isLeaseNews(server: Server): boolean {
   return hasLease(server) !== (server.reading ?? NO_READS).isLeased;
 }
@@ -263,16 +281,18 @@ export function dropLease({ reading }: Server): readonly Fact[] {
   return reading?.isLeased ? [{ fact: 'releases', resource: 'lease', mode: 'exclusive' }] : [];
 }
 
-// Local reads: the mistake that all of this is about.
+// Serves a read without any check. This is the bug that the rest of this file prevents.
 
 export function answerLocally(server: Server, query: Json, answer: AnswerQuery) {
   const response = answer(server.state, query);
   return { type: 'ClientReply', payload: { status: 'OK', response, leaderHint: server.self } };
 }
 
-// Followers that answer clients.
+// Follower reads.
 
-/** A client has one query underway. If it asks again, the leader is asked under another id. */
+/**
+ * A client has one query in flight. For a retry, the follower requests a read index under a new id.
+ */
 export function askReadIndex(
   { followerReads = [] }: Server,
   { from, request, query }: Delivered<ClientQuery>,

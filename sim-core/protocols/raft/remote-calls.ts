@@ -1,6 +1,6 @@
 /**
- * What a Raft server makes of a remote call: alike in every state, since a server that accepts one
- * is a follower from then on. The receiver's rules of Figures 2 and 13, in their order.
+ * RPC handlers of a Raft server: the receiver rules of Figures 2 and 13, in their order. They are
+ * the same in every state, because a server that accepts an RPC becomes a follower.
  */
 import { fact, persist, reply, send, setTimer, update, when } from '../../kernel/chart.ts';
 import * as elections from './elections.ts';
@@ -11,7 +11,7 @@ import * as snapshots from './snapshots.ts';
 
 type Deposed = readonly (typeof awaitElection)[];
 
-/** @param deposed what a leader does besides: only leaders have no election timer running */
+/** @param deposed extra actions for a leader, the only role without a running election timer */
 export function requestVote(settings: Settings, deposed: Deposed = []) {
   const ignored = { guard: when(elections.ignoresVote), actions: reply(elections.refuseVote) };
   return [
@@ -41,8 +41,8 @@ export function requestVote(settings: Settings, deposed: Deposed = []) {
 }
 
 /**
- * Every server answers PreVote, as in etcd. One that sends none answers as it would vote: it
- * considers its leader only if it also refuses votes while it hears one.
+ * Every server replies to PreVote, as in etcd. A server that does not use PreVote replies as it
+ * would vote: it considers a recent leader only if it also denies votes while it has one.
  */
 export function preVote(settings: Settings) {
   const considersLeader =
@@ -120,7 +120,7 @@ export function installSnapshot(settings: Settings) {
   ] as const;
 }
 
-/** An answer can be of a newer term, too; the question it answers was of an older one. */
+/** A reply can carry a newer term too, even though its request was from an older one. */
 export function adoptNewerTerm(settings: Settings, deposed: Deposed = []) {
   return {
     guard: when(rules.isNewer),
@@ -129,12 +129,17 @@ export function adoptNewerTerm(settings: Settings, deposed: Deposed = []) {
   } as const;
 }
 
-/** "Updated on stable storage before responding to RPCs" (Figure 2), or the mistake not to. */
+/**
+ * "Updated on stable storage before responding to RPCs" (Figure 2), unless the bug is switched on.
+ */
 export function persistVote({ persistsVotes }: Settings) {
   return persistsVotes ? [persist()] : [];
 }
 
-/** Word from the current leader: it puts an election off, its own and the others'. */
+/**
+ * Handles contact from the current leader: resets the election timer and, if needed, records the
+ * recent leader.
+ */
 function wordOfLeader(settings: Settings) {
   if (!asksForLeader(settings)) return [awaitElection];
   return [awaitElection, setTimer(() => LEADER), update(elections.hearLeader)];

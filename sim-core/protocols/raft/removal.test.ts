@@ -1,4 +1,4 @@
-/** What a server that is removed learns of it. */
+/** Entries that a removed server receives. */
 import { expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { watch } from '../../testing/tiny.ts';
@@ -10,7 +10,7 @@ function after(time: number) {
   return { low: ms(time), high: ms(time) };
 }
 
-/** The entries that S3 appends when an operator removes it. */
+/** Returns the entries that S3 appends when an operator removes it. */
 function learnedBy(tellsRemoved: boolean) {
   const options = { servers: SERVERS, machine: register(), changes: 'repaired', tellsRemoved };
   const commands = [{ op: 'RemoveServer', oldServer: 'S3' }];
@@ -33,11 +33,11 @@ function learnedBy(tellsRemoved: boolean) {
   return appended.filter(({ node }) => node === 'S3').map(({ data }) => data);
 }
 
-it('does not get the entry that removes it', () => {
+it('does not receive the entry that removes it', () => {
   expect(learnedBy(false)).toMatchObject([{ index: 1, command: null }]);
 });
 
-it('gets it, and is not told that it is committed, where removed servers are told', () => {
+it('receives it with tellsRemoved, but does not learn that it is committed', () => {
   expect(learnedBy(true)).toMatchObject([
     { index: 1, command: null },
     { index: 2, configuration: { voters: ['S1', 'S2', 'S4'] } },

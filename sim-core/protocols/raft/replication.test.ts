@@ -8,13 +8,20 @@ const FIVE = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const majority = { by: 'majority', ofAnyTerm: false } as const;
 
 describe('a leader commits', () => {
-  // A leader of five with this log, in this term, and how far the other logs match.
+  // Columns: the log and term of a leader of five servers, and each follower's match index.
   it.each([
-    ['what a majority has', '3 3 3', 3, [3, 2, 0, 0], majority, 2],
+    ['entries that a majority has', '3 3 3', 3, [3, 2, 0, 0], majority, 2],
     ['nothing that only a minority has', '3 3', 3, [2, 0, 0, 0], majority, 0],
-    ['nothing of an older term, even if all have it', '2 2', 3, [2, 2, 2, 2], majority, 0],
-    ['older terms with the first of its own', '2 2 3', 3, [3, 3, 0, 0], majority, 3],
-    ['nothing until its own is on a majority', '2 2 3', 3, [3, 2, 2, 2], majority, 0],
+    ['nothing of an older term, even if all servers have it', '2 2', 3, [2, 2, 2, 2], majority, 0],
+    ['older entries along with the first of its own term', '2 2 3', 3, [3, 3, 0, 0], majority, 3],
+    [
+      'nothing until an entry of its own term is on a majority',
+      '2 2 3',
+      3,
+      [3, 2, 2, 2],
+      majority,
+      0,
+    ],
     [
       'older terms by counting: Figure 8',
       '2 2',
@@ -24,7 +31,14 @@ describe('a leader commits', () => {
       2,
     ],
     ['at once, if one copy is enough', '3', 3, [0, 0, 0, 0], { by: 'one', ofAnyTerm: false }, 1],
-    ['last of all, if all must have it', '3', 3, [1, 1, 1, 0], { by: 'all', ofAnyTerm: false }, 0],
+    [
+      'nothing while a server lacks the entry, if all must have it',
+      '3',
+      3,
+      [1, 1, 1, 0],
+      { by: 'all', ofAnyTerm: false },
+      0,
+    ],
   ] as const)('%s', (_, terms, currentTerm, matches, commitment, commitIndex) => {
     const matchIndex = Object.fromEntries(matches.map((match, i) => [FIVE[i + 1], match]));
     const configuration = configurationOf(FIVE);
@@ -39,12 +53,13 @@ describe('a leader commits', () => {
   });
 });
 
-describe('a leader whose message was refused', () => {
-  // Its log, the next index it tried, what the follower says, and what it tries next.
+describe('a leader whose AppendEntries was rejected', () => {
+  // Columns: the leader's log, the next index that it tried, the follower's conflict, and the new
+  // next index.
   it.each<[string, string, number, Pick<Conflict, 'conflictTerm' | 'conflictIndex'>, number]>([
-    ['goes to the end of a shorter log', '1 1 1 3', 5, at(null, 2), 2],
-    ['passes over a term that it does not have', '1 1 1 3', 5, at(2, 2), 2],
-    ['goes behind its own last entry of the term', '1 1 2 3 3', 6, at(2, 2), 4],
+    ['backs up to the end of a shorter log', '1 1 1 3', 5, at(null, 2), 2],
+    ['skips a term that it does not have', '1 1 1 3', 5, at(2, 2), 2],
+    ['continues after its own last entry of the term', '1 1 2 3 3', 6, at(2, 2), 4],
   ])('%s', (_, terms, next, conflict, then) => {
     const leader = leading(terms, next, 0);
     const refused = reply({ success: false, conflict: { prevLogIndex: next - 1, ...conflict } });
@@ -52,7 +67,7 @@ describe('a leader whose message was refused', () => {
     expect(replication.backUp(leader, refused).nextIndex).toEqual({ S2: then, S3: 1 });
   });
 
-  it('never goes back behind what is known to match', () => {
+  it('never backs up past the match index', () => {
     const conflict = { prevLogIndex: 4, ...at(null, 1) };
     const refused = reply({ success: false, conflict });
     expect(replication.backUp(leading('1 1 1 3', 5, 2), refused).nextIndex).toMatchObject({
@@ -62,25 +77,25 @@ describe('a leader whose message was refused', () => {
 
   it.each([
     [
-      'which is not the one it would send now',
+      'that is not for its current next index',
       reply({ conflict: { prevLogIndex: 2, ...at(null, 1) } }),
     ],
-    ['in another term', reply({ term: 2, conflict: { prevLogIndex: 4, ...at(null, 1) } })],
-    ['for its term alone', reply({ success: false })],
-  ])('does nothing about one %s', (_, late) => {
+    ['from another term', reply({ term: 2, conflict: { prevLogIndex: 4, ...at(null, 1) } })],
+    ['that is only about the term', reply({ success: false })],
+  ])('ignores a rejection %s', (_, late) => {
     expect(replication.isRefusal(leading('1 1 1 3', 5, 0), late)).toBe(false);
   });
 });
 
-describe('an answer', () => {
-  it('moves a follower on, and never back', () => {
+describe('a reply', () => {
+  it('advances the match index and never lowers it', () => {
     const leader = leading('3 3 3', 4, 2);
     expect(replication.isProgress(leader, reply({ matchIndex: 3 }))).toBe(true);
     expect(replication.isProgress(leader, reply({ matchIndex: 2 }))).toBe(false);
     expect(replication.isProgress(leader, reply({ matchIndex: 1 }))).toBe(false);
   });
 
-  it('of another term says nothing', () => {
+  it('from another term is ignored', () => {
     expect(replication.isProgress(leading('3', 1, 0), reply({ term: 2, matchIndex: 1 }))).toBe(
       false,
     );
@@ -88,18 +103,18 @@ describe('an answer', () => {
 });
 
 describe('a leader sends', () => {
-  it('what the follower lacks, and what stands before it', () => {
+  it('the entries that the follower lacks, with the preceding index and term', () => {
     const { payload } = replication.appendEntriesTo(leading('1 2 3', 3, 0), 'S2');
     expect(payload).toMatchObject({ prevLogIndex: 2, prevLogTerm: 2, entries: log('3') });
   });
 
-  it('a heartbeat to one that lacks nothing', () => {
+  it('a heartbeat to a follower that lacks nothing', () => {
     const { payload } = replication.appendEntriesTo(leading('1 2 3', 4, 3), 'S2');
     expect(payload).toMatchObject({ prevLogIndex: 3, prevLogTerm: 3, entries: [] });
   });
 });
 
-/** S1 leads in term 3: what it would send S2 next, and how far S2 matches. */
+/** Returns S1 as leader of term 3, with this next index and match index for S2. */
 function leading(terms: string, next: number, match: number) {
   const nextIndex = { S2: next, S3: 1 };
   return server({ currentTerm: 3, log: log(terms), nextIndex, matchIndex: { S2: match, S3: 0 } });

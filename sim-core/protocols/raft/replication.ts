@@ -1,6 +1,6 @@
 /**
- * What a Raft leader does, after Figure 2, "Rules for Servers: Leaders" (sections 5.3 and 5.4), and
- * with clients (section 8).
+ * Log replication by the leader, after Figure 2, "Rules for Servers: Leaders" (sections 5.3 and
+ * 5.4), and its interaction with clients (section 8).
  */
 import { address, type NodeId } from '../../base/names.ts';
 import type { Outgoing, ReplyEffect } from '../../kernel/effects.ts';
@@ -22,13 +22,16 @@ import { roundOf } from './reads-by-name.ts';
 import type { Places, Server } from './server.ts';
 import { installSnapshotTo, maySendSnapshot } from './snapshots.ts';
 
-// A leader begins.
+// Becoming leader.
 
 export function leads({ currentTerm }: Server): Fact {
   return { fact: 'leads', term: currentTerm };
 }
 
-/** It takes the others' logs to be like its own until they refuse, and knows nothing of them. */
+/**
+ * Assumes that each follower's log equals the leader's until it rejects an entry. No index is known
+ * to match yet.
+ */
 export function lead(server: Server): Partial<Server> {
   const places = (index: number): Places =>
     Object.fromEntries(followersOf(server).map((follower) => [follower, index]));
@@ -41,12 +44,14 @@ export function lead(server: Server): Partial<Server> {
   };
 }
 
-/** It commits nothing of older terms before something of its own: so it begins with a no-op. */
+/**
+ * A leader cannot commit entries of older terms before one of its own, so it starts with a no-op.
+ */
 export function appendNoOp(server: Server): Partial<Server> {
   return appendOwn(server, { command: null });
 }
 
-/** It only ever appends to its own log: it never overwrites or deletes (Figure 3). */
+/** A leader only appends to its own log. It never overwrites or deletes entries (Figure 3). */
 export function appendCommand(
   server: Server,
   request: Command & { readonly type: string },
@@ -56,7 +61,7 @@ export function appendCommand(
   return appendOwn(server, { command: session === undefined ? asked : { ...asked, session } });
 }
 
-/** An entry of its own term, with the cluster's time where that counts. */
+/** Appends an entry of the current term, with the cluster time if sessions expire. */
 export function appendOwn(
   { log, currentTerm, clock }: Server,
   entry: Omit<LogEntry, 'term' | 'clock'>,
@@ -65,26 +70,29 @@ export function appendOwn(
   return { log: [...log, { term: currentTerm, ...entry, ...stamp }] };
 }
 
-/** The last entry, just appended. */
+/** Returns the fact for the entry that was just appended. */
 export function appended(server: Server): readonly Fact[] {
   return appendedAfter(lastIndex(server) - 1, server.log.slice(-1));
 }
 
 // Replication (section 5.3).
 
-/** To each of the others, what it lacks: a heartbeat if it lacks nothing. */
+/** Sends each follower the entries that it lacks, or a heartbeat if it lacks none. */
 export function appendEntries(server: Server): readonly Outgoing[] {
   return followersOf(server).map((follower) => appendEntriesTo(server, follower));
 }
 
-/** The same right after a command: a follower that needs a snapshot gets it with a heartbeat. */
+/**
+ * Sends a new entry at once. Skips followers that need a snapshot, which they get with the next
+ * heartbeat.
+ */
 export function appendNew(server: Server): readonly Outgoing[] {
   const { nextIndex, firstIndex } = server;
   const followers = followersOf(server).filter((one) => firstIndex <= (nextIndex[one] ?? 1));
   return followers.map((follower) => appendEntriesTo(server, follower));
 }
 
-/** What a follower needs and this log has no more is in the snapshot. */
+/** Sends the snapshot instead if the follower needs entries that the log no longer has. */
 export function appendEntriesTo(server: Server, follower: NodeId): Outgoing {
   const { self, currentTerm, firstIndex, commitIndex, nextIndex, reading } = server;
   const wanted = nextIndex[follower] ?? 1;
@@ -105,11 +113,14 @@ export function appendEntriesTo(server: Server, follower: NodeId): Outgoing {
   };
 }
 
-/** Of AppendEntries, or of InstallSnapshot. */
+/** A reply to AppendEntries or InstallSnapshot. */
 type Reply = Delivered<AppendEntriesReply | InstallSnapshotReply>;
 type AppendReply = Delivered<AppendEntriesReply>;
 
-/** An answer of this term that says more than was known. Doubled and overtaken ones do not. */
+/**
+ * True for a reply from this term that advances the match index. Duplicated and overtaken replies
+ * do not.
+ */
 export function isProgress(server: Server, reply: AppendReply): boolean {
   return reply.success && saysMore(server, reply);
 }
@@ -127,8 +138,8 @@ export function progress(server: Server, { from, matchIndex }: Reply): Partial<S
 }
 
 /**
- * The follower's log differs where this leader took it to be like its own. It acts on the answer to
- * what it would send now; others are late, and their effect is known already.
+ * True if the follower reports a conflict at the leader's current `nextIndex`. Other rejections are
+ * stale, and the leader has already acted on them.
  */
 export function isRefusal(server: Server, reply: AppendReply): boolean {
   const { conflict, from } = reply;
@@ -146,13 +157,16 @@ export function tryAgain(server: Server, { from }: Reply): Outgoing {
   return appendEntriesTo(server, from);
 }
 
-/** Behind this leader's own last entry of the term in conflict, or before all of that term. */
+/**
+ * Returns the index after the leader's last entry of the conflicting term, or else the start of
+ * that term in the follower's log.
+ */
 function nextAfter(server: Server, conflict: Conflict, follower: NodeId): number {
   const { prevLogIndex, conflictTerm, conflictIndex } = conflict;
   const { log, firstIndex, matchIndex } = server;
   const place = conflictTerm === null ? -1 : log.findLastIndex(({ term }) => term === conflictTerm);
   const next = place < 0 ? conflictIndex : Math.min(firstIndex + place + 1, prevLogIndex);
-  return Math.max(next, (matchIndex[follower] ?? 0) + 1); // What matches goes on matching.
+  return Math.max(next, (matchIndex[follower] ?? 0) + 1); // Entries that matched still match.
 }
 
 function known({ matchIndex }: Server, { from }: Reply): number {
@@ -169,13 +183,19 @@ export function isOfThisTerm(
 // Commitment (section 5.4.2).
 
 export interface Commitment {
-  /** Who has an entry that is committed: a majority, unless the lesson is about another rule. */
+  /**
+   * Servers that must have an entry for it to commit: a majority, unless a lesson is about another
+   * rule.
+   */
   readonly by: 'one' | 'majority' | 'all';
-  /** Entries of older terms count like those of its own: the mistake of Figure 8. */
+  /** Counts replicas of entries from older terms too: the bug of Figure 8. */
   readonly ofAnyTerm: boolean;
 }
 
-/** The last index that enough servers have; of this term, because older ones may yet be lost. */
+/**
+ * Commits the last index that enough servers have. Its entry must be from this term, because older
+ * entries may still be overwritten.
+ */
 export function commit(server: Server, { by, ofAnyTerm }: Commitment): Partial<Server> {
   const enough = COMMITTED[by](server);
   const mayCommit = ofAnyTerm || termAt(server, enough) === server.currentTerm;
@@ -188,12 +208,12 @@ const COMMITTED: Readonly<Record<Commitment['by'], (server: Server) => number>> 
   all: (server) => Math.min(...votersOf(server.configuration).map((one) => placeOf(server, one))),
 };
 
-/** How far a server's log is known to be like this leader's. */
+/** Returns the index up to which a server's log is known to match the leader's. */
 function placeOf(server: Server, one: NodeId): number {
   return one === server.self ? lastIndex(server) : (server.matchIndex[one] ?? 0);
 }
 
-// A leader that hears nothing (thesis, section 6.2).
+// Stepping down without a quorum (thesis, section 6.2).
 
 export function isFirstReply(server: Server, reply: Reply): boolean {
   return isOfThisTerm(server, reply) && !server.heard.includes(reply.from);
@@ -211,12 +231,12 @@ export function resetHeard(): Partial<Server> {
   return { heard: [] };
 }
 
-/** It leads no more, and knows no other leader. */
+/** Clears the leader id, because the server knows of no successor. */
 export function giveUp(): Partial<Server> {
   return { leaderId: null };
 }
 
-// A leader ends.
+// Stepping down.
 
 export function resigns({ currentTerm }: Server): Fact {
   return { fact: 'resigns', term: currentTerm };
@@ -228,16 +248,16 @@ export function resign(): Partial<Server> {
 
 // Clients (section 8).
 
-/** It does not lead: the client should ask the leader, if this server knows it. */
+/** Redirects the client to the leader, if this server knows it. */
 export function notLeader({ leaderId }: Server): ReplyEffect {
   const payload = { status: 'NOT_LEADER', response: null, leaderHint: leaderId } as const;
   return { type: 'ClientReply', payload };
 }
 
 /**
- * To every client whose command this leader took and has not applied. Whether the command will
- * commit it cannot say: "ask another server". Sent again with its sequence number it is carried out
- * once (thesis, 6.3), so the client never has to know.
+ * Redirects every client whose command this leader accepted but has not applied. The leader cannot
+ * know whether the command will commit. A retry with the same sequence number is executed only once
+ * (thesis, 6.3), so the client does not need to know either.
  */
 export function refuseWaiting(server: Server): readonly Outgoing[] {
   const asked = entriesFrom(server, server.lastApplied + 1).flatMap((entry) =>
@@ -248,7 +268,10 @@ export function refuseWaiting(server: Server): readonly Outgoing[] {
   return [...waiting.values()].map((command) => toClient(command, payload));
 }
 
-/** The entry's command, if this leader had it from a client itself: so if it is of its term. */
+/**
+ * Returns the entry's command if this leader received it from the client, that is, if it is from
+ * the current term.
+ */
 export function ownCommand(
   { currentTerm }: Server,
   { term, command }: LogEntry,
@@ -264,7 +287,9 @@ export function toClient(
   return { to, type: 'ClientReply', payload, request: requestId(command) };
 }
 
-/** All that get entries from it: the members, and servers that are to vote. */
+/**
+ * Returns all servers that receive entries: the other members and new voters that are catching up.
+ */
 export function followersOf({ configuration, self, changing }: Server): readonly NodeId[] {
   const members = membersOf(configuration).filter((server) => server !== self);
   const newServers = changing?.catchUp?.servers.filter((server) => !members.includes(server));

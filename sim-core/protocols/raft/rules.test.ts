@@ -10,26 +10,26 @@ describe('the consistency check', () => {
     [false, '1 1 2 2', '1 1 2'],
     [false, '1 1 3', '1 1 2'],
     [false, '1', ''],
-  ])('says %s to entries behind "%s" where there is "%s"', (says, before, here) => {
+  ])('returns %s for entries after "%s" when the log is "%s"', (says, before, here) => {
     expect(rules.isConsistent(server({ log: log(here) }), appendEntries(before, ''))).toBe(says);
   });
 
-  it('has nothing to compare in what a snapshot stands for', () => {
+  it('does not compare entries that a snapshot covers', () => {
     const behind = { ...server({ log: log('2') }), firstIndex: 4 };
     expect(rules.isConsistent(behind, appendEntries('1', '1 1 2'))).toBe(true);
   });
 });
 
-describe('entries that arrive', () => {
-  // What is here, the message's place and entries, what is here then, and what is stated.
+describe('incoming entries', () => {
+  // Columns: the log, the message's prefix and entries, the resulting log, and the emitted facts.
   it.each([
-    ['are put into an empty log', '', ['', '1 2'], '1 2', 'appended 1, appended 2'],
-    ['are put at the end', '1', ['1', '2'], '1 2', 'appended 2'],
-    ['change nothing if they are there', '1 2', ['1', '2'], '1 2', ''],
-    ['cut nothing off if they are fewer', '1 2 3', ['1', '2'], '1 2 3', ''],
-    ['cut nothing off if there are none', '1 2 3', ['1', ''], '1 2 3', ''],
-    ['are put behind those that are there', '1 2', ['', '1 2 3'], '1 2 3', 'appended 3'],
-    ['replace what conflicts', '1 1 1', ['1', '3'], '1 3', 'truncated 2, appended 2'],
+    ['are appended to an empty log', '', ['', '1 2'], '1 2', 'appended 1, appended 2'],
+    ['are appended at the end', '1', ['1', '2'], '1 2', 'appended 2'],
+    ['change nothing if they are already present', '1 2', ['1', '2'], '1 2', ''],
+    ['truncate nothing if they end before the log does', '1 2 3', ['1', '2'], '1 2 3', ''],
+    ['truncate nothing if there are none', '1 2 3', ['1', ''], '1 2 3', ''],
+    ['are appended after those already present', '1 2', ['', '1 2 3'], '1 2 3', 'appended 3'],
+    ['replace conflicting entries', '1 1 1', ['1', '3'], '1 3', 'truncated 2, appended 2'],
     [
       'replace from the first conflict on',
       '1 2 2 2',
@@ -47,7 +47,7 @@ describe('entries that arrive', () => {
     expect(facts.join(', ')).toBe(stated);
   });
 
-  it('leave the very log alone if they bring nothing', () => {
+  it('keep the same log object if nothing is new', () => {
     const follower = server({ currentTerm: 3, log: log('1 2') });
     expect(rules.append(follower, appendEntries('1', '2')).log).toBe(follower.log);
   });
@@ -58,7 +58,7 @@ describe('commitIndex', () => {
     ['follows the leader', 1, 3, ['1 1', '1'], 3],
     ['stays within the entries that were compared', 1, 9, ['1', '1'], 2],
     ['counts what a heartbeat compares', 0, 9, ['1 1', ''], 2],
-    ['never goes back', 3, 1, ['1', '1'], 3],
+    ['never decreases', 3, 1, ['1', '1'], 3],
   ] as const)('%s', (_, commitIndex, leaderCommit, [before, entries], then) => {
     const follower = server({ currentTerm: 3, log: log('1 1 1 1'), commitIndex });
     const message = appendEntries(before, entries, { leaderCommit });
@@ -66,7 +66,7 @@ describe('commitIndex', () => {
   });
 });
 
-describe('a heartbeat brings nothing', () => {
+describe('a heartbeat changes nothing', () => {
   const follower = server({
     currentTerm: 3,
     leaderId: 'S2',
@@ -76,23 +76,23 @@ describe('a heartbeat brings nothing', () => {
 
   it.each([
     [true, 'if all of it is known', appendEntries('1 2', '', { leaderCommit: 1 })],
-    [true, 'if it repeats what is there', appendEntries('1', '2', { leaderCommit: 1 })],
+    [true, 'if it repeats existing entries', appendEntries('1', '2', { leaderCommit: 1 })],
     [false, 'unless more is committed', appendEntries('1 2', '', { leaderCommit: 2 })],
     [false, 'unless it has entries', appendEntries('1 2', '3')],
-    [false, 'unless it is of a newer term', appendEntries('1 2', '', { term: 4 })],
-    [false, 'unless it is of an older term', appendEntries('1 2', '', { term: 2 })],
-    [false, 'unless its leader is news', appendEntries('1 2', '', { leaderId: 'S3' })],
+    [false, 'unless it is from a newer term', appendEntries('1 2', '', { term: 4 })],
+    [false, 'unless it is from an older term', appendEntries('1 2', '', { term: 2 })],
+    [false, 'unless it is from a new leader', appendEntries('1 2', '', { leaderId: 'S3' })],
     [false, 'unless the logs differ', appendEntries('1 3', '')],
   ])('%s: %s', (nothing, _, message) => {
     expect(rules.bringsNothing(follower, message)).toBe(nothing);
   });
 });
 
-describe('a refusal', () => {
+describe('a rejection', () => {
   it.each([
     ['the end of a log that is too short', '1 1', '1 1 2 2', null, 3],
-    ['the first entry of the term in conflict', '1 2 2 2', '1 1 1 3', 2, 2],
-    ['nothing but the start if there is nothing', '', '1 1', null, 1],
+    ['the first entry of the conflicting term', '1 2 2 2', '1 1 1 3', 2, 2],
+    ['the start of an empty log', '', '1 1', null, 1],
   ] as const)('names %s', (_, here, before, conflictTerm, conflictIndex) => {
     const follower = server({ currentTerm: 3, log: log(here) });
     const { conflict } = rules.refuse(follower, appendEntries(before, '3')).payload;

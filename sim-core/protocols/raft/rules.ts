@@ -1,11 +1,11 @@
 /**
- * What every Raft server does, after Figure 2: the rule about terms, and what a follower makes of
- * AppendEntries (section 5.3). Elections are in `elections.ts`, what a leader does in
- * `replication.ts`. A rule is given the server as it is and a message, and says what changes or
- * what is answered; none changes anything itself.
+ * Rules for all Raft servers, after Figure 2: the term rule, and the follower's handling of
+ * AppendEntries (section 5.3). Elections are in `elections.ts`, and the leader's rules in
+ * `replication.ts`. Each rule is a pure function from a server and a message to an update or a
+ * reply.
  *
- * Each message is taken "as of" its own term if that is newer, so that "adopt the term, forget the
- * vote, be a follower, then handle it" is one change.
+ * A message with a newer term is handled "as of" that term, so that adopting the term, forgetting
+ * the vote, becoming a follower and handling the message are one update.
  */
 import type { Fact } from '../../kernel/facts.ts';
 import type { PartInput } from '../../kernel/part.ts';
@@ -13,7 +13,7 @@ import { appendedAfter, lastIndex, NO_ENTRIES, snapshotIndex, termAt } from './l
 import type { AppendEntries, AppendEntriesReply, Conflict, LogEntry } from './messages.ts';
 import type { Server } from './server.ts';
 
-/** A chart's very first input, and no other, has with it what the kernel tells a part. */
+/** Only a state machine's first input carries the part's start-up data from the kernel. */
 interface FirstInput {
   readonly type: string;
   readonly input?: PartInput;
@@ -34,17 +34,17 @@ export function isNewer({ currentTerm }: Server, { term }: WithTerm): boolean {
   return currentTerm < term;
 }
 
-/** What a server knows of terms. */
+/** The fields that belong to a term. */
 type Term = Pick<Server, 'currentTerm' | 'votedFor' | 'leaderId'>;
 
-/** The rule about terms: in a newer one it has not voted, and knows no leader. */
+/** The term rule: in a newer term the server has not voted and knows no leader. */
 export function asOfTerm(server: Server, { term }: WithTerm): Term {
   const { currentTerm, votedFor, leaderId } = server;
   if (currentTerm < term) return { currentTerm: term, votedFor: null, leaderId: null };
   return { currentTerm, votedFor, leaderId };
 }
 
-/** A server that starts again has lost whatever stood behind what its disk has. */
+/** Reports that a restarted server has lost any entries beyond those on its disk. */
 export function restored(server: Server, { input }: FirstInput): readonly Fact[] {
   const isFirst = (input?.restored ?? null) === null;
   return isFirst ? [] : [{ fact: 'truncated', index: lastIndex(server) + 1 }];
@@ -53,8 +53,9 @@ export function restored(server: Server, { input }: FirstInput): readonly Fact[]
 // Followers (section 5.3).
 
 /**
- * Reply false if the log has no entry at prevLogIndex whose term is prevLogTerm. What a snapshot
- * stands for cannot be compared, and need not be: it is committed, so every later leader has it.
+ * Reply false if the log has no entry at prevLogIndex whose term is prevLogTerm. Entries that a
+ * snapshot covers cannot be compared and need not be: they are committed, so every later leader has
+ * them.
  */
 export function isConsistent(server: Server, request: AppendEntries): boolean {
   const { prevLogIndex, prevLogTerm } = request;
@@ -62,7 +63,7 @@ export function isConsistent(server: Server, request: AppendEntries): boolean {
   return prevLogIndex <= lastIndex(server) && termAt(server, prevLogIndex) === prevLogTerm;
 }
 
-/** The usual heartbeat: of its own leader, and it knows all of it already. */
+/** True for an ordinary heartbeat: it comes from the known leader and carries nothing new. */
 export function bringsNothing(server: Server, request: AppendEntries): boolean {
   return (
     request.term === server.currentTerm &&
@@ -73,15 +74,18 @@ export function bringsNothing(server: Server, request: AppendEntries): boolean {
   );
 }
 
-/** Something to write down before it is answered: entries, or a newer term. */
+/**
+ * True if the request must be persisted before the reply, because it has new entries or a newer
+ * term.
+ */
 export function bringsEntries(server: Server, request: AppendEntries): boolean {
   if (!isConsistent(server, request)) return false;
   return isNewer(server, request) || newEntries(server, request).length > 0;
 }
 
 /**
- * The entries that are not yet in the log. They begin at the first place where the two differ: an
- * old message that brings less than the log has is no reason to cut anything off.
+ * Returns the entries that are not yet in the log, starting at the first index where the two
+ * differ. An old message with fewer entries than the log is no reason to truncate.
  */
 function newEntries(server: Server, request: AppendEntries): readonly LogEntry[] {
   const { prevLogIndex, entries } = request;
@@ -94,7 +98,7 @@ function newEntries(server: Server, request: AppendEntries): readonly LogEntry[]
   return first < 0 ? NO_ENTRIES : first === 0 ? entries : entries.slice(first);
 }
 
-/** What `append` does to the log, in facts. Asked before it. */
+/** Returns the facts that describe `append`. Must be called before it. */
 export function appending(server: Server, request: AppendEntries): readonly Fact[] {
   const added = newEntries(server, request);
   const kept = lastIndexOf(request) - added.length;
@@ -103,7 +107,10 @@ export function appending(server: Server, request: AppendEntries): readonly Fact
   return [...cut, ...appendedAfter(kept, added)];
 }
 
-/** Deletes what conflicts and all that follows it, appends what is new, commits what is known. */
+/**
+ * Deletes a conflicting entry and all that follow it, appends the new entries and advances the
+ * commit index.
+ */
 export function append(server: Server, request: AppendEntries): Partial<Server> {
   const added = newEntries(server, request);
   const kept = lastIndexOf(request) - added.length - server.firstIndex + 1;
@@ -112,12 +119,12 @@ export function append(server: Server, request: AppendEntries): Partial<Server> 
   return { ...follow(server, request), log, commitIndex };
 }
 
-/** What comes from the leader of a term is word of that leader. */
+/** A message from the leader of a term. */
 interface OfLeader extends WithTerm {
   readonly leaderId: string;
 }
 
-/** The sender of AppendEntries leads its term. */
+/** Records the sender as the leader of its term. */
 export function follow(server: Server, request: OfLeader): Partial<Server> {
   return { ...asOfTerm(server, request), leaderId: request.leaderId };
 }
@@ -136,7 +143,10 @@ interface AppendAnswer {
   readonly payload: Omit<AppendEntriesReply, 'type'>;
 }
 
-/** Of a message that ends before its snapshot it says how far it is committed itself. */
+/**
+ * If the request ends before the follower's snapshot, the reply reports the follower's commit index
+ * instead.
+ */
 export function accept(server: Server, request: AppendEntries): AppendAnswer {
   const last = lastIndexOf(request);
   const matchIndex = last < snapshotIndex(server) ? server.commitIndex : last;
@@ -144,8 +154,8 @@ export function accept(server: Server, request: AppendEntries): AppendAnswer {
 }
 
 /**
- * That term is over: the answer's term tells its sender so. The answer has no round, for the sender
- * may lead again by now, and would take it for one of its new term.
+ * Rejects a request from an older term. The reply has no round, because the sender may be leader
+ * again by now and would mistake it for a round of its new term.
  */
 export function refuseStale(server: Server, _request: AppendEntries): AppendAnswer {
   return answer(server, {}, { success: false, matchIndex: 0, conflict: null });

@@ -1,7 +1,7 @@
 /**
- * The five properties under faults of every kind, over many seeds: a network that loses, doubles
- * and reorders, servers that die and come back, walls that rise and fall, and clients in a hurry.
- * Random search finds most mistakes; what it does not find has a scenario of its own.
+ * The five safety properties over many seeds, under message loss, duplication and reordering,
+ * crashes and restarts, partitions, and clients with short timeouts. Random search finds most bugs.
+ * The others have their own scenarios.
  */
 import { describe, expect, it } from 'vitest';
 import { below, ratio } from '../../base/integers.ts';
@@ -22,15 +22,15 @@ const SERVERS = ['S1', 'S2', 'S3'];
 const CLIENTS = ['A', 'B'];
 const RUNS = 60;
 
-/** Faults happen up to here; then there is time to recover. */
+/** Faults stop at this time, which leaves time to recover. */
 const CALM = 1200;
 const END = 2000;
 
 describe('three servers', () => {
   it.each([
-    ['lose, double and reorder', harsh(), crashes],
-    ['are walled off', harsh(), walls],
-  ])('keep all five properties when they %s', (_, network, script) => {
+    ['lose, duplicate and reorder', harsh(), crashes],
+    ['are partitioned', harsh(), walls],
+  ])('satisfy all five properties when they %s', (_, network, script) => {
     const stepper = standardStepper();
     for (let seed = 1; seed <= RUNS; seed++) {
       const built = cluster(network, script(seed));
@@ -68,7 +68,7 @@ function cluster(network: Network, script: readonly ScriptedFault[]): Built {
   };
 }
 
-/** One in ten is lost, one in ten doubled, and one in ten up to 60 ms late. */
+/** One message in ten is lost, one in ten duplicated, and one in ten delayed by up to 60 ms. */
 function harsh(): Network {
   const chance = ratio(1, 10);
   return {
@@ -82,7 +82,7 @@ function harsh(): Network {
   };
 }
 
-/** Every 200 ms a server dies, and is back before the next one does. */
+/** Every 200 ms a server crashes, and restarts before the next crash. */
 function crashes(seed: number): readonly ScriptedFault[] {
   return moments().flatMap((moment, n) => {
     const victim = someone(seed, n);
@@ -93,7 +93,7 @@ function crashes(seed: number): readonly ScriptedFault[] {
   });
 }
 
-/** Every 200 ms a server is isolated, for half as long; and one of three times it dies there. */
+/** Every 200 ms a server is isolated for 100 ms. One time in three it also crashes meanwhile. */
 function walls(seed: number): readonly ScriptedFault[] {
   return moments().flatMap((moment, n) => {
     const node = someone(seed, n);
@@ -115,7 +115,7 @@ function someone(seed: number, n: number): string {
   return SERVERS[below(SERVERS.length, keyedLuck(seed).u32('test', 'who', n))] ?? '';
 }
 
-/** From 1 to this. */
+/** Returns a random integer from 1 to `max`. */
 function drawn(seed: number, n: number, most: number): number {
   return 1 + below(most, keyedLuck(seed).u32('test', 'how', n));
 }

@@ -1,8 +1,8 @@
 /**
- * A Raft server, after Figure 4 of Ongaro and Ousterhout, "In Search of an Understandable Consensus
- * Algorithm", and with what Ongaro's thesis adds. The chart says when; the files beside it say
- * what: `rules.ts` (terms, followers), `elections.ts`, `replication.ts` (leaders), `applying.ts`
- * (the state machine), and a file for each part that can be switched on.
+ * Raft server state machine, after Figure 4 of Ongaro and Ousterhout, "In Search of an
+ * Understandable Consensus Algorithm", with the extensions of Ongaro's thesis. It decides when each
+ * rule runs. The rules are in `rules.ts` (terms, followers), `elections.ts`, `replication.ts`
+ * (leaders), `applying.ts` (the replicated state machine), and one file per optional feature.
  *
  *              electionTimeout             majority           majority
  *   follower ----------------> preCandidate ------> candidate --------> leader
@@ -12,13 +12,13 @@
  *      +------------------------------------------------------------------+  newer term, from any;
  *                                                                            no majority heard
  *
- * Without PreVote there is no preCandidate: an election begins, or begins anew, with a candidate.
- * At a leader's TimeoutNow a follower is a candidate at once. What a remote call does is in
- * `remote-calls.ts`, and a leader's state in `leader.ts`.
+ * Without PreVote there is no preCandidate state, and every election starts in candidate. On
+ * TimeoutNow a follower becomes a candidate at once. The RPC handlers are in `remote-calls.ts`, and
+ * the leader state in `leader.ts`.
  *
- * The timers are keyed, not delays of a state: a candidate that becomes a follower only because of
- * a newer term goes on waiting, since only word from the current leader, a vote granted or an
- * election of one's own puts an election off (section 5.2).
+ * The timers are keyed rather than tied to a state, so the election timer keeps running when a
+ * candidate becomes a follower only because of a newer term. It resets only on a message from the
+ * current leader, a granted vote or a new election (section 5.2).
  */
 import type { PartInput } from '../../kernel/part.ts';
 import {
@@ -86,7 +86,7 @@ function follower(settings: Settings) {
   });
 }
 
-/** It asks whether it would win, and keeps its term (thesis, 9.6). */
+/** A pre-candidate asks whether it would win, and keeps its term (thesis, 9.6). */
 function preCandidate(settings: Settings) {
   const newerTerm = adoptNewerTerm(settings);
   return raft.createStateConfig({
@@ -135,14 +135,14 @@ function candidate(settings: Settings) {
   });
 }
 
-/** Where members change, some servers have no say in who leads. */
+/** With membership changes, some servers may not campaign. */
 function stand({ preVote: asks, changes }: Settings) {
   const target = asks === null ? 'candidate' : 'preCandidate';
   if (changes === null) return target;
   return [{ guard: when(elections.mayStand), target }, { actions: awaitElection }] as const;
 }
 
-/** The leader has told it to: no other server is asked whether it would win. */
+/** TimeoutNow comes from the leader, so it skips the pre-vote. */
 function timeoutNow() {
   return {
     guard: when(elections.isTimeoutOfNow),
@@ -151,11 +151,12 @@ function timeoutNow() {
   } as const;
 }
 
-/** Parts that are alike whatever the server is, and look after every input whether they are due. */
+/** Features that work the same in every state. Their guards are checked after every input. */
 function inAnyState(settings: Settings) {
   const { snapshotAfter } = settings;
   const isDue = (server: Server) => isSnapshotDue(server, snapshotAfter ?? Infinity);
-  // The disk has the snapshot before the short log (`index.ts`): a crash in between leaves both.
+  // The snapshot is persisted before the compacted log (`index.ts`), so a crash in between leaves
+  // both.
   const compact = [update(takeSnapshot), persist(), update(cutLog), persist()];
   const forget = { leaderTimeout: { actions: update(elections.forgetLeader) } };
   return {
@@ -167,7 +168,7 @@ function inAnyState(settings: Settings) {
   };
 }
 
-/** What only a leader does for others: they are told to ask it. */
+/** Redirects requests that only a leader can handle. */
 function notLeading(settings: Settings) {
   const newerTerm = adoptNewerTerm(settings);
   const elsewhere = { actions: reply(replication.notLeader) };
@@ -221,7 +222,7 @@ function followerReadRules({ followersRead, applying }: Settings) {
 
 type Disk = Partial<Pick<Server, 'currentTerm' | 'votedFor' | 'log' | 'firstIndex' | 'snapshot'>>;
 
-/** What the disk has, and all else as at the very first start. */
+/** Restores the durable fields from disk and initialises the rest. */
 export function initialServer(
   { first, initial, changes, mistake, reads: way }: Settings,
   { self, restored }: PartInput,
@@ -247,7 +248,7 @@ export function initialServer(
     ...(mistake === null ? {} : { mistake }),
     ...(mistake === 'answers by index' ? { waiting: {} } : {}),
     ...(changes === null ? {} : { first }),
-    // It may have heard from a leader just before it died, which may count on it.
+    // Just before the crash the server may have heard from a leader whose lease relies on it.
     ...(way === 'lease' && restored !== null ? { led: true } : {}),
   };
   const whole = snapshot === null ? server : { ...server, ...fromSnapshot(server, snapshot) };

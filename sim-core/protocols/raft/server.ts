@@ -1,6 +1,6 @@
 /**
- * What a Raft server knows, after the box "State" of Figure 2, and after the thesis where a part of
- * it is on: fields that may be left out are left out of a server without that part.
+ * Raft server state, after the "State" box of Figure 2, plus the fields of the thesis's extensions.
+ * Optional fields are absent when their feature is off.
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -15,47 +15,56 @@ import type { Transfer } from './transfer.ts';
 export type Server = {
   readonly self: NodeId;
   readonly mistake?: Mistake;
-  /** The latest in its log, committed or not; else its snapshot's; else the first of all. */
+  /**
+   * The latest configuration in the log, committed or not. Otherwise the snapshot's, or else the
+   * initial one.
+   */
   readonly configuration: Configuration;
-  /** The one that the cluster began with, where it may change: none on a server that came later. */
+  /** The initial configuration, if membership can change. Empty on a server that joined later. */
   readonly first?: Configuration;
 
-  // Persistent, on the disk before any message is answered.
+  // Persistent state, written to disk before any reply.
   readonly currentTerm: number;
   /** The candidate that got this server's vote in `currentTerm`. */
   readonly votedFor: NodeId | null;
   /** Indexes count from 1, as in the paper; see `log.ts`. */
   readonly log: readonly LogEntry[];
-  /** The index of the log's first entry: more than 1 once a snapshot stands for what was there. */
+  /** The index of the log's first entry. Greater than 1 once a snapshot covers a prefix. */
   readonly firstIndex: number;
   readonly snapshot?: Snapshot | null;
 
-  // Volatile.
+  // Volatile state.
   readonly commitIndex: number;
   readonly lastApplied: number;
-  /** The leader of `currentTerm`, as far as it knows: where clients are sent (section 8). */
+  /** The leader of `currentTerm`, if known. Clients are redirected to it (section 8). */
   readonly leaderId: NodeId | null;
   /** The state machine's state. */
   readonly state: Json;
   readonly sessions: Sessions;
-  /** The cluster's time, and what its own steady clock said then: where sessions expire. */
+  /**
+   * The cluster time and the matching reading of the server's monotonic clock. Set only if sessions
+   * expire.
+   */
   readonly clock?: ClusterTime;
-  /** It heard from the current leader less than the least election timeout ago (thesis, 4.2.3). */
+  /**
+   * True if the server heard from the current leader within the minimum election timeout (thesis,
+   * 4.2.3).
+   */
   readonly led?: boolean;
-  /** Reads for which it has asked the leader: on followers that answer clients. */
+  /** Reads for which a follower has requested a read index from the leader. */
   readonly followerReads?: readonly FollowerRead[];
-  /** Clients that wait, by the index alone: a mistake. */
+  /** Waiting clients by log index alone. Used only by the `answers by index` bug. */
   readonly waiting?: { readonly [index: string]: Command };
 
-  /** On candidates: the servers that voted for it in this term; before that, that would. */
+  /** On candidates: the servers that granted a vote in this term, or a pre-vote before that. */
   readonly votesGranted: readonly NodeId[];
-  /** The term in which it stands because its leader wanted it so. */
+  /** The term in which the server campaigns because of a leadership transfer. */
   readonly transferTerm?: number;
 
-  // On leaders: by server.
+  // On leaders: the next index and match index of each server.
   readonly nextIndex: Places;
   readonly matchIndex: Places;
-  /** The servers that answered since it last checked for a majority (thesis, 6.2). */
+  /** The servers that replied since the last quorum check (thesis, 6.2). */
   readonly heard: readonly NodeId[];
   readonly reading?: Reading;
   readonly changing?: Changing;
@@ -66,7 +75,7 @@ export type Places = { readonly [server: NodeId]: number };
 
 type ClusterTime = { readonly time: Micros; readonly at: Micros };
 
-/** What stands for all entries up to one (section 7). */
+/** Replaces all entries up to `lastIndex` (section 7). */
 export type Snapshot = SnapshotData & {
   readonly lastIndex: number;
   readonly lastTerm: number;

@@ -1,4 +1,4 @@
-/** Sessions that expire (thesis, section 6.3): what a log comes to whose clients fall silent. */
+/** Session expiry (thesis, section 6.3): applying logs whose clients go idle. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { applying } from './applying.ts';
@@ -9,7 +9,7 @@ import { startClock, tellTime } from './time.ts';
 
 const TIMEOUT = ms(500);
 
-/** A log in words: `100 A adds 1` is A's first command, stamped with 100 ms, in its session 1. */
+/** Parses a log. `100 A adds 1` is A's first command, timestamped 100 ms, in its session 1. */
 function entriesOf(log) {
   return log.map((line) => {
     const [at, clientId, verb, number = '0'] = line.split(' ');
@@ -28,7 +28,7 @@ function entriesOf(log) {
 const REGISTER = { op: 'RegisterClient' };
 const BOTH = ['0 A registers', '0 B registers'];
 
-/** The count after this log, and what the leader answers to its last entry. */
+/** Returns the counter after this log, and the leader's reply to the last entry. */
 function carriedOut(log, { mistake = null, steady = 0, known = 0 } = {}) {
   const rules = { isKept: true, timeout: TIMEOUT, mistake, tellsStates: true };
   const { apply, answers } = applying(counter(), rules);
@@ -45,30 +45,30 @@ function carriedOut(log, { mistake = null, steady = 0, known = 0 } = {}) {
 
 describe('a command', () => {
   it.each([
-    ['is carried out once, however often it comes', ['10 A adds 1', '20 A adds 1'], '1 OK'],
-    ['is carried out if its number is new', ['10 A adds 1', '20 A adds 2'], '2 OK'],
+    ['is executed once, however often it arrives', ['10 A adds 1', '20 A adds 1'], '1 OK'],
+    ['is executed if its sequence number is new', ['10 A adds 1', '20 A adds 2'], '2 OK'],
     [
-      'of an earlier number has no answer any more',
+      'with an earlier sequence number has no cached response',
       ['10 A adds 2', '20 A adds 1'],
       '1 SESSION_EXPIRED',
     ],
     [
-      'comes too late once the log has gone on for longer than sessions last',
+      "is too late once the log's clock has passed the session timeout",
       ['10 A adds 1', '511 B adds 1', '520 A adds 1'],
       '2 SESSION_EXPIRED',
     ],
     [
-      'is just in time at that very moment',
+      'is in time at exactly the session timeout',
       ['10 A adds 1', '510 B adds 1', '520 A adds 1'],
       '2 OK',
     ],
     [
-      'may come as late as it likes if no other came in between',
+      'may be arbitrarily late if no other command came in between',
       ['10 A adds 1', '9000 A adds 1'],
       '1 OK',
     ],
     [
-      'is in time if its client has said that it is there',
+      'is in time if its client has sent a keep-alive',
       ['10 A adds 1', '300 A stays', '600 B adds 1', '610 A adds 1'],
       '2 OK',
     ],
@@ -76,47 +76,47 @@ describe('a command', () => {
     expect(carriedOut([...BOTH, ...log])).toBe(then);
   });
 
-  it('is not carried out for a client that has not registered', () => {
+  it('is not executed for a client that has not registered', () => {
     expect(carriedOut(['0 A adds 1'])).toBe('0 SESSION_EXPIRED');
   });
 
-  it('is carried out again by servers that take its client for new', () => {
+  it('is executed again by servers that treat its client as new', () => {
     const log = [...BOTH, '10 A adds 1', '511 B adds 1', '520 A adds 1'];
     expect(carriedOut(log, { mistake: 'makes sessions anew' })).toBe('3 OK');
   });
 });
 
-describe('by its own clock', () => {
+describe("a server's own clock", () => {
   const log = [...BOTH, '10 A adds 1', '20 B adds 1', '30 A adds 1'];
   const mistake = 'expires sessions by its own clock';
 
-  it('a server that stood still has another state after the same log', () => {
+  it('gives a paused server a different state after the same log', () => {
     expect(carriedOut(log, { mistake, known: 3, steady: ms(400) })).toBe('2 OK');
     expect(carriedOut(log, { mistake, known: 3, steady: ms(600) })).toBe('3 OK');
   });
 
-  it('makes no difference where the log has the time', () => {
+  it('makes no difference if the log has the time', () => {
     expect(carriedOut(log, { known: 3, steady: ms(600) })).toBe('2 OK');
   });
 });
 
-it('leaves the very table alone if none is silent', () => {
+it('keeps the same table object if no session is idle', () => {
   const sessions = { 1: { sequenceNum: 1, response: null, lastActive: 10 } };
   expect(expire(sessions, 20, 10)).toBe(sessions);
   expect(expire(sessions, 21, 10)).toEqual({});
 });
 
-describe('the time of the cluster', () => {
+describe('the cluster time', () => {
   const last = { term: 1, command: null, clock: 700 };
 
-  it('goes on from the last entry, by the clock of the new leader', () => {
+  it("continues from the last entry, using the new leader's clock", () => {
     const leader = server({ log: [last] });
     const begun = { ...leader, ...startClock(leader, { type: '', steady: 50 }) };
     expect(begun.clock).toEqual({ time: 700, at: 50 });
     expect(tellTime(begun, { type: '', steady: 80 }).clock).toEqual({ time: 730, at: 80 });
   });
 
-  it('goes on from the snapshot where no entry follows it', () => {
+  it('continues from the snapshot if no entry follows it', () => {
     const snapshot = { lastIndex: 3, lastTerm: 1, clock: 900, state: 0, sessions: {} };
     const leader = server({ snapshot, firstIndex: 4 });
     expect(startClock(leader, { type: '', steady: 50 }).clock).toEqual({ time: 900, at: 50 });

@@ -1,9 +1,9 @@
 /**
- * Which command was carried out, and is not to be carried out again (thesis, section 6.3). The
- * table is part of what is replicated, so every server recalls the same.
+ * Client sessions, which prevent a command from being executed twice (thesis, section 6.3). The
+ * session table is part of the replicated state, so it is the same on every server.
  *
- * Where sessions expire, a client registers, and is forgotten once it has been silent for too long:
- * by the clock of the log, which is the same on every server.
+ * If sessions expire, a client registers and is forgotten once it has been idle for too long. Idle
+ * time is measured by the log's clock, which is also the same on every server.
  */
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
@@ -11,14 +11,14 @@ import type { Command, Session, Sessions } from './messages.ts';
 import type { Mistake } from './mistakes.ts';
 
 export interface SessionRules {
-  /** False: a command that comes twice is carried out twice. */
+  /** If false, a command that arrives twice is executed twice. */
   readonly isKept: boolean;
-  /** A session that is silent for longer is forgotten; null: none ever is. */
+  /** Idle time after which a session expires, or null if sessions never expire. */
   readonly timeout: Micros | null;
   readonly mistake: Mistake | null;
 }
 
-/** What the table says of a command before it is carried out. */
+/** A command's status in the session table before it is executed. */
 export type Known =
   | { readonly is: 'new' | 'expired' | 'registers' | 'keeps alive' }
   | { readonly is: 'recalled'; readonly response: Json };
@@ -28,7 +28,7 @@ export function sessionOf(sessions: Sessions, command: Command): Session | undef
   return Object.hasOwn(sessions, key) ? sessions[key] : undefined;
 }
 
-/** By the client's name, unless it has registered. */
+/** Returns the session id if the client has registered, and otherwise its name. */
 function keyOf({ clientId, session }: Command): string {
   return session === undefined ? clientId : String(session);
 }
@@ -42,11 +42,11 @@ export function knownOf(sessions: Sessions, command: Command, rules: SessionRule
   if (rules.timeout !== null && op === 'KeepAlive') return { is: 'keeps alive' };
   if (session.sequenceNum < command.sequenceNum) return { is: 'new' };
   const isLast = session.sequenceNum === command.sequenceNum || rules.timeout === null;
-  // Of an earlier command the response is gone.
+  // Only the response to the last command is cached.
   return isLast ? { is: 'recalled', response: session.response } : { is: 'expired' };
 }
 
-/** A command may begin a session itself where none ever expires. */
+/** A command may start its own session if sessions never expire. */
 function mayBegin({ timeout, mistake }: SessionRules): boolean {
   const isCareless =
     mistake === 'makes sessions anew' || mistake === 'expires sessions by its own clock';
@@ -59,12 +59,12 @@ function opOf({ command }: Command): string {
 
 interface Heard {
   readonly command: Command;
-  /** The index of its entry: the name of a session that begins there. */
+  /** The index of the command's entry, which is also the id of a session that starts there. */
   readonly index: number;
   readonly now: Micros;
 }
 
-/** The table after a command that was carried out, or brought no more than a sign of life. */
+/** Returns the table after an executed command, or after one that only refreshes its session. */
 export function remember(
   sessions: Sessions,
   { command, index, now }: Heard,
@@ -80,7 +80,7 @@ export function remember(
   return { ...sessions, [key]: { ...last, lastActive: now } };
 }
 
-/** Without the sessions that have been silent for too long at this moment. */
+/** Removes the sessions that have been idle for too long. */
 export function expire(sessions: Sessions, now: Micros, timeout: Micros): Sessions {
   const kept = Object.entries(sessions).filter(([, { lastActive = now }]) => {
     return now - lastActive <= timeout;

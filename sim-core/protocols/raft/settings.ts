@@ -1,4 +1,4 @@
-/** What the charts of a Raft server need to know of the options, and the words they share. */
+/** Settings, input types and timers shared by the states of a Raft server. */
 import type { Json } from '../../base/json.ts';
 import { chartOf, setTimer } from '../../kernel/chart.ts';
 import type { Applying } from './applying.ts';
@@ -27,9 +27,9 @@ import type { Mistake } from './mistakes.ts';
 import type { Commitment } from './replication.ts';
 import type { Server } from './server.ts';
 
-/** See `RaftOptions`, which says what is usual. Null: the part is off. */
+/** Resolved options. See `RaftOptions` for the defaults. Null means that a feature is off. */
 export interface Settings {
-  /** The first configuration, as this server knows it. */
+  /** The initial configuration, as this server knows it. */
   readonly first: Configuration;
   /** The state machine's state before any command. */
   readonly initial: Json;
@@ -42,7 +42,7 @@ export interface Settings {
   readonly refusesVotesWhileLed: boolean;
   readonly reads: 'local' | 'readIndex' | 'lease' | null;
   readonly followersRead: boolean;
-  /** Applied entries after which a snapshot is taken. */
+  /** Number of applied entries after which a snapshot is taken. */
   readonly snapshotAfter: number | null;
   readonly changes: ChangeRule | null;
   readonly tellsRemoved: boolean;
@@ -95,12 +95,12 @@ export const TRANSFER = { name: 'transferTimeout', key: '' } as const;
 
 export const awaitElection = setTimer(() => ELECTION);
 
-/** Whether it matters when a leader was last heard. */
+/** True if the server needs to know when it last heard from a leader. */
 export function asksForLeader({ preVote, refusesVotesWhileLed }: Settings): boolean {
   return preVote === 'full' || refusesVotesWhileLed;
 }
 
-/** Inputs that may lead to an entry of the log, or to its being applied. */
+/** Inputs that may cause an entry to be appended or applied. */
 export const STAMPED = [
   'electionTimeout',
   'RequestVoteReply',

@@ -5,7 +5,7 @@ import { counter, raftClient, raftServer } from './index.ts';
 
 const SERVERS = ['S1', 'S2', 'S3'];
 
-/** How long each log is after a run, and what the commands came to. */
+/** Returns the length of the longest log after a run, and the counter's value. */
 function endOf(seconds: number, snapshotAfter: number) {
   const options = { servers: SERVERS, machine: counter(), heartbeat: ms(50), snapshotAfter };
   const client = { servers: SERVERS, commands: [{ op: 'add', by: 1 }], repeat: true };
@@ -32,7 +32,7 @@ function endOf(seconds: number, snapshotAfter: number) {
   return { longest: Math.max(...contexts.map(({ log }) => log.length)), sum: contexts[0].state };
 }
 
-it('a log does not grow with the run once snapshots stand for what is old', () => {
+it('snapshots keep a log from growing with the run', () => {
   const [short, long] = [endOf(1, 10), endOf(3, 10)];
   expect(long.sum).toBeGreaterThan(2 * short.sum);
   expect(long.longest).toBeLessThan(25);

@@ -1,6 +1,6 @@
 /**
- * Snapshots (section 7; thesis, chapter 5): every server lets one stand for what it has applied,
- * and sends it to a follower that needs entries which are gone.
+ * Snapshots (section 7; thesis, chapter 5). Every server replaces its applied entries with a
+ * snapshot. A leader sends it to a follower that needs discarded entries.
  */
 import { address, type NodeId } from '../../base/names.ts';
 import type { Outgoing } from '../../kernel/effects.ts';
@@ -10,12 +10,12 @@ import type { InstallSnapshot, InstallSnapshotReply } from './messages.ts';
 import { follow } from './rules.ts';
 import type { Server, Snapshot } from './server.ts';
 
-// Each server for itself.
+// Taking snapshots.
 
 /**
- * A server that does not know the members yet takes none: others would not learn them from it.
+ * A server that does not know the members yet takes no snapshot, which would lack a configuration.
  *
- * @param after so many applied entries one stands for them
+ * @param after the number of applied entries that triggers a snapshot
  */
 export function isSnapshotDue(server: Server, after: number): boolean {
   const { lastApplied } = server;
@@ -23,7 +23,7 @@ export function isSnapshotDue(server: Server, after: number): boolean {
   return configurationAt(server, lastApplied).voters.length > 0;
 }
 
-/** Of what is applied, and never of more. The log stays until the snapshot is on the disk. */
+/** Covers only applied entries. The log is kept until the snapshot is on disk. */
 export function takeSnapshot(server: Server): Partial<Server> {
   const { lastApplied, state, sessions, log, firstIndex, mistake } = server;
   const snapshot: Snapshot = {
@@ -43,8 +43,9 @@ export function cutLog(server: Server): Partial<Server> {
 }
 
 /**
- * After a restart. A crash may have come before the log was cut: then it still has what the
- * snapshot stands for. If it has something else there, the snapshot was to replace it.
+ * Restores a snapshot after a restart. If the crash came before the log was compacted, the log
+ * still has the entries that the snapshot covers. If it has different entries there, the snapshot
+ * was meant to replace it.
  */
 export function fromSnapshot(server: Server, snapshot: Snapshot): Partial<Server> {
   const { lastIndex: last, lastTerm, state, sessions } = snapshot;
@@ -79,8 +80,8 @@ export function installSnapshotTo(server: Server, follower: NodeId): Outgoing {
 // Followers.
 
 /**
- * What it brings is committed. So a log that has its last entry has all of it, and keeps what
- * follows; any other log is wrong, or too short.
+ * True if the log already contains the snapshot's last entry. A snapshot is committed, so such a
+ * log has all of it and keeps the later entries. Any other log conflicts or is too short.
  */
 export function hasSnapshot(server: Server, { lastIndex: last, lastTerm }: InstallSnapshot) {
   if (server.mistake === 'installs every snapshot') return false;
@@ -119,7 +120,7 @@ interface InstallAnswer {
   readonly payload: Omit<InstallSnapshotReply, 'type'>;
 }
 
-/** Up to its commitIndex its log is like every later leader's. */
+/** Up to its commitIndex, the follower's log matches that of every later leader. */
 export function acceptSnapshot(server: Server, { round }: InstallSnapshot): InstallAnswer {
   const payload = { term: server.currentTerm, matchIndex: server.commitIndex };
   return {

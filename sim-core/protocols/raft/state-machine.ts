@@ -1,16 +1,16 @@
 /**
- * What is replicated, as a value: a state, and what a command does to it. Deterministic, so that
- * servers that apply the same commands in the same order end up in the same state.
+ * Replicated state machines: an initial state and a function that applies a command. They are
+ * deterministic, so servers that apply the same commands in the same order reach the same state.
  */
 import type { Json } from '../../base/json.ts';
 
 export interface StateMachine {
   readonly initial: Json;
-  /** The next state, and what the client is told. */
+  /** Returns the next state and the response to the client. */
   apply(state: Json, command: Json): readonly [state: Json, result: Json];
 }
 
-/** One value. `{ op: 'write', value }` and `{ op: 'read' }`; both are answered with the value. */
+/** A single value. `{ op: 'write', value }` and `{ op: 'read' }` both return the value. */
 export function register(): StateMachine {
   return {
     initial: null,
@@ -22,7 +22,7 @@ export function register(): StateMachine {
   };
 }
 
-/** A number. `{ op: 'add', by }` is answered with the new one. */
+/** A number. `{ op: 'add', by }` returns the new value. */
 export function counter(): StateMachine {
   return {
     initial: 0,
@@ -35,9 +35,9 @@ export function counter(): StateMachine {
 }
 
 /**
- * A lock, held by one owner or free (null). `{ op: 'acquire', owner }` is granted if it is free,
- * and not if the client that asks has it already; `{ op: 'release', owner }` if the owner has it.
- * Both are answered with `granted` and the owner from then on.
+ * A lock that is held by one owner or free (null). `{ op: 'acquire', owner }` is granted only if
+ * the lock is free, so not if the caller already holds it. `{ op: 'release', owner }` is granted if
+ * that owner holds it. Both return `granted` and the resulting owner.
  */
 export function lock(): StateMachine {
   return {

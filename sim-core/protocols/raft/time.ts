@@ -1,12 +1,12 @@
 /**
- * The cluster's time, by which sessions expire: each leader stamps its entries with it. It goes on
- * from the last entry's stamp by the leader's own steady clock, so it never runs back, and stands
- * still while nothing leads (thesis, section 6.3; LogCabin's `ClusterClock`).
+ * Cluster time, which leaders stamp on entries and which expires sessions. A leader continues from
+ * the last entry's timestamp using its own monotonic clock. So the time never goes backwards, and
+ * stops while there is no leader (thesis, section 6.3; LogCabin's `ClusterClock`).
  */
 import type { Micros } from '../../base/time.ts';
 import type { Server } from './server.ts';
 
-/** Every input that may lead to an entry comes with the server's steady clock. */
+/** Every input that may append an entry carries the server's monotonic clock. */
 export interface Stamped {
   readonly type: string;
   readonly steady?: Micros;

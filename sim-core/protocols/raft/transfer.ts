@@ -1,6 +1,7 @@
 /**
- * A leader hands over (thesis, section 3.10): it takes no more commands, brings the target up to
- * date, and tells it to stand at once. To the others it is as if the target's clock had jumped.
+ * Leadership transfer (thesis, section 3.10). The leader stops accepting commands, brings the
+ * target up to date and sends it TimeoutNow. To the others it looks as if the target's clock had
+ * jumped forward.
  */
 import { address, type NodeId } from '../../base/names.ts';
 import type { Outgoing, ReplyEffect } from '../../kernel/effects.ts';
@@ -12,27 +13,27 @@ import type { Server } from './server.ts';
 
 export type Transfer = Pick<Command, 'clientId' | 'sequenceNum'> & {
   readonly to: NodeId;
-  /** The target has been told to stand. */
+  /** True once TimeoutNow has been sent. */
   readonly isSent: boolean;
 };
 
 function targetOf({ command }: TransferLeadership): NodeId {
-  return String((command as { readonly target?: NodeId }).target ?? ''); // As in `messages.ts`.
+  return String((command as { readonly target?: NodeId }).target ?? ''); // See `messages.ts`.
 }
 
-/** Learners cannot lead. */
+/** Learners cannot become leader. */
 export function mayTransfer(server: Server, request: TransferLeadership): boolean {
   const target = targetOf(request);
   return target !== server.self && isVoter(server.configuration, target);
 }
 
-/** An earlier target is forgotten, and its operator told so. */
+/** Replaces any earlier transfer, whose operator is notified. */
 export function startTransfer(_server: Server, request: TransferLeadership): Partial<Server> {
   const { clientId, sequenceNum } = request;
   return { transfer: { clientId, sequenceNum, to: targetOf(request), isSent: false } };
 }
 
-/** It is asked again for what it does already: that takes no longer. */
+/** True for a retry of the transfer in progress. A retry does not extend the timeout. */
 export function isUnderWay({ transfer }: Server, request: TransferLeadership): boolean {
   return transfer?.to === targetOf(request);
 }
@@ -71,7 +72,7 @@ export function noteTimeoutNow({ transfer }: Server): Partial<Server> {
   return transfer ? { transfer: { ...transfer, isSent: true } } : {};
 }
 
-/** Clients find the next leader there. */
+/** Redirects clients to the target, which will be the next leader. */
 export function sendToTarget({ transfer }: Server): ReplyEffect {
   const leaderHint = transfer?.to ?? null;
   return {
@@ -80,7 +81,7 @@ export function sendToTarget({ transfer }: Server): ReplyEffect {
   };
 }
 
-/** The operator is told how it ended. */
+/** Reports the outcome to the operator. */
 export function answerTransfer({ transfer }: Server, status: Status): readonly Outgoing[] {
   if (!transfer) return [];
   return [toClient(transfer, { status, response: null, leaderHint: transfer.to })];

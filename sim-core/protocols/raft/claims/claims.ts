@@ -291,7 +291,7 @@ class StateMachineSafety implements Monitor {
   verdict(): Judgement {
     if (this.broken) return { ...this.broken, premises: this.compared };
     const times = count(this.compared, 'time');
-    const sentence = `A server applied an index after another ${times}, always with the same entry.`;
+    const sentence = `Applied entries were compared ${times} and were always equal.`;
     return holds(this.compared ? sentence : 'No entry was applied by two servers.', this.compared);
   }
 }

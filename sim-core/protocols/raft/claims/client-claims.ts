@@ -286,6 +286,6 @@ function isOwnRefusal({ args, value }: HistoryOperation): boolean {
 }
 
 function refusedWords({ node, args, begun, ended }: HistoryOperation): Judgement {
-  const sentence = `${node} requested the lock and was denied because ${String(args['owner'])} holds it.`;
+  const sentence = `${node} was denied the lock because ${String(args['owner'])} holds it.`;
   return violated(sentence, [begun, ended]);
 }

@@ -82,7 +82,7 @@ class HealthyLeaderDeposed implements Monitor {
     const later = [...this.stood.values()].filter(({ term }) => leader.term < term);
     const [by, ...others] = later;
     if (by?.node !== this.disturber || others.length > 0) return;
-    const sentence = `${by.node} became a candidate in term ${by.term}, and ${leader.node} stepped down.`;
+    const sentence = `${by.node} started term ${by.term}, and ${leader.node} stepped down.`;
     const witness = [leader.event, by.event, event].sort((a, b) => a - b);
     this.broken ??= violated(sentence, witness);
   }
@@ -248,7 +248,7 @@ class Commits implements Monitor {
     if (this.found) return { ...this.found, premises: this.sent.size };
     if (this.sent.size === 0) return holds('No command was sent after a link broke.', 0);
     const [first = 0] = this.sent.values();
-    const sentence = `${count(this.sent.size, 'command')} sent after the links broke, and none executed.`;
+    const sentence = `${count(this.sent.size, 'command')} sent after the break, none executed.`;
     return notYet(sentence, run, { witness: [first], premises: this.sent.size });
   }
 }

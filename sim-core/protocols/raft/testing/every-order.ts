@@ -1,11 +1,13 @@
 /**
- * Raft servers in every order of a few moves and of all the messages that follow from them. A
- * message that was sent may arrive at any later moment, any number of times, or never: so this
- * covers every wall, loss and copy. It searches states, breadth first, since the orders are too
- * many to be counted. A server dies between its steps here; `untimed.ts` lets it die within one.
+ * Exhaustive search over Raft servers: every interleaving of a few moves and the messages that they
+ * cause. A sent message may arrive at any later time, any number of times, or never, which covers
+ * every partition, loss and duplicate. The search is breadth-first over states, because there are
+ * too many interleavings to enumerate. Servers crash only between steps here; `untimed.ts` also
+ * crashes them within a step.
  *
- * More messages underway can only allow more. So an answer that costs its sender no change counts
- * as sent at once, and a state is left out if it is known with all its messages and more.
+ * More messages in flight can only allow more behaviours. So a reply that does not change its
+ * sender counts as sent at once, and a state is skipped if it is already known with a superset of
+ * its messages.
  */
 import type { NodeId } from '../../../base/names.ts';
 import type { NodeSpec } from '../../../kernel/part.ts';
@@ -15,27 +17,30 @@ import { compare, type Seen } from './observer.ts';
 
 export interface Configuration {
   readonly servers: readonly NodeSpec[];
-  /** How it begins: after each move these servers talk until they are done. The rest is lost. */
+  /**
+   * Setup moves. After each, the listed servers exchange messages until they are idle. Other
+   * messages are lost.
+   */
   readonly before: readonly (readonly [Move, heard: readonly NodeId[]])[];
-  /** Each happens once or never, at any moment. */
+  /** Each move happens at most once, at any time. */
   readonly moves: readonly Move[];
-  /** What else must not be, beside what `observer.ts` looks for. */
+  /** An extra safety check, in addition to those in `observer.ts`. */
   readonly wrong?: (charts: readonly ChartState[]) => string | null;
 }
 
 export interface Searched {
-  /** The first property that was found broken; null: none is, in any order. */
+  /** The first violated property, or null if no interleaving violates any. */
   readonly broken: string | null;
-  /** The moves that broke it. */
+  /** The moves that led to the violation. */
   readonly path: readonly Move[];
-  /** Different states of the servers. */
+  /** Number of distinct server states. */
   readonly states: number;
 }
 
 interface World {
   readonly servers: readonly Numbered<ServerState>[];
   readonly seen: Numbered<Seen>;
-  /** A bit for each of the configuration's moves that has been made. */
+  /** Bit set of the configured moves that have been made. */
   readonly made: number;
   readonly underway: readonly Numbered<Move>[];
   readonly last: { readonly world: World; readonly move: Move } | null;
@@ -121,7 +126,10 @@ function pathTo({ last }: World): readonly Move[] {
   return last === null ? [] : [...pathTo(last.world), last.move];
 }
 
-/** For each state of the servers, the fullest sets of messages and moves that it was met with. */
+/**
+ * Visited set. For each state of the servers, it keeps the maximal sets of pending messages and
+ * moves.
+ */
 class Known {
   private readonly fullest = new Map<string, readonly bigint[]>();
 
@@ -129,7 +137,7 @@ class Known {
     return this.fullest.size;
   }
 
-  /** Whether it allows anything that no known one does. */
+  /** Adds a state and returns true, unless a visited state subsumes it. */
   add(world: World): boolean {
     const [key, open] = [keyOf(world), openIn(world)];
     const others = this.fullest.get(key) ?? [];
@@ -147,7 +155,10 @@ function keyOf({ servers, seen }: World): string {
   return `${servers.map(({ id }) => id).join()} ${seen.id}`;
 }
 
-/** A bit for all that can still happen: the moves that are left, and above them the messages. */
+/**
+ * Returns a bit set of everything that can still happen: the remaining moves, and the messages in
+ * the higher bits.
+ */
 function openIn({ made, underway }: World): bigint {
   return underway.reduce((bits, { id }) => bits | (1n << BigInt(32 + id)), BigInt(~made >>> 0));
 }

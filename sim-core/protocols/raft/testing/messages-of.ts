@@ -1,4 +1,7 @@
-/** What a server sends, as its receivers take it: for tests that carry messages themselves. */
+/**
+ * Converts a server's effects into inputs for their receivers, for tests that deliver messages
+ * themselves.
+ */
 import { parseAddress, type NodeId } from '../../../base/names.ts';
 import type { Effect, Outgoing } from '../../../kernel/effects.ts';
 import type { Input } from '../../../kernel/stepper.ts';
@@ -8,7 +11,7 @@ export interface Post {
   readonly input: Input;
 }
 
-/** @param taken the input that led to this effect: a reply goes to its sender */
+/** @param taken the input that caused this effect, whose sender receives any reply */
 export function messagesOf(effect: Effect, from: NodeId, taken: Input): readonly Post[] {
   const post = (to: string, { type, payload, request = '' }: Omit<Outgoing, 'to'>): Post => {
     return { to: parseAddress(to).node, input: { ...payload, type, from, request } };

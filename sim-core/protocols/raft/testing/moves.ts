@@ -1,6 +1,6 @@
 /**
- * What can happen to Raft servers, a step at a time, for a search that comes to the same place
- * again and again: equal values are one object with a number, and no step is worked out twice.
+ * Single steps of Raft servers, for a search that revisits states. Equal values are interned as one
+ * numbered object, and steps are memoized.
  */
 import { assert } from '../../../base/assert.ts';
 import { canonical, type Loose } from '../../../base/json.ts';
@@ -12,7 +12,7 @@ import { standardStepper, type ChartState, type Input } from '../../../kernel/st
 import { messagesOf, type Post } from './messages-of.ts';
 import { NOTHING_SEEN, observe, type Seen, type Step } from './observer.ts';
 
-/** A message or a timer, a crash with a restart, or time that passes for one server. */
+/** A message or timer, a crash with a restart, or the advance of one server's clock. */
 export type Move =
   | Post
   | { readonly to: NodeId; readonly restart: 'with its disk' | 'empty' }
@@ -24,15 +24,15 @@ export interface ServerState {
   readonly name: NodeId;
   readonly chart: ChartState;
   readonly disk: Payload | null;
-  /** What its steady clock says. */
+  /** The server's monotonic clock. */
   readonly steady: Micros;
 }
 
 export interface Moved {
   readonly server: Numbered<ServerState>;
-  /** To other servers. */
+  /** Messages to other servers. */
   readonly sent: readonly Numbered<Move>[];
-  /** What has been seen, if this was seen before it. */
+  /** Returns the observations after this move, given those before it. */
   see(seen: Numbered<Seen>): Numbered<Seen>;
 }
 
@@ -43,7 +43,7 @@ export class Moves {
   private readonly moves = new Numbers<Move>();
   private readonly states = new Numbers<ServerState>();
   private readonly seens = new Numbers<Seen>();
-  /** By the numbers of a server's state, and of a move. */
+  /** Memoized results, indexed by the ids of the server state and the move. */
   private readonly made: Moved[][] = [];
 
   constructor(servers: readonly NodeSpec[]) {
@@ -109,12 +109,12 @@ export class Moves {
 
   private partOf(name: NodeId): Part {
     const part = this.parts.get(name);
-    assert(part !== undefined, `${name} is a server`);
+    assert(part !== undefined, `${name} must be a server`);
     return part;
   }
 }
 
-/** What a `persist` of this step writes. */
+/** Returns what a `persist` in this state writes. */
 export function diskOf({ context }: ChartState, durable: readonly string[]): Payload {
   return Object.fromEntries(durable.map((field) => [field, context[field] ?? null]));
 }
@@ -122,7 +122,7 @@ export function diskOf({ context }: ChartState, durable: readonly string[]): Pay
 class Numbers<T extends object> {
   private readonly known = new Map<string, Numbered<T>>();
 
-  /** @param what tells it from all others */
+  /** @param what the data that identifies the value */
   of(value: T, what: Loose): Numbered<T> {
     const text = canonical(what);
     const numbered = this.known.get(text) ?? { ...value, id: this.known.size };

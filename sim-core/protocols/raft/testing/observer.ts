@@ -1,6 +1,7 @@
 /**
- * What must hold of servers that are driven without a kernel: the five properties of Figure 3, and
- * what clients rely on. What has been seen is a value, so that a search can go back to it.
+ * Safety checks for servers that are driven without a kernel: the five properties of Figure 3, and
+ * the guarantees that clients rely on. Observations are immutable values, so that a search can
+ * backtrack.
  */
 import { canonical, type Json, type Loose } from '../../../base/json.ts';
 import type { NodeId } from '../../../base/names.ts';
@@ -13,19 +14,21 @@ import type { Server } from '../server.ts';
 import { messagesOf, type Post } from './messages-of.ts';
 
 export type Seen = {
-  /** By term. */
+  /** The leader of each term. */
   readonly leaders: { readonly [term: number]: NodeId };
-  /** By index, less one: what was applied there first, and in which term. */
+  /**
+   * The first entry applied at each index (counting from 0), and the term in which it was applied.
+   */
   readonly committed: readonly { readonly entry: LogEntry; readonly term: number }[];
-  /** By index: the state after it, where servers tell it. */
+  /** The state after each index, if servers report it. */
   readonly states: { readonly [index: number]: Json };
-  /** By a client's request: the index at which it was carried out; null: at none so far. */
+  /** The index at which each request was executed, or null if it has not been yet. */
   readonly commands: { readonly [request: string]: number | null };
-  /** The last index of a command that a client knows of: by an ok, or by a read. */
+  /** The last command index that a client has learned of, through an ack or a read. */
   readonly told: number;
-  /** By query: what `told` was when it was first asked. */
+  /** The last index known to a client when each query was first sent. */
   readonly queries: { readonly [request: string]: number };
-  /** The first property that was broken, and how. */
+  /** Description of the first violation. */
   readonly broken: string | null;
 };
 
@@ -39,7 +42,7 @@ export const NOTHING_SEEN: Seen = {
   broken: null,
 };
 
-/** What one server did with one input. */
+/** One server's handling of one input. */
 export interface Step {
   readonly before: ChartState;
   readonly input: Input;
@@ -47,7 +50,10 @@ export interface Step {
   readonly effects: readonly Effect[];
 }
 
-/** A client hears an answer at once: no later read could be asked sooner. */
+/**
+ * Assumes that a client receives a reply at once, which is the earliest that a later read could
+ * start.
+ */
 export function observe(before: Seen, step: Step): Seen {
   const server = serverOf(step.after);
   let seen = asked(before, step.input);
@@ -65,7 +71,7 @@ export function observe(before: Seen, step: Step): Seen {
   return seen;
 }
 
-/** The properties that are about several servers at one moment. */
+/** Checks the properties that compare several servers at one moment. */
 export function compare(seen: Seen, charts: readonly ChartState[]): Seen {
   const servers = charts.map(serverOf);
   const leaders = charts.filter(({ value }) => value === 'leader').map(serverOf);
@@ -77,7 +83,7 @@ export function compare(seen: Seen, charts: readonly ChartState[]): Seen {
 }
 
 function serverOf(chart: ChartState): Server {
-  return chart.context as Server; // The chart is a Raft server's.
+  return chart.context as Server; // The state belongs to a Raft server.
 }
 
 function asked(seen: Seen, { type, request = '' }: Input): Seen {
@@ -93,7 +99,7 @@ function onlyAppends({ before, after }: Step): boolean {
   return old.log.every((entry, i) => has(now, old.firstIndex + i, entry));
 }
 
-/** @param index of the entry that the server has applied last */
+/** @param index the index of the entry that the server applied last */
 function stated(seen: Seen, { self, currentTerm }: Server, fact: Fact, index: number): Seen {
   const { leaders, committed, states, commands } = seen;
   switch (fact.fact) {
@@ -105,7 +111,7 @@ function stated(seen: Seen, { self, currentTerm }: Server, fact: Fact, index: nu
     }
     case 'applied': {
       const { fact: _, index: __, ...fields } = fact;
-      const entry = fields as LogEntry; // As `applying.ts` states it.
+      const entry = fields as LogEntry; // `applying.ts` emits this shape.
       const known = committed[index - 1];
       if (!known) return { ...seen, committed: [...committed, { entry, term: currentTerm }] };
       return same(known.entry, entry) ? seen : broken(seen, `State Machine Safety: at ${index}`);
@@ -135,7 +141,7 @@ function answered(seen: Seen, { self, lastApplied }: Server, { input }: Post): S
   }
   if (!(request in seen.commands)) return seen;
   const index = seen.commands[request] ?? null;
-  if (index === null) return broken(seen, `Answers: ${request} was not carried out`);
+  if (index === null) return broken(seen, `Answers: ${request} was not executed`);
   return toldOf(seen, index);
 }
 
@@ -158,7 +164,7 @@ function differing(a: Server, b: Server): readonly string[] {
   return agree ? [] : [`Log Matching: ${a.self} and ${b.self} up to ${from + last}`];
 }
 
-/** In its log, or in its snapshot. */
+/** True if the entry is in the server's log or covered by its snapshot. */
 function has({ log, firstIndex }: Server, index: number, entry: LogEntry): boolean {
   return index < firstIndex || same(entry, log[index - firstIndex]);
 }

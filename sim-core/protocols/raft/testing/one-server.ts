@@ -1,4 +1,4 @@
-/** One server's chart, driven by hand: inputs in, and what it sends and states. */
+/** Test driver for one server's state machine: feeds it inputs and returns its effects. */
 import { assert } from '../../../base/assert.ts';
 import type { Json } from '../../../base/json.ts';
 import { ms } from '../../../base/time.ts';
@@ -9,14 +9,14 @@ import { raftServer, register, type RaftOptions } from '../index.ts';
 import type { Server } from '../server.ts';
 
 export interface Driven {
-  /** Takes an input, and returns what it asked for. */
+  /** Handles an input and returns its effects. */
   take(input: Input): readonly Effect[];
   readonly server: Server;
   readonly state: Json;
   readonly part: Part;
 }
 
-/** S1 of three, with this on its disk. */
+/** Starts S1 of three servers with the given disk contents. */
 export function startServer(options: Partial<RaftOptions>, disk: Payload | null = null): Driven {
   const [part] = raftServer('S1', {
     servers: ['S1', 'S2', 'S3'],
@@ -28,14 +28,14 @@ export function startServer(options: Partial<RaftOptions>, disk: Payload | null 
   assert(part !== undefined, 'a server has one part');
   const { machine } = part;
   const stepper = standardStepper();
-  const told = {
+  const partInput = {
     self: { node: 'S1', part: 'raft' },
     peers: [],
     restored: disk,
     key: '',
     opened: {},
   };
-  let { state } = stepper.start(machine, told);
+  let { state } = stepper.start(machine, partInput);
   return {
     part,
     take(input) {
@@ -52,7 +52,7 @@ export function startServer(options: Partial<RaftOptions>, disk: Payload | null 
   };
 }
 
-/** S1 leads in term 1, with S2 and S3; its no-op is committed. */
+/** Returns S1 as leader of S2 and S3 in term 1, with its no-op committed. */
 export function leading(options: Partial<RaftOptions>): Driven {
   const driven = startServer(options);
   elect(driven);
@@ -60,7 +60,7 @@ export function leading(options: Partial<RaftOptions>): Driven {
   return driven;
 }
 
-/** Its time is over, and S2 votes for it. */
+/** Fires the server's election timer and delivers S2's vote. */
 export function elect(driven: Driven): void {
   driven.take({ type: 'electionTimeout', key: '' });
   const term = driven.server.currentTerm;
@@ -76,23 +76,23 @@ interface Accepted {
   readonly round?: number | undefined;
 }
 
-/** A follower, S2 unless it is said otherwise, has taken entries. */
+/** Delivers a successful AppendEntries reply, by default from S2. */
 export function answer(driven: Driven, accepted: Accepted): readonly Effect[] {
   const usual = { from: 'S2', term: 1, success: true, conflict: null };
   return driven.take({ type: 'AppendEntriesReply', ...usual, ...accepted });
 }
 
-/** What it tells clients. */
+/** Returns the replies to clients. */
 export function told(effects: readonly Effect[]): readonly Sent[] {
   return sentBy(effects).filter(({ type }) => type === 'ClientReply');
 }
 
-/** What it sends and answers, one after the other. */
+/** Returns all sent messages and replies, in order. */
 export function sentBy(effects: readonly Effect[]): readonly Sent[] {
   return effects.flatMap((effect): readonly Sent[] => {
     if (effect.type === 'send') return effect.params;
     if (effect.type !== 'reply') return [];
-    return [effect.params].flat().map((answer) => ({ to: '', ...answer }));
+    return [effect.params].flat().map((reply) => ({ to: '', ...reply }));
   });
 }
 

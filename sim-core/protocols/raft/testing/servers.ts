@@ -1,9 +1,9 @@
-/** Servers and messages written by hand, for tests of rules. */
+/** Hand-written servers and messages for tests of the rules. */
 import { configurationOf } from '../configuration.ts';
 import type { AppendEntries, AppendEntriesReply, Delivered, LogEntry } from '../messages.ts';
 import type { Server } from '../server.ts';
 
-/** S1 of three, at its very first start but for these fields. */
+/** Returns S1 of three servers in its initial state, with these fields overridden. */
 export function server(fields: Partial<Server> = {}): Server {
   return {
     self: 'S1',
@@ -25,7 +25,7 @@ export function server(fields: Partial<Server> = {}): Server {
   };
 }
 
-/** A log of which only the terms matter: `1 1 2`. */
+/** Parses a log given only by its terms: `1 1 2`. */
 export function log(terms: string): readonly LogEntry[] {
   return terms.split(' ').flatMap((term) => (term === '' ? [] : entry(Number(term))));
 }
@@ -34,12 +34,12 @@ export function entry(term: number): LogEntry {
   return { term, command: null };
 }
 
-/** The terms of a log. */
+/** Formats the terms of a log. */
 export function terms({ log: entries }: Partial<Server>): string {
   return (entries ?? []).map(({ term }) => term).join(' ');
 }
 
-/** Of S2 in term 3, for a log that begins like this, and with these entries behind it. */
+/** Returns an AppendEntries from S2 in term 3, with these entries after the given log prefix. */
 export function appendEntries(
   before: string,
   entries: string,
@@ -58,7 +58,7 @@ export function appendEntries(
   };
 }
 
-/** S2 agrees, in term 3. */
+/** Returns a successful reply from S2 in term 3. */
 export function reply(fields: Partial<Delivered<AppendEntriesReply>>) {
   const said = { term: 3, success: true, matchIndex: 0, conflict: null } as const;
   return { type: 'AppendEntriesReply', from: 'S2', request: '', ...said, ...fields } as const;

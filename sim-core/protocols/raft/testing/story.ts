@@ -1,14 +1,15 @@
 /**
- * Stories about Raft: commands, and after each that lets time pass what happened, and how every
- * server stands. A message takes a millisecond, a heartbeat comes every 50.
+ * Data-driven Raft tests ("stories"). A story is a list of commands. Each command that advances
+ * time is followed by the events that occurred and the state of every server. Messages take one
+ * millisecond, and heartbeats are sent every 50.
  *
- *     servers S1=150 S2=200-300 S3=900   and how long each waits before it stands for election
- *     options sessions=no patience=900   what is not as usual
- *     C1 write 7                         a client appears, with one command
- *     O1@S3 RemoveServer S2              an operator does, and asks S3 first
+ *     servers S1=150 S2=200-300 S3=900   the servers and their election timeouts
+ *     options sessions=no patience=900   options that differ from the defaults
+ *     C1 write 7                         a new client with one command
+ *     O1@S3 RemoveServer S2              a new operator, which tries S3 first
  *
- * `chapters.ts` has `run` and `skip`, and `story-faults.ts` has the faults.
- * Messages that say nothing but what the one before them on their link said are left out.
+ * `chapters.ts` defines `run` and `skip`, and `story-faults.ts` the faults. A message that only
+ * repeats the previous one on its link is omitted.
  */
 import type { Range } from '../../../base/integers.ts';
 import type { Json } from '../../../base/json.ts';
@@ -26,7 +27,7 @@ import {
 } from '../index.ts';
 import { standing, teller } from './telling.ts';
 
-/** A story with what happens in it: the text that its file should have. */
+/** Runs a story and returns the text that its file should have. */
 export function tell(story: string): string {
   return tellByRun(story, buildWorld, teller(), standing);
 }

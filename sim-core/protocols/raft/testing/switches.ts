@@ -1,6 +1,6 @@
 /**
- * What can be switched on in a Raft server beside its core, and combinations of it. All of them are
- * correct: the five properties hold with any.
+ * Optional features of a Raft server, and combinations of them. All are correct: the five safety
+ * properties hold with any combination.
  */
 import { ms } from '../../../base/time.ts';
 import type { RaftOptions } from '../index.ts';
@@ -9,11 +9,11 @@ type Options = Partial<RaftOptions>;
 
 export interface Switch {
   readonly name: string;
-  /** What it can be set to, off first. */
+  /** The feature's possible values, starting with off. */
   readonly ways: readonly Options[];
 }
 
-/** S4 comes later, where members change. */
+/** With membership changes, S4 joins later. */
 const members = ['S1', 'S2', 'S3'];
 
 export const SWITCHES: readonly Switch[] = [
@@ -43,14 +43,14 @@ export const SWITCHES: readonly Switch[] = [
   { name: 'sessions', ways: [{}, { sessions: false }, { sessionTimeout: ms(400) }] },
 ];
 
-/** A way for each switch, by its place. */
+/** The index of the chosen value for each switch. */
 export type Setting = readonly number[];
 
 export function optionsOf(setting: Setting): Options {
   return Object.assign({}, ...SWITCHES.map(({ ways }, place) => ways[setting[place] ?? 0]));
 }
 
-/** Settings in which any two ways of any two switches meet at least once. */
+/** Returns settings that cover every pair of values of every two switches at least once. */
 export function everyPair(): readonly Setting[] {
   const open = new Set(pairsOf(SWITCHES.map(({ ways }) => ways.length)));
   const settings: Setting[] = [];

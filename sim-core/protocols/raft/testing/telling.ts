@@ -1,6 +1,6 @@
 /**
- * How stories tell what happened: an event a line, terms and places in as few words as the paper's
- * figures. An entry is its term and its command: `2:write 7`, and `2:-` for a no-op.
+ * Story output: one event per line, with terms and indexes written as tersely as in the paper's
+ * figures. An entry is its term and its command: `2:write 7`, or `2:-` for a no-op.
  */
 import type { Json } from '../../../base/json.ts';
 import type { EventKind, TraceEvent } from '../../../kernel/event.ts';
@@ -23,7 +23,7 @@ import type {
 } from '../messages.ts';
 import type { Server } from '../server.ts';
 
-/** Tells events in their order; those that repeat what was said before are told by no line. */
+/** Returns a formatter for events in order. Repeated messages produce no line. */
 export function teller(): (event: TraceEvent) => string[] {
   const said = new Map<string, string>();
   return (event) => {
@@ -33,7 +33,7 @@ export function teller(): (event: TraceEvent) => string[] {
   };
 }
 
-/** How each server stands after an event: one that is down has nothing to show. */
+/** Describes each server's state after an event. Crashed servers are omitted. */
 export function standing(trace: Trace, index: number): string[] {
   return trace.nodes.flatMap((node, lane) => {
     if (node.group !== 'servers') return [];
@@ -58,7 +58,7 @@ function standingOf(role: string, server: Server): string {
   return `= ${self} ${role.padEnd(9)} ${words.join(', ')}, state ${JSON.stringify(state)}`;
 }
 
-/** Only the first of heartbeats that are all alike is told, and only the first answer to them. */
+/** Of a series of identical heartbeats, only the first and its reply are shown. */
 function isRepeated(said: Map<string, string>, event: TraceEvent): boolean {
   const { kind, node, peer, type, text, copy } = event;
   const isReport = kind === 'send' || kind === 'deliver' || kind === 'lose';
@@ -78,9 +78,9 @@ const TOLD: Partial<Readonly<Record<EventKind, Words>>> = {
   send: message,
   deliver: message,
   lose: (event) => `✕ ${message(event)} lost: ${event.why}`,
-  duplicate: ({ type }) => `${type} doubled`,
-  delay: ({ type, why }) => `… ${type} kept back: ${why}`,
-  timerFired: ({ type }) => (type === 'heartbeat' ? '(heartbeat)' : `${type} is over`),
+  duplicate: ({ type }) => `${type} duplicated`,
+  delay: ({ type, why }) => `… ${type} delayed: ${why}`,
+  timerFired: ({ type }) => (type === 'heartbeat' ? '(heartbeat)' : `${type} fires`),
   begin: ({ type, data, request }) =>
     `[ ${request} ${type} ${JSON.stringify((data as Begun).args)}`,
   end: ({ type, why, data }) => `] ${type} ${why} ${JSON.stringify(data)}`,
@@ -88,8 +88,8 @@ const TOLD: Partial<Readonly<Record<EventKind, Words>>> = {
   crash: () => '✕ crash',
   restart: () => '↻ restart',
   partition: ({ data }) =>
-    `wall ${(data as Wall).groups.map((group) => group.join(' ')).join(' | ')}`,
-  heal: () => 'the walls fall',
+    `partition ${(data as Wall).groups.map((group) => group.join(' ')).join(' | ')}`,
+  heal: () => 'partitions heal',
 };
 
 type Begun = { readonly args: Json };
@@ -173,7 +173,7 @@ function entryWords({ term, command, configuration }: LogEntry): string {
   return `${term}:${command === null ? '-' : commandWords(command)}`;
 }
 
-/** `S1+S2|S1+S2+S3` while a change is under way, `S1+S2(S4)` with a learner. */
+/** Formats a configuration: `S1+S2|S1+S2+S3` during a joint change, `S1+S2(S4)` with a learner. */
 function membersWords({ voters, outgoing, learners }: Configuration): string {
   const all = outgoing.length === 0 ? [voters] : [voters, outgoing];
   const more = learners.length === 0 ? '' : `(${learners.join('+')})`;

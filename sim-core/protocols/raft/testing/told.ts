@@ -1,4 +1,4 @@
-/** Runs made by hand, event by event, for claims to judge. */
+/** Builders for hand-written traces, used to test claims. */
 import type { Json } from '../../../base/json.ts';
 import { askerOf, event, type Said } from '../../../testing/told.ts';
 
@@ -14,7 +14,7 @@ export function resigns(node: string, term: number): Said {
   return states(node, 'resigns', { term });
 }
 
-/** "1/2 x": the entry x of term 2 at index 1. Without a command it is a no-op. */
+/** "1/2 x" is the entry x of term 2 at index 1. Without a command it is a no-op. */
 export function appends(node: string, entry: string): Said {
   return states(node, 'appended', entryOf(entry));
 }
@@ -27,13 +27,13 @@ export function truncates(node: string, index: number): Said {
   return states(node, 'truncated', { index });
 }
 
-/** "1/2": a snapshot stands for all up to the entry of term 2 at index 1. */
+/** "1/2" is a snapshot that covers everything up to the entry of term 2 at index 1. */
 export function installs(node: string, place: string): Said {
   const [index, term] = place.split('/').map(Number);
   return states(node, 'installed', { index: index ?? 0, term: term ?? 0 });
 }
 
-/** The state after the entry at this index. */
+/** Reports the state after the entry at this index. */
 export function becomes(node: string, index: number, state: Json): Said {
   return states(node, 'became', { index, state });
 }
@@ -58,13 +58,13 @@ export function wallFalls(): Said {
   return event('heal', {});
 }
 
-/** "A#1" is the name of the request, and names its client. */
+/** "A#1" is the request id, which includes the client's name. */
 export function calls(request: string, type: string, args: object = {}): Said {
   const data = { process: 0, key: 'state machine', args: { ...args } };
   return event('begin', { node: askerOf(request), type, request, data: data as Json });
 }
 
-/** The call ends: with a value, or with "?" if its outcome is unknown. */
+/** Ends a call with a value, or with "?" if its outcome is unknown. */
 export function ends(request: string, value: Json = null): Said {
   const how = { node: askerOf(request), request };
   if (value === '?') return event('end', { ...how, why: 'info', data: { error: 'timeout' } });

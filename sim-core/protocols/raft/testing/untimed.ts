@@ -1,10 +1,10 @@
 /**
- * Servers without a clock or a kernel: at each step luck chooses what happens next, of everything
- * that could happen at all. A message may be delivered late, twice or never, a timer may fire at
- * any moment, a server may die anywhere within a step, between two of its effects. No schedule is
- * too unlikely here, so corners are met that timed runs hardly ever see.
+ * Untimed random testing of servers without a clock or a kernel. Each step picks at random among
+ * everything that could happen. A message may be delivered late, twice or never. A timer may fire
+ * at any time, and a server may crash between any two effects of a step. No schedule is too
+ * unlikely, so this reaches corner cases that timed runs hardly ever do.
  *
- * The first property that `observer.ts` finds broken ends a run, in a sentence.
+ * A run ends with an error message at the first violation that `observer.ts` finds.
  */
 import { assert } from '../../../base/assert.ts';
 import { below } from '../../../base/integers.ts';
@@ -29,22 +29,22 @@ export interface Untimed {
   readonly steps: number;
   readonly servers: number;
   readonly options: Partial<RaftOptions>;
-  /** Left out: the standard one. */
+  /** Default: the standard stepper. */
   readonly stepper?: Stepper;
 }
 
 export interface UntimedResult {
-  /** The first property that was broken, and how; null if none was. */
+  /** Description of the first violation, or null if there was none. */
   readonly broken: string | null;
-  /** Entries that some server took to be committed. */
+  /** Number of entries that some server considered committed. */
   readonly committed: number;
   readonly terms: number;
 }
 
 export function runUntimed({ seed, steps, ...how }: Untimed): UntimedResult {
   const luck = keyedLuck(seed);
-  let asked = 0;
-  const draw = (count: number) => below(count, luck.u32('untimed', '', asked++));
+  let draws = 0;
+  const draw = (count: number) => below(count, luck.u32('untimed', '', draws++));
   const world = newWorld(how);
   for (const node of world.nodes) start(world, node, Infinity);
   const frequencies = drawFrequencies(draw);
@@ -65,7 +65,7 @@ interface Node {
   readonly durable: readonly string[];
   chart: ChartState | null;
   disk: Payload | null;
-  /** By name, the keys under which it is set. */
+  /** The key of each running timer, by name. */
   readonly timers: Map<string, string>;
 }
 
@@ -73,13 +73,13 @@ interface World {
   readonly nodes: readonly Node[];
   readonly stepper: Stepper;
   readonly underway: Post[];
-  /** Sequence numbers that clients have used. */
+  /** Number of sequence numbers that clients have used. */
   requests: number;
   readonly options: Partial<RaftOptions>;
-  /** The client's, where sessions expire; and the requests that ask for one. */
+  /** The client's session, if sessions expire, and the ids of its registration requests. */
   session: number | null;
   readonly registrations: Set<string>;
-  /** What every steady clock says: it goes on with each input. */
+  /** The monotonic clock of every server. It advances with each input. */
   now: number;
   seen: Seen;
 }
@@ -108,7 +108,7 @@ function newWorld(how: Omit<Untimed, 'seed' | 'steps'>): World {
   };
 }
 
-/** No timer has a length here; and they count. */
+/** Options for servers that replicate a counter. Timer durations do not matter here. */
 export function untimedOptions(
   servers: readonly NodeId[],
   options: Partial<RaftOptions>,
@@ -119,7 +119,10 @@ export function untimedOptions(
 
 type Draw = (count: number) => number;
 
-/** How often what happens, in hundredths: drawn for each run, so that runs differ in kind. */
+/**
+ * Probability of each kind of event, in percent. Chosen at random per run, so that runs differ in
+ * kind.
+ */
 interface Frequencies {
   readonly heartbeat: number;
   readonly election: number;
@@ -142,7 +145,7 @@ function drawFrequencies(draw: Draw): Frequencies {
   };
 }
 
-/** One thing that could happen now: mostly that a message arrives. */
+/** Performs one random step, most often a message delivery. */
 function something(world: World, frequencies: Frequencies, draw: Draw): void {
   const node = world.nodes[draw(world.nodes.length)]!;
   const cut = draw(60) === 0 ? draw(8) : Infinity;
@@ -159,7 +162,10 @@ function something(world: World, frequencies: Frequencies, draw: Draw): void {
   deliver(world, frequencies, { draw, cut });
 }
 
-/** Timers of parts that may be off: then nothing comes of them. Most often a leader is missed. */
+/**
+ * Timers of optional features, which do nothing if the feature is off. The leader timeout is the
+ * most frequent.
+ */
 const OTHERS = [
   'quorumTimeout',
   'roundTimeout',
@@ -173,11 +179,11 @@ const OTHERS = [
 
 interface How {
   readonly draw: Draw;
-  /** After so many of its effects the server dies. */
+  /** Number of effects after which the server crashes. */
   readonly cut: number;
 }
 
-/** Any of those underway. It may stay there, to come once more; it may be lost. */
+/** Delivers a random message in flight. The message may be lost, or kept to be delivered again. */
 function deliver(world: World, { loss, doubled }: Frequencies, { draw, cut }: How): void {
   const { underway } = world;
   if (underway.length === 0) return;
@@ -227,7 +233,7 @@ const CHANGES = [
   ['AddLearner', 'newServer'],
 ] as const;
 
-/** What the client is told, it hears at once. */
+/** The client receives each reply at once. */
 function hear(world: World, { request: id = '', status, response }: Input): void {
   if (status === 'OK' && world.registrations.has(id)) world.session = Number(response);
 }
@@ -251,7 +257,7 @@ function start(world: World, node: Node, cut: number): void {
   carryOut(world, node, { type: '' }, effects.slice(0, cut));
 }
 
-/** A step, and its first effects: if not all of them, it dies there. */
+/** Runs a step and its first `cut` effects. If any effects remain, the server crashes. */
 function take(world: World, node: Node, input: Input, cut: number): void {
   if (!node.chart) return;
   const before = node.chart;
@@ -274,7 +280,7 @@ function carryOut(world: World, node: Node, input: Input, effects: readonly Effe
   }
 }
 
-/** Of more than a few dozen, the oldest is lost. */
+/** Sends a message. The oldest is dropped if too many are in flight. */
 function post(world: World, message: Post): void {
   if (message.to === 'C1') return hear(world, message.input);
   world.underway.push(message);
