@@ -1,12 +1,12 @@
-/** Claims about a whole history: its operations are gathered while the run goes on, then judged. */
+/** History claims. The monitor records the operations during the run and checks them at the end. */
 import type { Claim, ClaimWords, Judgement } from './claim.ts';
 import { gatherHistory, type Compared, type HistoryOperation } from './history.ts';
 import type { Memory } from './memory.ts';
 
 /**
- * @param judge of the order of events, it may ask only which operation ended before which began
- * @param memory left out: the whole history is kept, and judged when the run is over
- * @param among with which others the judge compares an operation
+ * @param judge may use event order only to ask whether one operation ended before another began
+ * @param memory by default, the whole history is stored and checked at the end of the run
+ * @param among the operations that each operation is compared with
  */
 export function aboutHistory(
   words: ClaimWords,

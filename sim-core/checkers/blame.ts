@@ -1,9 +1,10 @@
 /**
- * Which operation should be named beside the one that cannot be explained? The last one before it
- * without which it could be explained: found by running the checker again without some of them.
+ * Blame assignment. The culprit is the operation that cannot be linearized. This module finds the
+ * latest earlier operation that conflicts with it, by running the checker again with some
+ * operations removed.
  *
- *     A  |- enqueue 1 -||- enqueue 2 -|                Without A's enqueue of 1, B's answer would
- *     B                                 |- dequeue 2 -|    be right: it is that one.
+ *     A  |- enqueue 1 -||- enqueue 2 -|                Without A's enqueue of 1, B's result would
+ *     B                                 |- dequeue 2 -|    be valid, so that enqueue is blamed.
  */
 import type { Json } from '../base/json.ts';
 import type { HistoryOperation } from './history.ts';
@@ -13,16 +14,16 @@ import { chainsInTime } from './search/chains.ts';
 import { problemOf, tellingOperations } from './search/problem.ts';
 import { search } from './search/search.ts';
 
-/** So many operations before the culprit are tried. */
+/** Number of operations before the culprit that are candidates. */
 const MOST_TRIED = 24;
 
-/** Of these, so many at once. */
+/** Numbers of candidates to remove together. */
 const SOME = [2, 4, 8, 16, MOST_TRIED];
 
-/** Histories longer than this are not searched again and again. */
+/** Longer histories are not searched repeatedly. */
 const MOST_SEARCHED = 3000;
 
-/** Steps of each search: a few without looking ahead, which takes longer to begin with. */
+/** Step budgets per search. A short plain search goes first, because lookahead has a setup cost. */
 const FEW = 10_000;
 const BUDGET = 100_000;
 
@@ -30,13 +31,14 @@ export interface BlameQuestion {
   readonly model: AnyModel;
   readonly culprit: HistoryOperation;
   readonly history: readonly HistoryOperation[];
-  /** What the culprit's object held first. */
+  /** Initial state of the culprit's object. */
   readonly initial: Json;
 }
 
 /**
- * The last operation that was over when the culprit began and without which it could be explained.
- * Where no single one is enough, the last change of those that it would take. Null if none helps.
+ * Returns the latest operation that ended before the culprit began and whose removal makes the
+ * history linearizable. If several must be removed, returns the latest mutation among the
+ * candidates. Returns null if no removal helps.
  */
 export function blamedFor(blaming: BlameQuestion): HistoryOperation | null {
   const { model, culprit } = blaming;
@@ -62,7 +64,9 @@ function isChange(model: AnyModel, { name, outcome }: HistoryOperation): boolean
   return outcome !== 'fail' && !model.operations[name]?.reads;
 }
 
-/** What is known of the object when the culprit returns: what is open then may or may not be. */
+/**
+ * Returns the object's history up to the culprit's return. Operations still open become pending.
+ */
 function untilReturn({ model, culprit, history }: BlameQuestion): HistoryOperation[] {
   const own = tellingOperations(model, history).filter(({ key, begun }) => {
     return key === culprit.key && begun < culprit.ended;

@@ -1,4 +1,4 @@
-/** A map whose keys are values: lists and objects are the same key if they say the same. */
+/** A map with JSON keys. Arrays and objects are compared by content. */
 import { canonical, type Json } from '../base/json.ts';
 
 export class ByValue<T> {

@@ -1,6 +1,12 @@
 /**
- * A claim: a named property of one run, with its source. Judged by a monitor that sees every event
- * once, live or from a trace, and answers with a verdict whose witness is event numbers.
+ * Claims. A claim is a named safety or liveness property of a run, with its source.
+ *
+ * A claim's monitor sees every event once, live or from a trace, and returns a verdict: an outcome,
+ * a sentence about this run, a witness (event indexes) and optional evidence for the diagram
+ * (`evidence.ts`).
+ *
+ * The checkers in this folder read only operations and facts, so they work with any protocol that
+ * reports them. A claim that needs knowledge of one protocol lives with that protocol.
  */
 import type { Json } from '../base/json.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -8,45 +14,48 @@ import type { Evidence } from './evidence.ts';
 import type { Memory, NEEDS_TIME } from './memory.ts';
 
 /**
- * *always*: at every moment. *never*: at no moment. *eventually*: at some moment, or by the end.
+ * *always*: true at every moment. *never*: true at no moment. *eventually*: true at some moment, or
+ * by the end of the run.
  */
 export type ClaimKind = 'always' | 'never' | 'eventually';
 
 export interface Claim {
-  /** Short, in the lesson's words, with hyphens: `silent-conflict`. */
+  /** A short hyphenated id in the lesson's terms, such as `silent-conflict`. */
   readonly name: string;
   readonly kind: ClaimKind;
-  /** What it says, as a sentence. */
+  /** The property as a sentence. */
   readonly sentence: string;
-  /** The document, line or section it was drawn from. */
+  /** The document, line or section that the property comes from. */
   readonly source: string;
-  /** What its outcome says about a conflict, for a claim about one. */
+  /** For a claim about a write conflict: how its outcome classifies the conflict. */
   readonly conflict?: ConflictSign;
-  /** The model that the run's operations are judged by, for a claim about a history. */
+  /** For a claim about a history: the model that the operations are checked against. */
   readonly historyModel?: HistoryModel;
-  /** A fresh monitor, for one run. */
+  /** Creates a monitor for one run. */
   monitor(): Monitor;
-  /** For a search through states. Left out: no two runs count as one. */
+  /** State for model checking. If omitted, the model checker never merges two runs. */
   readonly memory?: Memory | typeof NEEDS_TIME;
 }
 
 export interface HistoryModel {
   /** The name of a model. */
   readonly model: string;
-  /** What objects hold before the first operation, by key; the model's own beginning for others. */
+  /** Initial state of each object, by key. Other keys start in the model's initial state. */
   readonly initial: { readonly [key: string]: Json };
 }
 
-/** A claim without its monitor: what a catalogue shows of it. @public */
+/** A claim without its monitor, as a catalogue lists it. @public */
 export type ClaimWords = Omit<Claim, 'monitor' | 'memory'>;
 
 /**
- * The three outcomes of a conflict. *Refused*: an error said so. *Noticed*: some client could see
- * it. *Silent*: no client was told.
+ * Outcomes of a conflict. *refused*: an error reported it. *noticed*: some client could see it.
+ * *silent*: no client was notified.
  */
 export type ConflictOutcome = 'silent' | 'noticed' | 'refused';
 
-/** A claim's outcome that shows this outcome of a conflict, if its premise was met. */
+/**
+ * The conflict outcome `is` applies if the claim has the outcome `when` and its premise was met.
+ */
 interface ConflictSign {
   readonly is: ConflictOutcome;
   readonly when: Judgement['outcome'];
@@ -54,41 +63,41 @@ interface ConflictSign {
 
 export interface Monitor {
   see(event: TraceEvent): void;
-  /** Asked once, when the run is over. */
+  /** Called once, at the end of the run. */
   verdict(run: RunEnd): Judgement;
   /**
-   * All of what it has seen that can still decide its outcome, without event numbers: two monitors
-   * that say the same judge whatever follows alike (`memory.ts`).
+   * Returns everything that can still affect the outcome, without event indexes. Two monitors with
+   * equal states must judge every continuation equally (see `memory.ts`).
    */
   kept?(): Json;
 }
 
 export interface RunEnd {
-  /** Events of the run. */
+  /** Number of events in the run. */
   readonly events: number;
-  /** Whether one of the run's bounds cut it off: what had not happened yet may still have. */
+  /** True if the run stopped at one of its bounds, so pending things might still have happened. */
   readonly cut: boolean;
 }
 
 export interface Judgement {
   readonly outcome: 'holds' | 'violated' | 'unknown';
-  /** For the reader of this run: "A read sedan after its put of roadster was answered ok". */
+  /** Describes this run to the user: "A read sedan after its put of roadster was acknowledged". */
   readonly sentence: string;
-  /** Numbers of the events that show it, in order. */
+  /** Indexes of the events that show the result, in ascending order. */
   readonly witness: readonly number[];
-  /** How often its premise was met. A claim that held because nothing happened says so. */
+  /** Number of times that the premise was met. Zero means that the claim held vacuously. */
   readonly premises: number;
-  /** More than events: what a picture can draw of the argument. */
+  /** Data for the diagram in addition to the witness. */
   readonly evidence?: Evidence;
 }
 
-/** A judgement, with the claim it is about. */
+/** A judgement together with the name and kind of its claim. */
 export interface Verdict extends Judgement {
   readonly claim: string;
   readonly kind: ClaimKind;
 }
 
-/** A claim that holds only because its premise never occurred was not exercised. */
+/** False if the claim holds only because its premise was never met. */
 export function isExercised({
   outcome,
   premises,
@@ -96,7 +105,7 @@ export function isExercised({
   return outcome !== 'holds' || premises > 0;
 }
 
-/** Judges a run by several claims at once: show it every event, then ask. */
+/** Creates monitors for several claims. Pass every event to `see`, then call `verdicts`. */
 export function judge(claims: readonly Claim[]) {
   const monitors = claims.map((claim) => ({ claim, monitor: claim.monitor() }));
   return {
@@ -112,7 +121,7 @@ export function judge(claims: readonly Claim[]) {
   };
 }
 
-/** What a run's verdicts say about a conflict: the worst sign, or null if there is none. */
+/** Returns the worst conflict outcome that the verdicts indicate, or null if there is none. */
 export function conflictOf(
   claims: readonly Pick<Claim, 'name' | 'conflict'>[],
   verdicts: readonly Verdict[],

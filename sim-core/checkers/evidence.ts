@@ -1,41 +1,39 @@
 /**
- * What a picture can draw of a verdict, beside the events of its witness. Plain data, which goes
- * from the worker to the page as it is.
+ * Evidence that the diagram draws for a verdict, in addition to the witness. Evidence is plain
+ * data, so the worker can post it to the page unchanged.
  */
 
 /**
- * Orders of operations, one after the other. Of a history that can be explained, one that explains
- * it; of one that cannot, how far some orders get, and what cannot come next.
+ * Sequential orders of operations. A valid history has a complete order. An invalid history has
+ * partial orders, each with the operation that cannot come next.
  */
 export interface Evidence {
   readonly kind: 'orders';
-  /** The object whose operations these are; '' for all of them. */
+  /** Key of the object that the operations belong to, or '' for all objects. */
   readonly key: string;
   readonly orders: readonly OrderShown[];
 }
 
-/** A path through the bars of operations. */
+/** An order, drawn as a path through the operations' bars. */
 export interface OrderShown {
   readonly steps: readonly PlacedOperation[];
-  /** Null where the order explains everything. */
+  /** Null if the order is complete. */
   readonly stuck: Stuck | null;
 }
 
-/** An operation with its place in an order. */
+/** One operation of an order. */
 export interface PlacedOperation {
-  /** The number of the event that began it. */
+  /** Index of the operation's `begin` event. */
   readonly begun: number;
-  /** "A's write of 2". */
+  /** Describes the operation: "A's write of 2". */
   readonly words: string;
-  /** What can be said of the object from then on: "car holds 2". */
+  /** Describes the object's state after the operation: "car holds 2". */
   readonly leaves: string;
-  /**
-   * The event at which the store carried it out; left out where the order is only a possible one.
-   */
+  /** Index of the event at which the store executed it. Omitted if the order is hypothetical. */
   readonly point?: number;
 }
 
 export interface Stuck extends Pick<PlacedOperation, 'begun' | 'words'> {
-  /** "car holds 2". */
+  /** Describes the state that rules the operation out: "car holds 2". */
   readonly because: string;
 }

@@ -1,7 +1,8 @@
 /**
- * Exactly once, with a memory. The ledger of `requests.ts` follows every message by its causes, to
- * say why; a search through states has no causes, and asks only whether. So this goes by the ids of
- * requests, and forgets what became of the messages of one that has been carried out.
+ * Exactly-once monitor for model checking. The ledger in `requests.ts` follows every message by its
+ * causes in order to explain a violation. The model checker has no causes and needs only the
+ * outcome. This monitor therefore tracks request ids, and forgets a request's messages once the
+ * request has been executed.
  */
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
@@ -11,7 +12,7 @@ import { asData } from './kept.ts';
 import type { Memory } from './memory.ts';
 import { stated } from './stated.ts';
 
-/** What is not to become of a request. */
+/** Outcomes of a request that violate the claim. */
 export interface Forbidden {
   readonly twice?: 'in one server’s life' | 'anywhere';
   readonly lost?: true;
@@ -27,21 +28,21 @@ export function requestsMemory(forbidden: Forbidden): Memory {
   };
 }
 
-/** A request that has been asked, and not carried out. */
+/** A request that has been issued but not executed. */
 type Asked = {
   readonly client: NodeId;
-  /** Its client's last call: the node and number of one that is open, else how it ended. */
+  /** The client's last call: its node and number while it is open, otherwise how it ended. */
   call: readonly [NodeId, number] | 'unknown' | 'answered' | null;
-  /** Whether a message about it has come back to its client, and how many are on their way out. */
+  /** True once a reply has reached the client. The next field counts request messages in flight. */
   isAnswered: boolean;
   underway: number;
 };
 
 class RequestsById implements Monitor {
   private readonly asked = new Map<string, Asked>();
-  /** Those that were carried out, or answered from memory. */
+  /** Requests that were executed or got a cached reply. */
   private readonly done = new Set<string>();
-  /** By server, since its last crash; under '' where it is all one which server. */
+  /** Requests executed by each server since its last crash. The key '' stands for any server. */
   private readonly executed = new Map<NodeId, Set<string>>();
   private isBroken = false;
   private executions = 0;
@@ -66,11 +67,11 @@ class RequestsById implements Monitor {
   }
 
   verdict({ cut }: RunEnd): Judgement {
-    if (this.isBroken) return violated('A request was not carried out exactly once.', []);
+    if (this.isBroken) return violated('A request was not executed exactly once.', []);
     const missing = this.forbidden.lost ? [...this.asked.values()].filter(isMissing) : [];
     const premises = Math.max(this.done.size, this.executions);
-    if (missing.length === 0) return holds('No request has come to harm.', premises);
-    const sentence = 'A request was never carried out.';
+    if (missing.length === 0) return holds('No request was mishandled.', premises);
+    const sentence = 'A request was never executed.';
     const mayCome = cut || missing.every(({ underway }) => underway > 0);
     return mayCome ? unknown(sentence) : violated(sentence, []);
   }
@@ -90,7 +91,7 @@ class RequestsById implements Monitor {
     if (this.forbidden.lost || this.forbidden.answeredUnexecuted) this.done.add(request);
   }
 
-  /** All but a sending are told on the receiver's line. */
+  /** Message events other than `send` are recorded on the receiver's lane. */
   private follow({ kind, node, peer, request, n }: TraceEvent): void {
     const [from, to] = kind === 'send' || kind === 'begin' ? [node, peer] : [peer, node];
     const setsOut = kind === 'send' || kind === 'duplicate';
@@ -104,7 +105,7 @@ class RequestsById implements Monitor {
     else asked.underway = Math.max(0, asked.underway + (setsOut ? 1 : -1));
   }
 
-  /** A client that says by itself that it failed was not answered. */
+  /** A failure that the client reports on its own does not count as a reply. */
   private end({ node, n, why }: TraceEvent): void {
     for (const asked of this.asked.values()) {
       if (!Array.isArray(asked.call) || asked.call[0] !== node || asked.call[1] !== n) continue;

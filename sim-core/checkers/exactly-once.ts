@@ -1,6 +1,6 @@
 /**
- * Exactly once: a request is carried out at most once, is not lost, and is not answered before it
- * was carried out. `exactlyOnce` claims all three; the first and the last also stand alone.
+ * Exactly-once execution: a request is executed at most once, is not lost, and gets no reply before
+ * it is executed. `exactlyOnce` claims all three. The first and the last are also separate claims.
  */
 import { timeWords } from '../base/time.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -18,9 +18,10 @@ import { Requests, type Execution, type RequestCopy, type RequestRecord } from '
 import { inOrder } from './stated.ts';
 
 /**
- * Where twice is too often. The servers of a replicated state machine all carry a request out, and
- * one that restarts carries out its whole log: once *in one server’s life* is asked of them. Of
- * servers that share no state one should have done it, once: *anywhere*.
+ * The scope in which a second execution is a violation. Every server of a replicated state machine
+ * executes each request, and a restarted server replays its whole log, so these use *in one
+ * server’s life*. Among servers that share no state, only one may execute a request, so these use
+ * *anywhere*.
  */
 export type Where = 'in one server’s life' | 'anywhere';
 
@@ -28,9 +29,9 @@ export function executedAtMostOnce(words: ClaimWords, where: Where): Claim {
   return claimOn(words, { twice: where }, { seen: twice(where), fine: eachOnce(where) });
 }
 
-/** A refusal is an answer as well: a server must have tried. */
+/** A rejection also counts as a reply, so a server must have attempted the request. */
 export function noneAnsweredUnexecuted(words: ClaimWords): Claim {
-  const fine = 'answered before it was carried out';
+  const fine = 'replied to before it was executed';
   return claimOn(
     words,
     { answeredUnexecuted: true },
@@ -46,16 +47,19 @@ export function exactlyOnce(words: ClaimWords, where: Where): Claim {
     {
       seen: (record, event) => isTwice(record, event) ?? unexecuted(record, event),
       over: lost,
-      fine: (requests) => askedWords(requests, 'carried out twice, lost, or invented'),
+      fine: (requests) =>
+        askedWords(requests, 'executed twice, lost, or replied to before it was executed'),
     },
   );
 }
 
-/** What a claim looks at: requests as they are dealt with, and all of them when the run is over. */
+/**
+ * A claim's checks: `onEvent` runs as requests are handled, and `atEnd` runs when the run is over.
+ */
 interface Rules {
   readonly seen?: (record: RequestRecord, event: TraceEvent) => Judgement | null;
   readonly over?: (requests: Requests, run: RunEnd) => Judgement | null;
-  /** What it says if nothing is wrong; its premises count in any case. */
+  /** The verdict if nothing is wrong. Its premise count is also used for a violation. */
   readonly fine: (requests: Requests) => Judgement;
 }
 
@@ -81,11 +85,11 @@ function claimOn(words: ClaimWords, forbidden: Forbidden, { seen, over, fine }: 
   };
 }
 
-/** @param what none of the requests was: "lost" */
+/** @param what the thing that happened to none of the requests, such as "lost" */
 function askedWords(requests: Requests, what: string): Judgement {
   const asked = requests.all.filter((record) => record.asked >= 0).length;
-  const none = asked === 1 ? 'The request was not' : `None of ${asked} requests was`;
-  return holds(asked === 0 ? 'There was no request.' : `${none} ${what}.`, asked);
+  const none = asked === 1 ? 'The request was not' : `None of the ${asked} requests was`;
+  return holds(asked === 0 ? 'There were no requests.' : `${none} ${what}.`, asked);
 }
 
 // At most once.
@@ -109,54 +113,54 @@ function isSame(one: Execution, other: Execution): boolean {
 }
 
 function twiceWords(first: Execution, last: Execution, request: string): string {
-  if (first.node === last.node) return `${last.node} carried out ${request} twice`;
-  return `${first.node} carried out ${request}, and then ${last.node} did, too`;
+  if (first.node === last.node) return `${last.node} executed ${request} twice`;
+  return `${first.node} executed ${request}, and then ${last.node} executed it again`;
 }
 
-/** A retry is a message that was sent again; a copy was made by the network. */
+/** The sender makes a retry, whereas the network makes a duplicate. */
 function retryWords({ because: first }: Execution, { because: last }: Execution): string {
   if (last === null || last === first) return '';
   const isCopy = last.event !== last.sent || first?.sent === last.sent;
   return isCopy
-    ? ': the second time for a further copy of the same message'
+    ? ': the second time for a duplicate of the same message'
     : ': the second time for a retry';
 }
 
 function eachOnce(where: Where) {
   return (requests: Requests): Judgement => {
     const times = requests.all.reduce((sum, { executed }) => sum + executed.length, 0);
-    if (times === 0) return holds('No request was carried out.', 0);
-    if (where !== 'anywhere') return holds('No server carried out a request twice.', times);
-    const many = `${times} requests were carried out, each once.`;
-    return holds(times === 1 ? 'The request was carried out once.' : many, times);
+    if (times === 0) return holds('No request was executed.', 0);
+    if (where !== 'anywhere') return holds('No server executed a request twice.', times);
+    const many = `${times} requests were executed, each once.`;
+    return holds(times === 1 ? 'The request was executed once.' : many, times);
   };
 }
 
-// Answered.
+// No reply before execution.
 
-/** A client that says by itself that it failed was not answered. */
+/** A failure that the client reports on its own does not count as a reply. */
 function unexecuted(record: RequestRecord, { kind, index }: TraceEvent): Judgement | null {
   const { operation, executed, recalled, copies, request } = record;
   if (kind !== 'end' || operation?.ended !== index) return null;
   if (executed.length + recalled.length > 0) return null;
   const answers = copies.filter(({ way, fate }) => way === 'back' && fate === 'delivered');
   if (operation.outcome === 'fail' && answers.length === 0) return null;
-  const told = `${record.client} was told ${operation.outcome === 'ok' ? 'ok' : 'no'}`;
-  const sentence = `${told} of ${request}, which had not been carried out.`;
+  const told = `${record.client} got ${operation.outcome === 'ok' ? 'an ack' : 'a rejection'}`;
+  const sentence = `${told} for ${request}, which had not been executed.`;
   const heard = answers.map(({ decided }) => decided).slice(-1);
   return violated(sentence, [operation.begun, ...heard, index]);
 }
 
-// Lost.
+// No lost requests.
 
-/** Whether a message that is still underway at the end of the run is lost is unknown. */
+/** The outcome is unknown if the request is still in flight at the end of the run. */
 function lost(requests: Requests, { cut }: RunEnd): Judgement | null {
   const missing = requests.all.filter(isMissing);
   const found = missing.find((record) => !onItsWay(record)) ?? missing[0];
   if (!found) return null;
   const { client, request, asked } = found;
   const why = whyLost(found, (node) => requests.lastCrash(node));
-  const sentence = `${client}'s request ${request} was never carried out: ${why.words}.`;
+  const sentence = `${client}'s request ${request} was never executed: ${why.words}.`;
   const witness = inOrder([asked, ...why.witness]);
   return cut || onItsWay(found) ? unknown(sentence, witness) : violated(sentence, witness);
 }
@@ -182,7 +186,7 @@ function whyLost({ copies }: RequestRecord, lastCrash: Requests['lastCrash']): W
   if (!last) return { words: 'it was never sent', witness: [] };
   const underway = asking.find(({ fate }) => fate === 'underway');
   if (underway) {
-    const words = `its message to ${underway.to} was still underway when the run ended`;
+    const words = `its message to ${underway.to} was still in flight when the run ended`;
     return { words, witness: [underway.event] };
   }
   const came = asking.findLast(({ fate }) => fate === 'delivered');
@@ -191,19 +195,19 @@ function whyLost({ copies }: RequestRecord, lastCrash: Requests['lastCrash']): W
   const when = `${last.why === 'loss' ? '' : ` (${last.why})`} at ${timeWords(last.at)}`;
   const words =
     asking.length === 1
-      ? `its message ${where} was lost${when}, and it was not sent again`
+      ? `its message ${where} was lost${when}, and it was not resent`
       : `${allOf(asking.length)} messages were lost, the last one ${where}${when}`;
   return { words, witness: [last.event, last.decided] };
 }
 
 function allOf(number: number): string {
-  return number === 2 ? 'both its' : `all its ${number}`;
+  return number === 2 ? 'both of its' : `all ${number} of its`;
 }
 
 function whyIdle({ to, at, decided }: RequestCopy, crash: ReturnType<Requests['lastCrash']>): Why {
   const received = `${to} received it at ${timeWords(at)}`;
   if (!crash || crash.event < decided) {
-    return { words: `${received} and did nothing about it`, witness: [decided] };
+    return { words: `${received} and did not act on it`, witness: [decided] };
   }
   const words = `${received} and crashed at ${timeWords(crash.at)}`;
   return { words, witness: [decided, crash.event] };

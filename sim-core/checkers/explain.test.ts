@@ -1,4 +1,4 @@
-/** Operations in words: what was never answered returned nothing that could be named. */
+/** Descriptions of operations. An operation without a response has no result to mention. */
 import { expect, it } from 'vitest';
 import { nounWords, pastWords } from './explain.ts';
 import type { HistoryOperation } from './history.ts';
@@ -24,15 +24,15 @@ const swap = { content: 'from D, from B', comparand: 'from D' };
 it.each<[string, string, Partial<HistoryOperation>]>([
   ['A got roadster', 'get of roadster', { value: 'roadster' }],
   ["A's get found nothing (alias_not_found)", 'get (alias_not_found)', missing],
-  ['A was refused a get (timeout)', 'get (timeout)', { outcome: 'fail', error: 'timeout' }],
+  ["A's get failed (timeout)", 'get (timeout)', { outcome: 'fail', error: 'timeout' }],
   [
     'A called get_remove (outcome unknown)',
     'get_remove (outcome unknown)',
     { name: 'get_remove', outcome: 'info' },
   ],
   [
-    'A swapped "from D" for "from D, from B"',
-    'compare_and_swap of "from D" for "from D, from B"',
+    'A swapped "from D" → "from D, from B"',
+    'compare_and_swap("from D" → "from D, from B")',
     { name: 'compare_and_swap', args: swap, value: 'from D' },
   ],
   [
@@ -40,7 +40,7 @@ it.each<[string, string, Partial<HistoryOperation>]>([
     'get_stream (out_of_bounds)',
     { name: 'get_stream', args: { offset: 9 }, outcome: 'fail', error: 'out_of_bounds' },
   ],
-])('says “%s”, or “%s”', (past, noun, change) => {
+])('describes an operation as “%s” and as “%s”', (past, noun, change) => {
   expect(pastWords(entry, called(change))).toBe(past);
   expect(nounWords(entry, called(change))).toBe(noun);
 });

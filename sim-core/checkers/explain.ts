@@ -1,4 +1,6 @@
-/** Operations and orders of them in words and as pictures, for verdicts about histories. */
+/**
+ * Descriptions of operations, and evidence for orders of them, used in verdicts about histories.
+ */
 import type { Json } from '../base/json.ts';
 import type { Judgement } from './claim.ts';
 import type { OrderShown, PlacedOperation } from './evidence.ts';
@@ -8,44 +10,47 @@ import type { OperationModel } from './models/model.ts';
 import { inOrder } from './stated.ts';
 
 /**
- * "B read 1", "B was refused a put of sedan (alias_already_exists)", "A's get found nothing
- * (alias_not_found)".
+ * Describes an operation in the past tense: "B read 1", "B's put of sedan failed
+ * (alias_already_exists)", "A's get found nothing (alias_not_found)".
  */
 export function pastWords(model: AnyModel, operation: HistoryOperation): string {
-  const { node, name, outcome, error } = operation;
+  const { name, outcome, error } = operation;
+  const node = formatClient(operation.node);
   const { past, object, refusals = [] } = wordsOf(model, name);
   const isSilent = saysNothing(model, operation);
   const noun = nounOf(model, operation);
   if (outcome === 'fail') {
     if (isSilent && refusals.includes(error)) return `${node}'s ${noun} found nothing (${error})`;
-    return `${node} was refused ${withArticle(noun)} (${error})`;
+    return `${node}'s ${noun} failed (${error})`;
   }
   const what = isSilent ? `${node} called ${name}` : `${node} ${past} ${object(operation)}`;
   return outcome === 'info' ? `${what} (outcome unknown)` : what;
 }
 
-/** "A's write of 2". */
+/** Describes the operation: "A's write of 2". */
 export function ownerWords(model: AnyModel, operation: HistoryOperation): string {
-  return `${operation.node}'s ${nounWords(model, operation)}`;
+  return `${formatClient(operation.node)}'s ${nounWords(model, operation)}`;
 }
 
-/** "write of 2", "put of sedan (alias_already_exists)". */
+/** Describes an operation as a noun: "write of 2", "put of sedan (alias_already_exists)". */
 export function nounWords(model: AnyModel, operation: HistoryOperation): string {
   const { outcome, error } = operation;
   const ending = outcome === 'info' ? ' (outcome unknown)' : error === '' ? '' : ` (${error})`;
   return `${nounOf(model, operation)}${ending}`;
 }
 
-function withArticle(noun: string): string {
-  return `${/^[aeiou]/.test(noun) ? 'an' : 'a'} ${noun}`;
+/** History files often identify clients by number, which would read like a value. */
+function formatClient(node: string): string {
+  return /^\d+$/.test(node) ? `process ${node}` : node;
 }
 
 function nounOf(model: AnyModel, operation: HistoryOperation): string {
-  const { noun = operation.name, object } = wordsOf(model, operation.name);
-  return saysNothing(model, operation) ? noun : `${noun} of ${object(operation)}`;
+  const { noun = operation.name, object, hasParentheses } = wordsOf(model, operation.name);
+  if (saysNothing(model, operation)) return noun;
+  return hasParentheses ? `${noun}(${object(operation)})` : `${noun} of ${object(operation)}`;
 }
 
-/** It is named by what it returned, and that was refused or is unknown. */
+/** True if the operation is described by its result, but failed or has an unknown outcome. */
 function saysNothing(model: AnyModel, { name, outcome }: HistoryOperation): boolean {
   const { takes, isNamedByAnswer } = wordsOf(model, name);
   return outcome !== 'ok' && (isNamedByAnswer ?? Object.keys(takes).length === 0);
@@ -55,29 +60,29 @@ function wordsOf({ operations }: AnyModel, name: string): OperationModel {
   return operations[name] ?? { takes: {}, past: `did ${name} with`, object: () => 'it' };
 }
 
-/** "car holds sedan": an object and what can be said of it; "it" where a history has only one. */
-export function stateWords(key: string, words: string): string {
-  return `${key === '' ? 'it' : key} ${words}`;
+/** Describes an object's state: "car holds sedan", or "the register holds 1" if it has no key. */
+export function stateWords({ name, noun = name }: AnyModel, key: string, words: string): string {
+  return `${key === '' ? `the ${noun}` : key} ${words}`;
 }
 
-/** Orders up to this length are drawn: longer ones cannot be read. */
+/** Maximum length of a drawn order. Longer orders are unreadable. */
 const MOST_DRAWN = 5000;
 
-/** Operations of an argument that are lit on the picture. */
+/** Maximum number of operations that a witness highlights in the diagram. */
 export const MOST_LIT = 12;
 
-/** What objects hold first, by key. */
+/** Returns the initial state of the object with this key. */
 export type InitialOf = (key: string) => Json;
 
 export interface ShownOrder {
   readonly order: readonly HistoryOperation[];
-  /** What cannot come next, and what can be said of its object then. */
+  /** The operation that cannot come next, and a description of its object's state. */
   readonly stuck: { readonly operation: HistoryOperation; readonly because: string } | null;
-  /** Whether the store carried them out in this very order. */
+  /** True if the store executed the operations in exactly this order. */
   readonly isOwn?: boolean;
 }
 
-/** Orders as they are drawn: those that are not too long, carried out once more. */
+/** Builds evidence by replaying each order that is short enough to draw. */
 export function evidenceOf(
   model: AnyModel,
   key: string,
@@ -101,7 +106,7 @@ function pathOf(
     const before = states.has(key) ? (states.get(key) ?? null) : initialOf(key);
     const after = model.apply(before, operation)?.state ?? before;
     states.set(key, after);
-    const leaves = stateWords(key, model.words(after));
+    const leaves = stateWords(model, key, model.words(after));
     const placed = { begun, words: ownerWords(model, operation), leaves };
     return isOwn ? { ...placed, point } : placed;
   });
@@ -111,7 +116,7 @@ function pathOf(
   return { steps, stuck: { begun: operation.begun, words, because } };
 }
 
-/** Where operations ended, or began if they did not: events, in order. */
+/** Returns the index of each operation's end, or of its start if it never ended, in order. */
 export function witnessOf(operations: readonly HistoryOperation[]): number[] {
   const events = operations.map(({ begun, ended }) => (Number.isFinite(ended) ? ended : begun));
   return inOrder(events);

@@ -1,16 +1,16 @@
-/** Claims that look at every event, and are broken by the first that should not be. */
+/** Safety claims that check each event and report the first violation. */
 import { assert } from '../base/assert.ts';
 import { count } from '../base/numbers-in-words.ts';
 import { holds, type Claim, type ClaimWords, type Judgement } from './claim.ts';
 import { beginLook, memoryOf, type Looking } from './look.ts';
 
-/** What is found of one event: null where there is nothing to judge. */
+/** The result of checking one event. Null if the claim does not apply to the event. */
 export type Breach = 'fine' | Judgement | null;
 
 /**
- * @param fine what happened each time: "A rank adopted a newer root, 3 times."; or a sentence of
- * its own for so many times
- * @param looking makes a judge for a run
+ * @param fine the verdict if the claim holds: a phrase that gets a count appended ("A rank adopted
+ * a newer root, 3 times."), or a function from the count to the sentence
+ * @param looking creates the observer for one run
  * @public
  */
 export function firstBreach(
@@ -41,7 +41,7 @@ export function firstBreach(
         },
         verdict() {
           if (broken) return { ...broken, premises };
-          if (premises === 0) return holds('It did not come up in this run.', 0);
+          if (premises === 0) return holds('The situation did not arise in this run.', 0);
           if (typeof fine !== 'string') return holds(fine(premises), premises);
           const often = premises === 1 ? '' : `, ${count(premises, 'time')}`;
           return holds(`${fine}${often}.`, premises);

@@ -8,7 +8,7 @@ import { holds, judge, unknown, violated, type Claim } from './claim.ts';
 import { gatherHistory } from './history.ts';
 
 describe('a history', () => {
-  it('gathered while the run goes on is the one of its trace', () => {
+  it('recorded during the run matches the operations in the trace', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const { events, trace } = watchTwice(tiny);
@@ -27,7 +27,7 @@ describe('a history', () => {
     );
   });
 
-  it('leaves a call of unknown outcome open for ever', () => {
+  it('leaves a call with an unknown outcome open forever', () => {
     const [tiny] = fc.sample(anyGossip(3), 1);
     const silent = { ...tiny!, network: { links: 'unordered', rules: [] } as const };
     const walled = [
@@ -47,11 +47,11 @@ describe('a history', () => {
   });
 });
 
-describe('a judge of several claims', () => {
+describe('monitors for several claims', () => {
   const [tiny] = fc.sample(anyGossip(2), 1);
   const { events } = watch(tiny!);
 
-  it('shows every claim every event, facts included, and asks each once', () => {
+  it('see every event, including facts, and return one verdict each', () => {
     const seen: number[] = [];
     const facts: string[] = [];
     const claim: Claim = {
@@ -83,7 +83,7 @@ describe('a judge of several claims', () => {
     expect(facts.length).toBeGreaterThan(0);
   });
 
-  it('says of a claim that it holds, is violated, or is unknown', () => {
+  it('report holds, violated or unknown', () => {
     expect(holds('Yes.', 3)).toEqual({
       outcome: 'holds',
       sentence: 'Yes.',

@@ -1,4 +1,4 @@
-/** A history: the operations of a run, gathered while it goes on. Checkers judge histories. */
+/** Histories. A history is the list of a run's operations, recorded while the run executes. */
 import type { Json } from '../base/json.ts';
 import type { NodeId } from '../base/names.ts';
 import type { OperationOutcome, TraceEvent } from '../trace/event.ts';
@@ -11,34 +11,34 @@ export interface HistoryOperation {
   readonly key: string;
   readonly args: { readonly [field: string]: Json };
   readonly request: string;
-  /** Event numbers: the time of a history is the order of its events, so there are no ties. */
+  /** Event index. Time in a history is the order of its events, so there are no ties. */
   readonly begun: number;
-  /** `Infinity` while it is open, and for good if its outcome is unknown. */
+  /** `Infinity` while the operation is open, and forever if its outcome is unknown. */
   ended: number;
   outcome: OperationOutcome;
   value: Json;
   error: string;
   /**
-   * The event at which a store says that it carried the operation out, or -1: a hint, from a
-   * simulator that sees everything. No history from elsewhere has it.
+   * Index of the event at which a store reported executing the operation, or -1. This hint at the
+   * linearization point comes from the simulator, so imported histories lack it.
    */
   point: number;
 }
 
 export interface History {
   readonly operations: readonly HistoryOperation[];
-  /** Takes the event in. Returns the operation that it ended, if it ended one. */
+  /** Records the event. Returns the operation that the event ends, if any. */
   see(event: TraceEvent): HistoryOperation | null;
-  /** The operations that are open: all that a monitor needs who looks at each when it ends. */
+  /** Returns the open operations, which suffice for a monitor that checks each one as it ends. */
   kept(): Json;
   /**
-   * All operations by node, each with those that had ended before it began, and its place among
-   * those of its node that were carried out. Of other nodes it tells no more of their order.
+   * Returns all operations by node. Each lists the operations that ended before it began, and its
+   * position in its own node's execution order. Execution order across nodes is omitted.
    */
   keptWhole(among?: Compared): Json;
 }
 
-/** With which others an operation is compared. */
+/** The operations that each operation is compared with. */
 export type Compared = 'all' | 'those of its node';
 
 export function gatherHistory(): History {
@@ -54,7 +54,8 @@ export function gatherHistory(): History {
     see(event) {
       if (event.kind === 'fact') {
         const asked = POINTS.has(event.type) ? byRequest.get(event.request) : undefined;
-        // Carried out more than once, it counts the first time: later ones are to be found wrong.
+        // Only the first execution counts, so that the checker can detect the effects of later
+        // ones.
         if (asked && asked.point < 0) asked.point = event.index;
         return null;
       }
@@ -92,12 +93,12 @@ function byNode(operations: readonly HistoryOperation[], among: Compared): Keepa
   return nodes;
 }
 
-/** Among those of its node. */
+/** Returns the operation's index among the operations of its node. */
 function placeOf(operation: HistoryOperation, operations: readonly HistoryOperation[]): number {
   return operations.filter(({ node }) => node === operation.node).indexOf(operation);
 }
 
-/** Facts of a store that carries out a request. */
+/** Facts with which a store reports that it executed a request. */
 export const POINT_FACTS = ['executed', 'committed', 'read'] as const;
 
 const POINTS: ReadonlySet<string> = new Set(POINT_FACTS);

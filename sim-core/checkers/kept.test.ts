@@ -11,44 +11,44 @@ import { shownOnly } from './shown-only.ts';
 
 const WORDS = { name: 'no-crash', kind: 'never', sentence: '', source: '' } as const;
 
-describe('what is kept', () => {
-  it('is the same in whatever order maps and sets were filled', () => {
+describe('monitor state', () => {
+  it('ignores the insertion order of maps and sets', () => {
     const keptOf = (...names: string[]) =>
       canonical(asData([new Set(names), new Map(names.map((name) => [name, [name]]))]));
     expect(keptOf('S1', 'S2')).toBe(keptOf('S2', 'S1'));
     expect(keptOf('S1', 'S2')).not.toBe(keptOf('S1', 'S3'));
   });
 
-  it('of a list in any order still says how often each value is in it', () => {
+  it('counts each value of a multiset', () => {
     expect(inAnyOrder([1, [2], 1])).toEqual(inAnyOrder([[2], 1, 1]));
     expect(inAnyOrder([1, [2], 1])).not.toEqual(inAnyOrder([1, [2]]));
     expect(inAnyOrder([1])).not.toEqual(inAnyOrder(['1']));
   });
 
-  it('of a map lacks what does not matter', () => {
+  it('omits map entries that are projected to undefined', () => {
     const terms = new Map(Object.entries({ S1: 0, S2: 3 }));
     expect(asData(byKey(terms, (term) => term || undefined))).toEqual({ S2: 3 });
   });
 
-  it('is the outcome alone, once that stands', () => {
+  it('is only the outcome once that is decided', () => {
     expect(keptUntil(null, new Set([1]))).toEqual({ 1: true });
     expect(keptUntil(violated('', []), new Set([1]))).toBe('violated');
     expect(keptUntil(holds('', 1), new Set([1]))).toBe('holds');
   });
 });
 
-describe('a claim that a maker has made', () => {
+describe('a claim made by a factory', () => {
   const crashes = ({ kind }: TraceEvent) => (kind === 'crash' ? violated('', []) : null);
   const noCrash = firstBreach(WORDS, '', atEach(['crash'], crashes));
   const recalled = (claim: Claim, node: string) =>
     recall(claim, claim.memory as Memory, [crashOf(node)], true);
 
-  it('has the memory of its look, and none of a bare function', () => {
+  it('has the memory of its observer, and none for a bare function', () => {
     expect(noCrash.memory).toEqual({ looksAt: ['crash'] });
     expect(firstBreach(WORDS, '', () => crashes).memory).toBeUndefined();
   });
 
-  it('remembers no more than it is shown', () => {
+  it('remembers only the events that pass its filter', () => {
     const ofA = shownOnly(noCrash, ({ node }) => node === 'A');
     expect(recalled(ofA, 'A')).toEqual({ outcome: 'violated', kept: 'violated', premises: 1 });
     expect(recalled(ofA, 'B')).toEqual({ outcome: 'holds', kept: null, premises: 0 });

@@ -1,13 +1,13 @@
 /**
- * What a monitor has kept, as data. Maps and sets become objects, so the order in which they were
- * filled is gone. That holds under other names of nodes as well: a search sorts keys anew.
+ * Monitor state as JSON. Maps and sets become objects, which discards their insertion order. This
+ * also works when nodes are renamed, because the model checker sorts the keys again.
  */
 import { bag, type Json } from '../base/json.ts';
 import type { Judgement } from './claim.ts';
 
 type Key = string | number;
 
-/** Data; maps and sets of it; and what can say itself what it has kept. */
+/** JSON, maps and sets of it, and objects with a `state()` method. */
 export type Keepable =
   | Json
   | undefined
@@ -26,12 +26,12 @@ export function asData(value: Keepable): Json {
   return Object.fromEntries(entries.map(([key, one]) => [key, asData(one)]));
 }
 
-/** Of a monitor whose first judgement stands: once there is one, nothing else matters. */
+/** State of a monitor whose first judgement is final. After that, only the outcome matters. */
 export function keptUntil(found: Judgement | null, value: Keepable): Json {
   return found ? found.outcome : asData(value);
 }
 
-/** A map with only what matters of each value; without those of which that is undefined. */
+/** Maps each value to its relevant part, and drops the entries for which that is undefined. */
 export function byKey<K extends Key, Value>(
   map: ReadonlyMap<K, Value>,
   matters: (value: Value, key: K) => Keepable,
@@ -40,12 +40,12 @@ export function byKey<K extends Key, Value>(
   return new Map(entries.filter(([, kept]) => kept !== undefined));
 }
 
-/** A map of which only the keys matter. @public */
+/** Returns the keys of a map whose values are irrelevant. @public */
 export function keysOf(map: ReadonlyMap<Key, unknown>): Keepable {
   return new Set(map.keys());
 }
 
-/** A list whose order does not matter: how often each value is in it, by its text. */
+/** Converts a list to a multiset: the count of each value, keyed by its canonical text. */
 export function inAnyOrder(values: Iterable<Keepable>): Json {
   return bag([...values].map(asData));
 }

@@ -7,15 +7,15 @@ import { register } from './models/register.ts';
 const NO = 'not linearizable';
 const model = anyModel(register);
 
-describe('a budget', () => {
-  // Twelve writes that overlap, and a reader who saw them take more turns than there are writes.
+describe('the step budget', () => {
+  // Twelve concurrent writes, and a reader that sees the value change more than twelve times.
   const writes = Array.from({ length: 12 }, (_, i) => `${'ABCDEFGHIJKL'.charAt(i)}  |- w${i % 3}`);
   const turns = Array.from({ length: 15 }, (_, i) => `|- r${i % 3} -|`).join(' ');
   const hard = [...writes.map((line) => `${line} ${'-'.repeat(150)}|`), `M      ${turns}`];
   const drawing = hard.join('\n');
   const LITTLE = { budget: 500, initial: { x: '0' } };
 
-  it('that does not suffice gives a third answer, with what was tried', () => {
+  it('gives "unknown" with search statistics when it is too small', () => {
     const history = drawn(drawing);
     const gaveUp = checkLinearizability(model, history, LITTLE);
     expect(gaveUp).toMatchObject({ answer: 'unknown', key: 'x' });
@@ -23,25 +23,25 @@ describe('a budget', () => {
     const [longest] = gaveUp.longest;
     const placed = longest?.order.length;
     expect(gaveUp.tried).toMatchObject({ operations: 27, placed, open: 13 });
-    // It ends between two looks at the budget.
+    // The search checks the budget only between steps, so it can overshoot.
     expect(gaveUp.tried.steps).toBeGreaterThanOrEqual(500);
     expect(gaveUp.tried.steps).toBeLessThan(1000);
     expect(longest?.order.length).toBeGreaterThan(0);
   });
 
-  it('gives the same answer again', () => {
+  it('gives the same result every time', () => {
     const ask = () => checkLinearizability(model, drawn(drawing), LITTLE);
     expect(ask()).toEqual(ask());
   });
 
-  it('that suffices gives a real one', () => {
+  it('gives a definite result when it is large enough', () => {
     const { initial } = LITTLE;
     const fewer = drawing.slice(0, drawing.indexOf('|- r2')).trimEnd();
     expect(checkLinearizability(model, drawn(drawing), { initial }).answer).toBe(NO);
     expect(checkLinearizability(model, drawn(fewer), { initial }).answer).toBe('linearizable');
   });
 
-  it('does not hide what is known to be bad about another key', () => {
+  it('does not hide a violation on another key', () => {
     const beside = `${drawing}\nN  |- y:w1 -|  |- y:r2 -|`;
     expect(checkLinearizability(model, drawn(beside), LITTLE)).toMatchObject({
       answer: NO,
@@ -54,7 +54,7 @@ describe('a budget', () => {
     });
   });
 
-  it('is for all keys together: of two that are hard each has half', () => {
+  it('covers all keys, so two hard keys get half each', () => {
     const history = drawn(drawing).flatMap((one) => {
       const [begun, ended] = [2 * one.begun, 2 * one.ended];
       return [
@@ -68,7 +68,7 @@ describe('a budget', () => {
     if (found.answer === 'unknown') expect(found.tried.steps).toBeLessThan(1500);
   });
 
-  it('is shared: a hard key leaves the others what they need', () => {
+  it('leaves enough for the other keys when one key is hard', () => {
     const beside = `${drawing}\nN  |- y:w1 -|  |- y:w1 -|  |- y:w2 -|  |- y:r1 -|`;
     expect(checkLinearizability(model, drawn(beside), LITTLE)).toMatchObject({
       answer: NO,

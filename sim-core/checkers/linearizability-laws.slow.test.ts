@@ -25,18 +25,18 @@ import { MODELS, type AnyModel } from './models/all.ts';
 
 const models = MODELS.map((model) => [model.name, model] as const);
 
-// Of a hundred of these histories 20 to 70 are violated, by model; 42 of all of them.
-describe.each(models)('of any small history of a %s the answer is brute force’s', (_, model) => {
+// Depending on the model, 20% to 70% of these histories are not linearizable (42% overall).
+describe.each(models)('agrees with brute force on small histories of a %s', (_, model) => {
   const three = { least: 6, most: 6 };
   it.each([
     ['one key', SMALL, 120],
     ['three keys', { ...SMALL, keys: 3, clients: 2, operations: three }, 60],
-    ['values that are written once', { ...SMALL, values: 'unique' }, 100],
-    ['values written once, and no losses', { ...SMALL, values: 'unique', losses: 0 }, 50],
-    ['the moments at which they took effect', { ...SMALL, lies: 30, points: 'right' }, 40],
-    ['the same of unique values', { ...SMALL, values: 'unique', points: 'right' }, 30],
-    ['moments that are wrong', { ...SMALL, lies: 30, points: 'wrong' }, 40],
-    ['the same of unique values, wrong', { ...SMALL, values: 'unique', points: 'wrong' }, 30],
+    ['unique values', { ...SMALL, values: 'unique' }, 100],
+    ['unique values and no losses', { ...SMALL, values: 'unique', losses: 0 }, 50],
+    ['correct execution points', { ...SMALL, lies: 30, points: 'right' }, 40],
+    ['unique values and correct points', { ...SMALL, values: 'unique', points: 'right' }, 30],
+    ['wrong execution points', { ...SMALL, lies: 30, points: 'wrong' }, 40],
+    ['unique values and wrong points', { ...SMALL, values: 'unique', points: 'wrong' }, 30],
   ] as const)('with %s', (_name, style, numRuns) => {
     let violated = 0;
     const property = fc.property(anyHistory(model, style), (made) => {
@@ -49,13 +49,13 @@ describe.each(models)('of any small history of a %s the answer is brute force’
       if (!is) violated++;
     });
     fc.assert(property, { numRuns });
-    // A generator that makes nothing but good histories, or bad ones, would test nothing.
+    // A generator of only valid or only invalid histories would test nothing.
     expect(violated).toBeGreaterThan(0);
     expect(violated).toBeLessThan(numRuns);
   });
 });
 
-it.each(models)('with no budget at all it may not know of a %s, and is never wrong', (_, model) => {
+it.each(models)('with no budget, the result for a %s is unknown or correct', (_, model) => {
   const style = { ...SMALL, values: 'unique', losses: 5 } as const;
   const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
     const found = checkLinearizability(model, history, { initial, budget: 0 });
@@ -66,14 +66,14 @@ it.each(models)('with no budget at all it may not know of a %s, and is never wro
   fc.assert(property, { numRuns: 150 });
 });
 
-describe.each(models)('of 200 operations of many clients on a %s', (name, model) => {
-  // A queue remembers in which order values were put in: of many clients there are too many.
+describe.each(models)('200 operations by many clients on a %s', (name, model) => {
+  // A queue's state includes the order of its values, so many clients cause too many states.
   const large = { ...LARGE, clients: name === 'queue' ? 2 : 8 };
   it.each([
     ['few values', large],
-    ['values that are written once', { ...LARGE, values: 'unique' }],
-    ['few values and known moments', { ...large, points: 'right' }],
-  ] as const)('with %s, it explains what was really carried out', (_, style) => {
+    ['unique values', { ...LARGE, values: 'unique' }],
+    ['few values and correct points', { ...large, points: 'right' }],
+  ] as const)('finds a linearization of a real execution with %s', (_, style) => {
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
       const found = checkLinearizability(model, history, { initial });
       expect(found.answer).toBe('linearizable');
@@ -88,7 +88,7 @@ describe.each(models)('of 200 operations of many clients on a %s', (name, model)
 
   const never = NEVER[name];
   const answers = never === undefined ? [] : [[name, never] as const];
-  it.each(answers)('of %s, it finds the answer that cannot be', (_, value) => {
+  it.each(answers)('finds an impossible result in a %s', (_, value) => {
     const style = { ...large, points: 'right' } as const;
     const property = fc.property(anyHistory(model, style), fc.nat(99), (made, place) => {
       const { history, initial } = made;
@@ -99,18 +99,18 @@ describe.each(models)('of 200 operations of many clients on a %s', (name, model)
       const changed = history.map((one) => (one === liar ? lie : one));
       const found = checkLinearizability(model, changed, { initial });
       expect(found.answer).toBe('not linearizable');
-      // Of an operation with an effect, others may have been seen to depend on it before.
+      // For a mutation, an operation that depends on it may be the first to fail.
       if (model.operations[liar.name]?.reads) expect(found).toMatchObject({ culprit: lie });
     });
     fc.assert(property, { numRuns: 4, endOnFailure: true });
   });
 });
 
-describe.each(models.filter(([, { plain }]) => plain))('of a %s', (_, model) => {
-  it('what unique values tell is what the search finds, beyond the reach of brute force', () => {
+describe.each(models.filter(([, { plain }]) => plain))('a %s', (_, model) => {
+  it('gets the same result from unique values as from search, on longer histories', () => {
     const { plain: _quick, ...searched } = model;
     const operations = { least: 8, most: 25 };
-    // Few lies, or every history would be bad; one key in two is used as a register or a queue.
+    // Few wrong results, or every history would be invalid. Half the keys are registers or queues.
     const style = { ...SMALL, operations, lies: 4, losses: 6, values: 'unique' } as const;
     const ways = new Set<string>();
     const property = fc.property(anyHistory(plainly(model), style), ({ history, initial }) => {
@@ -129,7 +129,7 @@ describe.each(models.filter(([, { plain }]) => plain))('of a %s', (_, model) => 
   });
 });
 
-/** The model with those of its operations that a register or a queue has too. */
+/** Restricts the model to the operations that a register or a queue also has. */
 function plainly(model: AnyModel): AnyModel {
   const operations = Object.entries(model.operations).filter(([name]) => {
     const call = { name, args: {}, outcome: 'ok', value: null, error: '' } as const;
@@ -138,7 +138,7 @@ function plainly(model: AnyModel): AnyModel {
   return { ...model, operations: Object.fromEntries(operations) };
 }
 
-/** Answers that no history of ours gives; of a mutex there is none. */
+/** Results that no generated history contains. A mutex has none. */
 const NEVER: { readonly [model: string]: Json } = {
   register: 'never',
   'cas-register': 'never',
@@ -153,11 +153,11 @@ function isLike(value: Json, other: Json): boolean {
   return typeof value === typeof other && value !== null;
 }
 
-/** What it says is so, and not only its yes or no. */
+/** Checks the evidence as well as the outcome. */
 function expectEvidence(objects: Objects, { history }: AnyHistory, found: Linearizability): void {
   expect(found.answer).not.toBe('unknown');
   if (found.answer === 'linearizable') {
-    // A key of which only reads without an answer are known may be left out.
+    // A key may be omitted if it has only reads without a response.
     const keys = found.keys.map(({ key }) => key);
     const answered = history.filter(({ outcome }) => outcome !== 'info');
     expect(keys).toEqual(expect.arrayContaining(keysOf(objects, answered)));
@@ -176,7 +176,7 @@ function expectRefutation(
   history: readonly HistoryOperation[],
   { key, culprit, longest, states }: Refutation,
 ): void {
-  // A look without an answer says nothing, not even that there is another part.
+  // A read without a response carries no information, so it does not join the partitions.
   const whole = operationsOf(objects, history, key).filter(({ name, outcome }) => {
     return outcome !== 'info' || !objects.model.operations[name]?.reads;
   });
@@ -192,7 +192,7 @@ function expectRefutation(
   expect(lengths).toEqual(lengths.toSorted((a, b) => b - a));
 }
 
-/** The operations on the same part, if no operation is known to have read the whole. */
+/** Returns the culprit's partition, or all operations if a completed one read the whole object. */
 function partOf(
   { model }: Objects,
   whole: readonly HistoryOperation[],
@@ -204,7 +204,7 @@ function partOf(
   return looks ? whole : own;
 }
 
-/** It is legal, it gets as far as the culprit's return, and there the culprit cannot come next. */
+/** Checks that the order is legal, reaches the culprit's return, and cannot continue with it. */
 function expectPartial(
   objects: Objects,
   own: readonly HistoryOperation[],

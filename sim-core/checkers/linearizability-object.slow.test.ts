@@ -1,4 +1,4 @@
-/** One object where its search has no steps at first: then the other ways have to answer. */
+/** Checks one object with no budget for the first search, so the other methods must decide. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyHistory, SMALL, type HistoryStyle } from '../testing/any-history.ts';
@@ -12,15 +12,15 @@ const models = MODELS.map((model) => [model.name, model] as const);
 
 const CROWDED: HistoryStyle = { ...SMALL, clients: 5, losses: 15, lies: 25 };
 
-/** How many of the histories of each kind are tried. */
+/** Number of histories per style. */
 const RUNS = Number(process.env['LIGHTCONE_OBJECTS'] ?? 120);
 
-describe.each(models)('without a first search, of a %s', (_, model) => {
+describe.each(models)('a %s checked without the first search', (_, model) => {
   it.each([
     ['few values', CROWDED],
-    ['few values, and no losses', { ...CROWDED, losses: 0 }],
+    ['few values and no losses', { ...CROWDED, losses: 0 }],
     ['unique values', { ...CROWDED, values: 'unique' }],
-  ] as const)('the answer is brute force’s, with %s', (_name, style) => {
+  ] as const)('agrees with brute force, with %s', (_name, style) => {
     const answers = new Set<string>();
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
       const objects = { model, initial };
@@ -44,7 +44,7 @@ describe.each(models)('without a first search, of a %s', (_, model) => {
       }
       if (judged.answer !== 'not linearizable') return;
       const { culprit, longest } = judged;
-      // A part of a set may be clear only later than the whole.
+      // A partition of a set may fail later than the whole set does.
       const ended = culpritOf(objects, operations)?.ended ?? Infinity;
       if (model.name === 'set') expect(ended).toBeLessThanOrEqual(culprit.ended);
       else expect(ended).toBe(culprit.ended);

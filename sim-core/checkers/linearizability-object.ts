@@ -1,13 +1,14 @@
 /**
- * One object of a history, judged by itself, the cheap ways first:
- *
- *   1. the order in which the store says it carried the operations out, where a run tells: a proof
- *      if it explains everything, at the cost of carrying it out again;
- *   2. where values tell whose they are, what is known of registers and queues: O(n log n)
- *      (`unique/`); and of any object whether an answer is one that no call can have brought about;
- *   3. a few steps of search for an order; where there is none, it finds all that the object could
- *      be when the history got stuck;
- *   4. a search that looks ahead (`search/ahead.ts`), which can be asked again with more steps.
+ * Linearizability of a single object. The methods are tried from the cheapest to the most
+ * expensive:
+ * 1. Replay the execution order that the store reported, if the run has one. A valid order proves
+ *    linearizability. An invalid one proves nothing, because another order may exist.
+ * 2. If values are unique, use the O(n log n) algorithms for registers and queues (`unique/`). For
+ *    any object, look for a result that no call could have produced.
+ * 3. Run a short search. If no order exists, the search finds every state that the object could be
+ *    in when the history gets stuck.
+ * 4. Run a search with lookahead (`search/lookahead.ts`), which can be repeated with a larger
+ *    budget.
  */
 import { assert } from '../base/assert.ts';
 import type { Json } from '../base/json.ts';
@@ -25,11 +26,11 @@ import { answerOfNothing } from './unique/nothing.ts';
 import { explainQueue } from './unique/queues.ts';
 import { explainRegister } from './unique/registers.ts';
 
-/** An object, or a part of one. */
+/** The history of an object, or of one partition of it. */
 export interface ObjectHistory {
   readonly model: AnyModel;
   readonly key: string;
-  /** Telling ones, in the order in which they began. */
+  /** The informative operations, in order of invocation. */
   readonly operations: readonly HistoryOperation[];
   readonly isPart: boolean;
   readonly initial: Json;
@@ -41,14 +42,14 @@ export type Judged =
 
 export const OWN = 'the store’s own order';
 
-/** Steps that show how a history gets stuck, once it is known that it does. */
+/** Step budget for explaining a history that is already known not to be linearizable. */
 const TO_SHOW = 200_000;
 
-/** Longer histories are not searched again and again. */
+/** Longer histories are not bisected, because that searches them repeatedly. */
 const MOST_HALVED = 3000;
 
 export class ObjectJudge {
-  /** Steps of search so far. */
+  /** Search steps used so far. */
   steps = 0;
   private readonly own: HistoryOperation[] | null;
 
@@ -57,8 +58,8 @@ export class ObjectJudge {
   }
 
   /**
-   * @param share what carrying out the store's own order may cost
-   * @param budget steps of search
+   * @param share the budget for replaying the store's execution order
+   * @param budget the budget for the search, in steps
    */
   atFirst(share: number, budget: number): Judged {
     const { model, key, operations, initial } = this.object;
@@ -75,18 +76,18 @@ export class ObjectJudge {
     const found = this.search(problem, quick ? Math.min(budget, TO_SHOW) : budget);
     if (found.answer === 'yes') return this.explained(found);
     if (found.answer === 'gave up') {
-      // More steps would help, even if this way had no memory left: the other needs less.
+      // More steps can help even if this search ran out of memory, because lookahead needs less.
       return quick ? this.clashed(quick.clash) : this.givenUp({ ...found, isFull: false });
     }
     const { due, longest } = this.stuck(found);
-    // Of a part, only what concerns the operation that is due.
+    // For a partition, describe only the part of the state that concerns the due operation.
     const about = this.object.isPart ? due : null;
     const states = found.states.map((state) => model.words(problem.states.of(state), about));
     const all = [...new Set(states)];
     return { answer: 'not linearizable', key, culprit: due, longest, states: all, against: null };
   }
 
-  /** Once more, from the beginning, looking ahead. */
+  /** Searches again from the start, with lookahead. */
   again(budget: number): Judged {
     const { operations } = this.object;
     const bad = this.badPart(budget);
@@ -97,7 +98,9 @@ export class ObjectJudge {
     return this.clashed({ culprit: this.stuck(found).due, against: null });
   }
 
-  /** Of an object that is read as a whole: a part that cannot be explained by itself. */
+  /**
+   * For an object with whole-object reads, finds a partition that is not linearizable by itself.
+   */
   private badPart(budget: number): Judged | null {
     const { model, operations } = this.object;
     for (const part of glimpsesOf(model, operations)) {
@@ -114,7 +117,7 @@ export class ObjectJudge {
     return null;
   }
 
-  /** Operations that were changed for a question, as they are in the history. */
+  /** Maps modified copies of operations back to the originals in the history. */
   private asTheyWere(changed: readonly HistoryOperation[]): HistoryOperation[] {
     const byBeginning = new Map(this.object.operations.map((one) => [one.begun, one]));
     return changed.map((one) => byBeginning.get(one.begun) ?? one);
@@ -136,7 +139,7 @@ export class ObjectJudge {
     return { answer: 'linearizable', key, order: placed(operations, order), way: 'search' };
   }
 
-  /** Of what is known to clash: when that is clear, and an order until then, if soon found. */
+  /** Builds the refutation for a known conflict, with a partial order if one is found quickly. */
   private clashed(clash: Clash): Judged {
     const { key, operations } = this.object;
     const culprit = this.firstBad() ?? clash.culprit;
@@ -149,8 +152,8 @@ export class ObjectJudge {
   }
 
   /**
-   * Of a history that cannot be explained: the operation at whose return that is clear, by halving.
-   * Null if it takes too long.
+   * Bisects a non-linearizable history to find the first operation whose return makes it so.
+   * Returns null if that takes too long.
    */
   private firstBad(): HistoryOperation | null {
     const { operations } = this.object;
@@ -173,7 +176,7 @@ export class ObjectJudge {
   private stuck({ due: number, longest }: SearchResult): Pick<GivenUp, 'due' | 'longest'> {
     const { operations } = this.object;
     const due = operations[number];
-    assert(due !== undefined, 'what is not explained has an operation that is due');
+    assert(due !== undefined, 'an incomplete order must have a due operation');
     const orders = longest.map(({ order }) => this.partial(placed(operations, order), due));
     return { due, longest: orders };
   }
@@ -203,7 +206,7 @@ export class ObjectJudge {
   }
 }
 
-/** What is known when this one returns: what is open then may or may not be. */
+/** Returns the history up to the return of `last`. Operations still open become pending. */
 function untilEndOf(
   last: HistoryOperation,
   operations: readonly HistoryOperation[],
@@ -212,7 +215,7 @@ function untilEndOf(
   return begun.map((one) => (one.ended > last.ended ? { ...one, ended: Infinity } : one));
 }
 
-/** Operations by their numbers. */
+/** Looks up operations by index. */
 export function placed(
   operations: readonly HistoryOperation[],
   numbers: Iterable<number>,
@@ -225,7 +228,7 @@ export function placed(
   return order;
 }
 
-/** As the store says it carried them out; null if it does not say it of all that must have been. */
+/** Returns the store's execution order, or null if a completed operation has no execution point. */
 function storesOrder(operations: readonly HistoryOperation[]): HistoryOperation[] | null {
   if (operations.some(({ point, ended }) => point < 0 && ended !== Infinity)) return null;
   const told = operations.filter(({ point }) => point >= 0);
@@ -233,8 +236,8 @@ function storesOrder(operations: readonly HistoryOperation[]): HistoryOperation[
 }
 
 /**
- * Whether an order keeps real time, and the object can answer so, one after the other. It gives up
- * where the object's states become so long that carrying it out would cost more than a search.
+ * True if the order respects real time and is legal for the model. Also returns false if the states
+ * grow so large that the replay would cost more than a search.
  */
 function explains(
   model: AnyModel,

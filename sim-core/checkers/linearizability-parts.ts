@@ -1,15 +1,16 @@
 /**
- * Objects whose parts are objects of their own: the elements of a set. Where no operation reads the
- * whole, parts are judged one by one. Where one does, what it says of each part has to fit as well:
- * a part that cannot be explained is enough for a *no*, and far fewer operations are about it.
+ * Partitioning of an object into independent parts, such as the elements of a set. If no operation
+ * reads the whole object, each partition is checked separately. Otherwise, whole-object reads are
+ * projected onto each partition. One non-linearizable partition then refutes the history, and has
+ * far fewer operations to search.
  */
 import type { HistoryOperation } from './history.ts';
 import type { AnyModel } from './models/all.ts';
 
-/** Operations on one part, and what others say of it: beyond so many, in all, it is not tried. */
+/** Maximum of partitions times operations. Larger histories are not projected. */
 const MOST_GLIMPSES = 2_000_000;
 
-/** The history of each part alone, if operations read the whole; else none. */
+/** Yields the projected history of each partition. Yields nothing without whole-object reads. */
 export function* glimpsesOf(
   model: AnyModel,
   operations: readonly HistoryOperation[],
@@ -27,7 +28,7 @@ export function* glimpsesOf(
   }
 }
 
-/** Parts of an object by themselves, if no operation reads the whole. */
+/** Splits the operations by partition, unless one of them reads the whole object. */
 export function partsOf(
   model: AnyModel,
   operations: readonly HistoryOperation[],

@@ -14,7 +14,7 @@ import { set } from './models/set.ts';
 const YES = 'linearizable';
 const NO = 'not linearizable';
 
-describe('of a register that holds 0 it accepts', () => {
+describe('for a register that starts at 0, the checker accepts', () => {
   it('reads that overlap a write and see either value', () => {
     check(REGISTER).accepts(`
       A  |--------- w1 ---------|
@@ -22,7 +22,7 @@ describe('of a register that holds 0 it accepts', () => {
     `);
   });
 
-  it('two reads that see two writes in the order that both allow', () => {
+  it('two reads that agree on the order of two concurrent writes', () => {
     check(REGISTER).accepts(`
       A  |----- w1 -----|
       B  |----- w2 -----|
@@ -45,25 +45,25 @@ describe('of a register that holds 0 it accepts', () => {
     `);
   });
 
-  it('a value that comes back because it was written again', () => {
+  it('a value that reappears because it was written again', () => {
     check(REGISTER).accepts(`
       A  |- w1 -|  |- w0 -|
       B    |- r0 -|  |- r1 -|  |- r0 -|
     `);
   });
 
-  it('nothing at all', () => check(REGISTER).accepts(''));
+  it('an empty history', () => check(REGISTER).accepts(''));
 });
 
-describe('of a register that holds 0 it refuses', () => {
-  it('a read of what was overwritten before it began', () => {
+describe('for a register that starts at 0, the checker rejects', () => {
+  it('a read of a value that was overwritten before the read began', () => {
     check(REGISTER).refuses(`
       A  |- w1 -|
       B           |- r0 -|
     `);
   });
 
-  it('two reads that see a write come and go', () => {
+  it('a read of the new value followed by a read of the old value', () => {
     check(REGISTER).refuses(`
       A  |---------- w1 ----------|
       B     |- r1 -|
@@ -71,7 +71,7 @@ describe('of a register that holds 0 it refuses', () => {
     `);
   });
 
-  it('two readers who see two writes in opposite orders', () => {
+  it('two readers that see two writes in opposite orders', () => {
     check(REGISTER).refuses(`
       A  |-- w1 --|
       B  |-- w2 --|
@@ -101,7 +101,7 @@ describe('of a register that holds 0 it refuses', () => {
     `);
   });
 
-  it('one key, however well the others do', () => {
+  it('a violation on one key, even if the others are valid', () => {
     const drawing = `
       A  |- y:w1 -|  |- w1 -|
       B                        |- y:r1 -|  |- r0 -|
@@ -111,7 +111,7 @@ describe('of a register that holds 0 it refuses', () => {
   });
 });
 
-describe('a call of unknown outcome', () => {
+describe('a call with an unknown outcome', () => {
   it('may have taken effect', () => {
     check(REGISTER).accepts(`
       A  |- w1? -|
@@ -119,28 +119,28 @@ describe('a call of unknown outcome', () => {
     `);
   });
 
-  it('or not', () => {
+  it('may have had no effect', () => {
     check(REGISTER).accepts(`
       A  |- w1? -|
       B             |- r0 -|
     `);
   });
 
-  it('or may yet, long after', () => {
+  it('may take effect much later', () => {
     check(REGISTER).accepts(`
       A  |- w1? -|
       B             |- r0 -|  |- r1 -|
     `);
   });
 
-  it('or cannot have, and need not', () => {
+  it('is left out if it cannot have taken effect', () => {
     check(QUEUE).accepts(`
       A  |- d? -|
       B           |- e2 -|  |- d2 -|
     `);
   });
 
-  it('but not before it began, nor twice', () => {
+  it('cannot take effect before it began, or twice', () => {
     check(REGISTER).refuses(`
       A            |- w1? -|
       B  |- r1 -|
@@ -151,7 +151,7 @@ describe('a call of unknown outcome', () => {
     `);
   });
 
-  it('nor when it can explain nothing', () => {
+  it('cannot take effect if its precondition never holds', () => {
     check(CAS).refuses(`
       A  |- c2>3? -|
       B               |- r3 -|
@@ -159,37 +159,37 @@ describe('a call of unknown outcome', () => {
   });
 });
 
-// The queues of Herlihy and Wing's first figure are in published.test.ts.
-describe('of a queue', () => {
-  it('it accepts what overlapping calls put in, in either order', () => {
+// The queue histories of Herlihy and Wing's Figure 1 are in published.test.ts.
+describe('for a queue, the checker', () => {
+  it('accepts concurrent enqueues in either order', () => {
     check(QUEUE).accepts(`
       A  |-- e1 --|         |- d2 -|
       B     |-- e2 --|                |- d1 -|
     `);
   });
 
-  it('it refuses the second before the first, if they did not overlap', () => {
+  it('rejects sequential enqueues that are dequeued in reverse', () => {
     check(QUEUE).refuses(`
       A  |- e1 -|            |- d2 -|
       B           |- e2 -|
     `);
   });
 
-  it('it accepts an item that is taken out before its call returns', () => {
+  it('accepts an item that is dequeued before its enqueue returns', () => {
     check(QUEUE).accepts(`
       A  |------- e1 -------|
       B      |- d1 -|
     `);
   });
 
-  it('it refuses an item that is taken out twice', () => {
+  it('rejects an item that is dequeued twice', () => {
     check(QUEUE).refuses(`
       A  |-- e1 --|   |- d2 -|
       B  |-- e2 --|   |- d2 -|
     `);
   });
 
-  it('it refuses that it was empty while something was in it', () => {
+  it('rejects an empty result while the queue holds an item', () => {
     const drawing = `
       A  |- e1 -|              |- d1 -|
       B            |- d- -|
@@ -199,8 +199,8 @@ describe('of a queue', () => {
   });
 });
 
-describe('of a compare-and-swap register that holds 0', () => {
-  it('one of two swaps for the same value is refused', () => {
+describe('in a compare-and-swap register that starts at 0', () => {
+  it('one of two swaps from the same value fails', () => {
     const drawing = `
       A  |-- c0>1 --|
       B    |-- c0>2! --|   |- r1 -|
@@ -210,14 +210,14 @@ describe('of a compare-and-swap register that holds 0', () => {
     check(CAS).refuses(drawing.replace('r1', 'r2'));
   });
 
-  it('a swap that failed for another reason says nothing of the value', () => {
+  it('a swap that failed for another reason reveals nothing about the value', () => {
     check(CAS).accepts('A  |- c0>1* -|  |- r0 -|');
     check(CAS).refuses('A  |- c0>1! -|  |- r0 -|');
   });
 });
 
-describe('of a set', () => {
-  it('searches see what overlapping calls did in either order, and agree', () => {
+describe('in a set', () => {
+  it('concurrent updates apply in either order, and later reads agree', () => {
     const drawing = `
       A  |---- a1 ----|
       B  |---- x1 ----|
@@ -228,14 +228,14 @@ describe('of a set', () => {
     check(SET).refuses(drawing.replace('s1+', 's1 '));
   });
 
-  it('all of it is read in any order', () => {
+  it('a read returns all elements in any order', () => {
     check(SET).accepts('A  |- a1 -|  |- a2 -|  |- m2,1 -|  |- m1,2 -|');
     check(SET).refuses('A  |- a1 -|  |- a2 -|  |- m1 -|');
   });
 });
 
-describe('of a mutex', () => {
-  it('only one has it at a time', () => {
+describe('a mutex', () => {
+  it('has one holder at a time', () => {
     check(MUTEX).accepts(`
       A  |- L -|        |- Z -|
       B     |---- L ------|
@@ -246,19 +246,19 @@ describe('of a mutex', () => {
     `);
   });
 
-  it('a client that was refused it asked while it was held', () => {
+  it('rejects an acquire only while it is held', () => {
     check(MUTEX).accepts('A  |- L -|  |- L! -|  |- Z -|  |- Z! -|');
     check(MUTEX).refuses('A  |- L! -|  |- L -|');
   });
 
-  it('a name releases what this name holds', () => {
+  it('can be released only by its named owner', () => {
     check(MUTEX).accepts('A  |- Lme -|  |- Zyou! -|  |- Zme -|');
     check(MUTEX).refuses('A  |- Lme -|  |- Zyou -|');
   });
 });
 
-describe('of a counter', () => {
-  it('overlapping additions are told different sums', () => {
+describe('in a counter', () => {
+  it('concurrent additions return different sums', () => {
     const drawing = `
       A  |-- +1=1 --|
       B    |-- +1=2 --|
@@ -269,7 +269,7 @@ describe('of a counter', () => {
     check(COUNTER).refuses(drawing.replace('|- =2', '|- =1'));
   });
 
-  it('a sum may lie between additions that overlap, and nowhere else', () => {
+  it('a read sees the sum of some of the concurrent additions', () => {
     const drawing = `
       A  |----- +1 -----|
       B  |----- +5 -----|
@@ -280,8 +280,8 @@ describe('of a counter', () => {
   });
 });
 
-describe('of a text', () => {
-  it('overlapping appends stand in either order, and stay so', () => {
+describe('in a string value', () => {
+  it('concurrent appends apply in either order, which then stays fixed', () => {
     const drawing = `
       A  |-- t1 --|
       B  |-- t2 --|
@@ -292,13 +292,13 @@ describe('of a text', () => {
     check(TEXT).refuses(drawing.replaceAll('g21', 'g2'));
   });
 
-  it('an append before a put is gone', () => {
+  it('a put overwrites an earlier append', () => {
     check(TEXT).accepts('A  |- t1 -|  |- p2 -|  |- t3 -|  |- g23 -|');
   });
 });
 
-describe('of an entry', () => {
-  it('one of two overlapping puts finds it there', () => {
+describe('in an entry store', () => {
+  it('one of two concurrent puts finds that the entry exists', () => {
     const drawing = `
       A  |-- P1 --|
       B    |-- P2! --|   |- G1 -|
@@ -307,14 +307,14 @@ describe('of an entry', () => {
     check(ENTRY).refuses(drawing.replace('P2!', 'P2 '));
   });
 
-  it('what was removed is found no more', () => {
+  it('a removed entry is not found', () => {
     check(ENTRY).accepts('A  |- P1 -|  |- X -|  |- G! -|  |- X! -|  |- U2 -|  |- G2 -|');
     check(ENTRY).refuses('A  |- P1 -|  |- X -|  |- G1 -|');
   });
 });
 
-describe('its answer', () => {
-  it('is an order that explains the history', () => {
+describe('the result', () => {
+  it('contains a linearization of a valid history', () => {
     const drawing = `
       A  |------- w1 -------|
       B     |- r0 -|  |- r1 -|
@@ -325,7 +325,7 @@ describe('its answer', () => {
     });
   });
 
-  it('or how far one goes, what cannot come next, and what the object can be by then', () => {
+  it('contains partial orders, the culprit and the states of an invalid history', () => {
     const drawing = `
       A  |- w1 -|   |---- w2 ----|
       B                |- r0 -|
@@ -339,7 +339,7 @@ describe('its answer', () => {
     expect(state).toBe('holds 2');
   });
 
-  it('names the first bad key, and looks no further', () => {
+  it('names the first non-linearizable key and stops there', () => {
     const drawing = `
       A  |- a:w1 -|  |- b:w1 -|  |- c:w1 -|
       B                                      |- c:r2 -|  |- b:r2 -|

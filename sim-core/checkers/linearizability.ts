@@ -1,19 +1,21 @@
 /**
- * Is a concurrent history equivalent to some sequential one that respects real time? (Herlihy and
- * Wing, "Linearizability: A Correctness Condition for Concurrent Objects", 1990.)
+ * Linearizability checker. A concurrent history is linearizable if it is equivalent to a sequential
+ * one that respects real time (Herlihy and Wing, "Linearizability: A Correctness Condition for
+ * Concurrent Objects", 1990).
  *
- *     A  |--- write 1 ---|                       One order that explains this history:
+ *     A  |--- write 1 ---|                       A linearization of this history:
  *     B        |-- read 1 --|                    write 1, read 1, write 2.
  *     C                |------ write 2 ------|
  *
- * Objects are independent (their Theorem 1), so each key is judged by itself, and the first bad one
- * ends it. `linearizability-object.ts` has the ways to judge one. The last of them is a search that
- * is exponential at worst, and so on a budget, in rounds: a little for each key, then what is left
- * is shared among those that are not decided.
+ * Linearizability is local (their Theorem 1), so each key is checked separately, and the first
+ * violation ends the check. `linearizability-object.ts` has the methods for one key. The last
+ * method is a search that is exponential in the worst case, so it has a budget. Every key first
+ * gets a small part of the budget, and later rounds divide the rest among the undecided keys. The
+ * budget counts steps and the memory limit counts words, so *unknown* is the same on every machine.
  *
- * An operation of unknown outcome (`info`) stays open for ever: it may take effect at any time
- * after it began, or never. One that failed did not happen, unless its error is one of the model's
- * refusals, which say what the object was.
+ * An operation with an unknown outcome (`info`) stays open forever. It may take effect at any time
+ * after it began, or never. A failed operation had no effect and is ignored, unless its error is
+ * one of the model's rejections, which reveal the object's state.
  */
 import type { Json } from '../base/json.ts';
 import type { HistoryOperation } from './history.ts';
@@ -28,78 +30,78 @@ export type Linearizability =
   | ({ readonly answer: 'not linearizable' } & Refutation)
   | ({ readonly answer: 'unknown' } & GivenUp);
 
-/** An order that explains all operations of a key. */
+/** A linearization of all operations on one key. */
 export interface KeyOrder {
   readonly key: string;
   readonly order: readonly HistoryOperation[];
   readonly way: Method;
 }
 
-/** How an answer was found. */
+/** The method that found the order. */
 type Method = 'the store’s own order' | 'unique values' | 'search';
 
 export interface Refutation {
   readonly key: string;
-  /** The operation at whose return the history up to there can no longer be explained. */
+  /** The first operation whose return makes the history non-linearizable. */
   readonly culprit: HistoryOperation;
-  /** Orders that get as far as that, the longest first; a handful of those that there are. */
+  /** A few of the partial orders that reach the culprit, longest first. */
   readonly longest: readonly PartialOrder[];
-  /** What the object can be, in words, when the culprit would have to come: all that there is. */
+  /** Descriptions of every state that the object can be in when the culprit is due. */
   readonly states: readonly string[];
   /**
-   * With which operation alone the culprit clashes, where only a quick way could tell. Where that
-   * or the search ahead told, there is one order at most, and no states.
+   * The one operation that conflicts with the culprit, if only a search-free method decided. Those
+   * methods and the lookahead search give at most one partial order and no states.
    */
   readonly against: HistoryOperation | null;
 }
 
 export interface PartialOrder {
   readonly order: readonly HistoryOperation[];
-  /** The state it leads to, in the model's words. */
+  /** Description of the state after the order. */
   readonly state: string;
 }
 
 export interface GivenUp {
   readonly key: string;
-  /** The operation that would have to come next in the orders that got furthest. */
+  /** The operation that must come next in the orders that got furthest. */
   readonly due: HistoryOperation;
   readonly tried: {
-    /** May be more than there were to spend, by what one place costs. */
+    /** May exceed the budget by the cost of one search node. */
     readonly steps: number;
-    /** Operations of the key, how many of them the longest order has, and how many overlap. */
+    /** Number of operations on the key, in the longest order, and open at once. */
     readonly operations: number;
     readonly placed: number;
     readonly open: number;
-    /** Whether the store's own order was tried first. */
+    /** True if the store's execution order was tried first. */
     readonly own: boolean;
-    /** Whether it ended because it had no memory left: then more steps would not help. */
+    /** True if the search ran out of memory, in which case more steps would not help. */
     readonly isFull: boolean;
   };
   readonly longest: readonly PartialOrder[];
 }
 
 export interface LinearizabilityOptions {
-  /** What objects hold before the first operation, by key; the model's own beginning for others. */
+  /** Initial state of each object, by key. Other keys start in the model's initial state. */
   readonly initial?: { readonly [key: string]: Json };
   /**
-   * Steps of search for the whole history, after which the answer is *unknown*; usually
-   * `USUAL_BUDGET`. It may end before, when it has filled the memory that it may use.
+   * Search steps for the whole history, after which the result is *unknown*. The default is
+   * `DEFAULT_BUDGET`. The search ends earlier if it reaches its memory limit.
    */
   readonly budget?: number;
 }
 
-/** An object, in its parts if no operation reads the whole. */
+/** The checkers for one key: one per partition if no operation reads the whole object. */
 interface KeyJudge {
   readonly key: string;
   readonly parts: readonly ObjectJudge[];
   readonly judged: Judged[];
 }
 
-/** Of the steps for an object, so small a share is for a first look at it, and at most so many. */
+/** The first pass gets 1/20 of an object's budget, up to a fixed maximum. */
 const FIRST_LOOK = 20;
 const LONGEST_LOOK = 1_000_000;
 
-/** @param history operations in the order in which they began */
+/** @param history operations in order of invocation */
 export function checkLinearizability(
   model: AnyModel,
   history: readonly HistoryOperation[],
@@ -133,7 +135,7 @@ export function checkLinearizability(
   return { answer: 'linearizable', keys: orders };
 }
 
-/** Each round is a search from the beginning, and so worth it only with far more steps. */
+/** Each round searches from the start, so it is only worthwhile with a much larger budget. */
 function inRounds(keys: readonly KeyJudge[], budget: number): Linearizability | null {
   const spent = (): number => {
     return keys.reduce((sum, { parts }) => parts.reduce((all, { steps }) => all + steps, sum), 0);
@@ -153,7 +155,7 @@ function inRounds(keys: readonly KeyJudge[], budget: number): Linearizability | 
   }
 }
 
-/** Whether more steps may decide it. */
+/** True if more steps may decide the result. */
 function isOpen(judged: Judged): boolean {
   return judged.answer === 'unknown' && !judged.tried.isFull;
 }
@@ -162,7 +164,7 @@ function partsIn(keys: readonly KeyJudge[]): number {
   return keys.reduce((sum, { parts }) => sum + parts.length, 0);
 }
 
-/** Of parts that cannot be explained, the one of which that is clear first. */
+/** Combines the partitions' results. Of several violations, the earliest is reported. */
 function judgementOfParts(key: string, parts: readonly Judged[]): Judged {
   const [only] = parts;
   if (only && parts.length === 1) return only;
@@ -176,7 +178,7 @@ function judgementOfParts(key: string, parts: readonly Judged[]): Judged {
   return first ?? unknown ?? { answer: 'linearizable', key, order: merged(orders), way };
 }
 
-/** What an object holds before the first operation. */
+/** Returns the state of an object before its first operation. */
 export function initialOf(model: AnyModel, key: string, { initial }: LinearizabilityOptions): Json {
   const first = initial && Object.hasOwn(initial, key) ? (initial[key] ?? null) : model.initial;
   return model.normal?.(first) ?? first;

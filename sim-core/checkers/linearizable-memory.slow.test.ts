@@ -15,12 +15,12 @@ import { register } from './models/register.ts';
 
 const WORDS = { name: 'linearizable', kind: 'always', sentence: '', source: '' } as const;
 
-describe.each(MODELS)('the memory of a $name', (model) => {
+describe.each(MODELS)('the online monitor for a $name', (model) => {
   it.each([
-    ['many calls of unknown outcome', { ...SMALL, losses: 20 }],
+    ['many calls with unknown outcomes', { ...SMALL, losses: 20 }],
     ['one key', SMALL],
     ['three keys', { ...SMALL, keys: 3, operations: { least: 6, most: 9 } }],
-  ] as const)('judges a history as the search for an order does: %s', (_, style) => {
+  ] as const)('agrees with the offline checker: %s', (_, style) => {
     const outcomes = new Set<string>();
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
       const claim = linearizable(WORDS, model, { initial });
@@ -37,7 +37,7 @@ describe.each(MODELS)('the memory of a $name', (model) => {
   });
 });
 
-describe('what is kept of a register', () => {
+describe('the monitor state for a register', () => {
   const model = anyModel(register);
   const keptOf = (...history: readonly Call[]) => {
     const claim = linearizable(WORDS, model);
@@ -48,17 +48,17 @@ describe('what is kept of a register', () => {
     return { node, name: 'write', key: 'x', args: { value }, begun, ended, ...told };
   };
 
-  it('is not what has been written over', () => {
+  it('excludes overwritten values', () => {
     expect(keptOf(write('A', 1, 0, 1), write('B', 2, 2, 3))).toEqual(keptOf(write('A', 2, 0, 1)));
   });
 
-  it('tells what an open read can have met from what it cannot', () => {
+  it('records which values an open read could have seen', () => {
     const read: Call = { ...write('B', 0, 0, Infinity), name: 'read', args: {}, outcome: 'info' };
     const after = (value: number) => keptOf(read, write('A', value, 1, 2), write('A', 3, 3, 4));
     expect(after(1)).not.toEqual(after(2));
   });
 
-  it('is both values of two writes that overlap, whichever began or ended first', () => {
+  it('includes both values of two concurrent writes, whichever began first', () => {
     const kept = keptOf(write('A', 1, 0, 2), write('B', 2, 1, 3));
     expect(keptOf(write('A', 1, 1, 3), write('B', 2, 0, 2))).toEqual(kept);
     expect(keptOf(write('A', 1, 0, 1), write('B', 2, 2, 3))).not.toEqual(kept);
@@ -67,7 +67,7 @@ describe('what is kept of a register', () => {
 
 type Call = Omit<HistoryOperation, 'process' | 'request' | 'point'>;
 
-/** Every other call of unknown outcome is told to be so at once; the others stay open. */
+/** Half of the calls with an unknown outcome end at once with `info`. The rest stay open. */
 function eventsOf(history: readonly Call[]): TraceEvent[] {
   const events = history.flatMap((call, n) => {
     const { node, name, key, args, begun, ended, outcome, value, error } = call;

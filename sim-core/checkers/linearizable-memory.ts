@@ -1,14 +1,18 @@
 /**
- * Linearizability with a memory: all places at which a search for an order could stand, carried
- * along with the history. (Lowe, "Testing for Linearizability", 2017, section 4: just in time.)
+ * Online linearizability monitor for model checking. It tracks every configuration that a search
+ * could be in, and updates them as the history grows (Lowe, "Testing for Linearizability", 2017,
+ * section 4: just-in-time linearization).
  *
- *     A  |--- write 1 ---------|       a place: what the object holds, and for each open call
- *     B        |--- read 1 --|         that has taken effect, the state that it met
+ *     A  |--- write 1 ---------|       a configuration: the object's state and, for each open call
+ *     B        |--- read 1 --|         that has taken effect, the state that it was applied to
  *
- * Once a call has begun it may take effect, in any place. One that ends removes the places in which
- * it has not, or could not have answered so. None left: violated. One whose end is unknown may take
- * effect for ever. Places grow exponentially with the calls that are open together, so this is for
- * small configurations; `linearizability.ts` judges long histories, and says why.
+ * A call that has begun may take effect in any configuration. When the call ends, the monitor drops
+ * the configurations in which it has not taken effect or could not have returned that result. The
+ * claim is violated if none remain. A call with an unknown outcome may take effect at any later
+ * time.
+ *
+ * The number of configurations is exponential in the number of concurrent calls, so this suits only
+ * small models. `linearizability.ts` checks long histories and explains violations.
  */
 import { canonical, type Json } from '../base/json.ts';
 import { holds, violated, type Monitor } from './claim.ts';
@@ -48,9 +52,9 @@ function monitorOf(model: AnyModel, options: LinearizabilityOptions): Monitor {
     kept: () => (isStuck() ? 'violated' : asData(objects)),
     verdict: () =>
       isStuck()
-        ? violated('No order of the calls explains every answer.', [])
+        ? violated('No order of the calls explains every response.', [])
         : holds(
-            'One order of the calls explains every answer.',
+            'One order of the calls explains every response.',
             history.operations.filter(hasReply).length,
           ),
   };
@@ -58,16 +62,16 @@ function monitorOf(model: AnyModel, options: LinearizabilityOptions): Monitor {
 
 interface Place {
   readonly state: Json;
-  /** By open call that has taken effect: the state that it met. */
+  /** For each open call that has taken effect, the state that it was applied to. */
   readonly met: ReadonlyMap<string, Json>;
-  /** The calls of unknown outcome that have taken effect. */
+  /** Calls with an unknown outcome that have taken effect. */
   readonly spent: readonly string[];
 }
 
-/** Of one object. */
+/** All possible configurations of one object. */
 class Places {
   private places: readonly Place[];
-  /** Calls as they began: with no outcome yet, and with none ever. */
+  /** Calls that are still open, and calls that ended with an unknown outcome. */
   private readonly open = new Map<string, ModelCall>();
   private readonly unanswered = new Map<string, ModelCall>();
 
@@ -111,7 +115,7 @@ class Places {
     });
   }
 
-  /** Of places that differ only in what is spent, one that has spent more can do nothing more. */
+  /** Expands the configurations. One that differs only by having spent more calls is redundant. */
   private goOnFrom(first: readonly Place[]): void {
     const found = new Map<string, readonly Place[]>();
     const queue = [...first];
@@ -125,7 +129,7 @@ class Places {
     this.places = [...found.values()].flat();
   }
 
-  /** One more call takes effect. */
+  /** Yields the configurations in which one more call has taken effect. */
   private *after(place: Place): Generator<Place> {
     const { state, met, spent } = place;
     for (const [id, call] of this.open) {

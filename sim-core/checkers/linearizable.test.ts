@@ -4,83 +4,82 @@ import { judgeHistory } from './linearizable.ts';
 import type { LinearizabilityOptions } from './linearizability.ts';
 import { MODELS, type AnyModel } from './models/all.ts';
 
-describe('what cannot be explained is told with what is in its way', () => {
+describe('a violation is described with the operation that it conflicts with', () => {
   it.each([
     [
-      'a value that was overwritten',
+      'an overwritten value',
       'register',
       `A |- w1 -| |- w2 -|
        B                    |- r1 -|`,
-      "B read 1 after A's write of 2 had returned; no order of these operations allows it. " +
-        'In every order that gets so far, x holds 2.',
+      "B read 1 after A's write of 2 had returned, but x holds 2 in every valid order up to " +
+        'that point.',
     ],
     [
-      'one that was overwritten twice',
+      'a value that was overwritten twice',
       'register',
       `A |- w1 -| |- w2 -| |- w3 -|
        B                             |- r1 -|`,
-      "B read 1 after A's write of 3 had returned; no order of these operations allows it. " +
-        'In every order that gets so far, x holds 3.',
+      "B read 1 after A's write of 3 had returned, but x holds 3 in every valid order up to " +
+        'that point.',
     ],
     [
-      'one that is back',
+      'an old value that reappears',
       'register',
       `A |---------- w1 ----------|
        B    |- r1 -|
        C              |- r -|`,
-      "C read nothing after B's read of 1 had returned; no order of these operations allows it. " +
-        'In every order that gets so far, x holds 1.',
+      "C read nothing after B's read of 1 had returned, but x holds 1 in every valid order up " +
+        'to that point.',
     ],
     [
-      'one of its own',
+      'a value that the reader itself overwrote',
       'register',
       `A |- w1 -|
        B           |- w2 -| |- r1 -|`,
-      'B read 1 after its own write of 2 had returned; no order of these operations allows it. ' +
-        'In every order that gets so far, x holds 2.',
+      'B read 1 after its own write of 2 had returned, but x holds 2 in every valid order up ' +
+        'to that point.',
     ],
     [
-      'one that was in no call',
+      'a value that was never written',
       'register',
       `A |- w1 -|
        B           |- r7 -|`,
-      'B read 7; no order of these operations allows it. ' +
-        'In every order that gets so far, x holds 1.',
+      'B read 7, but x holds 1 in every valid order up to that point.',
     ],
     [
-      'a value that was behind another one',
+      'a value that was not first in the queue',
       'queue',
       `A |- e1 -| |- e2 -|
        B                   |- d2 -|`,
-      "B dequeued 2 after A's enqueue of 1 had returned; no order of these operations allows it. " +
-        'In every order that gets so far, x holds 1, 2.',
+      "B dequeued 2 after A's enqueue of 1 had returned, but x holds 1, 2 in every valid " +
+        'order up to that point.',
     ],
     [
-      'a value that another client took out',
+      'a value that another client dequeued',
       'queue',
       `A |- e1 -|
        B          |- d1 -|
        C                   |- d1 -|`,
-      "C dequeued 1 after B's dequeue of 1 had returned; no order of these operations allows it. " +
-        'In every order that gets so far, x is empty.',
+      "C dequeued 1 after B's dequeue of 1 had returned, but x is empty in every valid order " +
+        'up to that point.',
     ],
     [
       'a lock that is held',
       'mutex',
       `A |- LA -|
        B           |- LB -|`,
-      "B acquired the lock after A's acquire of the lock had returned; no order of these " +
-        'operations allows it. In every order that gets so far, x is held by A.',
+      "B acquired the lock after A's acquire of the lock had returned, but x is held by A in " +
+        'every valid order up to that point.',
     ],
     [
-      'two texts in two orders',
+      'two appends seen in both orders',
       'text',
       `A |- ta -|
        B |- tb -|
        C           |- gab -|
        D                     |- gba -|`,
-      "D got “ba” after C's get of “ab” had returned; no order of these operations allows it. " +
-        'In every order that gets so far, x holds “ab”.',
+      "D got “ba” after C's get of “ab” had returned, but x holds “ab” in every valid order " +
+        'up to that point.',
     ],
   ])('%s', (_, name, drawing, sentence) => {
     expect(judge(name, drawing).sentence).toBe(sentence);
@@ -88,18 +87,25 @@ describe('what cannot be explained is told with what is in its way', () => {
 });
 
 describe('a judgement', () => {
-  it('of a few calls tells their order, and one of many how many there are', () => {
+  it('describes a failed cas by a numbered process on an object without a key', () => {
+    const calls = drawn('A |- w1 -| |- c1>2! -|');
+    const history = calls.map((call) => ({ ...call, node: '1', key: '' }));
+    expect(judgeHistory(modelOf('cas-register'), history).sentence).toMatch(
+      /^process 1's cas\(1 → 2\) failed \(mismatch\).*, but the register holds 1 /,
+    );
+  });
+  it('lists a short order, and gives only the length of a long one', () => {
     const few = judge('register', 'A |- w1 -| |- r1 -|');
     const order = "A's write of 1, A's read of 1";
-    expect(few.sentence).toBe(`One order of the calls explains every answer: ${order}.`);
+    expect(few.sentence).toBe(`One order of the calls explains every response: ${order}.`);
     const many = judge('register', `A ${'|- w1 -| '.repeat(20)}`);
-    expect(many.sentence).toBe('One order of the 20 calls explains every answer.');
+    expect(many.sentence).toBe('One order of the 20 calls explains every response.');
     expect(judge('register', '').sentence).toBe(
-      'No call was answered: there is nothing to explain.',
+      'No call got a response, so there is nothing to check.',
     );
   });
 
-  it('that is unknown says how far the search got', () => {
+  it('reports how far the search got if the outcome is unknown', () => {
     const crowd = 'ABCDEFGH'
       .split('')
       .map((name, i) => `${name} |- w${i % 3} --------------------|`);
@@ -109,18 +115,18 @@ describe('a judgement', () => {
       { budget: 40 },
     );
     expect(outcome).toBe('unknown');
-    expect(sentence).toMatch(/^Whether some order explains the 11 calls of x is not known\. /);
     expect(sentence).toMatch(
-      /\d+ steps of search placed \d+ of them, with up to 9 open at once\. /,
+      /^The checker could not decide whether the 11 calls on x are linearizable\. /,
     );
+    expect(sentence).toMatch(/\d+ search steps ordered \d+ of them, with up to 9 open at once\. /);
     expect(sentence).toMatch(
-      / What could help: more steps, or a value of its own for each write, or a shorter .* of x\.$/,
+      / What could help: more steps, or a unique value for each write, or a shorter .* of x\.$/,
     );
 
     expect(witness.length).toBe(1);
   });
 
-  it('draws each order that gets so far, and what cannot come next', () => {
+  it('includes each partial order and the operation that cannot come next', () => {
     const { evidence } = judge(
       'register',
       `A |- w1 -|
@@ -133,7 +139,7 @@ describe('a judgement', () => {
     ]);
   });
 
-  it('draws the moments of a store whose own order it is, and no others', () => {
+  it('includes execution points only for the store’s own order', () => {
     const history = drawn('A |- w1 -| |- r1 -|');
     const points = history.map((one) => ({ ...one, point: one.begun + 1 }));
     const pointsOf = (operations: typeof history) =>
@@ -144,7 +150,7 @@ describe('a judgement', () => {
     expect(pointsOf(history)).toEqual([[undefined, undefined]]);
   });
 
-  it('draws no order that is too long to be looked at', () => {
+  it('omits orders that are too long to draw', () => {
     const [first] = drawn('A |- w1 -|');
     const long = Array.from({ length: 6000 }, (_, n) => ({
       ...first!,

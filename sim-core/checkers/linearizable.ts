@@ -1,4 +1,4 @@
-/** Linearizability as a claim: the history of a run, judged, with words and a picture. */
+/** Linearizability as a claim. Checks a run's history and produces a sentence and evidence. */
 import { unreachable } from '../base/assert.ts';
 import { aboutHistory } from './about-history.ts';
 import { blamedFor } from './blame.ts';
@@ -30,13 +30,13 @@ import type { AnyModel } from './models/all.ts';
 import { tellingApart } from './models/shown.ts';
 import { count, grouped } from '../base/numbers-in-words.ts';
 
-/** Orders up to this length are told in one sentence. */
+/** Maximum length of an order that the verdict lists in full. */
 const MOST_TOLD = 8;
 
-/** States up to this number are told. */
+/** Maximum number of states that the verdict lists. */
 const MOST_STATES = 3;
 
-/** @param model what the operations are judged by, with what objects hold at first */
+/** @param model the sequential model that the operations are checked against */
 export function linearizable(
   words: ClaimWords,
   model: AnyModel,
@@ -51,11 +51,11 @@ export function linearizable(
 }
 
 export interface HistoryJudgement extends Judgement {
-  /** Of an *unknown* that more steps may decide: how many are worth a try. */
+  /** For an *unknown* outcome that more steps may decide: a budget that is worth trying. */
   readonly mayNeed?: number;
 }
 
-/** What the checker finds, as a sentence, its witness and its picture. */
+/** Checks a history and returns the verdict's sentence, witness and evidence. */
 export function judgeHistory(
   model: AnyModel,
   operations: readonly HistoryOperation[],
@@ -108,15 +108,15 @@ function explainedWords(
   keys: readonly KeyOrder[],
   all: readonly HistoryOperation[],
 ): string {
-  if (all.length === 0) return 'No call was answered: there is nothing to explain.';
+  if (all.length === 0) return 'No call got a response, so there is nothing to check.';
   if (keys.length > 1) {
-    const calls = `the ${grouped(all.length)} calls of ${count(keys.length, 'object')}`;
-    return `For each object one order explains every answer: ${calls}.`;
+    const calls = `${grouped(all.length)} calls on ${count(keys.length, 'object')}`;
+    return `For each object, one order explains every response (${calls}).`;
   }
   if (all.length > MOST_TOLD)
-    return `One order of the ${grouped(all.length)} calls explains every answer.`;
+    return `One order of the ${grouped(all.length)} calls explains every response.`;
   const told = all.map((operation) => ownerWords(model, operation)).join(', ');
-  return `One order of the calls explains every answer: ${told}.`;
+  return `One order of the calls explains every response: ${told}.`;
 }
 
 function refuted(
@@ -131,42 +131,54 @@ function refuted(
   const witness = witnessOf([...(blamed ? [blamed] : []), ...around.slice(-MOST_LIT), culprit]);
   return {
     ...violated(refutedWords(model, refutation, blamed), witness),
-    ...evidenceOf(model, key, stuckAt(culprit, longest), initial),
+    ...evidenceOf(model, key, stuckAt(model, culprit, longest), initial),
   };
 }
 
-/** Orders that get so far, and cannot go on with this one. */
-function stuckAt(operation: HistoryOperation, orders: readonly PartialOrder[]): ShownOrder[] {
+/** Pairs each partial order with the operation that cannot come next. */
+function stuckAt(
+  model: AnyModel,
+  operation: HistoryOperation,
+  orders: readonly PartialOrder[],
+): ShownOrder[] {
   return orders.map(({ order, state }) => {
-    return { order, stuck: { operation, because: stateWords(operation.key, state) } };
+    return { order, stuck: { operation, because: stateWords(model, operation.key, state) } };
   });
 }
 
-/** "B read 1 after A's write of 2 had returned; no order of these operations allows it." */
+/**
+ * Describes a violation: "B read 1 after A's write of 2 had returned, but x holds 2 in every valid
+ * order up to that point."
+ */
 function refutedWords(
   model: AnyModel,
   { culprit, key, states }: Refutation,
   blamed: HistoryOperation | null,
 ): string {
-  const isPast = blamed !== null && blamed.ended < culprit.begun;
-  const whose = isPast && blamed.node === culprit.node ? 'its own' : `${blamed?.node}'s`;
-  const after = isPast ? ` after ${whose} ${nounWords(model, blamed)} had returned` : '';
-  const sentence = `${pastWords(model, culprit)}${after}; no order of these operations allows it.`;
-  if (states.length === 0 || states.length > MOST_STATES) return sentence;
-  return `${sentence} In every order that gets so far, ${stateWords(key, states.join(' or '))}.`;
+  let what = pastWords(model, culprit);
+  if (blamed !== null && blamed.ended < culprit.begun) {
+    const isOwn = blamed.node === culprit.node;
+    const earlier = isOwn ? `its own ${nounWords(model, blamed)}` : ownerWords(model, blamed);
+    what += ` after ${earlier} had returned`;
+  }
+  if (states.length === 0 || states.length > MOST_STATES) {
+    return `${what}; no order of these operations allows it.`;
+  }
+  const state = stateWords(model, key, states.join(' or '));
+  return `${what}, but ${state} in every valid order up to that point.`;
 }
 
-/** So many times the steps are worth a second try. */
+/** Factor by which a second attempt should increase the budget. */
 const MORE = 10;
 
-/** What could decide it: values tell whose they are where each is written once. */
+/** Suggests ways to get a result. Unique values help because each identifies its write. */
 function helpWords(model: AnyModel, key: string, isFull: boolean): string {
   const ways = [
     ...(isFull ? [] : ['more steps']),
-    ...(model.plain ? ['a value of its own for each write'] : []),
+    ...(model.plain ? ['a unique value for each write'] : []),
     `a shorter history${key === '' ? '' : ` of ${key}`}`,
   ];
-  const full = isFull ? 'There was no memory left for more. ' : '';
+  const full = isFull ? 'The search ran out of memory. ' : '';
   return `${full}What could help: ${ways.join(', or ')}.`;
 }
 
@@ -176,17 +188,17 @@ function undecided(
   initial: InitialOf,
 ): HistoryJudgement {
   const { steps, operations, placed, open, own, isFull } = tried;
-  const calls = `the ${grouped(operations)} calls${key === '' ? '' : ` of ${key}`}`;
-  const far = `placed ${grouped(placed)} of them, with up to ${open} open at once`;
+  const calls = `the ${grouped(operations)} calls${key === '' ? '' : ` on ${key}`}`;
+  const far = `ordered ${grouped(placed)} of them, with up to ${open} open at once`;
   const sentence = [
-    `Whether some order explains ${calls} is not known.`,
-    ...(own ? ['The store’s own order does not.'] : []),
-    `${grouped(steps)} steps of search ${far}.`,
+    `The checker could not decide whether ${calls} are linearizable.`,
+    ...(own ? ['The store’s own execution order is not valid.'] : []),
+    `${grouped(steps)} search steps ${far}.`,
     helpWords(model, key, isFull),
   ].join(' ');
   return {
     ...unknown(sentence, [due.begun]),
     ...(isFull ? {} : { mayNeed: MORE * steps }),
-    ...evidenceOf(model, key, stuckAt(due, longest), initial),
+    ...evidenceOf(model, key, stuckAt(model, due, longest), initial),
   };
 }

@@ -1,21 +1,21 @@
-/** A look at a run, event by event: what the makers of claims are given to make a monitor of. */
+/** Observers. A claim factory such as `firstBreach` wraps an observer in a monitor. */
 import type { TraceEvent } from '../trace/event.ts';
 import type { Claim, Judgement, Monitor } from './claim.ts';
 import { keptUntil, type Keepable } from './kept.ts';
 import type { Memory } from './memory.ts';
 
 export interface Look<Found> {
-  /** It makes nothing of other events. */
+  /** The event kinds that the observer needs. It ignores all others. */
   readonly looksAt: Memory['looksAt'];
-  /** All of what it has seen that decides what it will find. */
+  /** Returns everything that it has seen that can affect later results. */
   kept(): Keepable;
   readonly see: (event: TraceEvent) => Found;
 }
 
-/** Makes a look for one run. Of a bare function nothing is known: its claim has no memory. */
+/** Creates an observer for one run. A claim made from a bare function has no memory. */
 export type Looking<Found> = () => Look<Found> | ((event: TraceEvent) => Found);
 
-/** A look at each event by itself: it keeps nothing. */
+/** Creates a stateless observer, which checks each event by itself. */
 export function atEach<Found>(
   looksAt: Memory['looksAt'],
   see: (event: TraceEvent) => Found,
@@ -23,15 +23,15 @@ export function atEach<Found>(
   return () => ({ looksAt, kept: () => null, see });
 }
 
-/** The memory of a claim that is made of such looks. */
+/** Returns the memory of a claim that uses this observer. */
 export function memoryOf(looking: Looking<unknown>): Pick<Claim, 'memory'> {
   const look = looking();
   return typeof look === 'function' ? {} : { memory: { looksAt: look.looksAt } };
 }
 
 /**
- * A look for one run, as the parts of a monitor.
- * @param found the judgement that stands, once there is one
+ * Creates the observer for one run, and returns its methods for use in a monitor.
+ * @param found returns the final judgement, once there is one
  */
 export function beginLook<Found>(
   looking: Looking<Found>,
@@ -39,7 +39,7 @@ export function beginLook<Found>(
 ): Pick<Look<Found>, 'see'> & Pick<Monitor, 'kept'> {
   const look = looking();
   if (typeof look === 'function') return { see: look };
-  // An outside family may omit it. The search then keeps the list of events.
+  // An outside family may omit `state()`. The model checker then keeps the list of events.
   if (!('kept' in (look as object))) return { see: look.see };
   return { see: look.see, kept: () => keptUntil(found(), look.kept()) };
 }

@@ -23,28 +23,31 @@ function writes(who: string, version: number, key = 'x'): Said {
 }
 
 describe('an update', () => {
-  it('is lost where the second writes over what it has not read', () => {
+  it('is lost if a client overwrites it without reading it', () => {
     const story = [reads('A', 1), reads('B', 1), writes('A', 2), writes('B', 3)];
     expect(verdict(story)).toEqual({
       outcome: 'violated',
-      sentence: 'B wrote x over an update that it had not read.',
+      sentence: 'B overwrote an update to x without reading it.',
       witness: [1, 2, 3],
       premises: 2,
     });
   });
 
   it.each<[string, Said[]]>([
-    ['one after the other', [reads('A', 1), writes('A', 2), reads('B', 2), writes('B', 3)]],
-    ['two keys', [reads('A', 1), reads('B', 1, 'y'), writes('A', 2), writes('B', 2, 'y')]],
-    ['one that reads again', [reads('B', 1), writes('A', 2), reads('B', 2), writes('B', 3)]],
-    ['one that never read', [writes('A', 1), writes('B', 2)]],
-    ['one that writes twice', [reads('A', 1), writes('A', 2), writes('A', 3)]],
+    ['clients that take turns', [reads('A', 1), writes('A', 2), reads('B', 2), writes('B', 3)]],
+    [
+      'writes to different keys',
+      [reads('A', 1), reads('B', 1, 'y'), writes('A', 2), writes('B', 2, 'y')],
+    ],
+    ['a client that reads again', [reads('B', 1), writes('A', 2), reads('B', 2), writes('B', 3)]],
+    ['a client that never read', [writes('A', 1), writes('B', 2)]],
+    ['a client that writes twice', [reads('A', 1), writes('A', 2), writes('A', 3)]],
   ])('is not lost by %s', (_, story) => {
     expect(verdict(story).outcome).toBe('holds');
   });
 
-  it('is lost if and only if fewer were added than were written', () => {
-    // Each reads, and later writes one more than it has read.
+  it('is lost exactly when the total is less than the number of increments', () => {
+    // Each client reads, and later writes the value that it read plus one.
     fc.assert(
       fc.property(fc.shuffledSubarray([0, 0, 1, 1, 2, 2], { minLength: 6 }), (turns) => {
         const [seen, story] = [new Map<number, number>(), [] as Said[]];

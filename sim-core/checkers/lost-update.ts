@@ -1,9 +1,10 @@
 /**
- * Lost updates: a party reads, works something out, and writes over what another one has written
- * meanwhile. (Gray and Reuter, "Transaction Processing", 1993, 7.6: the first of the anomalies.)
+ * Lost updates. A client reads a value, computes a new one, and overwrites another client's write
+ * that happened in between (Gray and Reuter, "Transaction Processing", 1993, section 7.6, the first
+ * anomaly).
  *
  *     A  read 10 ──────────── write 11
- *     B        read 10 ── write 11       two updates, and one is left
+ *     B        read 10 ── write 11       two updates, of which only one survives
  */
 import { count } from '../base/numbers-in-words.ts';
 import type { TraceEvent } from '../trace/event.ts';
@@ -16,13 +17,13 @@ interface Seen {
   readonly event: number;
 }
 
-/** Parties are told apart by their requests: that of `A#1` is A. */
+/** Clients are identified by their request ids: `A#1` belongs to A. */
 export function lostUpdate(words: ClaimWords): Claim {
   return {
     ...words,
     memory: { looksAt: ['read', 'committed'] },
     monitor() {
-      /** By party and key: what it read last. By key: what was written last. */
+      /** The last read by client and key, and the last write by key. */
       const reads = new Map<string, Seen>();
       const writes = new Map<string, Seen>();
       let updates = 0;
@@ -40,12 +41,12 @@ export function lostUpdate(words: ClaimWords): Claim {
           const [basis, before] = [reads.get(`${party} ${key}`), writes.get(key)];
           writes.set(key, { version, event: event.index });
           if (party === '') return;
-          // What it has written itself it knows.
+          // A client knows the version that it wrote itself.
           reads.set(`${party} ${key}`, { version, event: event.index });
           if (!basis) return;
           updates++;
           if (basis.version === version - 1 || broken) return;
-          const sentence = `${party} wrote ${key} over an update that it had not read.`;
+          const sentence = `${party} overwrote an update to ${key} without reading it.`;
           broken = violated(sentence, [
             basis.event,
             ...(before ? [before.event] : []),
@@ -66,7 +67,7 @@ export function lostUpdate(words: ClaimWords): Claim {
   };
 }
 
-/** None, where no party’s request is numbered so. */
+/** Returns '' if the request id does not have the form `A#1`. */
 function partyOf({ request }: TraceEvent): string {
   return request.slice(0, Math.max(0, request.lastIndexOf('#')));
 }

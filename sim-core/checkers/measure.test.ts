@@ -9,7 +9,7 @@ import { gaugeAll, howLong, howMany, longestWait, measuredWords } from './measur
 const isSend = ({ kind }: TraceEvent) => kind === 'send';
 const isArrival = ({ kind }: TraceEvent) => kind === 'deliver';
 const sent = howMany({ name: 'sent', title: 'Messages', unit: 'message' }, isSend);
-const flown = howLong({ name: 'flown', title: 'In the air' }, isSend, isArrival);
+const flown = howLong({ name: 'flown', title: 'In flight' }, isSend, isArrival);
 
 function measure(events: readonly TraceEvent[]) {
   const gauges = gaugeAll([sent, flown]);
@@ -17,7 +17,7 @@ function measure(events: readonly TraceEvent[]) {
   return gauges.measured();
 }
 
-it('counts, and takes the time from the first to the last', () => {
+it('counts events and measures the time from the first to the last', () => {
   const { events } = watch(pingPong(3));
   const sends = events.filter(isSend);
   const last = events.findLast(isArrival);
@@ -28,7 +28,7 @@ it('counts, and takes the time from the first to the last', () => {
   ]);
 });
 
-it('takes the longest wait of those that ended', () => {
+it('measures the longest wait among completed operations', () => {
   const wait = longestWait({ name: 'wait', title: 'Wait' }, ({ type }) => type === 'put');
   const calls: readonly [Said, number][] = [
     [event('begin', { type: 'put', node: 'A' }), 10],
@@ -42,7 +42,7 @@ it('takes the longest wait of those that ended', () => {
   expect(measured(wait, story.slice(0, 2))).toBeNull();
 });
 
-it('says so where there was nothing to measure', () => {
+it('reports when there is nothing to measure', () => {
   const words = measure([]).map(measuredWords);
   expect(words).toEqual(['0 messages', 'nothing to measure']);
   expect(measuredWords({ value: 12_400, unit: 'µs' })).toBe('12.4 ms');

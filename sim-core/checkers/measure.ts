@@ -1,40 +1,39 @@
 /**
- * A measure: a number of one run, for lessons about what something costs. Where a claim says
- * whether a run was right, a measure says what it cost: messages sent, time until the last one
- * knew, work done twice.
+ * Measures, for lessons about cost. A claim says whether a run was correct, and a measure gives a
+ * number for it: messages sent, time until the last node was notified, or duplicated work.
  */
 import { count } from '../base/numbers-in-words.ts';
 import { timeWords } from '../base/time.ts';
 import type { TraceEvent } from '../trace/event.ts';
 
 export interface MeasureWords {
-  /** Short, with hyphens: `messages-sent`. */
+  /** A short hyphenated id, such as `messages-sent`. */
   readonly name: string;
-  /** What is measured, as it would head a column: "Until the last one knew". */
+  /** A column heading, such as "Time until the last node knew". */
   readonly title: string;
-  /** `µs` for a length of time; else what is counted, in the singular: `message`. */
+  /** `µs` for a duration. Otherwise the counted noun in the singular, such as `message`. */
   readonly unit: string;
-  /** What null means: "for ever". Left out: there was nothing to measure. */
+  /** Text for a null value, such as "forever". The default is "nothing to measure". */
   readonly otherwise?: string;
 }
 
 export interface Measure extends MeasureWords {
-  /** A fresh gauge, for one run. */
+  /** Creates a gauge for one run. */
   gauge(): Gauge;
 }
 
 interface Gauge {
   see(event: TraceEvent): void;
-  /** Asked once, when the run is over. Null where there was nothing to measure. */
+  /** Called once, at the end of the run. Returns null if there was nothing to measure. */
   value(): number | null;
 }
 
-/** What a measure came to in one run. */
+/** The value of a measure in one run. */
 export interface Measured extends MeasureWords {
   readonly value: number | null;
 }
 
-/** Measures a run by several measures at once: show it every event, then ask. */
+/** Creates gauges for several measures. Pass every event to `see`, then call `measured`. */
 export function gaugeAll(measures: readonly Measure[]) {
   const gauges = measures.map(({ gauge, ...words }) => ({ words, gauge: gauge() }));
   return {
@@ -46,7 +45,7 @@ export function gaugeAll(measures: readonly Measure[]) {
   };
 }
 
-/** "12.4 ms", "45 messages", "nothing to measure". */
+/** Formats a measurement: "12.4 ms", "45 messages", "nothing to measure". */
 export function measuredWords({
   value,
   unit,
@@ -56,12 +55,12 @@ export function measuredWords({
   return unit === 'µs' ? timeWords(value) : count(value, unit);
 }
 
-/** For a variant in which it would compare what cannot be compared. @param why in two words */
+/** Disables a measure for a variant that is not comparable. @param why a two-word reason */
 export function leftOut(measure: Measure, why: string): Measure {
   return { ...measure, otherwise: why, gauge: () => ({ see: () => undefined, value: () => null }) };
 }
 
-/** How many events there were of those that are meant. */
+/** Counts the matching events. */
 export function howMany(words: MeasureWords, isMeant: (event: TraceEvent) => boolean): Measure {
   return {
     ...words,
@@ -77,7 +76,7 @@ export function howMany(words: MeasureWords, isMeant: (event: TraceEvent) => boo
   };
 }
 
-/** From the first event that begins it to the last one that ends it, in microseconds. */
+/** Measures from the first `begins` event to the last `ends` event, in microseconds. */
 export function howLong(
   words: Omit<MeasureWords, 'unit'>,
   begins: (event: TraceEvent) => boolean,
@@ -99,7 +98,7 @@ export function howLong(
   };
 }
 
-/** The longest that a client waited for one of the operations that are meant, in microseconds. */
+/** Measures the longest latency of the matching operations, in microseconds. */
 export function longestWait(
   words: Omit<MeasureWords, 'unit'>,
   isMeant: (event: TraceEvent) => boolean,

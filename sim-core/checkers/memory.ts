@@ -1,10 +1,9 @@
 /**
- * What a claim remembers of a run, as a value. A search through states meets one state by many
- * runs, and goes on from it once: so two runs may count as one only if the claim would judge all
- * that follows them alike.
- *
- *     the events that it looks at, in their order     always right; many runs stay apart
- *     what its monitor says that it has kept          who won which term, say
+ * Claim memory for model checking. The model checker reaches a state by many runs and explores it
+ * once. It may merge two runs only if the claim would judge all their continuations equally, so the
+ * claim's memory is part of the state. The memory takes one of two forms:
+ * - The list of events that the claim observes. This is always sound, but merges few runs.
+ * - The monitor's `state()`, such as the winner of each term.
  */
 import type { Json } from '../base/json.ts';
 import type { Instant } from '../base/time.ts';
@@ -12,57 +11,57 @@ import type { EventKind, FactName, TraceEvent } from '../trace/event.ts';
 import type { Claim, Judgement, Monitor } from './claim.ts';
 
 export interface Memory {
-  /** Kinds of events, and facts by name; `fact` is all of them. Its monitor is shown no others. */
+  /** Event kinds and fact names that the monitor receives. `fact` matches all facts. */
   readonly looksAt: readonly (EventKind | FactName)[];
   /**
-   * Only a run that is over can violate it. Left out: what violates it in a run that was cut off
-   * violates it however that run goes on.
+   * True if only a finished run can violate the claim. If omitted, a violation in a prefix of a run
+   * is a violation in every continuation.
    */
   readonly isAboutTheEnd?: true;
-  /** A fresh monitor that says what it has kept; left out: the claim's own. */
+  /** Creates a monitor with a `state()` method. The default is the claim's own monitor. */
   monitor?(): Monitor;
 }
 
-/** Of a claim about how long something takes: a search through states has no time. @public */
+/** Marks a claim that depends on elapsed time, which the model checker does not model. @public */
 export const NEEDS_TIME = 'needs time';
 
-/** This claim, known to be about how long something takes. */
+/** Returns the claim, marked as depending on elapsed time. */
 export function aboutTime(claim: Claim): Claim {
   return { ...claim, memory: NEEDS_TIME };
 }
 
-/** This claim, known to be judged only when a run is over. */
+/** Returns the claim, marked to be checked only at the end of a run. */
 export function aboutTheEnd(claim: Claim): Claim {
   const { memory } = claim;
   if (memory === undefined || memory === NEEDS_TIME) return claim;
   return { ...claim, memory: { ...memory, isAboutTheEnd: true } };
 }
 
-/** Whether a claim with this memory is shown this event. */
+/** True if a claim with this memory receives the event. */
 export function isLookedAt({ looksAt }: Memory, { kind, type }: TraceEvent): boolean {
   return looksAt.some((one) => one === kind || (kind === 'fact' && one === type));
 }
 
 /**
- * An event without what differs between runs to one state: its time, its cause, and its number
- * among messages, timers or writes. Operations keep theirs.
- * @param index its place among the events that the claim was shown
+ * Clears the fields that differ between runs to the same state: the time, the cause and the
+ * sequence number of a message, timer or write. Operations keep their numbers.
+ * @param index the event's index among the events that the claim receives
  */
 export function timeless(event: TraceEvent, index: number): TraceEvent {
   const n = event.kind === 'begin' || event.kind === 'end' ? event.n : 0;
   return { ...event, index, at: 0 as Instant, cause: -1, n, copy: 0 };
 }
 
-/** What a claim makes of some events. */
+/** A claim's result for a list of events. */
 export interface Recalled extends Pick<Judgement, 'outcome' | 'premises'> {
-  /** What its monitor has kept; undefined if it does not say. */
+  /** The monitor's state, or undefined if it has no `state()` method. */
   readonly kept: Json | undefined;
 }
 
 /**
- * Shows a fresh monitor these events, as a search does.
- * @param events those that the claim looks at
- * @param cut whether the run could go on
+ * Replays events through a new monitor, as the model checker does.
+ * @param events the events that the claim observes
+ * @param cut true if the run could continue
  */
 export function recall(
   claim: Claim,
@@ -77,7 +76,7 @@ export function recall(
   return { kept, outcome, premises };
 }
 
-/** Whether a claim says that what violates it on the way does so however the run goes on. */
+/** True if the claim declares that a violation is final, however the run continues. */
 export function isSettledOnTheWay({ memory }: Claim): boolean {
   return typeof memory === 'object' && !memory.isAboutTheEnd;
 }

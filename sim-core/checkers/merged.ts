@@ -1,9 +1,10 @@
-/** Orders of independent objects, merged into one. */
+/** Merging of the linearizations of independent objects into one order. */
 import type { HistoryOperation } from './history.ts';
 
 /**
- * Each operation as soon as it may be: when the last of those before it has begun. Every order that
- * keeps real time allows that, and so the one of all does too (Herlihy and Wing's theorem 1).
+ * Places each operation as early as possible: at the latest invocation among itself and its
+ * predecessors. Every order that respects real time allows this, so the merged order also respects
+ * real time (Herlihy and Wing, Theorem 1).
  */
 export function merged(orders: readonly (readonly HistoryOperation[])[]): HistoryOperation[] {
   const placed = orders.flatMap((order) => {

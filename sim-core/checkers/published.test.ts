@@ -1,4 +1,4 @@
-/** Small cases from papers and from other checkers' tests, redrawn, with what they say of them. */
+/** Small histories from papers and from other checkers' tests, with their published results. */
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../base/json.ts';
 import { drawn } from '../testing/drawing.ts';
@@ -8,7 +8,7 @@ import { checkSequential } from './sequential.ts';
 
 // Herlihy and Wing, "Linearizability: A Correctness Condition for Concurrent Objects" (1990).
 describe('Herlihy and Wing', () => {
-  it('H1: overlapping enqueues, dequeued in one of their orders, and one that is pending', () => {
+  it('H1: concurrent enqueues are dequeued in a valid order, with one pending', () => {
     expectLinearizable(
       'queue',
       `
@@ -18,7 +18,7 @@ describe('Herlihy and Wing', () => {
     );
   });
 
-  it('H2: the second of two enqueues is dequeued, and the first is there still', () => {
+  it('H2: the second value is dequeued while the first is still queued', () => {
     expectNot(
       'queue',
       `
@@ -28,7 +28,7 @@ describe('Herlihy and Wing', () => {
     );
   });
 
-  it('H3: what is dequeued belongs to an enqueue that has not returned', () => {
+  it('H3: the dequeued value comes from a pending enqueue', () => {
     expectLinearizable(
       'queue',
       `
@@ -49,7 +49,7 @@ describe('Herlihy and Wing', () => {
     );
   });
 
-  it('section 3.3: two queues that are sequentially consistent each, and not together', () => {
+  it('section 3.3: two queues are sequentially consistent only separately', () => {
     const drawing = `
       A  |- p:e1 -|            |- q:e1 -|            |- p:d2 -|
       B            |- q:e2 -|            |- p:e2 -|            |- q:d1 -|
@@ -60,12 +60,12 @@ describe('Herlihy and Wing', () => {
     expect(checkSequential(model, only('p')).answer).toBe('sequentially consistent');
     expect(checkSequential(model, only('q')).answer).toBe('sequentially consistent');
     expect(checkSequential(model, history).answer).toBe('not sequentially consistent');
-    // Linearizability is local: one of the two is to blame already.
+    // Linearizability is local, so one of the two queues already violates it.
     expectNot('queue', drawing);
   });
 });
 
-// Wing and Gong, "Testing and Verifying Concurrent Objects" (1993): it tries, and goes back.
+// Wing and Gong, "Testing and Verifying Concurrent Objects" (1993): backtracking search.
 describe('Wing and Gong', () => {
   it('the operation that returned first need not come first', () => {
     expectLinearizable(
@@ -79,9 +79,9 @@ describe('Wing and Gong', () => {
   });
 });
 
-// Lowe, "Testing for linearizability" (2017): what was tried is remembered as a set and a state.
+// Lowe, "Testing for linearizability" (2017): memoization by set of operations and state.
 describe('Lowe', () => {
-  it('eleven writes that overlap have 39,916,800 orders, and a few thousand configurations', () => {
+  it('11 concurrent writes have 39,916,800 orders but only thousands of configurations', () => {
     const writers = 'ABCDEFGHIJK'.split('').map((name) => `${name}  |------ w1 ------|`);
     const history = drawn([...writers, 'L                         |- r2 -|'].join('\n'));
     const found = checkLinearizability(modelOf('register'), history);
@@ -89,8 +89,8 @@ describe('Lowe', () => {
   });
 });
 
-// Gibbons and Korach, "Testing Shared Memories" (1997): the zone of a value spans from the first
-// end of its operations to the last beginning, and is forward if it runs that way.
+// Gibbons and Korach, "Testing Shared Memories" (1997). The zone of a value spans from the earliest
+// return of its operations to the latest invocation. It is forward if the return comes first.
 describe('Gibbons and Korach', () => {
   it('two forward zones may not overlap', () => {
     expectNot(
@@ -104,7 +104,7 @@ describe('Gibbons and Korach', () => {
     );
   });
 
-  it('they may follow each other', () => {
+  it('two forward zones may follow each other', () => {
     expectLinearizable(
       'register',
       `
@@ -127,26 +127,26 @@ describe('Gibbons and Korach', () => {
 });
 
 // Lamport, "How to Make a Multiprocessor Computer That Correctly Executes Multiprocess Programs"
-// (1979): each of two processes raises its flag, and enters if the other's is down.
+// (1979). Each of two processes sets its flag, and enters if the other's flag is clear.
 describe('Lamport', () => {
   const both = `
     A  |- a:w1 -|   |- b:r -|
     B  |- b:w1 -|   |- a:r -|
   `;
 
-  it('both processes find the other’s flag down: no order of the four explains that', () => {
+  it('it is not sequentially consistent for both to find the other’s flag clear', () => {
     expect(sequential('register', both)).toBe('not sequentially consistent');
   });
 
-  it('one of them does', () => {
+  it('it is sequentially consistent for only one to find it clear', () => {
     expect(sequential('register', both.replace('b:r ', 'b:r1'))).toBe('sequentially consistent');
   });
 });
 
-// Attiya and Welch, "Sequential Consistency versus Linearizability" (1994): a read may be answered
-// from one's own copy before a write that is over has reached it.
+// Attiya and Welch, "Sequential Consistency versus Linearizability" (1994). A read may be served
+// from the local copy before a completed write has reached it.
 describe('Attiya and Welch', () => {
-  it('reading one’s own old copy is sequentially consistent, and not linearizable', () => {
+  it('a stale local read is sequentially consistent but not linearizable', () => {
     const drawing = `
       A  |- w1 -|
       B            |- r -|  |- r1 -|
@@ -155,7 +155,7 @@ describe('Attiya and Welch', () => {
     expectNot('register', drawing);
   });
 
-  it('not so for two who write one and read the other, both from their copies', () => {
+  it('stale local reads of each other’s writes are not sequentially consistent', () => {
     const drawing = `
       A  |- x:w1 -|  |- y:r -|   |- y:r1 -|
       B  |- y:w1 -|  |- x:r -|   |- x:r1 -|
@@ -164,9 +164,9 @@ describe('Attiya and Welch', () => {
   });
 });
 
-// Porcupine's tests (register and set), which take theirs from a quiz of MIT 6.824 (2017).
+// Porcupine's register and set tests, which come from an MIT 6.824 quiz (2017).
 describe('Porcupine', () => {
-  it('two reads during a write, the shorter of the old value', () => {
+  it('two reads during a write, of which the shorter returns the old value', () => {
     const drawing = `
       A  |------------ w100 -----------|
       B          |--- r100 ---|
@@ -184,7 +184,7 @@ describe('Porcupine', () => {
     expectNot('register', drawing, '0');
   });
 
-  it('a set that is read while it grows, and never with an element twice', () => {
+  it('a set is read while it grows, and never contains an element twice', () => {
     const drawing = `
       A  |------- a100 -------|
       B    |----- a110 -----|
@@ -198,7 +198,7 @@ describe('Porcupine', () => {
 
 // Knossos' tests of its cas-register.
 describe('Knossos', () => {
-  it('rethink-fail-minimal: a third value is to blame, not the good read after it', () => {
+  it('rethink-fail-minimal: the culprit is the read of 3, not the valid read after it', () => {
     const found = expectNot(
       'cas-register',
       `
@@ -211,7 +211,7 @@ describe('Knossos', () => {
     expect(found).toMatchObject({ culprit: { node: 'B', value: '3' } });
   });
 
-  it('cas-failure: after the last read of 0 only the write of 2 can come', () => {
+  it('cas-failure: only the write of 2 can follow the last valid read of 0', () => {
     const found = expectNot(
       'cas-register',
       `
@@ -224,7 +224,7 @@ describe('Knossos', () => {
     expect(found).toMatchObject({ culprit: { begun: 6, value: '0' }, states: ['holds 2'] });
   });
 
-  it('immediate-failure: what a write that failed had tried to write is read', () => {
+  it('immediate-failure: a read returns the value of a failed write', () => {
     expectNot(
       'cas-register',
       `
@@ -234,22 +234,22 @@ describe('Knossos', () => {
     );
   });
 
-  it('crash: a write of which nothing is heard again', () => {
+  it('crash: a write never completes', () => {
     expectLinearizable('register', 'A |- w1? -|', '0');
   });
 });
 
-// Kingsbury, "Jepsen: etcd and Consul" (2014): reads were served by any node that took itself for
-// the leader.
+// Kingsbury, "Jepsen: etcd and Consul" (2014). Any node that believed it was the leader served
+// reads.
 describe('Jepsen', () => {
-  it('etcd: a read is of a value that a swap had replaced before it began', () => {
+  it('etcd: a read returns a value that a completed swap had replaced', () => {
     const drawing = `
       A  |- w1 -|  |- c1>2 -|
       B                        |- r1 -|
     `;
     const found = expectNot('cas-register', drawing);
     expect(found).toMatchObject({ culprit: { node: 'B' }, states: ['holds 2'] });
-    // Each client's own order is kept: the read is stale, and no more than that.
+    // Program order is preserved, so the read is merely stale.
     expect(sequential('cas-register', drawing)).toBe('sequentially consistent');
   });
 });

@@ -6,8 +6,8 @@ import { begins, delivers, doubles, executes, loses, sends } from '../testing/po
 import type { Said } from '../testing/told.ts';
 import { Requests } from './requests.ts';
 
-describe('the ledger of requests', () => {
-  it('tells requests from answers by the client that asked', () => {
+describe('the request ledger', () => {
+  it('distinguishes requests from replies by their direction', () => {
     const [record] = ledger([
       begins('A', 'A#1'),
       sends('A', 'S1', 'A#1'),
@@ -20,12 +20,12 @@ describe('the ledger of requests', () => {
     expect(record?.copies.map(({ fate }) => fate)).toEqual(['delivered', 'underway', 'underway']);
   });
 
-  it('takes the first sender for the client, where no operation was begun', () => {
+  it('treats the first sender as the client if no operation began', () => {
     const [record] = ledger([sends('S1', 'S2', 'r'), delivers(0, 'S2'), sends('S2', 'S1', 'r')]);
     expect(record).toMatchObject({ client: 'S1', asked: 0, operation: null });
   });
 
-  it('tells the copies of one message apart', () => {
+  it('tracks each copy of a message separately', () => {
     const [record] = ledger([
       sends('A', 'S', 'A#1'),
       delivers(0, 'S'),
@@ -38,12 +38,12 @@ describe('the ledger of requests', () => {
     ]);
   });
 
-  it('does not take a fact stated for one request to be done for another', () => {
+  it('does not attribute an execution to a message for another request', () => {
     const [, other] = ledger([sends('A', 'S', 'A#1'), delivers(0, 'S'), executes('S', 'B#1', 1)]);
     expect(other?.executed).toMatchObject([{ node: 'S', because: null }]);
   });
 
-  it('agrees with a count of the events, whatever happens to gossip', () => {
+  it('agrees with the event counts of random gossip runs', () => {
     fc.assert(
       fc.property(anyGossip(3), (tiny) => {
         const { events } = watch(tiny);
@@ -55,7 +55,7 @@ describe('the ledger of requests', () => {
           expect(copies.length).toBe(of('send') + of('duplicate'));
           expect(copies.filter(({ fate }) => fate === 'delivered').length).toBe(of('deliver'));
           expect(copies.filter(({ fate }) => fate === 'lost').length).toBe(of('lose'));
-          // A talker carries out every request that reaches it, each time.
+          // A talker executes a request every time that it is delivered.
           const came = copies.filter(({ way, fate }) => way === 'out' && fate === 'delivered');
           expect(executed.map(({ because }) => because)).toEqual(
             came.toSorted((a, b) => a.decided - b.decided),

@@ -1,13 +1,14 @@
 /**
- * A ledger of requests: which client asked, what happened to every message about it, which node
- * carried it out or answered from memory. Requests and their answers have one id; the client tells
- * which is which:
+ * Request ledger. For each request it records the client, the outcome of every message, and the
+ * nodes that executed it or sent a cached reply. A request and its replies share one id, and are
+ * distinguished by their direction relative to the client:
  *
- *     A (asks) ──out──> S1 ──on──> S2 (carries it out)
+ *     client A ──out──> S1 ──on──> S2 (executes it)
  *        ^               |
  *        +─────back──────+
  *
- * Every event is looked at once, and no message's type ever.
+ * The ledger processes each event once. It follows causes and never looks at message types, so it
+ * works with any protocol.
  */
 import type { NodeId } from '../base/names.ts';
 import type { Instant } from '../base/time.ts';
@@ -17,29 +18,32 @@ import { stated } from './stated.ts';
 
 export interface RequestRecord {
   readonly request: string;
-  /** The node that began its operation, or else sent it first. '' and -1 while there is none. */
+  /**
+   * The node that began the operation or first sent the request, or ''. `asked` is that event or
+   * -1.
+   */
   client: NodeId;
   asked: number;
-  /** The client's; the last one, if it called several times. */
+  /** The client's operation, or the last one if the client called several times. */
   operation: HistoryOperation | null;
-  /** All messages about it, in the order of their sending. */
+  /** All messages for the request, in send order. */
   readonly copies: RequestCopy[];
   readonly executed: Execution[];
-  /** Answers from memory. */
+  /** Cached replies. */
   readonly recalled: Execution[];
 }
 
-/** A message about a request: one that was sent, or a further copy that the network made. */
+/** A message for a request: either the original or a network duplicate. */
 export interface RequestCopy {
-  /** The event with which it set out, and the sending of which it is a copy. */
+  /** Index of the event that created this copy. `sent` is the index of the original send. */
   readonly event: number;
   readonly sent: number;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** From the client, to the client, or between others. */
+  /** From the client (`out`), to the client (`back`), or between other nodes (`on`). */
   readonly way: 'out' | 'back' | 'on';
   fate: 'underway' | 'delivered' | 'lost';
-  /** Where and when that was decided, and why it was lost. */
+  /** The event and time of the delivery or loss, and the reason for a loss. */
   decided: number;
   at: Instant;
   why: string;
@@ -47,17 +51,17 @@ export interface RequestCopy {
 
 export interface Execution {
   readonly node: NodeId;
-  /** How often the node had crashed before. */
+  /** Number of earlier crashes of the node. */
   readonly life: number;
   readonly event: number;
-  /** The message for which it was done, where that is told by the causes of its event. */
+  /** The message that triggered the execution, if the chain of causes leads to one. */
   readonly because: RequestCopy | null;
 }
 
 interface Crash {
   readonly event: number;
   readonly at: Instant;
-  /** How many there were, with this one. */
+  /** Number of crashes, including this one. */
   readonly lives: number;
 }
 
@@ -65,12 +69,12 @@ export class Requests {
   private readonly records = new Map<string, RequestRecord>();
   private readonly crashes = new Map<NodeId, Crash>();
   private readonly history = gatherHistory();
-  /** By sending: the message and what the network made of it, by the numbers of the copies. */
+  /** The copies of each message, by send event and copy number. */
   private readonly copies = new Map<number, Map<number, RequestCopy>>();
-  /** By event: the message whose arrival led to it, within one node. */
+  /** For each event, the message whose delivery led to it within the node. */
   private readonly because = new Map<number, RequestCopy>();
 
-  /** Takes the event in. Returns the request that it carried out, recalled or answered, if any. */
+  /** Records the event. Returns the request that it executes, recalls or completes, if any. */
   see(event: TraceEvent): RequestRecord | null {
     const ended = this.history.see(event);
     switch (event.kind) {
@@ -97,12 +101,12 @@ export class Requests {
     return null;
   }
 
-  /** In the order in which they were first heard of. */
+  /** All requests, in order of first appearance. */
   get all(): RequestRecord[] {
     return [...this.records.values()];
   }
 
-  /** The last crash of a node, if it ever crashed. */
+  /** Returns the last crash of a node, if any. */
   lastCrash(node: NodeId): Crash | undefined {
     return this.crashes.get(node);
   }
@@ -123,7 +127,7 @@ export class Requests {
     ask(record, node, index);
   }
 
-  /** A copy is told on the receiver's line, with the message's sending as its cause. */
+  /** A duplicate is recorded on the receiver's lane, with the original send as its cause. */
   private setOut(event: TraceEvent): void {
     const { kind, request, index, cause, copy, at } = event;
     if (request === '') return;
@@ -148,7 +152,7 @@ export class Requests {
     if (kind === 'deliver') this.because.set(index, decided);
   }
 
-  /** What a node does with a message: it takes it, steps, passes it on to another of its parts. */
+  /** Follows a message within a node, as it is taken, processed and passed to another part. */
   private follow({ kind, cause, index }: TraceEvent): void {
     const because = FOLLOWS.has(kind) ? this.because.get(cause) : undefined;
     if (because) this.because.set(index, because);
@@ -162,7 +166,7 @@ export class Requests {
     return this.crashes.get(node)?.lives ?? 0;
   }
 
-  /** A fact is stated in a step for one request, and may well be about another one. */
+  /** A step that handles one request may report a fact about a different request. */
   private carryOut(event: TraceEvent): RequestRecord | null {
     const executed = stated(event, 'executed');
     const done = executed ?? stated(event, 'recalled');

@@ -16,8 +16,8 @@ import { checkSequential, type Sequential } from './sequential.ts';
 const YES = 'sequentially consistent';
 const NO = 'not sequentially consistent';
 
-describe('without a common clock', () => {
-  it('a read may be of what another has overwritten', () => {
+describe('under sequential consistency', () => {
+  it('a read may return a value that another client has overwritten', () => {
     check(
       'register',
       `
@@ -27,11 +27,11 @@ describe('without a common clock', () => {
     ).toBe(YES);
   });
 
-  it('but not of what oneself has', () => {
+  it('a read may not return a value that its own client has overwritten', () => {
     check('register', 'A  |- w1 -|  |- r -|').toBe(NO);
   });
 
-  it('nor of what one has seen overwritten', () => {
+  it('a read may not return a value older than one that its client has seen', () => {
     check(
       'register',
       `
@@ -41,7 +41,7 @@ describe('without a common clock', () => {
     ).toBe(NO);
   });
 
-  it('a value may be read before it was written, by the clock on the wall', () => {
+  it('a value may be read before it is written in real time', () => {
     check(
       'register',
       `
@@ -62,12 +62,12 @@ describe('without a common clock', () => {
     check('register', drawing.replace('D            |- r2 -|', 'D                    ')).toBe(YES);
   });
 
-  it('a call of unknown outcome may be the last of its process, or never happen', () => {
+  it('a call with an unknown outcome may come last, or never take effect', () => {
     check('register', 'A  |- w1 -|  |- w2? -|  |- r1 -|').toBe(YES);
     check('register', 'A  |- w1 -|  |- w2? -|  |- r2 -|  |- r1 -|').toBe(NO);
   });
 
-  it('it is about all objects together', () => {
+  it('all objects must share one order', () => {
     const drawing = `
       A  |- x:w1 -|  |- y:r -|
       B  |- y:w1 -|  |- x:r -|
@@ -79,14 +79,14 @@ describe('without a common clock', () => {
 
 const models = MODELS.map((model) => [model.name, model] as const);
 
-// Of a hundred of these histories 10 to 40 are violated, by model.
-describe.each(models)('of any small history of a %s the answer is brute force’s', (_, model) => {
+// Depending on the model, 10% to 40% of these histories are not sequentially consistent.
+describe.each(models)('agrees with brute force on small histories of a %s', (_, model) => {
   const six = { least: 6, most: 6 };
   it.each([
     ['one key', SMALL, 60],
     ['two keys', { ...SMALL, keys: 2, clients: 2, operations: six }, 60],
-    ['values that are written once', { ...SMALL, values: 'unique' }, 40],
-    ['moments that are wrong', { ...SMALL, points: 'wrong' }, 30],
+    ['unique values', { ...SMALL, values: 'unique' }, 40],
+    ['wrong execution points', { ...SMALL, points: 'wrong' }, 30],
   ] as const)('with %s', (_name, style, numRuns) => {
     let violated = 0;
     const property = fc.property(anyHistory(model, style), (made) => {
@@ -103,7 +103,7 @@ describe.each(models)('of any small history of a %s the answer is brute force’
   });
 });
 
-it.each(models)('it explains 200 operations that were carried out on three of a %s', (_, model) => {
+it.each(models)('finds an order for 200 executed operations on three keys of a %s', (_, model) => {
   const style = { ...LARGE, keys: 3, clients: 3 };
   const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
     const found = checkSequential(model, history, { initial });
@@ -113,8 +113,8 @@ it.each(models)('it explains 200 operations that were carried out on three of a 
   fc.assert(property, { numRuns: 2, endOnFailure: true });
 });
 
-describe('of a client that has several calls open', () => {
-  it('those are in no order', () => {
+describe('for a client with concurrent calls', () => {
+  it('those calls are unordered', () => {
     const [late, early] = drawn(`
       A  |---- w1 ----|
       B     |- r -|
@@ -123,7 +123,7 @@ describe('of a client that has several calls open', () => {
     expect(checkSequential(modelOf('register'), one).answer).toBe(YES);
   });
 
-  it('one of unknown outcome comes before nothing', () => {
+  it('a call with an unknown outcome precedes nothing', () => {
     const history = drawn(`
       A            |- y:w2? -|
       B  |- w1 -|
@@ -132,7 +132,7 @@ describe('of a client that has several calls open', () => {
     expect(checkSequential(modelOf('register'), history).answer).toBe(YES);
   });
 
-  it('the answer is brute force’s', () => {
+  it('the result agrees with brute force', () => {
     const [, model] = models[0]!;
     const style = { ...SMALL, keys: 2, operations: { least: 5, most: 6 } };
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
@@ -144,7 +144,7 @@ describe('of a client that has several calls open', () => {
   });
 });
 
-it('gives up when its budget is spent, in the same way each time', () => {
+it('gives up deterministically when its budget is used up', () => {
   const writers = 'ABCDEFGHIJ'.split('').map((name, i) => `${name} |- w${i} -| |- w${i} -|`);
   const reads = '01234567890123456789012'.split('').map((value) => `|- r${value} -|`);
   const history = drawn([...writers, `K ${reads.join(' ')}`].join('\n'));
@@ -161,14 +161,14 @@ function modelOf(name: string): AnyModel {
   return MODELS.find((model) => model.name === name)!;
 }
 
-/** What it says is so, and not only its yes or no. */
+/** Checks the evidence as well as the outcome. */
 function expectEvidence(objects: Objects, { history }: AnyHistory, found: Sequential): void {
   if (found.answer === YES) return expectOrder(objects, history, found.order);
   const happened = history.filter((one) => mayHaveHappened(objects, one));
   expect(found.longest.length).toBeGreaterThan(0);
   for (const { order, next } of found.longest) {
     expect(keepsPrograms(order) && isLegal(objects, order)).toBe(true);
-    // Each client with operations left has one that would come next, and cannot.
+    // Each client with remaining operations has a next one, which is impossible.
     const left = happened.filter((one) => one.outcome !== 'info' && !order.includes(one));
     expect(left.length).toBeGreaterThan(0);
     const due = next.filter(({ outcome }) => outcome !== 'info');

@@ -1,18 +1,19 @@
 /**
- * Is a history equivalent to one of a single copy that keeps the order of each client's own
- * program, if not real time? (Lamport, "How to Make a Multiprocessor Computer That Correctly
- * Executes Multiprocess Programs", 1979.)
+ * Sequential consistency checker. A history is sequentially consistent if it is equivalent to a
+ * single-copy history that respects each client's program order, but not necessarily real time
+ * (Lamport, "How to Make a Multiprocessor Computer That Correctly Executes Multiprocess Programs",
+ * 1979).
  *
- *     A  |- write 1 -|                        Not linearizable: the write was over. Sequentially
+ *     A  |- write 1 -|                        Not linearizable: the write had ended. Sequentially
  *     B                  |- read nothing -|   consistent: read nothing, write 1.
  *
- * A client is a node. What it has seen the end of comes before what it begins then; calls that it
- * has open together are in no order, and a call of unknown outcome comes before nothing.
+ * A client is a node. An operation precedes those that the client begins after it ends. A client's
+ * concurrent calls are unordered, and a call with an unknown outcome precedes nothing.
  *
- * It is not a property of objects one by one: two that each have an order may have none together
- * (Herlihy and Wing 1990, section 3.3). So all keys are searched at once, which is exponential at
- * worst, and on a budget of steps. What is linearizable is sequentially consistent, and that is
- * found out first.
+ * The property is not local: two objects may each have an order but no common one (Herlihy and
+ * Wing, 1990, section 3.3). The checker therefore runs the linearizability search without real time
+ * over all keys at once. That is exponential in the worst case, so it has a step budget. A
+ * linearizable history is sequentially consistent, so linearizability is checked first.
  */
 import type { Json } from '../base/json.ts';
 import { stateWords } from './explain.ts';
@@ -35,7 +36,7 @@ export type Sequential =
   | { readonly answer: 'sequentially consistent'; readonly order: readonly HistoryOperation[] }
   | {
       readonly answer: 'not sequentially consistent';
-      /** Orders that get furthest, the longest first; a handful of those that there are. */
+      /** A few of the orders that get furthest, longest first. */
       readonly longest: readonly StuckOrder[];
     }
   | {
@@ -46,11 +47,11 @@ export type Sequential =
     };
 
 export interface StuckOrder extends PartialOrder {
-  /** Of each client the operation that would have to come next; none of them can. */
+  /** The next operation of each client. None of them is possible. */
   readonly next: readonly HistoryOperation[];
 }
 
-/** @param history operations in the order in which they began */
+/** @param history operations in order of invocation */
 export function checkSequential(
   model: AnyModel,
   history: readonly HistoryOperation[],
@@ -81,12 +82,12 @@ export function checkSequential(
   return { answer: 'unknown', longest, steps: found.steps, operations: operations.length };
 }
 
-/** All objects as one: an object of theirs by key. */
+/** The combined state of all objects, by key. */
 type Objects = { readonly [key: string]: Json };
 
 function oneByOne(model: AnyModel, options: LinearizabilityOptions): Apply {
   return (state, operation) => {
-    // Its own states only: it is given none but what it made, and the empty one.
+    // The cast is safe: the function receives only the empty state and states that it returned.
     const objects = state as Objects;
     const { key } = operation;
     const before = Object.hasOwn(objects, key) ? objects[key] : undefined;
@@ -101,7 +102,7 @@ function oneByOne(model: AnyModel, options: LinearizabilityOptions): Apply {
 
 function wordsOf(model: AnyModel, state: Json): string {
   const objects = Object.entries(state as Objects);
-  return objects.map(([key, value]) => stateWords(key, model.words(value))).join(', ');
+  return objects.map(([key, value]) => stateWords(model, key, model.words(value))).join(', ');
 }
 
 function nextOf(

@@ -1,4 +1,6 @@
-/** Sequential consistency as a claim: the history of a run, judged, with words and a picture. */
+/**
+ * Sequential consistency as a claim. Checks a run's history and produces a sentence and evidence.
+ */
 import { unreachable } from '../base/assert.ts';
 import { aboutHistory } from './about-history.ts';
 import { holds, unknown, violated, type Claim, type ClaimWords, type Judgement } from './claim.ts';
@@ -11,7 +13,7 @@ import { tellingApart } from './models/shown.ts';
 import { checkSequential, type Sequential, type StuckOrder } from './sequential.ts';
 import { grouped } from '../base/numbers-in-words.ts';
 
-/** @param model what the operations are judged by, with what objects hold at first */
+/** @param model the sequential model that the operations are checked against */
 export function sequentiallyConsistent(
   words: ClaimWords,
   model: AnyModel,
@@ -34,8 +36,8 @@ function judgementOf(model: AnyModel, found: Sequential, initial: InitialOf): Ju
     case 'unknown': {
       const { order = [], next = [] } = found.longest[0] ?? {};
       const far = `${grouped(order.length)} of ${grouped(found.operations)} calls`;
-      const tried = `${grouped(found.steps)} steps of search placed ${far}`;
-      const sentence = `Whether some order explains the calls is not known: ${tried}.`;
+      const tried = `${grouped(found.steps)} search steps ordered ${far}`;
+      const sentence = `The checker could not decide sequential consistency: ${tried}.`;
       return {
         ...unknown(sentence, witnessOf(next)),
         ...evidenceOf(model, '', stuckOrders(found.longest), initial),
@@ -51,8 +53,8 @@ function explained(
   order: readonly HistoryOperation[],
   initial: InitialOf,
 ): Judgement {
-  if (order.length === 0) return holds('No call was answered: there is nothing to explain.', 0);
-  const sentence = 'One order that keeps the order of each client explains every answer.';
+  if (order.length === 0) return holds('No call got a response, so there is nothing to check.', 0);
+  const sentence = 'One order that respects each client’s program order explains every response.';
   const witness = witnessOf(order.length <= MOST_LIT ? order : order.slice(-1));
   return {
     ...holds(sentence, order.length, witness),
@@ -60,13 +62,16 @@ function explained(
   };
 }
 
-/** "A read nothing, B read nothing: no order that keeps the order of each client gets further." */
+/**
+ * Reports a violation: "A read nothing, B read nothing: no order that respects each client’s
+ * program order gets further than …".
+ */
 function refuted(model: AnyModel, longest: readonly StuckOrder[], initial: InitialOf): Judgement {
   const { order = [], next = [] } = longest[0] ?? {};
   const last = order.at(-1);
   const told = next.map((operation) => pastWords(model, operation)).join(', ');
-  const kept = 'no order that keeps the order of each client';
-  const far = last ? `gets further than ${ownerWords(model, last)}` : 'begins with one of these';
+  const kept = 'no order that respects each client’s program order';
+  const far = last ? `gets further than ${ownerWords(model, last)}` : 'can begin with any of these';
   const witness = witnessOf([...order.slice(-MOST_LIT), ...next]);
   return {
     ...violated(`${told}: ${kept} ${far}.`, witness),

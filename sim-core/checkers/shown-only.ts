@@ -1,9 +1,9 @@
-/** A claim about a part of a run: one store of several, or jobs among other requests. */
+/** Event filtering, for a claim about part of a run, such as one store or one kind of request. */
 import type { TraceEvent } from '../trace/event.ts';
 import type { Claim, Monitor } from './claim.ts';
 import { NEEDS_TIME } from './memory.ts';
 
-/** The same claim, whose monitors are shown only these events: that of its memory as well. */
+/** Returns the claim with its monitors, including its memory's, restricted to matching events. */
 export function shownOnly(claim: Claim, isShown: (event: TraceEvent) => boolean): Claim {
   const { memory } = claim;
   const filtered = (monitor: Monitor): Monitor => ({

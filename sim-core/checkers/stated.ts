@@ -1,19 +1,19 @@
-/** What facts say, with their types: checkers read facts only through this. */
+/** Typed access to facts. Checkers read facts only through this module. */
 import type { Fact, FactName, TraceEvent } from '../trace/event.ts';
 
-/** What a fact of this name says. */
+/** The fields of the fact with this name. */
 export type Stated<Name extends FactName> = Omit<Extract<Fact, { readonly fact: Name }>, 'fact'>;
 
-/** What this event states, if it is a fact of this name; else null. @public */
+/** Returns the event's fields if it is a fact with this name, or else null. @public */
 export function stated<Name extends FactName>(
   { kind, type, data }: TraceEvent,
   name: Name,
 ): Stated<Name> | null {
-  // A fact is recorded as its fields, under its name: the recorder took them from this very union.
+  // The cast is safe because the recorder took the name and the fields from the same union.
   return kind === 'fact' && type === name ? (data as unknown as Stated<Name>) : null;
 }
 
-/** Event numbers as a witness has them: from the first to the last, each once. */
+/** Sorts and deduplicates event indexes, as a witness requires. */
 export function inOrder(events: Iterable<number>): number[] {
   return [...new Set(events)].sort((a, b) => a - b);
 }

@@ -1,6 +1,6 @@
 /**
- * Histories of any object: clients that call at the same time, an object that carries each call out
- * at some moment in between, and some answers that are not the ones it gave.
+ * Random histories for any model. Clients make concurrent calls, and a reference object executes
+ * each call at some moment within its interval. Some results are then replaced with wrong ones.
  */
 import fc from 'fast-check';
 import type { Json } from '../base/json.ts';
@@ -13,25 +13,25 @@ export interface HistoryStyle {
   readonly operations: { readonly least: number; readonly most: number };
   readonly clients: number;
   readonly keys: number;
-  /** Of a hundred operations, so many get an answer from another order of events. */
+  /** Percentage of operations whose result comes from a different execution order. */
   readonly lies: number;
-  /** Of a hundred operations, so many have no known end, and half as many failed. */
+  /** Percentage of operations with an unknown outcome. Half as many fail. */
   readonly losses: number;
-  /** Whether every value is written once, or one of a few. */
+  /** Either every written value is unique, or values come from a small set. */
   readonly values: 'unique' | 'few';
-  /** Whether operations know when they took effect, do not, or are mistaken. */
+  /** Execution points are absent, correct or wrong. */
   readonly points: 'none' | 'right' | 'wrong';
-  /** Whether x may hold something first: of unique values, one that is written again. */
+  /** True if x may have an initial value. With unique values, that value is also written again. */
   readonly begins: boolean;
 }
 
 export interface AnyHistory {
   readonly history: readonly HistoryOperation[];
-  /** What the objects hold first, by key. */
+  /** Initial states, by key. */
   readonly initial: { readonly [key: string]: Json };
 }
 
-/** A handful of operations, few enough for brute force. */
+/** Few enough operations for brute force. */
 export const SMALL: HistoryStyle = {
   operations: { least: 4, most: 6 },
   clients: 3,
@@ -43,7 +43,7 @@ export const SMALL: HistoryStyle = {
   begins: true,
 };
 
-/** Many operations by many, all of them answered as they were carried out. */
+/** Many operations by many clients, all with correct results. */
 export const LARGE: HistoryStyle = {
   ...SMALL,
   operations: { least: 200, most: 200 },
@@ -56,13 +56,13 @@ export const LARGE: HistoryStyle = {
 export function anyHistory(model: AnyModel, style: HistoryStyle): fc.Arbitrary<AnyHistory> {
   const { least, most } = style.operations;
   const choices = fc.array(choice, { minLength: least, maxLength: most, size: 'max' });
-  // Small numbers would all be of the first client, the first operation, the first value.
+  // With fast-check's bias, most choices would be the first client, operation and value.
   return fc
     .noBias(fc.record({ choices, begins: fc.boolean() }))
     .map(({ choices, begins }) => historyOf(model, style, choices, begins && style.begins));
 }
 
-/** All that is drawn for an operation, whatever its model is. */
+/** The random choices for one operation of any model. */
 interface Choice {
   readonly client: number;
   readonly key: number;
@@ -71,9 +71,9 @@ interface Choice {
   readonly known: number;
   readonly gap: number;
   readonly length: number;
-  /** When it takes effect, between its beginning and its end. */
+  /** The moment at which it takes effect, as a percentage of its interval. */
   readonly share: number;
-  /** When it would, in the other order of events. */
+  /** Its position in the alternative execution order. */
   readonly stray: number;
   readonly lie: number;
   readonly loss: number;
@@ -95,7 +95,7 @@ const choice: fc.Arbitrary<Choice> = fc.record({
   loss: hundred,
 });
 
-/** The history of these choices: the same for the same. */
+/** Builds the history for these choices, deterministically. */
 function historyOf(
   model: AnyModel,
   style: HistoryStyle,
@@ -127,7 +127,7 @@ interface Call {
 const NODES = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const KEYS = 'xyz';
 
-/** One call of a client after the other, with gaps between them. */
+/** Each client makes sequential calls, with gaps between them. */
 function callsOf(model: AnyModel, style: HistoryStyle, choices: readonly Choice[]): Call[] {
   const clients = Array.from({ length: style.clients }, () => ({ free: 0, process: 0 }));
   const names = Object.keys(model.operations);
@@ -159,7 +159,7 @@ function lossOf({ loss }: Choice, { losses }: HistoryStyle): Partial<HistoryOper
   return loss < 1.5 * losses ? { outcome: 'fail', error: 'unreachable' } : {};
 }
 
-/** What the objects answer if the calls are carried out in the order of these moments. */
+/** Returns the results of executing the calls in order of `when`. */
 function answersOf(
   model: AnyModel,
   initial: AnyHistory['initial'],
@@ -181,11 +181,11 @@ function answersOf(
 
 export function plain(model: AnyModel, begins: Json): PlainObject {
   const begin = PLAIN[model.name];
-  if (!begin) throw new Error(`There is no plain ${model.name}.`);
+  if (!begin) throw new Error(`There is no reference object for ${model.name}.`);
   return begin(begins);
 }
 
-/** What says nothing is left out; what may be, sometimes. */
+/** Omits a meaningless result, and sometimes omits an optional one. */
 function told(model: AnyModel, { operation, choice }: Call, value: Json): Json {
   const kind = model.operations[operation.name]?.returns;
   const isLeftOut = kind === 'integer or nothing' && choice.known % 2 === 0;
@@ -218,20 +218,20 @@ function argsOf(
   return Object.fromEntries(fields) as HistoryOperation['args'];
 }
 
-/** Fields that bring a value in; others name one that may be there. */
+/** Fields that write a value. Other fields refer to a value that may exist. */
 const FRESH: ReadonlySet<string> = new Set(['value', 'to', 'content']);
 
 function few(number: number): string {
   return number % 2 === 0 ? 'a' : 'b';
 }
 
-/** Mostly one of two; now and then nothing, or something that has parts. */
+/** Usually returns one of two strings, and occasionally null or a composite value. */
 function anything(number: number): Json {
   if (number < 90) return few(number);
   return number % 2 === 0 ? null : { parts: ['a'] };
 }
 
-/** What an object can begin with, by model; of unique values one that is written again. */
+/** An initial state for each model. With unique values, it is also written again. */
 const BEGINNINGS: { readonly [model: string]: Json } = {
   register: 'a',
   'cas-register': 'v1',
@@ -243,7 +243,7 @@ const BEGINNINGS: { readonly [model: string]: Json } = {
   counter: 2,
 };
 
-/** Hints as the style wants them; wrong ones belong to the operation before. */
+/** Sets execution points according to the style. A wrong point is the previous operation's. */
 function pointed(history: HistoryOperation[], { points }: HistoryStyle): HistoryOperation[] {
   if (points === 'right') return history;
   return history.map((one, index) => ({

@@ -1,4 +1,4 @@
-/** Interventions of every kind, whatever they say: for laws over what links and lists carry. */
+/** Arbitrary interventions of every kind, for property tests of links and lists. */
 import fc from 'fast-check';
 import type { Range, Ratio } from '../base/integers.ts';
 import type { Intervention, TimerName } from '../kernel/interventions.ts';
@@ -17,14 +17,14 @@ const number = (max: number) => fc.integer({ min: 0, max });
 const micros = number(LONG);
 const nothing = fc.constant(undefined);
 
-/** Any name of a node, part or message. */
+/** Any valid name of a node, part or message. */
 const anyName = fc
   .string({ unit: 'grapheme', minLength: 1, maxLength: 20 })
   .filter((text) => /^[^\p{Cc}\p{Cs}/]+$/u.test(text) && text.length <= 64);
 
 const names = (minLength = 1) => fc.uniqueArray(anyName, { minLength, maxLength: 5 });
 
-/** Lists that share no name. */
+/** Disjoint lists of names. */
 const apart = (count: number) =>
   fc
     .uniqueArray(anyName, { minLength: count, maxLength: 2 * count + 2 })
@@ -38,11 +38,11 @@ const ratio: fc.Arbitrary<Ratio> = fc
   .tuple(number(1_000_000), fc.integer({ min: 1, max: 1_000_000 }))
   .map(([num, of]) => ({ num: Math.min(num, of), of }));
 
-/** Of these fields those that have a value: an optional one is there or not. */
+/** Generates a record and omits the fields whose value is undefined. */
 function given<T>(fields: Readonly<Record<string, fc.Arbitrary<unknown>>>): fc.Arbitrary<T> {
   return fc.record(fields).map((one) => {
     const there = Object.entries(one).filter(([, value]) => value !== undefined);
-    // The fields are those of the type, as far as the schema and its law can tell.
+    // The cast is unchecked here. The schema and its property test verify the fields.
     return Object.fromEntries(there) as T;
   });
 }
@@ -162,7 +162,7 @@ const anyTriggered: fc.Arbitrary<TriggeredFault> = given<TriggeredFault>({
   times: maybe(fc.integer({ min: 1, max: 1000 })),
 });
 
-/** Steps stand alone in a list of interventions. */
+/** A `steps` intervention must be the only one in its list. */
 export const anySteps: fc.Arbitrary<Intervention> = given<Intervention>({
   do: is('steps'),
   steps: fc.array(

@@ -1,4 +1,4 @@
-/** Any text that a parameter may be, and often one that means something in a link or in a shell. */
+/** Arbitrary valid text parameters, often with characters that are special in links or shells. */
 import fc from 'fast-check';
 import { LONGEST_TEXT, troubleWith } from '../run/typed-text.ts';
 

@@ -1,20 +1,20 @@
 /**
- * What the checkers of histories have to answer, as the definitions say it and in no cleverer way:
- * every order of every choice of the operations is tried. For six operations that is 1957.
+ * Brute-force oracle for the history checkers. It applies the definitions directly, by trying every
+ * order of every subset of the operations. Six operations give 1,957 orders.
  *
- *   linearizable             for each key: some order has all that was completed, keeps real time,
- *                            and every answer in it is the object's
- *   sequentially consistent  the same of all keys together, with the order of each process for
- *                            that of real time
+ *   linearizable             for each key: some order includes all completed operations, respects
+ *                            real time, and is legal for the model
+ *   sequentially consistent  the same for all keys together, with each process's program order
+ *                            instead of real time
  *
- * An operation of unknown outcome may be in it or not. One that failed is none, unless it was
- * refused by the object: then that is its answer.
+ * An operation with an unknown outcome is optional. A failed operation is ignored, unless the
+ * object rejected it, in which case the rejection is its result.
  */
 import type { Json } from '../base/json.ts';
 import type { HistoryOperation } from '../checkers/history.ts';
 import type { AnyModel } from '../checkers/models/all.ts';
 
-/** Of which object the operations are, and what it holds first, by key. */
+/** The model, and the initial states by key. */
 export interface Objects {
   readonly model: AnyModel;
   readonly initial?: { readonly [key: string]: Json };
@@ -36,7 +36,7 @@ export function isSequentiallyConsistent(objects: Objects, history: Operations):
   );
 }
 
-/** Whether this order explains these operations of one key, as far as they had ended by then. */
+/** True if the order linearizes the operations of one key that had ended by `until`. */
 export function explains(
   objects: Objects,
   order: Operations,
@@ -46,14 +46,14 @@ export function explains(
   return hasAll(order, own, until) && keepsRealTime(order) && isLegal(objects, order);
 }
 
-/** The operation at whose return the operations of a key cannot be explained any more. */
+/** Returns the first operation whose return makes the history of a key non-linearizable. */
 export function culpritOf(objects: Objects, own: Operations): HistoryOperation | null {
   const ended = own.filter(({ outcome }) => outcome !== 'info');
   const byEnd = ended.toSorted((a, b) => a.ended - b.ended);
   return byEnd.find((one) => ordersUntil(objects, own, one.ended).length === 0) ?? null;
 }
 
-/** In words, everything that the object can be when the culprit returns and was not placed. */
+/** Describes every state that the object can be in at the culprit's return, without the culprit. */
 export function statesBefore(objects: Objects, own: Operations, culprit: HistoryOperation) {
   const others = own.filter((one) => one !== culprit);
   const orders = ordersUntil(objects, others, culprit.ended);
@@ -74,7 +74,7 @@ export function mayHaveHappened({ model }: Objects, { name, outcome, error }: Hi
   return outcome !== 'fail' || refusals.includes(error);
 }
 
-/** Nothing that had ended before another began stands behind it. */
+/** True if no operation comes after one that began after it ended. */
 export function keepsRealTime(order: Operations): boolean {
   let latest = -1;
   for (const { begun, ended } of order) {
@@ -84,7 +84,7 @@ export function keepsRealTime(order: Operations): boolean {
   return true;
 }
 
-/** Nothing of a client stands before what that client had seen the end of. */
+/** True if the order respects each client's program order. */
 export function keepsPrograms(order: Operations): boolean {
   return order.every((one, place) =>
     order.slice(place + 1).every(({ node, ended }) => node !== one.node || ended > one.begun),
@@ -95,13 +95,13 @@ export function isLegal(objects: Objects, order: Operations): boolean {
   return statesAfter(objects, order) !== null;
 }
 
-/** What can be said of the object of this key after a legal order. */
+/** Describes the state of this key after a legal order. */
 export function wordsAfter(objects: Objects, order: Operations, key: string): string {
   const state = statesAfter(objects, order)?.get(key);
   return objects.model.words(state === undefined ? beginningOf(objects, key) : state);
 }
 
-/** Every order of every part. */
+/** Returns every order of every subset. */
 export function everyOrder(operations: Operations): Operations[] {
   return placesOf(operations.length).map((order) => order.map((place) => operations[place]!));
 }
@@ -115,7 +115,7 @@ function hasAll(order: Operations, all: Operations, until = Infinity): boolean {
   return all.every((one) => one.outcome === 'info' || one.ended > until || order.includes(one));
 }
 
-/** What each key's object is after these, or null if one of them cannot have ended as it did. */
+/** Returns each key's state after the order, or null if a result in it is impossible. */
 function statesAfter(objects: Objects, order: Operations): ReadonlyMap<string, Json> | null {
   const states = new Map<string, Json>();
   for (const operation of order) {
@@ -136,7 +136,7 @@ function beginningOf({ model, initial = {} }: Objects, key: string): Json {
 
 const KNOWN = new Map<number, readonly (readonly number[])[]>();
 
-/** The same for so many places: they are asked for thousands of times. */
+/** Cached by length, because the tests request these thousands of times. */
 function placesOf(count: number): readonly (readonly number[])[] {
   const known = KNOWN.get(count);
   if (known) return known;

@@ -1,31 +1,30 @@
 /**
- * Histories as drawings, the way papers print them: a line for a client, a column for a moment.
+ * ASCII notation for histories, as in papers. Each line is a client and each column is a moment.
  *
- *     A  |--- w1 ---|   |- y:w2 -|        an operation is about x, or the key before the colon
+ *     A  |--- w1 ---|   |- y:w2 -|        the key is x, or the name before the colon
  *     B       |-- r1 --|     |- r2? -|    ?  its outcome is unknown
- *     C  |- c1>2! -|    |- w3* -|         !  the object refused it    *  it failed, without effect
+ *     C  |- c1>2! -|    |- w3* -|         !  the object rejected it    *  it failed, without effect
  *
  *     register   w1    writes 1             set      a1    adds 1
  *                r1    reads 1                       x1    removes 1
  *                r     reads nothing                 s1+   finds 1 in it
  *                c1>2  swaps 1 for 2                 s1-   does not
- *     queue      e1    puts 1 in                     m1,2  reads all of it
- *                d1    takes 1 out          entry    P1    puts 1, where there is nothing yet
+ *     queue      e1    enqueues 1                    m1,2  reads all of it
+ *                d1    dequeues 1           entry    P1    puts 1, where there is nothing yet
  *                d-    finds it empty                G1    gets 1
  *     mutex      L     acquires it                   U1    updates it to 1
  *                Lme   acquires it by name           X     removes it
  *                Z     releases it          text     p1    puts 1
  *     counter    +1    adds 1                        t1    appends 1
- *                +1=3  and is told 3                 g1    gets 1
+ *                +1=3  and returns 3                 g1    gets 1
  *                =3    reads 3
  *
- * Values are texts, those of a counter are numbers. Of two operations that touch in a column, each
- * begins before the other ends.
+ * Values are strings, except for a counter's. Two operations that touch in a column are concurrent.
  */
 import type { Json } from '../base/json.ts';
 import type { HistoryOperation } from '../checkers/history.ts';
 
-/** What a model sees of an operation, and whose it is. */
+/** Parses the text after an operation's letter into the fields that a model sees. */
 type Sign = (text: string) => Partial<HistoryOperation>;
 
 const SIGNS: { readonly [letter: string]: Sign } = {
@@ -60,22 +59,22 @@ const SIGNS: { readonly [letter: string]: Sign } = {
 
 const OPERATION = /\|[- ]*(?:(\w+):)?([a-zA-Z+=])([^|\s?!*]*?)([?!*]?)[- ]*\|/g;
 
-/** The history that is drawn, in the order in which its operations began. */
+/** Parses a drawing into a history, in order of invocation. */
 export function drawn(drawing: string): HistoryOperation[] {
   const lines = drawing.split('\n').filter((line) => line.trim() !== '');
   return numbered(lines.flatMap(operationsOf));
 }
 
-/** An operation between two moments, at which others may begin or end too. */
+/** An operation between two moments, which it may share with other operations. */
 export interface Timed {
   readonly operation: HistoryOperation;
   readonly from: number;
   readonly until: number;
-  /** When it takes effect; `null` if it does not, or if that is unknown. */
+  /** The moment at which it takes effect, or `null` if it does not or that is unknown. */
   readonly at: number | null;
 }
 
-/** Operations with numbers of events for their moments: no two of them are the same. */
+/** Replaces the operations' moments with distinct event indexes. */
 export function numbered(operations: readonly Timed[]): HistoryOperation[] {
   const moments = operations.flatMap(({ from, at, until }, place) => [
     { place, moment: from, turn: 0 },
@@ -93,7 +92,7 @@ export function numbered(operations: readonly Timed[]): HistoryOperation[] {
   return done.toSorted((a, b) => a.begun - b.begun);
 }
 
-/** An operation of A on x that succeeded and returned nothing, but for the given fields. */
+/** Creates an operation. By default, A runs it on x, and it succeeds and returns null. */
 export function operationWith(given: Partial<HistoryOperation>): HistoryOperation {
   return {
     node: 'A',
@@ -118,10 +117,10 @@ function operationsOf(line: string): Timed[] {
   return [...line.matchAll(OPERATION)].map((match) => {
     const [whole, key = 'x', letter = '', text = '', mark = ''] = match;
     const read = SIGNS[letter];
-    if (!read) throw new Error(`${letter} is no sign of a drawing.`);
+    if (!read) throw new Error(`Unknown operation ${letter} in a drawing.`);
     const isRefused = mark === '!' || (letter === 'd' && text === '' && mark === '');
     const operation = ended(operationWith({ node, process, key, ...read(text) }), mark, isRefused);
-    // After an operation of unknown outcome the client goes on as a new process.
+    // After an operation with an unknown outcome, the client continues as a new process.
     if (operation.outcome === 'info') process++;
     return { operation, from: match.index, until: match.index + whole.length - 1, at: null };
   });

@@ -1,6 +1,7 @@
 /**
- * Data that changes as contexts of charts do: a new object each time, with what stayed the same in
- * it unchanged. Logs that grow by one and by many, are cut back and overwritten, lists in lists.
+ * Random edits that imitate updates to a state machine's context. Each edit creates a new object
+ * and shares the unchanged parts. Logs grow by one or many entries, are truncated, overwritten and
+ * nested.
  */
 import fc from 'fast-check';
 import { isObject } from '../base/fields.ts';
@@ -10,7 +11,7 @@ export interface EditedData {
   readonly [field: string]: Json;
 }
 
-/** What happens to a field. */
+/** An edit to one field. */
 export type FieldEdit = {
   readonly field: string;
 } & (
@@ -56,7 +57,7 @@ export function anyEdits(maxLength: number): fc.Arbitrary<FieldEdit[]> {
   return fc.array(anyEdit, { minLength: 1, maxLength, size: 'max' });
 }
 
-/** The data after each edit. */
+/** Returns the initial data and the data after each edit. */
 export function edited(edits: readonly FieldEdit[]): EditedData[] {
   let stage: EditedData = { log: [] };
   return [stage, ...edits.map((edit) => (stage = afterEdit(stage, edit)))];

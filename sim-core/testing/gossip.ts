@@ -1,6 +1,6 @@
 /**
- * A chart that does a little of everything, for laws over random runs: it asks its neighbours in
- * turn, answers, passes rumours on, persists, states facts, waits, and times out.
+ * A state machine that uses most features, for property tests over random runs. It queries its
+ * neighbours in turn, replies, forwards rumours, persists, reports facts, waits and times out.
  *
  *              tick / ask, begin           echo / end (ok)
  *   talking --------------------> asking -----------------> talking
@@ -45,7 +45,7 @@ type Input =
 
 const talk = chartOf<Talker, Input>()('tick', 'patience');
 
-/** Talkers of these names, each of which asks this often. */
+/** Creates talkers with these names, each of which sends `questions` requests. */
 export function gossips(names: readonly string[], questions: number): NodeSpec[] {
   return names.map((name) =>
     defineNode(name, 'talkers', [
@@ -158,7 +158,7 @@ function gossiped({ self }: Talker, { from }: { from: string }) {
 
 // Random worlds.
 
-/** Two to four talkers on any network, with walls and interventions. */
+/** Two to four talkers on an arbitrary network, with partitions and interventions. */
 export function anyGossip(questions = 4): fc.Arbitrary<Tiny> {
   return fc
     .record({
@@ -171,7 +171,7 @@ export function anyGossip(questions = 4): fc.Arbitrary<Tiny> {
     .map(({ names, ...rest }) => ({
       nodes: gossips(names, questions),
       ...rest,
-      // A chart is pages long; in a counterexample the names are enough.
+      // A state machine prints as several pages, so a counterexample shows only the names.
       [fc.toStringMethod]: () => fc.stringify({ names, ...rest }),
     }));
 }

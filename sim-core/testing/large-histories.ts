@@ -9,7 +9,7 @@ import { MOST_EVENTS, parseHistory } from '../exchange/history-file.ts';
 
 type Event = { readonly [field: string]: Json };
 
-/** Each function builds its history, reads it as a file and judges it. */
+/** Each function builds its history, parses it as a file and checks it. */
 export const JUDGE_LARGE = {
   unknownOutcomes(): Judgement {
     return judged(

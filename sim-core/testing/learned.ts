@@ -1,7 +1,8 @@
 /**
- * What charts are really given, learned by listening to runs: so that any chart can be walked
- * through at random, whatever its protocol. Inputs come as they were heard, or with a field of
- * another input of their type, or with a number a little off.
+ * Input learning for random walks. It records the inputs that state machines receive in real runs,
+ * so that any machine can be walked without knowledge of its protocol. A generated input is a
+ * recorded one, possibly with a field from another input of the same type, or with a number changed
+ * slightly.
  */
 import type { AnyStateMachine } from 'xstate';
 import { assert } from '../base/assert.ts';
@@ -13,17 +14,17 @@ import type { Scenario } from '../run/scenario.ts';
 import type { RunSpec } from '../run/spec.ts';
 import type { Draw, Walker } from './walk.ts';
 
-/** Different inputs that are kept of one chart. */
+/** Maximum number of distinct inputs stored per state machine. */
 const MOST_HEARD = 2000;
 
-/** A part of the nodes of a group, in each of the variants that were run. */
+/** One part of a group's nodes, with a walker for each variant that was run. */
 export interface Chart {
-  /** "store/counter, program of clients" */
+  /** For example, "store/counter, program of clients". */
   readonly name: string;
   readonly walkers: readonly Walker[];
 }
 
-/** Every chart of every node of the scenario, as it was met in these runs. */
+/** Returns every state machine of the scenario, with the inputs that it received in these runs. */
 export function learnedCharts(scenario: Scenario, specs: readonly RunSpec[]): Chart[] {
   const walkers = learnedWalkers(scenario, specs);
   const names = new Set(walkers.map(({ chart }) => chart));
@@ -56,7 +57,7 @@ function learnedWalkers(scenario: Scenario, specs: readonly RunSpec[]): LearnedW
 
 interface Names {
   readonly chart: string;
-  /** With the variant. */
+  /** The name including the variant. */
   readonly name: string;
 }
 
@@ -73,7 +74,7 @@ function listening(
 ): Stepper {
   const of = (machine: AnyStateMachine): Heard => {
     const own = names.get(machine);
-    assert(own !== undefined, 'a chart that steps is a part of a node');
+    assert(own !== undefined, 'a stepped state machine must be a part of a node');
     let one = heard.get(own.name);
     if (!one)
       heard.set(own.name, (one = { ...own, machine, starts: new Map(), inputs: new Map() }));
@@ -107,14 +108,14 @@ function asWalker({ chart, name, machine, starts, inputs }: Heard): LearnedWalke
     start: (draw) => one(first, draw),
     input(draw) {
       if (given.length === 0 || draw(50) === 0) return { type: 'nonsense' };
-      // First the type, so that a rare one is as likely as a frequent one.
+      // Choose the type first, so that rare types are as likely as frequent ones.
       const input = one(one([...ofType.values()], draw), draw);
       return draw(4) === 0 ? varied(input, ofType.get(input.type) ?? [], draw) : input;
     },
   };
 }
 
-/** With one of its fields as another has it, or a number one up or down. */
+/** Replaces one field with another input's value, or changes a number by at most one. */
 function varied(input: Input, others: readonly Input[], draw: Draw): Input {
   const fields = Object.keys(input).filter((field) => field !== 'type');
   if (fields.length === 0) return input;
@@ -127,6 +128,6 @@ function varied(input: Input, others: readonly Input[], draw: Draw): Input {
 
 function one<T>(things: readonly T[], draw: Draw): T {
   const thing = things[draw(things.length)];
-  assert(thing !== undefined, 'there is something to choose from');
+  assert(thing !== undefined, 'the list must not be empty');
   return thing;
 }

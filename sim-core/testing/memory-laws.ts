@@ -1,26 +1,26 @@
-/** What a search through states takes for granted of a claim's memory, tried on runs. */
+/** Checks, on real runs, the assumptions that the model checker makes about a claim's memory. */
 import { canonical } from '../base/json.ts';
 import type { Claim, Judgement, Monitor } from '../checkers/claim.ts';
 import { isLookedAt, recall, timeless, type Memory, type Recalled } from '../checkers/memory.ts';
 import type { TraceEvent } from '../trace/event.ts';
 
-/** Of a run, so many events that the claim looks at are gone through one by one. */
+/** Maximum number of observed events per run that are checked one by one. */
 const MOST_WALKED = 100;
 
-/** A run is also judged as if it had been cut off: at so many places. */
+/** Number of points at which each run is also checked as if it were truncated. */
 const CUTS = 3;
 
-/** Events that lead to what is kept, and what the claim makes of them. */
+/** A monitor state, the events that first led to it, and the claim's result for them. */
 interface Known extends Recalled {
   readonly events: readonly TraceEvent[];
   readonly atTheEnd: Judgement['outcome'];
-  /** By the next event. */
+  /** Successor states, by event. */
   readonly next: Map<string, Known>;
 }
 
-/** Tries one claim on many runs: what it has kept of one is compared with all the others. */
+/** Checks one claim on many runs, and compares equal monitor states across all of them. */
 export class MemoryTrial {
-  /** How the runs ended for it. */
+  /** The claim's outcomes in the runs so far. */
   readonly outcomes = new Set<Judgement['outcome']>();
   private readonly known = new Map<string, Known>();
 
@@ -29,13 +29,13 @@ export class MemoryTrial {
     private readonly memory: Memory,
   ) {}
 
-  /** What is wrong with the memory in this run, as a sentence; null if nothing is. */
+  /** Returns an error message if the memory is unsound in this run, or else null. */
   problemIn(events: readonly TraceEvent[], cut: boolean): string | null {
     const shown = events.filter((event) => isLookedAt(this.memory, event));
     const outcome = outcomeOf(this.claim.monitor(), events, cut);
     this.outcomes.add(outcome);
     const recalled = recall(this.claim, this.memory, shown, cut).outcome;
-    if (recalled !== outcome) return `The run says ${outcome}, its memory ${recalled}.`;
+    if (recalled !== outcome) return `The run gives ${outcome}, but its memory gives ${recalled}.`;
     return this.problemWhenCut(events) ?? this.problemOnTheWay(shown);
   }
 
@@ -46,14 +46,17 @@ export class MemoryTrial {
       const outcome = outcomeOf(this.claim.monitor(), first, true);
       const recalled = recall(this.claim, this.memory, shown, true).outcome;
       if (recalled === outcome) continue;
-      return `After ${first.length} events the run says ${outcome}, its memory ${recalled}.`;
+      return (
+        `After ${first.length} events the run gives ${outcome}, but its memory gives ` +
+        `${recalled}.`
+      );
     }
     return null;
   }
 
   /**
-   * Two monitors go through the run: one sees it all; the other is made as a search makes it, of
-   * the first events that ever led to what is kept, and the next one.
+   * Compares two monitors along the run. One sees every event. The other is built as the model
+   * checker builds it, from the first events that led to the same state, plus the next event.
    */
   private problemOnTheWay(shown: readonly TraceEvent[]): string | null {
     const monitor = this.memory.monitor?.() ?? this.claim.monitor();
@@ -66,13 +69,14 @@ export class MemoryTrial {
       const where = `event ${event.index} (${event.kind} ${event.type})`;
       wasViolated ||= soFar === 'violated' && !this.memory.isAboutTheEnd;
       if (wasViolated && (soFar !== 'violated' || atTheEnd !== 'violated')) {
-        return `It was violated, and is not at ${where}: it is about the end.`;
+        return `The violation disappears at ${where}. The claim needs isAboutTheEnd.`;
       }
       if (!known) continue;
       known = this.after(known, event);
       const own = canonical([soFar, atTheEnd, monitor.kept?.()]);
       const other = canonical([known.outcome, known.atTheEnd, known.kept]);
-      if (own !== other) return `It keeps too little: at ${where} ${own} is taken for ${other}.`;
+      if (own !== other)
+        return `The state omits too much: at ${where}, ${own} is treated as ${other}.`;
     }
     return null;
   }

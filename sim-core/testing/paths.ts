@@ -1,6 +1,7 @@
 /**
- * Two ways to count all runs of a configuration, which have nothing in common but the kernel: as
- * paths through its states, and by making each of them. And walks through states beside a real run.
+ * Cross-checks for the model checker. Two methods that share only the kernel count all runs of a
+ * model: one counts paths through the state graph, and the other executes every run. Random walks
+ * also compare model checker states with a real run.
  */
 import { canonical } from '../base/json.ts';
 import { keyedLuck } from '../base/luck.ts';
@@ -22,7 +23,7 @@ import { NO_FAULTS, type Budgets } from '../run/budgets.ts';
 import { runBuilt } from '../run/run.ts';
 import type { Smallest } from '../run/scenario.ts';
 
-/** Runs, and by claim those that violate it. */
+/** The number of runs, and the number that violate each claim. */
 export type Counts = { runs: number; violated: Record<string, number> };
 
 function claimsOf({ claims }: Smallest) {
@@ -75,7 +76,7 @@ export function countPaths(config: Smallest): Counts {
   };
 }
 
-/** Null if there are more than so many. */
+/** Counts by executing every run. Returns null if there are more than `max`. */
 export function countOrders(config: Smallest, most: number): Counts | null {
   const claims = claimsOf(config);
   const violated = Object.fromEntries(claims.map(({ name }) => [name, 0]));
@@ -96,7 +97,7 @@ export function countOrders(config: Smallest, most: number): Counts | null {
   return complete ? { runs: orders, violated } : null;
 }
 
-/** Offers what the budgets allow as further entries, and no timer that has used up its own. */
+/** Adds the faults that the budgets allow as choices, and hides timers whose budget is used up. */
 function withFaults(order: Order, config: Smallest): Order {
   const left: Budgets = { ...NO_FAULTS, ...config.budgets };
   const spent = new Map<string, number>();
@@ -105,7 +106,7 @@ function withFaults(order: Order, config: Smallest): Order {
   const offer = (name: string, chosen: Chosen, account = '', most = Infinity) =>
     (spent.get(account) ?? 0) < most ? [{ name, chosen, account }] : [];
   const offersOf = ({ name }: Pending, entry: number, all: readonly Pending[]) => {
-    // Calls between the threads of a node keep their order.
+    // Calls between the threads of a node stay in order.
     const call = /^call \S+ /.exec(name)?.[0];
     if (call && all.findIndex((one) => one.name.startsWith(call)) < entry) return [];
     const [, node, timer] = /^([^/ ]+)\/([^@]+)@/.exec(name) ?? [];
@@ -143,8 +144,8 @@ function withFaults(order: Order, config: Smallest): Order {
 }
 
 /**
- * Walks through states by luck, again and again, so that most steps are remembered ones. Gives for
- * each walk its last state and that of a real run along it, as texts.
+ * Takes many random walks through the states, so that most steps are memoized. Yields, as text, the
+ * last state of each walk and the state of a real run along the same path.
  */
 export function* walksBesideRuns(config: Smallest, walks: number, longest: number) {
   const space = spaceOf(config, []);

@@ -1,4 +1,4 @@
-/** The order in which things are written down means nothing, and what this would find is found. */
+/** Declaration order must not affect a run, and the permutations detect code that depends on it. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chartOf, send } from '../kernel/chart.ts';
@@ -32,7 +32,7 @@ describe('a run', () => {
     );
   });
 
-  it('is the same so with threads, instances, faults and interventions', () => {
+  it('is also the same with threads, instances, faults and interventions', () => {
     fc.assert(
       fc.property(handled(), fc.nat(4), (tiny, turn) => {
         const one = watchTwice(tiny);
@@ -44,7 +44,7 @@ describe('a run', () => {
     );
   });
 
-  it('of a rule that goes by the order of keys is another one', () => {
+  it('differs if a rule depends on the order of keys', () => {
     type Shelf = { readonly books: { readonly [name: string]: number } };
     const machine = chartOf<Shelf, { readonly type: 'dune' | 'solaris' }>()('soon').createMachine({
       context: () => ({ books: { dune: 1, solaris: 2 } }),
@@ -61,7 +61,7 @@ describe('a run', () => {
   });
 });
 
-it('turns give orders of their own', () => {
+it('each rotation gives a different order', () => {
   const orders = [0, 1, 2, 3].map((turn) => permuted(['a', 'b', 'c'], turn).join(''));
   expect(orders).toEqual(['cba', 'acb', 'bac', 'cba']);
 });

@@ -1,12 +1,12 @@
 /**
- * The same world, written down in another order: its nodes, the parts of each, and the keys of
- * every object that a chart is given or gives back. None of it may mean anything.
+ * Permutations of a world: the order of its nodes, of their parts, and of the keys of every object
+ * that a state machine receives or returns. None of these orders may affect a run.
  */
 import { defineNode, type NodeSpec } from '../kernel/part.ts';
 import type { Effect } from '../kernel/effects.ts';
 import type { Stepped, Stepper } from '../kernel/stepper.ts';
 
-/** @param turn which of its orders; 0 turns it round */
+/** @param turn selects the permutation, where 0 reverses the list */
 export function permuted<T>(things: readonly T[], turn: number): T[] {
   const rest = things.toReversed();
   return [...rest.splice(rest.length - (turn % (rest.length + 1))), ...rest];
@@ -19,14 +19,14 @@ export function permutedNodes(nodes: readonly NodeSpec[], turn: number): NodeSpe
   }));
 }
 
-/** A stepper whose contexts, inputs and effects have their keys in another order. */
+/** Wraps a stepper so that its contexts, inputs and effects have their keys permuted. */
 export function withPermutedKeys(stepper: Stepper, turn: number): Stepper {
   return {
     ...stepper,
     start: (machine, input) => permute(stepper.start(machine, rekeyed(input, turn)), turn),
     step(machine, state, input) {
       const next = stepper.step(machine, state, rekeyed(input, turn));
-      // What has not changed is what it was, and has been through here already.
+      // An unchanged state is the same object, which has already been permuted.
       return next.state === state ? withEffects(next, turn) : permute(next, turn);
     },
   };
@@ -46,7 +46,7 @@ function withEffects({ state, effects }: Stepped, turn: number): Stepped {
   return { state, effects: permutedEffects };
 }
 
-/** Lists keep their order: that means something. */
+/** Permutes object keys recursively. Lists keep their order, because it is significant. */
 function rekeyed<T>(value: T, turn: number): T {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map((item) => rekeyed(item as T, turn)) as T;

@@ -1,4 +1,4 @@
-/** Two nodes that send one ball to and fro: a run as long as one likes, in which little happens. */
+/** Ping-pong: two nodes send one ball back and forth, for a simple run of any length. */
 import { chartOf, fact, note, reply, send, update, when } from '../kernel/chart.ts';
 import { defineNode, definePart } from '../kernel/part.ts';
 import type { Rule } from '../network/rules.ts';
@@ -10,13 +10,15 @@ type Ball = { readonly type: 'ball'; readonly spin: number };
 const player = chartOf<Player, Ball>()();
 
 export interface Style {
-  /** What the ball carries. */
+  /** The ball's payload. */
   readonly spin?: number;
-  /** States a fact and says a word at every hit. */
+  /** Reports a fact and logs a note at every hit. */
   readonly talks?: boolean;
 }
 
-/** A serves, and each returns so often. Six events a hit: send, deliver, step, and the other's. */
+/**
+ * A serves, and each player returns `hits` times. An exchange is two sends, deliveries and steps.
+ */
 export function pingPong(hits: number, { spin = 0, talks = false }: Style = {}): Tiny {
   const words = talks
     ? [fact(() => ({ fact: 'executed', request: 'hit' }) as const), note(() => 'mine!')]
@@ -41,7 +43,7 @@ export function pingPong(hits: number, { spin = 0, talks = false }: Style = {}):
   return { nodes, network: { links: 'unordered', rules: [flight(2000)] } };
 }
 
-/** The ball flies up to so long. */
+/** A latency rule with this upper bound. */
 export function flight(high: number): Rule {
   return { type: 'latency', latency: { shape: 'uniform', low: 500, high } };
 }

@@ -1,6 +1,6 @@
 /**
- * The objects of the checkers' models once more, as one would write them without histories in mind:
- * a variable and what is done to it. They give the answers that models only judge.
+ * Reference implementations of the checkers' models, written as ordinary mutable objects. They
+ * produce results, whereas the models only check results.
  */
 import { canonical, type Json } from '../base/json.ts';
 
@@ -10,10 +10,10 @@ export interface ObjectAnswer {
   readonly error: string;
 }
 
-/** Carries an operation out. */
+/** Executes an operation. */
 export type PlainObject = (name: string, args: { readonly [field: string]: Json }) => ObjectAnswer;
 
-/** By the name of the model, an object that begins so. */
+/** For each model name, a function that creates an object with the given initial state. */
 export const PLAIN: { readonly [model: string]: (begins: Json) => PlainObject } = {
   register: plainRegister,
   'cas-register': plainRegister,
@@ -72,7 +72,7 @@ function plainText(begins: Json): PlainObject {
   };
 }
 
-/** Elements by their spelling; they are read in the order in which they came. */
+/** Elements are keyed by canonical text, and are read in insertion order. */
 function plainSet(begins: Json): PlainObject {
   const elements = new Map((begins as Json[]).map((one) => [canonical(one), one]));
   return (name, { element = null }) => {

@@ -1,4 +1,4 @@
-/** Messages and calls written by hand: what happens to a request in a test, event by event. */
+/** Event builders for messages and calls, to script a request's lifecycle in a test. */
 import type { Json } from '../base/json.ts';
 import type { Fact, TraceEvent } from '../trace/event.ts';
 import { event, type Said } from './told.ts';
@@ -20,7 +20,7 @@ export function sends(node: string, peer: string, request: string): Said {
   return event('send', { node, peer, type: 'ask', request });
 }
 
-/** The message that was sent there arrives. */
+/** Delivers the message that was sent at event `sent`. */
 export function delivers(sent: number, node: string, copy = 0): Said {
   return caused(event('deliver', { node, type: 'ask' }), sent, copy);
 }
@@ -29,12 +29,12 @@ export function loses(sent: number, why: string, copy = 0): Said {
   return caused(event('lose', { why, type: 'ask' }), sent, copy);
 }
 
-/** The network makes the first further copy of it. */
+/** Creates the first network duplicate of a message. */
 export function doubles(sent: number, from: string, to: string, request: string): Said {
   return caused(event('duplicate', { node: to, peer: from, type: 'ask', request }), sent, 1);
 }
 
-/** @param cause the event in which, or because of which, it does so */
+/** @param cause the event that causes the execution */
 export function executes(node: string, request: string, cause = -1): Said {
   return caused(states(node, { fact: 'executed', request }), cause);
 }

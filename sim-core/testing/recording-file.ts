@@ -1,4 +1,4 @@
-/** Files of recordings as other programs write them, and what is read from them. */
+/** Helpers that build and read recording files as other programs would write them. */
 import type { Json } from '../base/json.ts';
 import { readRecording } from '../exchange/recording/read.ts';
 import type { Recording } from '../exchange/recording/recording.ts';
@@ -7,7 +7,7 @@ export interface Written {
   readonly [field: string]: Json;
 }
 
-/** The events begin on line 5, one on each. */
+/** The events start on line 5, one per line. */
 export function fileOf(events: readonly Json[], head: Written = {}): string {
   const lines = events.map((event) => JSON.stringify(event)).join(',\n');
   const others = JSON.stringify(head).slice(1, -1);
@@ -26,7 +26,7 @@ export function largeRecording(): string {
   return fileOf(Array.from({ length: 116_000 }, (_, number) => round(number)).flat());
 }
 
-/** What a leader says to one of its followers, and the answer. */
+/** One AppendEntries round trip between the leader and a follower. */
 function round(number: number): Json[] {
   const [at, leader, follower] = [800 * number, 'S1', `S${2 + (number % 4)}`];
   const entry = { index: number, term: 3, command: { key: `x${number % 100}`, value: number } };

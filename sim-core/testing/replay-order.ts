@@ -1,4 +1,4 @@
-/** An order that repeats given choices and then ends the run. */
+/** A scheduler that replays the given choices and then ends the run. */
 import { assert } from '../base/assert.ts';
 import type { Order, ScheduledChoice } from '../kernel/order.ts';
 
@@ -10,7 +10,7 @@ export function replayOrder(choices: readonly ScheduledChoice[]): Order {
       const choice = left.shift();
       if (!choice || 'fault' in choice) return choice ?? null;
       const entry = pending.findIndex(({ name }) => name === choice.take);
-      assert(entry >= 0, `${choice.take} is pending`);
+      assert(entry >= 0, `${choice.take} must be pending`);
       return { entry, fate: choice.fate ?? 'deliver' };
     },
   };

@@ -1,6 +1,6 @@
 /**
- * Sessions made by hand: what clients called, what stores made of it and out of which versions they
- * answered. "A#1" is a request of A.
+ * Event builders for sessions: client calls, and the versions that stores write and read for them.
+ * "A#1" is a request of A.
  */
 import type { Json } from '../base/json.ts';
 import { askerOf, event, type Said } from './told.ts';
@@ -15,22 +15,22 @@ export function ends(request: string, why: 'ok' | 'fail' | 'info' = 'ok'): Said 
   return event('end', { node: askerOf(request), request, why, data });
 }
 
-/** The store makes a version of a key: "car 3". */
+/** The store writes a version of a key, such as "car 3". */
 export function made(request: string, what: string): Said {
   return stated('committed', request, { store: 'store', ...versionOf(what), value: 'x' });
 }
 
-/** The store answers out of a version of a key: "car 3". */
+/** The store reads a version of a key, such as "car 3". */
 export function answered(request: string, what: string): Said {
   return stated('read', request, { ...versionOf(what) });
 }
 
-/** A whole call that makes versions: "car 3", one after the other. */
+/** A complete call that writes these versions in order. */
 export function writes(request: string, ...what: readonly string[]): Said[] {
   return [begins(request, 'put'), ...what.map((one) => made(request, one)), ends(request)];
 }
 
-/** A whole call that is answered out of versions. */
+/** A complete call that reads these versions. */
 export function reads(request: string, ...what: readonly string[]): Said[] {
   return [begins(request, 'get'), ...what.map((one) => answered(request, one)), ends(request)];
 }

@@ -5,7 +5,7 @@
  *     restart S1 empty               with an empty disk
  *     reset S1 S2                    breaks their connection
  *     wall S1 | S2 S3                a partition, until `heal`
- *     crash S1 @2 & restart S1 @3    so many milliseconds into the chapter
+ *     crash S1 @2 & restart S1 @3    at that many milliseconds into the chapter
  *     drop S1>S2 AppendEntries 2     the second such message; also duplicate
  *     delay 5 S1>S2 RequestVote 1
  */

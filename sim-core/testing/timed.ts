@@ -1,4 +1,4 @@
-/** A program that asks for things at given moments, whatever it is told meanwhile. */
+/** A client program that makes calls at fixed times, regardless of the results. */
 import type { Micros } from '../base/time.ts';
 import { call, chartOf, note, when } from '../kernel/chart.ts';
 import type { PartCall } from '../kernel/effects.ts';

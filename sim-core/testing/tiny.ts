@@ -1,6 +1,6 @@
 /**
- * A tiny world, run with every recorder: what most tests of the engine begin with. Beside the trace
- * it keeps plain lists of what happened, so that the two can be compared.
+ * Test harness that runs a tiny world with every recorder. Most engine tests start here. It also
+ * keeps plain lists of what happened, so that tests can compare them with the trace.
  */
 import type { Choices } from '../base/choices.ts';
 import type { Range } from '../base/integers.ts';
@@ -42,11 +42,11 @@ export interface Watched {
   readonly fingerprint: string;
   readonly trace: Trace;
   readonly marks: readonly Mark[];
-  /** Every event, as it was told. */
+  /** Every event, as it was emitted. */
   readonly events: readonly TraceEvent[];
-  /** "latency A>B:ping 0", in order. */
+  /** Random draws in order, such as "latency A>B:ping 0". */
   readonly draws: readonly string[];
-  /** What every step left behind, copied at once. */
+  /** A copy of the node's state after every step. */
   readonly states: readonly Left[];
 }
 
@@ -57,7 +57,7 @@ export interface Left {
   readonly text: string;
 }
 
-/** Messages take no time and always arrive. */
+/** A network with no latency and no loss. */
 export const INSTANT: Network = { links: 'unordered', rules: [] };
 
 export function watch(tiny: Tiny): Watched {
@@ -90,7 +90,7 @@ export function watch(tiny: Tiny): Watched {
   return { outcome, fingerprint: fingerprint.digest(), trace, marks, events, draws, states };
 }
 
-/** The text that two readings share exactly if they say the same. */
+/** Returns text that is equal exactly if two readings are equal. */
 function textOf({ parts, timers }: Pick<NodeReading, 'parts' | 'timers'>): string {
   return stateText(parts, timers());
 }
@@ -103,7 +103,7 @@ export function stateText(parts: NodeReading['parts'], timers: readonly string[]
   return canonical({ parts: Object.fromEntries(said), timers: timers.toSorted() });
 }
 
-/** "A sends ping to B": events in a few words, those of these kinds only. */
+/** Formats the events of these kinds, one short line each. */
 export function inShort(
   events: readonly TraceEvent[],
   ...kinds: readonly TraceEvent['kind'][]

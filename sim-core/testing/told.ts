@@ -1,14 +1,14 @@
-/** Events written by hand, for claims to judge: only the fields that a test names are set. */
+/** Event builders for testing claims. A test sets only the fields that it needs. */
 import { canonical } from '../base/json.ts';
 import { at } from '../base/time.ts';
 import type { Claim, Judgement } from '../checkers/claim.ts';
 import type { Measure } from '../checkers/measure.ts';
 import type { EventKind, TraceEvent } from '../kernel/event.ts';
 
-/** An event, once its number is known. */
+/** Builds an event from its index. */
 export type Said = (index: number) => TraceEvent;
 
-/** Fields that a test does not name are empty, and the event's time is its number. */
+/** Omitted fields are empty, and the event's time equals its index. */
 export function event(kind: EventKind, fields: Partial<TraceEvent>): Said {
   const data = fields.data ?? null;
   const nowhere = { node: '', part: '', peer: '', peerPart: '', type: '', request: '', why: '' };
@@ -26,12 +26,12 @@ export function event(kind: EventKind, fields: Partial<TraceEvent>): Said {
   });
 }
 
-/** The client of a request: that of "A#1" is A. */
+/** Returns the client of a request: A for "A#1". */
 export function askerOf(request: string): string {
   return request.split('#')[0] ?? '';
 }
 
-/** What the claim says of these events, in this order. */
+/** Returns the claim's judgement of these events. */
 export function judged(claim: Claim, told: readonly Said[], cut = false): Judgement {
   const monitor = claim.monitor();
   const open = new Map<string, number>();
@@ -48,7 +48,7 @@ export function judged(claim: Claim, told: readonly Said[], cut = false): Judgem
   return monitor.verdict({ events: told.length, cut });
 }
 
-/** What the measure comes to over these events. */
+/** Returns the measure's value for these events. */
 export function measured(measure: Measure, told: readonly Said[]): number | null {
   const gauge = measure.gauge();
   told.forEach((said, index) => gauge.see(said(index)));

@@ -1,6 +1,6 @@
 /**
- * The law under all laws: the same spec gives the same run. Property tests over runs make each run
- * by these, so that whatever else they look for, they look for this as well.
+ * Determinism checks: the same spec must give the same run. Property tests execute their runs
+ * through these functions, so every such test also checks determinism.
  */
 import { expect } from 'vitest';
 import { frozen } from '../kernel/frozen.ts';
@@ -10,10 +10,10 @@ import type { Scenario } from '../run/scenario.ts';
 import type { RunSpec } from '../run/spec.ts';
 import { watch, type Tiny, type Watched } from './tiny.ts';
 
-/** Those that may be used for two runs: no recorder or order. */
+/** Options that can be reused for two runs, which excludes recorders and schedulers. */
 type Options = Pick<RunOptions, 'record' | 'luck' | 'stepper'>;
 
-/** The second time it is recorded and frozen: neither may make a difference. */
+/** The second run is recorded and frozen. Neither may change the result. */
 export function runTwice(scenario: Scenario, spec: RunSpec, options: Options = {}): RunResult {
   const once = run(scenario, spec, options);
   const again = run(scenario, spec, {
@@ -27,11 +27,11 @@ export function runTwice(scenario: Scenario, spec: RunSpec, options: Options = {
   return options.record ? again : once;
 }
 
-/** The same of a tiny world: every event, draw and state. */
+/** Runs a tiny world twice, and compares every event, draw and state. */
 export function watchTwice(tiny: Tiny): Watched {
   const [once, again] = [watch(tiny), watch(tiny)];
   expect(again.fingerprint).toBe(once.fingerprint);
-  // One comparison of texts: of thousands of events, field by field, it would take its time.
+  // Compare as text, because a field-by-field comparison of thousands of events is slow.
   expect(JSON.stringify(again.events)).toBe(JSON.stringify(once.events));
   expect(again.draws).toEqual(once.draws);
   expect(JSON.stringify(again.states)).toBe(JSON.stringify(once.states));

@@ -1,4 +1,4 @@
-/** Facts about waiting, made by hand; `x` is wanted alone, unless a test says that it is shared. */
+/** Event builders for facts about waiting. The default lock mode is exclusive. */
 import { states } from './posted.ts';
 import type { Said } from './told.ts';
 
@@ -16,7 +16,7 @@ export function releases(by: string, resource: string, mode: Mode = 'exclusive')
   return states(by, { fact: 'releases', resource, mode });
 }
 
-/** It asks, gets it and gives it back, all at once. */
+/** Requests, acquires and releases the resource. */
 export function uses(by: string, resource: string, mode: Mode = 'exclusive'): Said[] {
   return [wants(by, resource, mode), has(by, resource, mode), releases(by, resource, mode)];
 }

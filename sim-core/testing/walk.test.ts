@@ -1,4 +1,4 @@
-/** A stepper that is wrong now and then is found out, and where. */
+/** A walk detects a stepper that is occasionally wrong, and reports the step. */
 import { expect, it } from 'vitest';
 import { standardStepper, type Stepped, type Stepper } from '../kernel/stepper.ts';
 import { gossips } from './gossip.ts';
@@ -31,15 +31,15 @@ function wrong(way: (next: Stepped, step: number) => Stepped): Stepper {
   return { ...stepper, step: (...args) => way(stepper.step(...args), steps++) };
 }
 
-it('the standard stepper is right', () => {
+it('the standard stepper matches the reference', () => {
   const { steps, changes, parting } = walk(walker, 2000, 1);
   expect({ steps, parting }).toEqual({ steps: 2000, parting: null });
   expect(changes).toBeGreaterThan(500);
 });
 
 it.each<[string, (next: Stepped) => Stepped]>([
-  ['forgets an effect', ({ state, effects }) => ({ state, effects: effects.slice(1) })],
-  ['mixes up effects', ({ state, effects }) => ({ state, effects: effects.toReversed() })],
+  ['drops an effect', ({ state, effects }) => ({ state, effects: effects.slice(1) })],
+  ['reorders effects', ({ state, effects }) => ({ state, effects: effects.toReversed() })],
   [
     'changes a context',
     ({ state, effects }) => ({
@@ -49,7 +49,7 @@ it.each<[string, (next: Stepped) => Stepped]>([
       effects,
     }),
   ],
-])('one that %s is not', (_, way) => {
+])('a stepper that %s is detected', (_, way) => {
   const { parting } = walk(
     walker,
     2000,

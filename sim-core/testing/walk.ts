@@ -1,7 +1,7 @@
 /**
- * Random walks of a chart: the fast stepper goes along a path of inputs, and every step is held
- * against XState's own. Charts are pure, so what the slow one said of a state and an input it need
- * not be asked again.
+ * Random walks of a state machine. The fast stepper follows a path of inputs, and every step is
+ * compared with XState's own result. State machines are pure, so the slow stepper's results are
+ * memoized by state and input.
  */
 import type { AnyStateMachine } from 'xstate';
 import { below } from '../base/integers.ts';
@@ -18,22 +18,22 @@ import {
   type Stepper,
 } from '../kernel/stepper.ts';
 
-/** A whole number from 0 to just below this. */
+/** Returns an integer from 0 to `count` - 1. */
 export type Draw = (count: number) => number;
 
 export interface Walker {
   readonly name: string;
   readonly machine: AnyStateMachine;
-  /** What it is given at its start; the walk starts anew now and then. */
+  /** Returns the start input. The walk restarts the machine from time to time. */
   start(draw: Draw): PartInput;
   input(draw: Draw): Input;
 }
 
 export interface Walk {
   readonly steps: number;
-  /** Steps after which the chart was in another state: a walk that stands still shows nothing. */
+  /** Number of steps that changed the state. A walk that never changes state tests nothing. */
   readonly changes: number;
-  /** Where the steppers first parted: what was given, and what either said. Null: nowhere. */
+  /** The first divergence, with its input and both results. Null if the steppers always agreed. */
   readonly parting: Parting | null;
 }
 
@@ -44,15 +44,15 @@ export interface Parting {
   readonly reference: string;
 }
 
-/** One walk is cut into about so many. */
+/** Average number of steps between restarts. */
 const STEPS_OF_A_LIFE = 20;
 
-/** Answers kept of the slow stepper: beyond them it is asked again. */
+/** Maximum number of memoized results of the slow stepper. */
 const REMEMBERED = 20_000;
 
 /**
- * @param seed another seed, another walk
- * @param fast the stepper on trial
+ * @param seed selects the walk
+ * @param fast the stepper under test
  */
 export function walk(
   { name, machine, start, input }: Walker,
@@ -84,7 +84,7 @@ export function walk(
 }
 
 interface Attempt {
-  /** Null if it threw: a rule that is given what it never meets may refuse it. */
+  /** Null if the step threw. A rule may reject an input that it never receives in a real run. */
   readonly state: ChartState | null;
   readonly told: string;
 }
@@ -101,7 +101,7 @@ function attempt(step: () => Stepped): Attempt {
   }
 }
 
-/** The slow stepper, asked once for each state and input. */
+/** Memoizes the slow stepper by state and input. */
 function rememberedReference(machine: AnyStateMachine) {
   const reference = referenceStepper();
   const known = new Map<string, string>();
@@ -126,7 +126,7 @@ function rememberedReference(machine: AnyStateMachine) {
   };
 }
 
-/** State value, context and effects, as one text. */
+/** Serializes the state value, context and effects. */
 function told({ state, effects }: Stepped): string {
   const asked = effects.map((effect) => [effect.type, 'params' in effect ? effect.params : null]);
   return canonical([readState(state), asked] as unknown as Loose);

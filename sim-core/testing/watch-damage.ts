@@ -1,4 +1,4 @@
-/** One thing that goes wrong with a watch: a change dropped, repeated, swapped, split, made up. */
+/** Single faults in a watch stream: a change is dropped, repeated, swapped, split or invented. */
 import fc from 'fast-check';
 import type { Fact } from '../kernel/facts.ts';
 import type { Observed } from './watch-stream.ts';
@@ -18,7 +18,7 @@ const KINDS = [
 
 export interface Damage {
   readonly kind: (typeof KINDS)[number];
-  /** Which of what was told it happens to: counted around. */
+  /** Index of the affected change, modulo the number of received changes. */
   readonly at: number;
 }
 
@@ -65,7 +65,7 @@ function bookmarkOf({ watcher }: Observed, version: number): Fact {
   return { fact: 'bookmarked', watcher, version };
 }
 
-/** The watch says that it begins where this change was, and is told what it would have been. */
+/** Moves the watch's start to this change's version, but leaves its events unchanged. */
 function startingLater(facts: readonly Fact[], place: number, { version }: Observed) {
   const start = facts.findLastIndex(({ fact }, index) => fact === 'watches' && index < place);
   const opened = facts[start];

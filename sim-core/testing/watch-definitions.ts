@@ -1,6 +1,6 @@
 /**
- * The guarantees of watches as they are defined, each by itself and as slowly as can be: over all
- * pairs of what was told, and all that was ever written. For checkers to be compared with.
+ * Reference definitions of the watch guarantees, to compare the checker with. Each is independent
+ * and naive: it examines all pairs of received events and the whole history.
  */
 import { canonical } from '../base/json.ts';
 import type { WatchGuarantee } from '../checkers/watches/breach.ts';
@@ -8,14 +8,14 @@ import type { Fact } from '../kernel/facts.ts';
 import { before, matches, type Bookmarked, type Committed } from './watch-stream.ts';
 import type { Observed, Watches } from './watch-stream.ts';
 
-/** One watch, cut out of what was said: until the next one of the same watcher. */
+/** One watch, which lasts until the same watcher opens another. */
 interface Told {
   readonly opened: Watches;
   readonly told: readonly (Observed | Bookmarked)[];
   readonly history: readonly Committed[];
 }
 
-/** The guarantees that these facts break, of one store and one watcher. */
+/** Returns the guarantees that these facts violate, for one store and one watcher. */
 export function brokenByDefinition(facts: readonly Fact[]): WatchGuarantee[] {
   const history = facts.filter((fact) => fact.fact === 'committed');
   const starts = facts.flatMap((fact, index) => (fact.fact === 'watches' ? [index] : []));
@@ -102,7 +102,7 @@ function bookmarks({ told }: Pick<Told, 'told'>): Bookmarked[] {
   return told.filter((one) => one.fact === 'bookmarked');
 }
 
-/** What was asked for after `after`, in the order of versions. */
+/** Returns the matching changes after `after`, in version order. */
 function due({ history, opened }: Told): Committed[] {
   return history.filter((change) => matches(opened, change) && opened.after < change.version);
 }
@@ -120,7 +120,7 @@ function equal(a: Committed['value'], b: Committed['value']): boolean {
   return canonical(a) === canonical(b);
 }
 
-/** Each with each that came after it. */
+/** Returns all pairs in which the first element precedes the second. */
 function pairs(list: readonly Observed[]): (readonly [Observed, Observed])[] {
   return list.flatMap((a, index) => list.slice(index + 1).map((b) => [a, b] as const));
 }

@@ -1,13 +1,10 @@
-/**
- * What stores and watchers say, made by hand or at random: histories of a store, watchers that are
- * told of them as they should be, and noise.
- */
+/** Builders and generators for watch facts: store histories, correct watch streams and noise. */
 import fc from 'fast-check';
 import type { Json } from '../base/json.ts';
 import type { Fact } from '../kernel/facts.ts';
 import { event, type Said } from './told.ts';
 
-/** Facts as the events of a run; their numbers are their places. */
+/** Converts facts to events, numbered by their index. */
 export function saidBy(facts: readonly Fact[]): Said[] {
   return facts.map(({ fact, ...data }) => event('fact', { type: fact, data: data as Json }));
 }
@@ -18,12 +15,12 @@ export type Watches = Named<'watches'>;
 export type Observed = Named<'observed'>;
 export type Bookmarked = Named<'bookmarked'>;
 
-/** The store writes: "4 car=sedan", or "4 car=" where it removes. */
+/** A store write: "4 car=sedan", or "4 car=" for a removal. */
 export function commits(words: string): Committed {
   return { fact: 'committed', store: 'store', ...entry(words) };
 }
 
-/** W watches a key, or with "*" at its end all that begin so. */
+/** W watches a key, or a prefix if `keys` ends in "*". */
 export function watches(
   keys: string,
   after: number,
@@ -33,7 +30,7 @@ export function watches(
   return { fact: 'watches', watcher: 'W', store: 'store', keys: asked, after, ...more };
 }
 
-/** W is told: "4 car=sedan". Without a response of its own, the version is one. */
+/** W receives a change, such as "4 car=sedan". By default, each version is one response. */
 export function sees(
   words: string,
   more: Partial<Pick<Observed, 'previous' | 'creates' | 'response' | 'watcher'>> = {},
@@ -53,7 +50,7 @@ function entry(words: string): { key: string; version: number; value: Json } {
 
 const KEYS = ['car', 'cab', 'bus'] as const;
 
-/** A transaction's changes: nothing is removed that is not there. */
+/** Random transactions, which never remove an absent key. */
 const anyHistory: fc.Arbitrary<readonly Committed[]> = fc
   .array(
     fc.array(fc.tuple(fc.constantFrom(...KEYS), fc.constantFrom('a', 'b', '')), {
@@ -81,11 +78,13 @@ const anyAsked: fc.Arbitrary<Pick<Watches, 'keys' | 'without'>> = fc
   )
   .map(([keys, without]) => (without ? { keys, without } : { keys }));
 
-/** A stretch of a watch: from where it resumes, how far it gets, and how it is cut up. */
+/** The shape of one watch: its start, its end and its division into responses. */
 interface Stretch {
   readonly after: number;
   readonly until: number;
-  /** For each version: whether its response ends with it, and whether a bookmark follows. */
+  /**
+   * For each version, true if its response ends with it. `bookmarks` is true if a bookmark follows.
+   */
   readonly cuts: readonly boolean[];
   readonly bookmarks: readonly boolean[];
 }
@@ -97,7 +96,7 @@ const anyStretch: fc.Arbitrary<Stretch> = fc.record({
   bookmarks: fc.array(fc.boolean(), { minLength: 12, maxLength: 12 }),
 });
 
-/** A store, and a watcher of it that is told what it should be, over one or several watches. */
+/** A store history and a watcher that receives the correct events, over one or more watches. */
 export const anyFaithful: fc.Arbitrary<readonly Fact[]> = fc
   .record({
     history: anyHistory,
@@ -111,7 +110,7 @@ export const anyFaithful: fc.Arbitrary<readonly Fact[]> = fc
     return late ? [...told, ...history] : [...history, ...told];
   });
 
-/** @param tells whether it says of every change what was there before, and whether it is new */
+/** @param tells true if every change includes its previous value and its create flag */
 function faithful(
   history: readonly Committed[],
   asked: Pick<Watches, 'keys' | 'without'>,
@@ -139,7 +138,7 @@ function faithful(
     place++;
     const marked = bookmarks[place % 12];
     if (marked || cuts[place % 12]) response++;
-    // The next version is at least 2 further on.
+    // The next version is at least 2 higher.
     return marked ? [seen, bookmark(version + 1)] : [seen];
   });
   return [opened, ...told];
@@ -162,7 +161,7 @@ export function before(
   return { previous, creates: previous === null && value !== null };
 }
 
-/** Anything that a watcher could be told, true or not. */
+/** Arbitrary watch events, correct or not. */
 export const anyNoise: fc.Arbitrary<readonly Fact[]> = fc
   .tuple(anyHistory, fc.array(anyTelling(), { maxLength: 8 }))
   .chain(([history, told]) =>
@@ -180,7 +179,9 @@ export const anyNoise: fc.Arbitrary<readonly Fact[]> = fc
     ...told.map((one, index) => ({ ...one, ...realOf(one, history[real[index] ?? -1]) }) as Fact),
   ]);
 
-/** Most of the noise is about what did happen, or the rest would drown in it. */
+/**
+ * Most noise refers to real changes. Otherwise invented changes would hide all other violations.
+ */
 function realOf(told: Fact, change: Committed | undefined): Partial<Observed> {
   if (told.fact !== 'observed' || !change) return {};
   const { key, version, value } = change;

@@ -1,6 +1,6 @@
 /**
- * A trace written down by hand, event by event and state by state: for what a run of charts would
- * bring about too seldom, or only as a whole.
+ * Scripted traces, given event by event and state by state. They cover situations that a real run
+ * produces too rarely, or only as part of something larger.
  */
 import { canonical, type Json } from '../base/json.ts';
 import type { Instant } from '../base/time.ts';
@@ -11,7 +11,7 @@ import { recordTrace } from '../trace/record.ts';
 import { openTrace, type Trace } from '../trace/trace.ts';
 import { stateText } from './tiny.ts';
 
-/** What differs from nothing, and the state that the event's node has after it. */
+/** The event's non-default fields, and the state of its node afterwards. */
 export type Written = Partial<TraceEvent> &
   Pick<TraceEvent, 'kind'> & { readonly left?: StateWritten };
 
@@ -41,7 +41,7 @@ const NOTHING = {
   data: null,
 };
 
-/** A thousand microseconds lie between two events. */
+/** Builds a trace whose events are 1,000 microseconds apart. */
 export function written(nodes: readonly string[], events: readonly Written[]): Trace {
   const recorder = recordTrace(nodes.map(infoOf));
   events.forEach((event, index) => {
@@ -51,13 +51,13 @@ export function written(nodes: readonly string[], events: readonly Written[]): T
   return openTrace(recorder.finish((1000 * events.length) as Instant, []));
 }
 
-/** The event as it is told. */
+/** Fills in the defaults of a scripted event. */
 export function eventOf({ left: _, ...event }: Written, index: number): TraceEvent {
   const text = event.data === undefined || event.data === null ? '' : canonical(event.data);
   return { ...NOTHING, text, at: (1000 * index) as Instant, ...event, index };
 }
 
-/** The state as text, and what a trace should give back. */
+/** Returns the state as text, in the form that a trace should give back. */
 export function textOfState(state: StateWritten): string {
   const { parts, timers } = readingOf('', state);
   return stateText(parts, timers());

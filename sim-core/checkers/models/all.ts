@@ -1,4 +1,4 @@
-/** Every model, by its name. */
+/** Registry of the sequential models. */
 import type { Json } from '../../base/json.ts';
 import { counter } from './counter.ts';
 import { entryStore } from './entry-store.ts';
@@ -9,7 +9,7 @@ import { queue } from './queue.ts';
 import { casRegister, register } from './register.ts';
 import { set } from './set.ts';
 
-/** In the order in which they are listed. */
+/** In display order. */
 export const MODELS: readonly AnyModel[] = [
   anyModel(register),
   anyModel(casRegister),
@@ -24,7 +24,7 @@ export const MODELS: readonly AnyModel[] = [
 /** A model whose states are opaque to other code. */
 export type AnyModel = Model;
 
-/** It is given no states but its own: `holds` has looked at what a history begins with. */
+/** The casts are safe: a model receives only its own states, and `holds` validates initial ones. */
 export function anyModel<State extends Json>(model: Model<State>): AnyModel {
   return {
     ...model,

@@ -1,6 +1,6 @@
 /**
- * A number: `add` changes it by a whole number, and may return what it is then; `read` returns it.
- * Sums beyond 2^53 are not told apart.
+ * Counter model. `add` adds an integer and may return the new value. `read` returns the value. Sums
+ * beyond 2^53 are not distinguished.
  */
 import { argument, becomes, isA, returning } from './model.ts';
 import type { Model } from './model.ts';
@@ -36,7 +36,7 @@ export const counter: Model<number> = {
   holds: (value): value is number => isA('integer', value),
 };
 
-/** Between the lowest sum and the highest, in steps of what all of them have in common. */
+/** Allows values between the lowest and the highest sum, in steps of the addends' GCD. */
 function sums(number: number): Supply {
   let [low, high, step] = [number, number, 0];
   return {

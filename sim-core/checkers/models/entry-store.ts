@@ -1,6 +1,7 @@
 /**
- * An entry of wrpme's store: there with its content, or not there (null). The calls and errors are
- * those of the C API, less the prefix; written from the manual, and not from our server.
+ * Model of an entry in wrpme's store. The state is the content, or null if the entry is absent.
+ * Calls and errors are those of the C API without their prefix. The model follows the manual and is
+ * independent of our server.
  */
 import { argument, becomes, isA, refusing, returning, same } from './model.ts';
 import type { Model, ModelCall, Next, OperationModel } from './model.ts';
@@ -16,6 +17,7 @@ const PAST_THE_END = 'out_of_bounds';
 
 export const entryStore: Model<Content> = {
   name: 'entry-store',
+  noun: 'store',
   source: 'wrpme manual, C API: put, get, update, get_update, compare_and_swap, remove (2012)',
   operations: {
     put: writing('put', [ALREADY]),
@@ -28,8 +30,9 @@ export const entryStore: Model<Content> = {
       refusals: [MISSING, UNMATCHED],
       brings: [UNMATCHED],
       past: 'swapped',
+      hasParentheses: true,
       object: (call) =>
-        `${shown(argument(call, 'comparand'))} for ${shown(argument(call, 'content'))}`,
+        `${shown(argument(call, 'comparand'))} → ${shown(argument(call, 'content'))}`,
     },
     remove: asking('removed', [MISSING]),
     remove_if: {
@@ -71,17 +74,17 @@ export const entryStore: Model<Content> = {
   words: (content) => (content === null ? 'has no entry' : `holds ${shown(content)}`),
   plain(call) {
     if (call.name === 'update') return { is: 'write', value: argument(call, 'content') };
-    // One that was not found was read as nothing.
+    // A get that found no entry counts as a read of null.
     const value = call.outcome === 'fail' ? null : call.value;
     return call.name === 'get' ? { is: 'read', value } : null;
   },
   supply: (content) => cellSupply(cellOf, content),
-  // It gives back one of the states that it was given.
+  // The cast is safe because the function returns one of the states that it was given.
   alike: (calls) => cellAlike(cellOf, calls) as ((content: Content) => Content) | null,
   holds: (value): value is Content => isA('text or nothing', value),
 };
 
-/** What a call does to an entry that is there. */
+/** Applies a call to an existing entry. */
 function applied(entry: string, call: ModelCall): Next<Content> {
   const content = String(argument(call, 'content'));
   const matches = same(entry, argument(call, 'comparand'));
@@ -91,7 +94,7 @@ function applied(entry: string, call: ModelCall): Next<Content> {
     case 'get_update':
       return refusable(call, returning(call, entry, content));
     case 'compare_and_swap':
-      // The original content is returned, matched or not.
+      // The original content is returned whether or not it matched.
       return matches
         ? refusable(call, returning(call, entry, content))
         : refusing(call, UNMATCHED, entry) && returning(call, entry, entry);
@@ -110,7 +113,7 @@ function applied(entry: string, call: ModelCall): Next<Content> {
   }
 }
 
-/** A piece of what is there now. Whether it goes with the piece before is not in its answer. */
+/** Returns a chunk of the current content. The reply does not show if it matches earlier chunks. */
 function streamed(entry: string, call: ModelCall): Next<Content> {
   const offset = Number(argument(call, 'offset'));
   if (entry.length <= offset) return refusing(call, PAST_THE_END, entry);
@@ -142,14 +145,14 @@ const BRINGING: ReadonlySet<string> = new Set(['put', 'update', 'get_update', 'c
 const COMPARING: ReadonlySet<string> = new Set(['compare_and_swap', 'remove_if']);
 const REMOVING: ReadonlySet<string> = new Set(['remove', 'remove_if', 'get_remove']);
 
-/** Refused though the entry is there. */
+/** Describes a call that was rejected although the entry exists. */
 function refusedCell(call: ModelCall): CellCall {
   if (call.name === 'get_stream') return { asks: 'all' };
   const asks = [null, argument(call, 'comparand')];
   return call.name === 'compare_and_swap' ? { needs: call.value, asks } : { asks };
 }
 
-/** What could only succeed cannot have been refused. */
+/** Returns null if the call failed although it must succeed in this state. */
 function refusable(call: ModelCall, next: Next<Content>): Next<Content> {
   return call.outcome === 'fail' ? null : next;
 }

@@ -1,6 +1,6 @@
 /**
- * A text under a key: `put` replaces it, `append` adds to its end, `get` returns it. A key that was
- * never put holds the empty text.
+ * Key-value model with string values. `put` replaces the value, `append` extends it and `get`
+ * returns it. A key that was never written holds the empty string.
  */
 import { compareNames } from '../../base/names.ts';
 import { argument, becomes, isA, returning } from './model.ts';
@@ -12,6 +12,7 @@ const MOST_SHOWN = 24;
 
 export const keyValue: Model<string> = {
   name: 'key-value',
+  noun: 'key',
   source: 'MIT 6.5840 (6.824), lab 4: Put, Append and Get',
   operations: {
     put: writing('put'),
@@ -40,10 +41,10 @@ export const keyValue: Model<string> = {
   holds: (value): value is string => isA('text', value),
 };
 
-/** Comparisons of texts after which it says no more: long histories of long texts have too many. */
+/** Comparison limit, after which every result is allowed. Long histories would need too many. */
 const MOST_TRIED = 1_000_000;
 
-/** A text that was got is what was there, or what was put, and after that pieces appended. */
+/** A result must be the initial value or a put value, followed by appended pieces. */
 function supplyOf(text: string): Supply {
   const begins = new Texts();
   const pieces = new Texts();
@@ -58,7 +59,7 @@ function supplyOf(text: string): Supply {
       if (name !== 'get' || outcome !== 'ok') return true;
       const got = String(value);
       const reached = new Set(begins.endsIn(got, 0));
-      // What is reached on the way is gone through as well.
+      // The loop also visits the positions that it adds to the set.
       for (const place of reached) {
         if (place === got.length) return true;
         tried += pieces.lengths.size;
@@ -70,7 +71,7 @@ function supplyOf(text: string): Supply {
   };
 }
 
-/** Texts that are looked for within another. */
+/** A set of strings to match inside another string. */
 class Texts {
   readonly lengths = new Set<number>();
   private readonly texts = new Set<string>();
@@ -80,14 +81,14 @@ class Texts {
     this.lengths.add(text.length);
   }
 
-  /** Where those end that stand at this place. */
+  /** Returns the end position of each string that occurs at this position. */
   endsIn(whole: string, place: number): number[] {
     const ends = [...this.lengths].map((length) => place + length);
     return ends.filter((end) => end <= whole.length && this.texts.has(whole.slice(place, end)));
   }
 }
 
-/** Texts with which none that was got begins are one: they are gone before anybody looks. */
+/** Merges all states that are not a prefix of any result, because no `get` can observe them. */
 function untilSeen(calls: readonly ModelCall[]): (text: string) => string {
   const got = calls.filter(({ name, outcome }) => name === 'get' && outcome === 'ok');
   const seen = [...new Set(got.map(({ value }) => String(value)))].sort(compareNames);
@@ -95,7 +96,7 @@ function untilSeen(calls: readonly ModelCall[]): (text: string) => string {
   return (text) => (isBeginning(text, seen) ? text : (other ??= text));
 }
 
-/** By halving: the first that is not before it begins with it, if one does. */
+/** Binary search: if any string has this prefix, the first one that is not smaller does. */
 function isBeginning(text: string, sorted: readonly string[]): boolean {
   let [low, high] = [0, sorted.length];
   while (low < high) {
@@ -111,7 +112,7 @@ function writing(past: string): OperationModel {
   return { takes: { value: 'text' }, past, object };
 }
 
-/** Of a long text the end: that is where it changes. */
+/** Shows only the end of a long string, because appends change the end. */
 function quoted(text: string): string {
   const end = visible(text.slice(-MOST_SHOWN));
   return text.length > MOST_SHOWN ? `“…${end}”` : `“${end}”`;

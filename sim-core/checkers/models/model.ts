@@ -1,16 +1,16 @@
 /**
- * A sequential object: what each operation does to it without concurrent ones. The models are the
- * dictionaries of the checkers of histories; they know no protocol.
+ * Sequential models. A model specifies what each operation does to an object when there is no
+ * concurrency. The history checkers use the models, which know nothing about protocols.
  */
 import { unreachable } from '../../base/assert.ts';
 import { canonical, type Json } from '../../base/json.ts';
 import type { Supply } from './supply.ts';
 
-/** What a model sees of an operation. */
+/** The fields of an operation that a model sees. */
 export interface ModelCall {
   readonly name: string;
   readonly args: { readonly [field: string]: Json };
-  /** Of an operation of unknown outcome (`info`), value and error say nothing. */
+  /** If the outcome is unknown (`info`), `value` and `error` are meaningless. */
   readonly outcome: 'ok' | 'fail' | 'info';
   readonly value: Json;
   readonly error: string;
@@ -18,85 +18,91 @@ export interface ModelCall {
 
 export interface Model<State extends Json = Json> {
   readonly name: string;
-  /** The source of its rules: a paper, a manual. */
+  /** Names an object that has no key: "the register". The default is the model's name. */
+  readonly noun?: string;
+  /** The paper or manual that specifies the model. */
   readonly source: string;
   readonly operations: { readonly [name: string]: OperationModel };
-  /** Errors of the modelled system that only mean that a call had no effect. */
+  /** Errors of the modelled system that mean only that the call had no effect. */
   readonly failures?: readonly string[];
-  /** What an object holds before the first operation, unless a history says otherwise. */
+  /** The initial state, unless a history specifies another. */
   readonly initial: State;
-  /** The state afterwards, or null if the operation cannot end as it did in this state. */
+  /** Returns the next state, or null if the call cannot have this result in this state. */
   apply(state: State, call: ModelCall): Next<State>;
   /**
-   * What can be said of an object in this state: "holds 2", "is free".
-   * @param about where only a part is known: the call whose part it is ("has no 2")
+   * Describes a state: "holds 2", "is free".
+   * @param about if only one partition is known, a call on that partition ("does not have 2")
    */
   words(state: State, about?: ModelCall | null): string;
   /**
-   * What the operation is in the terms of a register or a queue, if it is only that. Objects that
-   * are used as one of these have a quick way (`unique/`).
+   * Returns the equivalent register or queue operation, if there is one. Objects that are used only
+   * as a register or a queue can be checked without a search (`unique/`).
    */
   plain?(call: ModelCall): PlainOperation | null;
-  /** What calls could make of an object that is in this state. */
+  /** Creates an over-approximation of the results that calls could produce from this state. */
   supply(state: State): Supply;
   /**
-   * For these calls: of any state one that none of them tells from it, now or after any others. It
-   * is the same for as many states as possible. Null if they tell all apart.
+   * Returns a function that maps each state to a representative that these calls cannot distinguish
+   * from it, now or later. It merges as many states as possible. Returns null if the calls
+   * distinguish all states.
    */
   alike?(calls: readonly ModelCall[]): ((state: State) => State) | null;
   /**
-   * By call: null, or the numbers of the calls that have to come before it. Only of calls whose
-   * effect nothing undoes and no other call minds: such a one may come as soon as these are there.
+   * Returns, for each call, the indexes of the calls that must precede it, or null. This applies
+   * only to a call whose effect is never undone and conflicts with no other call. The search can
+   * place such a call as soon as its predecessors are placed.
    */
   settled?(calls: readonly ModelCall[]): readonly (readonly number[] | null)[];
-  /** The spelling that equal states share, if a history may spell them in another way. */
+  /** Returns the canonical form of a state, if equal states can be written in several ways. */
   normal?(state: State): State;
   /**
-   * The part of the object that an operation is about, if it is about one: parts are objects of
-   * their own, unless an operation reads the whole (Horn and Kroening, "Faster Linearizability
-   * Checking via P-Compositionality", 2015).
+   * Returns the partition of the object that a call touches, or null for the whole object.
+   * Partitions are independent objects unless an operation reads the whole (Horn and Kroening,
+   * "Faster Linearizability Checking via P-Compositionality", 2015).
    */
   part?(call: ModelCall): string | null;
   /**
-   * What a call that reads the whole says of a part alone, in the terms of a call on that part.
-   * @param about a call on the part
+   * Projects a whole-object read onto one partition, as a call on that partition.
+   * @param about a call on the partition
    */
   glimpse?(whole: ModelCall, about: ModelCall): Pick<ModelCall, 'name' | 'args' | 'value'>;
-  /** Whether this can be a state: what a history begins with comes from elsewhere. */
+  /** True if the value is a valid state. Initial states come from user input. */
   holds(value: Json): value is State;
 }
 
 export interface PlainOperation {
-  /** `empty`: it found the queue empty. */
+  /** `empty` is a dequeue that found the queue empty. */
   readonly is: 'write' | 'read' | 'enqueue' | 'dequeue' | 'empty';
   readonly value: Json;
 }
 
-/** Boxed, because null is a state like others. */
+/** The state is boxed because null is a valid state. */
 export type Next<State> = { readonly state: State } | null;
 
 export interface OperationModel {
-  /** The fields of its arguments; one whose name ends in a question mark may be left out. */
+  /** The argument fields. A name that ends in a question mark is optional. */
   readonly takes: { readonly [field: string]: ValueKind };
-  /** What it returns when it succeeds; left out where that says nothing. */
+  /** The type of a successful result. Omitted if the result carries no information. */
   readonly returns?: ValueKind;
-  /** It never changes anything. One whose end is unknown can be left out. */
+  /** True if the operation is read-only. The checker can drop it if its outcome is unknown. */
   readonly reads?: true;
-  /** Errors that say something about the object. Any other failure says: it did not happen. */
+  /** Rejections: errors that reveal the object's state. Any other failure just had no effect. */
   readonly refusals?: readonly string[];
-  /** Those of them that bring a value of the kind it returns: what there is instead. */
+  /** The rejections that also return the current value, with the type in `returns`. */
   readonly brings?: readonly string[];
-  /** "wrote", as in "A wrote 2". */
+  /** The past tense: "wrote", as in "A wrote 2". */
   readonly past: string;
-  /** "write", as in "A's write of 2"; left out where it is the operation's name. */
+  /** The noun: "write", as in "A's write of 2". The default is the operation's name. */
   readonly noun?: string;
-  /** "2": what it wrote, or what it returned. */
+  /** True if the noun is written as a call: "cas(1 → 2)". */
+  readonly hasParentheses?: true;
+  /** Formats the value that the call wrote or returned: "2". */
   object(call: ModelCall): string;
-  /** Whether `object` is what it returned; left out: it is if the operation takes nothing. */
+  /** True if `object` formats the result. The default is true for operations without arguments. */
   readonly isNamedByAnswer?: boolean;
 }
 
-/** What a value has to be. */
+/** The type of an argument or result. */
 export type ValueKind =
   | 'anything'
   | 'text'
@@ -135,12 +141,12 @@ export function becomes<State>(state: State): Next<State> {
   return { state };
 }
 
-/** Goes on with this state if the operation returned what it should have. */
+/** Moves to `state` if the call returned the expected value. */
 export function returning<State>(call: ModelCall, value: Json, state: State): Next<State> {
   return call.outcome === 'info' || same(call.value, value) ? { state } : null;
 }
 
-/** Goes on with this state if the operation was refused with this error. */
+/** Moves to `state` if the call was rejected with the expected error. */
 export function refusing<State>(call: ModelCall, error: string, state: State): Next<State> {
   return call.outcome === 'info' || call.error === error ? { state } : null;
 }
@@ -154,7 +160,7 @@ function isComposed(value: Json): value is object & Json {
   return typeof value === 'object' && value !== null;
 }
 
-/** A field of the arguments; null where it was left out. */
+/** Returns an argument, or null if it was omitted. */
 export function argument(call: ModelCall, field: string): Json {
   return call.args[field] ?? null;
 }

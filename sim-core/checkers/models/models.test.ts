@@ -12,7 +12,7 @@ const models = MODELS.map((model) => [model.name, model] as const);
 
 describe.each(models)('a %s', (_, model) => {
   it.each(['few', 'unique'] as const)(
-    'accepts what a plain one answers, of %s values',
+    'accepts the results of the reference object, with %s values',
     (values) => {
       forAll(model, { values }, (made) => {
         for (const { one, before, after } of walk(model, made)) {
@@ -22,7 +22,7 @@ describe.each(models)('a %s', (_, model) => {
     },
   );
 
-  it('accepts nothing else: not what it answers at other times, no other refusal', () => {
+  it('rejects results from other states and wrong rejections', () => {
     forAll(model, {}, (made) => {
       for (const { one, before, truth } of walk(model, made)) {
         for (const told of otherAnswers(model, made, one, truth)) {
@@ -35,7 +35,7 @@ describe.each(models)('a %s', (_, model) => {
     });
   });
 
-  it('lets an operation without a known end do what it does, whatever it said', () => {
+  it('applies an operation with an unknown outcome, whatever its result', () => {
     forAll(model, {}, (made) => {
       for (const { one, before, after } of walk(model, made)) {
         const lost = { ...one, outcome: 'info', value: null, error: '' } as const;
@@ -44,7 +44,7 @@ describe.each(models)('a %s', (_, model) => {
     });
   });
 
-  it('changes nothing by what only reads, or was refused', () => {
+  it('keeps its state on reads and rejected calls', () => {
     forAll(model, {}, (made) => {
       for (const { one, before, after } of walk(model, made)) {
         const isIdle = model.operations[one.name]?.reads === true || one.outcome === 'fail';
@@ -53,7 +53,7 @@ describe.each(models)('a %s', (_, model) => {
     });
   });
 
-  it('is only in states that it can hold, and has words for them and for its operations', () => {
+  it('reaches only valid states, and describes its states and operations', () => {
     expect(model.holds(model.initial)).toBe(true);
     forAll(model, {}, (made) => {
       for (const { one, before } of walk(model, made)) {
@@ -66,7 +66,7 @@ describe.each(models)('a %s', (_, model) => {
   });
 });
 
-it('says what an object is', () => {
+it('describes the state of each model', () => {
   const words = (name: string, state: Json) => modelOf(name).words(state);
   expect(words('register', null)).toBe('holds nothing');
   expect(words('cas-register', 2)).toBe('holds 2');
@@ -82,7 +82,7 @@ it('says what an object is', () => {
   expect(words('counter', -1)).toBe('is -1');
 });
 
-it('cannot hold what it could never become', () => {
+it('rejects values that are not valid states', () => {
   const cannot: readonly (readonly [string, Json])[] = [
     ['entry-store', 1],
     ['key-value', null],
@@ -96,7 +96,7 @@ it('cannot hold what it could never become', () => {
   for (const [name, state] of cannot) expect(modelOf(name).holds(state), name).toBe(false);
 });
 
-it('tells values with parts by what is in them', () => {
+it('compares composite values by content', () => {
   const [write, read] = drawn('A  |- w1 -|  |- r1 -|');
   const parts = { to: ['a', { b: null }] };
   const written = modelOf('register').apply(null, { ...write!, args: { value: parts } });
@@ -113,7 +113,7 @@ interface Walked {
 
 type Told = Pick<HistoryOperation, 'outcome' | 'value' | 'error'>;
 
-/** One client: one call after the other, all of them answered as they should be. */
+/** Generates histories of one client, with sequential calls and correct results. */
 function forAll(
   model: AnyModel,
   style: { readonly values?: 'few' | 'unique' },
@@ -124,7 +124,7 @@ function forAll(
   fc.assert(fc.property(anyHistory(model, alone), law), { numRuns: 50 });
 }
 
-/** Each operation with what the object was before it and is after it. */
+/** Returns each operation with the state before and after it. */
 function walk(model: AnyModel, { history, initial }: AnyHistory): Walked[] {
   const begins = initial['x'];
   let state = begins === undefined ? model.initial : begins;
@@ -137,7 +137,7 @@ function walk(model: AnyModel, { history, initial }: AnyHistory): Walked[] {
   });
 }
 
-/** What the same call was told elsewhere, and every way in which it can be refused. */
+/** Returns the results of other calls with the same name, and every possible rejection. */
 function otherAnswers(
   model: AnyModel,
   { history }: AnyHistory,
@@ -155,7 +155,7 @@ function otherAnswers(
   return [...seen, ...refused];
 }
 
-/** Whether this is the true answer, as far as such an operation says anything. */
+/** True if the result equals the true one in every field that the operation defines. */
 function isTold(
   model: AnyModel,
   { name }: HistoryOperation,
@@ -169,7 +169,7 @@ function isTold(
   return spelled(told.value) === spelled(truth.value);
 }
 
-/** Lists are sets here: in any order. */
+/** Returns canonical text, treating lists as sets. */
 function spelled(value: Json): string {
   return isList(value) ? value.map(canonical).toSorted().join() : canonical(value);
 }

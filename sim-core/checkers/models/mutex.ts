@@ -1,6 +1,6 @@
 /**
- * A lock that one holder has at a time. Holders may name themselves (`owner`); then only the holder
- * can release it. Without names any client can release what is held.
+ * Mutex model. If calls name an `owner`, only the holder can release the lock. Without owners, any
+ * client can release it.
  */
 import type { Json } from '../../base/json.ts';
 import { argument, becomes, same } from './model.ts';
@@ -8,7 +8,7 @@ import type { Model, ModelCall, Next, OperationModel } from './model.ts';
 import { shown } from './shown.ts';
 import { cellAlike, cellSupply, type CellCall } from './supply.ts';
 
-/** Null: free. Else its holder, null for one without a name. */
+/** Null if the lock is free. Otherwise `owner` is the holder, or null for an anonymous one. */
 type Holder = { readonly owner: Json } | null;
 
 export const mutex: Model<Holder> = {
@@ -26,7 +26,7 @@ export const mutex: Model<Holder> = {
     return holder.owner === null ? 'is held' : `is held by ${shown(holder.owner)}`;
   },
   supply: (holder) => cellSupply(cellOf, holder),
-  // It gives back one of the states that it was given.
+  // The cast is safe because the function returns one of the states that it was given.
   alike: (calls) => cellAlike(cellOf, calls) as ((holder: Holder) => Holder) | null,
   holds: (value): value is Holder => value === null || isHolder(value),
 };
@@ -53,7 +53,7 @@ function isHolder(value: Json): boolean {
   return typeof value === 'object' && Object.keys(value ?? []).join() === 'owner';
 }
 
-/** A call of unknown outcome may have been refused: then it changed nothing. */
+/** A call with an unknown outcome may have been rejected, in which case it changed nothing. */
 function refused(holder: Holder, call: ModelCall, error: string): Next<Holder> {
   return call.outcome === 'info' || call.error === error ? becomes(holder) : null;
 }

@@ -1,6 +1,6 @@
 /**
- * A first-in-first-out queue: `enqueue` puts a value at its end, `dequeue` takes the first one out,
- * and fails with `empty` if there is none.
+ * FIFO queue model. `enqueue` appends a value. `dequeue` removes the first value, or fails with
+ * `empty` if there is none.
  */
 import type { Json } from '../../base/json.ts';
 import { ByValue } from '../by-value.ts';
@@ -45,11 +45,11 @@ export const queue: Model<Values> = {
   holds: isList,
 };
 
-/** A value is in it or is put in, and all that is before it is taken out. */
+/** A dequeued value must be present or enqueued, and every value ahead of it must be dequeued. */
 function supplyOf(values: Values): Supply {
   const put = new ByValue<true>();
   const taken = new ByValue<true>();
-  // One whose answer is unknown may take anything out.
+  // A dequeue with an unknown outcome may have removed any value.
   let isAnyTaken = false;
   return {
     add(call) {

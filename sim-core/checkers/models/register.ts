@@ -1,6 +1,6 @@
 /**
- * A register holds one value: `write` replaces it, `read` returns it. A compare-and-swap register
- * has `cas` besides, which replaces the value if it is the expected one.
+ * Register models. `write` replaces the value and `read` returns it. A compare-and-swap register
+ * adds `cas`, which replaces the value only if it equals the expected one.
  */
 import type { Json } from '../../base/json.ts';
 import { argument, becomes, isA, refusing, returning, same } from './model.ts';
@@ -26,7 +26,8 @@ const cas: OperationModel = {
   takes: { from: 'anything', to: 'anything' },
   refusals: ['mismatch'],
   past: 'swapped',
-  object: (call) => `${shown(argument(call, 'from'))} for ${shown(argument(call, 'to'))}`,
+  hasParentheses: true,
+  object: (call) => `${shown(argument(call, 'from'))} → ${shown(argument(call, 'to'))}`,
 };
 
 export const register: Model = {
@@ -42,9 +43,10 @@ export const register: Model = {
   holds: (value): value is Json => isA('anything', value),
 };
 
-/** `cas` fails with `mismatch` when it found another value; every other failure did not happen. */
+/** `cas` fails with `mismatch` if it finds another value. Any other failure had no effect. */
 export const casRegister: Model = {
   name: 'cas-register',
+  noun: 'register',
   source: 'Herlihy, Wait-Free Synchronization (1991), section 3.4; Knossos, cas-register',
   operations: { write, read, cas },
   initial: null,
@@ -66,7 +68,7 @@ function swap(state: Json, call: ModelCall): Next<Json> {
   return call.outcome === 'fail' ? null : becomes(argument(call, 'to'));
 }
 
-/** Of a swap nothing is plain. */
+/** A `cas` has no equivalent plain operation. */
 function plain(call: ModelCall): PlainOperation | null {
   if (call.name === 'write') return { is: 'write', value: argument(call, 'value') };
   return call.name === 'read' ? { is: 'read', value: call.value } : null;

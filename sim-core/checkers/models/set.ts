@@ -1,6 +1,6 @@
 /**
- * A set of values: `add` and `remove` succeed whether the element is there or not, `contains` tells
- * whether it is, `read` returns all of them in any order.
+ * Set model. `add` and `remove` succeed whether or not the element is present. `contains` tests for
+ * an element, and `read` returns all elements in any order.
  */
 import { canonical, type Json } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
@@ -24,7 +24,7 @@ export const set: Model<Elements> = {
       reads: true,
       past: 'looked for',
       noun: 'search',
-      object: (call) => `${elementOf(call)} (${call.value === true ? 'there' : 'not there'})`,
+      object: (call) => `${elementOf(call)} (${call.value === true ? 'present' : 'absent'})`,
     },
     read: {
       takes: {},
@@ -76,7 +76,7 @@ function elementOf(call: ModelCall): string {
   return shown(argument(call, 'element'));
 }
 
-/** Each element that was seen is in it or is added; each that was missed is not, or is removed. */
+/** A seen element must be present or added. A missed element must be absent or removed. */
 function supplyOf(elements: Elements): Supply {
   const there = new ByValue<true>();
   const added = new ByValue<true>();
@@ -102,17 +102,17 @@ function supplyOf(elements: Elements): Supply {
   };
 }
 
-/** What a call that looks says of an element: whether it is there. */
+/** Returns a predicate that is true for the elements that a read returned. */
 function seenBy({ value }: ModelCall): (element: Json) => boolean {
   const seen = new ByValue<true>();
   for (const element of isList(value) ? value : []) seen.set(element, true);
   return (element) => seen.get(element) === true;
 }
 
-/** Looks at elements, in all reads, beyond which it is not worth it. */
+/** Maximum of elements times reads. Beyond it, computing predecessors costs too much. */
 const MOST_LOOKS = 4_000_000;
 
-/** An element that is never removed is added after all that missed it, and then at once. */
+/** An element that is never removed can be added right after all the reads that missed it. */
 function settled(calls: readonly ModelCall[]): readonly (readonly number[] | null)[] {
   const missedBy = new ByValue<number[] | null>();
   for (const call of calls) {
@@ -137,7 +137,7 @@ function settled(calls: readonly ModelCall[]): readonly (readonly number[] | nul
   });
 }
 
-/** Where an element is, or would be: by halving. */
+/** Binary search for the element's index or insertion point. */
 function placeOf(elements: Elements, element: Json): number {
   const text = canonical(element);
   let [low, high] = [0, elements.length];
@@ -153,7 +153,7 @@ function isOnce(element: Json, place: number, elements: Elements): boolean {
   return place === 0 || !same(element, elements[place - 1] ?? null);
 }
 
-/** Sets have one spelling, so that equal ones are equal. */
+/** Sorts the elements, so that equal sets have the same representation. */
 function inOrder(elements: Elements): Elements {
   return elements.toSorted((a, b) => compareNames(canonical(a), canonical(b)));
 }

@@ -24,11 +24,11 @@ it.each<readonly [Json, string]>([
   ['a\u202eb', '"a\\u202eb"'],
   ['\u001b[2J', '"\\u001b[2J"'],
   [['4', 4], '["4",4]'],
-])('%j reads %s', (value, text) => {
+])('formats %j as %s', (value, text) => {
   expect(shown(value)).toBe(text);
 });
 
-it('tells one text with a comma from two', () => {
+it('distinguishes one string with a comma from two strings', () => {
   expect(listed(['a, b', 'c'])).toBe('"a, b", c');
 });
 
@@ -43,13 +43,13 @@ it.each<readonly [Json, string]>([
   ['"4"', 'holds "\\"4\\""'],
   ['sedan', 'holds sedan'],
   ['\n', 'holds "\\n"'],
-])('in a history with numbers %j is told as “%s”', (value, words) => {
+])('in a history with numbers, describes %j as “%s”', (value, words) => {
   const model = tellingApart(register, [write(7), write(value)]);
   expect(model.words(value)).toBe(words);
   expect(`holds ${model.operations['write']!.object(write(value))}`).toBe(words);
 });
 
-it('in a history of texts needs no quotes, but does if something else was there at first', () => {
+it('quotes nothing in a history of strings, unless an initial value is not one', () => {
   expect(tellingApart(register, [write('4')]).words('4')).toBe('holds 4');
   expect(tellingApart(register, [write('4')], { x: 4 }).words('4')).toBe('holds "4"');
 });

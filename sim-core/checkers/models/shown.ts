@@ -1,7 +1,7 @@
 /**
- * Values as people read them. A text stands without quotes where it can be nothing else: `sedan`,
- * but `"tea 2, milk 1"`, `""`, `"\n"`, and `"nothing"` beside what is not there. Where a history
- * has texts and numbers it is `"4"` beside the number 4 (`tellingApart`).
+ * Value formatting for verdicts. A string has no quotes if it is unambiguous, such as `sedan`.
+ * Quotes are needed for `"tea 2, milk 1"`, `""`, `"\n"` and `"nothing"` (null is shown as nothing).
+ * If a history mixes strings and numbers, the string `"4"` is also quoted (`withQuotedStrings`).
  */
 import { canonical, type Json } from '../../base/json.ts';
 import type { AnyModel } from './all.ts';
@@ -10,14 +10,14 @@ import type { ModelCall, ValueKind } from './model.ts';
 const MOST_LISTED = 8;
 const MOST_SHOWN = 60;
 
-/** "1, 2, 3", and of many how many more. */
+/** Formats a list as "1, 2, 3". A long list ends with the number of omitted values. */
 export function listed(values: readonly Json[]): string {
   const told = values.slice(0, MOST_LISTED).map(shown);
   const more = values.length - MOST_LISTED;
   return more > 0 ? `${told.join(', ')} and ${more} more` : told.join(', ');
 }
 
-/** Of long ones the start. */
+/** Formats a value, truncating a long one. */
 export function shown(value: Json): string {
   if (value === null) return 'nothing';
   if (typeof value !== 'string') return shortened(visible(canonical(value)));
@@ -25,8 +25,8 @@ export function shown(value: Json): string {
 }
 
 /**
- * The model, for a history whose values are not all texts: one that looks like a number, a list or
- * `true` stands in quotes in all its words.
+ * Adapts a model to a history that has non-string values. Its descriptions then quote every string
+ * that looks like a number, a list or a boolean.
  */
 export function tellingApart(
   model: AnyModel,
@@ -56,7 +56,7 @@ export function tellingApart(
   };
 }
 
-/** Whether it is, or has in it, anything but texts and nothing. */
+/** True if the value is or contains anything other than strings and null. */
 function hasOthers(value: Json): boolean {
   if (Array.isArray(value)) return value.some(hasOthers);
   return value !== null && typeof value !== 'string';
@@ -67,7 +67,7 @@ function marked<Call extends ModelCall>(call: Call): Call {
   return { ...call, args: Object.fromEntries(args), value: markedIn(call.value) };
 }
 
-/** What is within an object or a list of a list is written as JSON, and has its quotes. */
+/** Strings inside an object or a nested list are formatted as JSON, so they already have quotes. */
 function markedIn(value: Json): Json {
   if (Array.isArray(value))
     return value.map((one: Json) => (Array.isArray(one) ? one : markedIn(one)));
@@ -75,7 +75,7 @@ function markedIn(value: Json): Json {
   return isLikeOther(value) ? JSON.stringify(value) : value;
 }
 
-/** What cannot be seen, written out: a line break is `\n`. */
+/** Escapes invisible characters, so that a line break appears as `\n`. */
 export function visible(text: string): string {
   const written = text.replace(/[\p{Cc}\p{Cs}]/gu, (sign) => JSON.stringify(sign).slice(1, -1));
   return written.replace(
@@ -84,18 +84,18 @@ export function visible(text: string): string {
   );
 }
 
-/** Also marks that turn the direction of what follows. */
+/** Includes the bidirectional control characters. */
 const UNSEEN = /[\u007f-\u00a0\u200b\u200e\u200f\u2028-\u202e\u2060-\u2069\ufeff]/g;
 
-/** In a sentence it could not be told where it begins and ends. */
+/** True if the string would be ambiguous without quotes. */
 function needsQuotes(text: string): boolean {
   return text === 'nothing' || UNBOUNDED.test(text);
 }
 
-/** Empty, with blanks or commas, or with signs that are not seen. */
+/** Matches an empty string, or one with spaces, commas or invisible characters. */
 const UNBOUNDED = /^$|[\s,]|[\p{Cc}\p{Cs}\u200b\u200e\u200f\u2028-\u202e\u2060-\u2069\ufeff]/u;
 
-/** A number, true, a list, an object, or something in quotes. */
+/** True if the string looks like a number, boolean, list, object or quoted string. */
 function isLikeOther(text: string): boolean {
   const isNumber = /\S/.test(text) && !Number.isNaN(Number(text));
   return isNumber || /^(?:true|false|null)$|^[[{"]/.test(text);

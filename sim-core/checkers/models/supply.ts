@@ -1,40 +1,42 @@
 /**
- * What calls could make of an object: a necessary condition, and so a short way to "no". It is
- * asked of a whole history, where it finds answers that nothing could have brought about, and by a
- * search of each state, which it leaves where the next answer has become impossible.
+ * Supplies. A supply over-approximates the results that a set of calls could produce, so it is a
+ * quick way to refute a history. On a whole history, it finds results that no call could have
+ * produced. During a search, it prunes states from which the next result is impossible.
  */
 import type { Json } from '../../base/json.ts';
 import { ByValue } from '../by-value.ts';
 import type { ModelCall } from './model.ts';
 
-/** Begins with a state, and takes calls in that may come after it, in whatever order. */
+/** Starts from a state, and collects the calls that may follow in any order. */
 export interface Supply {
   add(call: ModelCall): void;
   /**
-   * False: however many of these calls were carried out, and in whatever order, this one cannot end
-   * as it did. True says nothing.
+   * False if no subset of the added calls, in any order, allows this call's result. True proves
+   * nothing.
    */
   allows(call: ModelCall): boolean;
 }
 
-/** A call on an object that holds one value. */
+/** A call on a cell, which is an object that holds one value. */
 export interface CellCall {
-  /** It ends so only if the object holds this. */
+  /** The value that the cell must hold for the call to have its result. */
   readonly needs?: Json;
-  /** What the object holds afterwards, if the call changes it. */
+  /** The value that the cell holds afterwards, if the call changes it. */
   readonly brings?: Json;
-  /** It changes the object only if that holds this; left out, that is what it needs. */
+  /** The value that the cell must hold for the call to change it. The default is `needs`. */
   readonly from?: Json;
-  /** Values that it tells from others, beside what it needs; of `all` any two differ. */
+  /**
+   * Values besides `needs` that the call distinguishes. `all` means that it distinguishes any two.
+   */
   readonly asks?: readonly Json[] | 'all';
 }
 
 export type CellOf = (call: ModelCall) => CellCall;
 
-/** Of an object that holds one value: it is there already, or some call brings it. */
+/** Supply for a cell: a value must be the initial one or be written by some call. */
 export function cellSupply(cellOf: CellOf, state: Json): Supply {
   const values = new ByValue<true>();
-  /** What would be brought, by the value from which it would be. */
+  /** Values that conditional writes would produce, keyed by the value that they require. */
   const waiting = new ByValue<Json[]>();
   const reach = (first: Json): void => {
     const reached = [first];
@@ -62,7 +64,7 @@ export function cellSupply(cellOf: CellOf, state: Json): Supply {
   };
 }
 
-/** Values that no call asks about are one: the first of them that comes up stands for all. */
+/** Merges all values that no call distinguishes. The first one encountered represents the rest. */
 export function cellAlike(
   cellOf: CellOf,
   calls: readonly ModelCall[],

@@ -14,7 +14,7 @@ import { converges, type Convergence, type Settled } from './converges.ts';
 const WORDS: ClaimWords = {
   name: 'converges',
   kind: 'eventually',
-  sentence: 'Once a core is healed, its clients are answered.',
+  sentence: 'After a core is healed, its clients get responses.',
   source: 'TigerBeetle, VOPR: liveness mode',
 };
 
@@ -24,26 +24,26 @@ function verdict(story: readonly Said[], convergence?: Convergence, cut = false)
   return judged(converges(WORDS, convergence), story, cut);
 }
 
-describe('a healed core converges', () => {
-  it('if what its clients had asked and what they ask from then on is answered', () => {
+describe('convergence of a healed core', () => {
+  it('holds if operations from before and after the healing complete', () => {
     const before = [begins('A', 'A#1'), healed, ends('A', 'A#1')];
     expect(verdict([...before, begins('A', 'A#2'), ends('A', 'A#2', 'fail')])).toEqual({
       outcome: 'holds',
-      sentence: '2 operations of the core answered after the healing.',
+      sentence: 'The core completed 2 operations after it was healed.',
       witness: [1],
       premises: 2,
     });
   });
 
-  it('not if an operation is open at the end: then it says what each node waits for', () => {
+  it('is violated by an open operation, and lists what each node waits for', () => {
     const timer = event('timerSet', { node: 'S', type: 'heartbeat' });
     const story = [crashes('T'), healed, timer, begins('A', 'A#1')];
     const each = [
-      'A waited for an answer to its put of car (begun at 0.003 ms)',
+      'A waited for a response to its put of car (begun at 0.003 ms)',
       'S waited for its timer heartbeat (for 0.001 ms)',
-      'T was down from 0 ms on.',
+      'T had been down since 0 ms.',
     ];
-    const what = "A's put of car, begun at 0.003 ms, was not answered";
+    const what = "A's put of car, begun at 0.003 ms, got no response";
     const sentence = `${what}: ${each.join('; ')}`;
     expect(verdict(story)).toEqual({ outcome: 'violated', sentence, witness: [1, 3], premises: 1 });
     const closed = caused(ends('A', 'A#1', 'info'), 3);
@@ -51,22 +51,22 @@ describe('a healed core converges', () => {
     expect(verdict(story, {}, true)).toMatchObject({ outcome: 'unknown', sentence });
   });
 
-  it('not if a client gives up what it asked after the healing', () => {
+  it('is violated if a client gives up an operation begun after the healing', () => {
     const story = [healed, begins('A', 'A#1'), ends('A', 'A#1', 'info')];
     const { outcome, sentence, witness } = verdict(story);
     expect({ outcome, witness }).toEqual({ outcome: 'violated', witness: [0, 1, 2] });
-    expect(sentence).toContain('was not answered, and it gave up at 0.002 ms: A waited for');
+    expect(sentence).toContain('got no response, and the client gave up at 0.002 ms: A waited for');
     expect(verdict([begins('A', 'A#1'), healed, ends('A', 'A#1', 'info')]).outcome).toBe('holds');
-    // Where the run was cut off, only what may still come is unknown.
+    // In a truncated run, only an operation that may still complete is unknown.
     expect(verdict(story, {}, true)).toEqual(verdict(story));
   });
 
-  it('whatever becomes of others, and of what died with its client before', () => {
+  it('ignores other nodes, and operations of a client that crashed earlier', () => {
     expect(verdict([healed, begins('B', 'B#1')]).outcome).toBe('holds');
     expect(verdict([begins('A', 'A#1'), crashes('A'), healed]).outcome).toBe('holds');
   });
 
-  it('within the time that an answer may take', () => {
+  it('allows the given time for a response', () => {
     const story = [begins('A', 'A#1'), healed, event('note', {}), event('note', {})];
     expect(verdict(story, { within: 2 }).outcome).toBe('violated');
     expect(verdict(story, { within: 3 }).outcome).toBe('holds');
@@ -75,12 +75,11 @@ describe('a healed core converges', () => {
     );
   });
 
-  it('if what is to be settled is', () => {
+  it('requires the settled condition', () => {
     const convergence = { settled: hits(1) };
     expect(verdict([healed, executes('S', 'r')], convergence)).toMatchObject({
       outcome: 'holds',
-      sentence:
-        '0 operations of the core answered after the healing, and what is to be settled is.',
+      sentence: 'The core completed 0 operations after it was healed, and it converged.',
       premises: 1,
     });
     expect(verdict([healed], convergence)).toMatchObject({
@@ -90,13 +89,13 @@ describe('a healed core converges', () => {
     });
   });
 
-  it('says so if nothing was healed', () => {
+  it('holds vacuously if nothing was healed', () => {
     expect(verdict([begins('A', 'A#1')])).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 });
 
 describe('tiny worlds', () => {
-  it('converge: the nodes left of a gossip are answered, whatever happened before', () => {
+  it('converge in gossip once all nodes are healed, whatever happened before', () => {
     fc.assert(
       fc.property(anyGossip(6), (tiny) => {
         const names = tiny.nodes.map(({ name }) => name);
@@ -111,18 +110,18 @@ describe('tiny worlds', () => {
     );
   });
 
-  it('cannot where a node outside the core is down, and is asked', () => {
+  it('do not converge if the core calls a crashed node outside it', () => {
     const script: TimedFault[] = [
       { at: 100, fault: { type: 'crash', node: 'B' } },
       { at: 200, fault: { type: 'liveness', core: ['A'] } },
     ];
     const [said] = run({ nodes: gossips(['A', 'B'], 2), script });
     expect(said).toMatchObject({ outcome: 'violated' });
-    expect(said?.sentence).toMatch(/^A's ask of news, begun at .* ms, was not answered/);
-    expect(said?.sentence).toContain('B was down from 0.1 ms on.');
+    expect(said?.sentence).toMatch(/^A's ask of news, begun at .* ms, got no response/);
+    expect(said?.sentence).toContain('B had been down since 0.1 ms.');
   });
 
-  it('hit the ball as often as they are to, if it was not lost before', () => {
+  it('converge in ping-pong unless the ball was lost before the healing', () => {
     const game = pingPong(5, { talks: true });
     const heal: TimedFault = { at: 100, fault: { type: 'liveness', core: ['A', 'B'] } };
     const wall: TimedFault = {

@@ -1,12 +1,13 @@
 /**
- * Convergence: a core of nodes is healed, all other faults stay for good, and from then on the core
- * has to make progress. What its clients have asked for is answered by the end of the run, and what
- * the protocol calls settled holds. If not, the verdict says what each node waited for.
+ * Convergence in liveness mode. A core of nodes is healed while all other faults become permanent,
+ * and the core must then make progress. Its clients' operations must complete by the end of the
+ * run, and the protocol's `settled` condition must hold. On a violation, the verdict lists what
+ * each node was waiting for.
  *
  *     faults, faults, faults │ the core is healed
  *     ───────────────────────┼──────────────────────────────────────────────┤ end
  *         A  |-----get-------│--ok                |---put---ok       |-put--│
- *                            │ to be answered         to be answered   too young to be judged
+ *                            │ must complete          must complete    too recent to check
  */
 import { compareNames, type NodeId } from '../../base/names.ts';
 import { timeWords, type Instant, type Micros } from '../../base/time.ts';
@@ -26,16 +27,16 @@ import { inOrder } from '../stated.ts';
 import { NodeWaits, type OpenWait } from './node-waits.ts';
 
 export interface Convergence {
-  /** How long an answer may take: what was begun, or healed, later before the end is not judged. */
+  /** Time allowed for a response. Operations or a healing closer to the end are not checked. */
   readonly within?: Micros;
   readonly settled?: Settled;
 }
 
-/** What a protocol calls settled, by what its nodes state. */
+/** A protocol's condition for having converged, based on the facts that its nodes report. */
 export interface Settled {
-  /** "No leader was known". */
+  /** The verdict if the condition is false: "No leader was known". */
   readonly otherwise: string;
-  /** A fresh monitor of a run: it sees all events, and is asked at the end. */
+  /** Creates a monitor for one run. It sees all events and is queried at the end. */
   watch(): { see(event: TraceEvent): void; holds(core: readonly NodeId[]): boolean };
 }
 
@@ -74,23 +75,23 @@ class Converges implements Monitor {
   verdict(run: RunEnd): Judgement {
     const { healing, answered, settled, broken } = this;
     if (healing === null)
-      return holds('No core of nodes was healed: there is nothing to judge.', 0);
+      return holds('No core of nodes was healed, so there is nothing to check.', 0);
     const premises = answered + (settled ? 1 : 0);
-    // A client that gave up is not answered any more, however the run ends.
+    // A client that gave up never gets a response, however the run ends.
     if (broken) return { ...broken, premises: premises + 1 };
     const due = this.openAtTheEnd(healing) ?? this.unsettled(healing);
     if (due) {
       const { sentence, witness } = due;
       return run.cut ? unknown(sentence, witness) : { ...due, premises: premises + 1 };
     }
-    const answers = `${count(answered, 'operation')} of the core answered after the healing`;
-    const rest = settled ? ', and what is to be settled is' : '';
+    const answers = `The core completed ${count(answered, 'operation')} after it was healed`;
+    const rest = settled ? ', and it converged' : '';
     return holds(`${answers}${rest}.`, premises, [healing.event]);
   }
 
   /**
-   * A client that gives up was not answered. What it had asked before the healing is not counted:
-   * faults may have taken its last message, and it need not send another.
+   * A client that gives up got no response. Operations from before the healing do not count,
+   * because a fault may have dropped their last message and the client need not resend it.
    */
   private end(event: TraceEvent): void {
     const { healing } = this;
@@ -98,7 +99,7 @@ class Converges implements Monitor {
     if (!healing || !operation || !healing.core.includes(event.node)) return;
     if (event.why !== 'info') this.answered++;
     else if (event.cause !== operation.event && healing.event < operation.event) {
-      const gaveUp = `and it gave up at ${timeWords(event.at)}`;
+      const gaveUp = `and the client gave up at ${timeWords(event.at)}`;
       const witness = [healing.event, operation.event, event.index];
       this.broken ??= violated(this.sentence(unanswered(operation), gaveUp), witness);
     }
@@ -127,7 +128,7 @@ class Converges implements Monitor {
   }
 }
 
-/** "B's put of car, begun at 12 ms, was not answered" */
+/** Describes an incomplete operation: "B's put of car, begun at 12 ms, got no response". */
 function unanswered({ node, at, words }: OpenWait): string {
-  return `${node}'s ${words}, begun at ${timeWords(at)}, was not answered`;
+  return `${node}'s ${words}, begun at ${timeWords(at)}, got no response`;
 }

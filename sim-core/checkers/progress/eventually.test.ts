@@ -6,7 +6,7 @@ import { eachEventually, eventually, notYet, onOperationEnd } from './eventually
 
 const WORDS: ClaimWords = { name: 'it-happens', kind: 'eventually', sentence: '', source: '' };
 
-describe('what is to happen eventually', () => {
+describe('an eventually claim', () => {
   const claim = eventually(
     WORDS,
     () =>
@@ -15,19 +15,19 @@ describe('what is to happen eventually', () => {
     'It did not happen.',
   );
 
-  it('holds from the first time on', () => {
+  it('holds from the first occurrence', () => {
     const story = [begins('A', 'A#1'), executes('S1', 'A#1'), executes('S2', 'A#1')];
     expect(judged(claim, story)).toEqual(holds('S1 did it.', 1, [1]));
   });
 
-  it('is violated if it never does, and unknown if the run was cut off', () => {
+  it('is violated if nothing happens, and unknown if the run was truncated', () => {
     const sentence = 'It did not happen.';
     const never = { outcome: 'violated', sentence, witness: [1], premises: 1 };
     expect(judged(claim, [begins('A', 'A#1'), ends('A', 'A#1')])).toEqual(never);
     expect(judged(claim, [], true)).toMatchObject({ outcome: 'unknown', witness: [] });
   });
 
-  it('may be said of operations, which are looked at when they end', () => {
+  it('can check operations when they end', () => {
     const ok = onOperationEnd(({ outcome, ended }) =>
       outcome === 'ok' ? holds('', 1, [ended]) : null,
     );
@@ -40,7 +40,7 @@ describe('what is to happen eventually', () => {
     expect(judged(eventually(WORDS, ok, ''), story).witness).toEqual([3]);
   });
 
-  it('looks at every run afresh', () => {
+  it('creates a new observer for every run', () => {
     const second = eventually(
       WORDS,
       () => {
@@ -54,7 +54,7 @@ describe('what is to happen eventually', () => {
   });
 });
 
-describe('what each client is to see', () => {
+describe('an eventually claim for each client', () => {
   const claim = eachEventually(WORDS, ['A', 'B'], () => {
     let ended = 0;
     return {
@@ -66,11 +66,11 @@ describe('what each client is to see', () => {
   const [a, b] = ['A', 'B'].map((node) => [begins(node, node), ends(node, node)]);
   const fails = [begins('B', 'B#0'), ends('B', 'B#0', 'fail')];
 
-  it('holds when the last of them has, and shows the last time of each', () => {
+  it('holds once all clients pass, with each one’s last pass as the witness', () => {
     expect(judged(claim, [...b!, ...a!, ...fails, ...b!])).toEqual(holds('Both, of 4.', 2, [3, 7]));
   });
 
-  it('is not there while one of them has not', () => {
+  it('does not hold while a client has not passed', () => {
     const story = [...a!, ...fails];
     expect(judged(claim, story)).toMatchObject({ outcome: 'violated', sentence: 'B did not.' });
     expect(judged(claim, story, true)).toMatchObject({ outcome: 'unknown', witness: [1] });
@@ -78,7 +78,7 @@ describe('what each client is to see', () => {
   });
 });
 
-it('what did not happen shows what there was of it', () => {
+it('a missing event is reported with the witness of partial progress', () => {
   const partly = { witness: [3], premises: 1 };
   expect(notYet('B did not.', { events: 9, cut: false }, partly)).toMatchObject(partly);
   expect(notYet('B did not.', { events: 9, cut: true }, partly)).toMatchObject({

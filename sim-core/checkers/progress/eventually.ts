@@ -1,4 +1,4 @@
-/** Claims that something happens: at some moment of the run, or by its end. */
+/** Liveness claims: something must happen at some point in the run, or by its end. */
 import type { NodeId } from '../../base/names.ts';
 import {
   holds,
@@ -15,8 +15,8 @@ import { beginLook, memoryOf, type Look, type Looking } from '../look.ts';
 import { inOrder } from '../stated.ts';
 
 /**
- * @param shown makes a judge for a run; the first judgement that it gives stands
- * @param otherwise the judgement if it gives none
+ * @param shown creates the observer for one run, whose first judgement is final
+ * @param otherwise the verdict's sentence if the observer gives no judgement
  * @public
  */
 export function eventually(
@@ -41,7 +41,7 @@ export function eventually(
   };
 }
 
-/** For claims about operations: each is looked at by itself, when it ends. */
+/** Creates an observer that checks each operation separately when it ends. */
 export function onOperationEnd<Found>(
   shown: (ended: HistoryOperation) => Found | null,
 ): () => Look<Found | null> {
@@ -58,18 +58,18 @@ export function onOperationEnd<Found>(
   };
 }
 
-/** Looks at the operations of one run as they end. */
+/** A test that is applied to each operation of a run when it ends. */
 export interface OperationTest {
-  /** Whether this one shows it, for its client. */
+  /** True if the operation satisfies the claim for its client. */
   shows(ended: HistoryOperation): boolean;
-  /** What it has to remember for that; left out: nothing. */
+  /** Returns the state that the test needs. Omitted if the test is stateless. */
   kept?(): Keepable;
   fine(): string;
-  /** @param who "A and B", whose operations did not show it */
+  /** @param who the clients with no passing operation, such as "A and B" */
   otherwise(who: string): string;
 }
 
-/** Every one of these clients has an operation that shows it; its last one is the witness. */
+/** Claims that every client has an operation that passes the test. The last one is the witness. */
 export function eachEventually(
   words: ClaimWords,
   clients: readonly NodeId[],
@@ -103,8 +103,8 @@ export function eachEventually(
 }
 
 /**
- * It did not happen; in a run that was cut off it still might have.
- * @param shown what there was of it; where nothing was, it is seen at the end of the run
+ * Judges something that did not happen: violated, or unknown if the run was truncated.
+ * The witness shows any partial progress. Without one, it is the last event of the run.
  */
 export function notYet(
   sentence: string,

@@ -21,20 +21,20 @@ const ask = sends('B', 'A', 'B#1');
 
 describe('a node waits', () => {
   it.each<[string, Said[], string]>([
-    ['an answer', [begins('A', 'A#1')], 'an answer to its put of car (begun at 0 ms)'],
+    ['a response', [begins('A', 'A#1')], 'a response to its put of car (begun at 0 ms)'],
     ['a timer', [sets], 'its timer patience (for 0.001 ms)'],
-    ['an answer to a blocking call', [awaits('A', 'A#1', 'B')], "B's answer to A#1 (for 0.001 ms)"],
+    ['a reply to a blocking call', [awaits('A', 'A#1', 'B')], "B's reply to A#1 (for 0.001 ms)"],
     ['a lock', [wants('A', 'x')], 'x (for 0.001 ms)'],
     ['a message', [ask], 'ask from B (for 0.001 ms)'],
     [
-      'room',
+      'space on a link',
       [event('blocked', { node: 'A', peer: 'B', why: 'full' })],
-      'room on its link to B (for 0.001 ms)',
+      'space on its link to B (for 0.001 ms)',
     ],
     [
       'an input',
       [event('blocked', { node: 'A', data: { state: 'asking' } })],
-      'what ends its state asking (for 0.001 ms)',
+      'an input in state asking (for 0.001 ms)',
     ],
     [
       'its own work',
@@ -56,42 +56,45 @@ describe('a node waits', () => {
   });
 
   it.each<[string, Said[]]>([
-    ['was answered', [begins('A', 'A#1'), ends('A', 'A#1')]],
-    ['runs out', [sets, event('timerFired', timer)]],
-    ['is cancelled', [sets, event('timerCancelled', timer)]],
-    ['came back', [awaits('A', 'A#1', 'B'), resumes('A', 'A#1')]],
-    ['was granted', [wants('A', 'x'), has('A', 'x')]],
-    ['its thread got', [...THREAD.map((fact) => states('A', { fact, ...SHARE, by: 'A/t' }))]],
+    ['its call completes', [begins('A', 'A#1'), ends('A', 'A#1')]],
+    ['its timer fires', [sets, event('timerFired', timer)]],
+    ['its timer is cancelled', [sets, event('timerCancelled', timer)]],
+    ['its blocking call returns', [awaits('A', 'A#1', 'B'), resumes('A', 'A#1')]],
+    ['its lock is granted', [wants('A', 'x'), has('A', 'x')]],
     [
-      'is what another wants',
+      'its thread gets the lock',
+      [...THREAD.map((fact) => states('A', { fact, ...SHARE, by: 'A/t' }))],
+    ],
+    [
+      'the wait belongs to another node',
       [states('A', { fact: 'wants', resource: 'x', mode: 'shared', by: 'B' })],
     ],
-    ['arrived', [ask, delivers(0, 'A')]],
-    ['was lost', [ask, caused(event('lose', { node: 'A' }), 0)]],
+    ['the message arrives', [ask, delivers(0, 'A')]],
+    ['the message is lost', [ask, caused(event('lose', { node: 'A' }), 0)]],
     [
-      'is done',
+      'its work is done',
       [
         event('take', { node: 'A', part: 'p', type: 'get' }),
         event('step', { node: 'A', part: 'p' }),
       ],
     ],
-    ['was its instance’s', [sets, event('close', { node: 'A', peerPart: 'client' })]],
-  ])('no more for what %s', (_, story) => {
+    ['the waiting instance closes', [sets, event('close', { node: 'A', peerPart: 'client' })]],
+  ])('for nothing if %s', (_, story) => {
     expect(after(story)).toBe('A waited for nothing');
   });
 
-  it('for what a thread of it wants', () => {
+  it('for a resource that one of its threads wants', () => {
     const thread = states('A', { fact: 'wants', ...SHARE, by: 'A/t' });
     expect(after([thread])).toBe('A waited for x (for 0 ms)');
   });
 
-  it('for a copy of a message that has arrived', () => {
+  it('for a duplicate of a delivered message', () => {
     const story = [ask, delivers(0, 'A'), doubles(0, 'B', 'A', 'B#1')];
     expect(after(story)).toBe('A waited for ask from B (for 0 ms)');
     expect(after([...story, delivers(0, 'A', 1)])).toBe('A waited for nothing');
   });
 
-  it('for a message that is held back, and by what', () => {
+  it('for a held message, and names the obstacle', () => {
     const held = { node: 'A', peer: 'B', type: 'ask', why: 'partition' };
     const delayed = (by: number | null) => caused(event('delay', { ...held, data: { by } }), 0);
     expect(after([ask, delayed(null)])).toBe(
@@ -100,7 +103,7 @@ describe('a node waits', () => {
     expect(after([ask, delayed(5)])).toBe('A waited for ask from B (for 0.001 ms)');
   });
 
-  it('for an answer still when the run is over, and the kernel closes its operations', () => {
+  it('for a response even after the kernel closes its operations at the end', () => {
     expect(after([begins('A', 'A#1'), caused(ends('A', 'A#1', 'info'), 0)])).toContain(
       'put of car',
     );
@@ -108,18 +111,18 @@ describe('a node waits', () => {
   });
 });
 
-describe('a node does nothing', () => {
-  it('while it is down, and has forgotten everything when it restarts', () => {
+describe('a node is idle', () => {
+  it('while it is down, and loses its waits when it restarts', () => {
     const story = [sets, begins('A', 'A#1'), ask, crashes('A')];
-    expect(after(story)).toBe('A was down from 0.003 ms on');
+    expect(after(story)).toBe('A had been down since 0.003 ms');
     expect(after([...story, event('restart', { node: 'A' })])).toBe(
       'A waited for ask from B (for 0.002 ms)',
     );
   });
 
-  it('while it is paused, and waits on when it goes on', () => {
+  it('while it is paused, and keeps its waits when it resumes', () => {
     const story = [sets, event('pause', { node: 'A' })];
-    expect(after(story)).toBe('A was paused from 0.001 ms on');
+    expect(after(story)).toBe('A had been paused since 0.001 ms');
     expect(after([...story, event('resume', { node: 'A' })])).toContain('its timer patience');
   });
 });

@@ -1,7 +1,7 @@
 /**
- * What each node waits for, at any moment of a run: whether it is down or paused, what it asked for
- * and has not got, what is on its way to it, which of its timers run. Fed by events alone, for the
- * sentence of a verdict that says that there is no progress.
+ * Per-node wait tracking, for verdicts about a lack of progress. Using only events, it tracks
+ * whether each node is down or paused, its outstanding requests, the messages in flight to it and
+ * its running timers.
  */
 import { canonical, type Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -11,31 +11,32 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { stated } from '../stated.ts';
 import { nodeOf } from '../waiting/wait-for.ts';
 
-/** Something that a node waits for, with the event at which it began. */
+/** Something that a node waits for, with the event at which the wait began. */
 export interface OpenWait {
   readonly node: NodeId;
   readonly part: string;
   readonly event: number;
   readonly at: Instant;
-  /** "put of car", "patience" */
+  /** A description, such as "put of car" or a timer's name. */
   readonly words: string;
 }
 
-/** The lists that a node's line is made of, in the order in which they are told, and how. */
+/** The kinds of wait in display order, with the wording for each. */
 const LISTS = {
-  calls: { before: 'an answer to its ', since: 'begun at', rest: 'calls' },
-  awaits: { before: '', since: 'for', rest: 'answers' },
+  calls: { before: 'a response to its ', since: 'begun at', rest: 'calls' },
+  awaits: { before: '', since: 'for', rest: 'replies' },
   wants: { before: '', since: 'for', rest: 'resources' },
   held: { before: '', since: 'for', rest: 'states' },
-  work: { before: 'the end of its work on ', since: 'begun at', rest: 'pieces of work' },
+  work: { before: 'the end of its work on ', since: 'begun at', rest: 'tasks' },
   timers: { before: 'its timer ', since: 'for', rest: 'timers' },
   underway: { before: '', since: 'for', rest: 'messages' },
 } as const;
 type List = keyof typeof LISTS;
-const ORDER = Object.keys(LISTS) as List[]; // The table's own fields.
+// The cast is safe because these are the table's own keys.
+const ORDER = Object.keys(LISTS) as List[];
 
 export class NodeWaits {
-  /** "was down", "was paused". */
+  /** Nodes that are down or paused. */
   private readonly out = new Map<NodeId, { readonly words: string; readonly at: Instant }>();
   private readonly lists = new Map<NodeId, Record<List, Map<string, OpenWait>>>();
   private now: Instant | 0 = 0;
@@ -54,7 +55,7 @@ export class NodeWaits {
     return [...this.lists.keys()];
   }
 
-  /** The operation that this event ends, if it is still open. */
+  /** Returns the operation that this event ends, if it is still open. */
   operationOf({ node, n }: Pick<TraceEvent, 'node' | 'n'>): OpenWait | undefined {
     return this.list(node, 'calls').get(String(n));
   }
@@ -63,10 +64,10 @@ export class NodeWaits {
     return [...this.list(node, 'calls').values()];
   }
 
-  /** "S1 was down from 3 ms on", "B waited for its timer patience (for 4 ms)". */
+  /** Describes a node: "S1 had been down since 3 ms", "B waited for its timer retry (for 4 ms)". */
   words(node: NodeId): string {
     const out = this.out.get(node);
-    if (out) return `${node} was ${out.words} from ${timeWords(out.at)} on`;
+    if (out) return `${node} had been ${out.words} since ${timeWords(out.at)}`;
     const all = ORDER.flatMap((name) => this.listWords(node, name));
     return `${node} waited for ${allOf(all.length === 0 ? ['nothing'] : all)}`;
   }
@@ -92,7 +93,7 @@ export class NodeWaits {
     return known;
   }
 
-  // What happens to a node.
+  // Handles node lifecycle events.
 
   private seeNode(event: TraceEvent): void {
     const { kind, node, at, peerPart } = event;
@@ -113,7 +114,7 @@ export class NodeWaits {
     }
   }
 
-  /** An instance is gone, and with it what it waited for. */
+  /** Removes the waits of an instance that has closed. */
   private close(node: NodeId, part: string): void {
     for (const name of ORDER) {
       const list = this.list(node, name);
@@ -121,7 +122,7 @@ export class NodeWaits {
     }
   }
 
-  // Messages. What happens to one is on its receiver's line, and caused by its sending.
+  // Handles message events. After the send, they are on the receiver's lane with the send as cause.
 
   private seeMessage(event: TraceEvent): void {
     const { kind, node, peer, index, cause, copy } = event;
@@ -147,7 +148,7 @@ export class NodeWaits {
     this.listsOf(to).underway.set(id, message);
   }
 
-  /** Without a time it is held until what stops it is gone. */
+  /** A delay without a duration holds the message until the obstacle is removed. */
   private keepBack({ node, cause, copy, type, peer, why, data }: TraceEvent): void {
     const id = `${cause} ${copy}`;
     const message = this.list(node, 'underway').get(id);
@@ -156,7 +157,7 @@ export class NodeWaits {
     this.list(node, 'underway').set(id, { ...message, words });
   }
 
-  // What a node does, and has begun.
+  // Handles operations, timers, processing and blocking.
 
   private seeWork(event: TraceEvent): void {
     const { kind, node, part, type, peerPart } = event;
@@ -188,7 +189,9 @@ export class NodeWaits {
     this.put('calls', String(event.n), lasting(event, what));
   }
 
-  /** What the end of the run closes is not over: the kernel says so by the cause. */
+  /**
+   * An operation closed by the end of the run is still open. Its end has its begin as the cause.
+   */
   private end({ node, n, cause }: TraceEvent): void {
     const calls = this.list(node, 'calls');
     if (calls.get(String(n))?.event !== cause) calls.delete(String(n));
@@ -198,19 +201,19 @@ export class NodeWaits {
     this.list(one.node, name).set(key, one);
   }
 
-  // What it says about itself.
+  // Handles the facts that a node reports.
 
   private seeFact(event: TraceEvent): void {
     const { node } = event;
     const awaits = stated(event, 'awaits');
     if (awaits) {
-      const words = `${awaits.of}'s answer to ${awaits.request}`;
+      const words = `${awaits.of}'s reply to ${awaits.request}`;
       this.put('awaits', `${awaits.by} ${awaits.request}`, lasting(event, words));
     }
     const resumes = stated(event, 'resumes');
     if (resumes) this.list(node, 'awaits').delete(`${resumes.by} ${resumes.request}`);
     const wants = stated(event, 'wants');
-    // What a lock server says of its clients is not what it waits for itself.
+    // A lock server also reports its clients' waits, which are not its own.
     if (wants && nodeOf(wants.by ?? node) === node) {
       this.put('wants', `${wants.by} ${wants.resource}`, lasting(event, wants.resource));
     }
@@ -219,7 +222,7 @@ export class NodeWaits {
   }
 }
 
-/** So many of a kind are named. */
+/** Maximum number of waits of one kind to list. */
 const MOST = 3;
 
 function emptyLists(): Record<List, Map<string, OpenWait>> {
@@ -240,7 +243,7 @@ function lasting({ node, part, index, at }: TraceEvent, words: string): OpenWait
 }
 
 function heldWords({ why, peer, data }: TraceEvent): string {
-  if (why === 'full') return `room on its link to ${peer}`;
+  if (why === 'full') return `space on its link to ${peer}`;
   const { state } = data as { readonly state: Json };
-  return `what ends its state ${typeof state === 'string' ? state : canonical(state)}`;
+  return `an input in state ${typeof state === 'string' ? state : canonical(state)}`;
 }

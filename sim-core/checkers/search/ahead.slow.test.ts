@@ -12,7 +12,7 @@ import { search } from './search.ts';
 
 const models = MODELS.map((model) => [model.name, model] as const);
 
-/** Where every short way is taken: losses, equal values, and much at once. */
+/** Histories that exercise every optimization: losses, equal values and high concurrency. */
 const CROWDED: HistoryStyle = {
   ...SMALL,
   operations: { least: 5, most: 6 },
@@ -21,15 +21,15 @@ const CROWDED: HistoryStyle = {
   lies: 30,
 };
 
-/** How many of the histories of each kind are tried. */
+/** Number of histories per style. */
 const RUNS = Number(process.env['LIGHTCONE_AHEAD'] ?? 150);
 
-describe.each(models)('of a %s, a search that looks ahead', (_, model) => {
+describe.each(models)('the lookahead search on a %s', (_, model) => {
   it.each([
     ['few values', CROWDED],
     ['few values and few losses', { ...CROWDED, losses: 5, clients: 3 }],
     ['unique values', { ...CROWDED, values: 'unique' }],
-  ] as const)('answers as brute force does, with %s', (_name, style) => {
+  ] as const)('agrees with brute force, with %s', (_name, style) => {
     const answers = new Set<string>();
     const property = fc.property(anyHistory(model, style), ({ history, initial }) => {
       const operations = tellingOperations(model, history);
@@ -44,14 +44,14 @@ describe.each(models)('of a %s, a search that looks ahead', (_, model) => {
   });
 });
 
-describe.each(models)('what a %s says of calls', (_, model) => {
+describe.each(models)('the search hints of a %s', (_, model) => {
   const style = { ...CROWDED, operations: { least: 4, most: 5 } };
 
-  it('rules no answer out that some order brings about', () => {
+  it('never rule out a result that some order produces', () => {
     let ruledOut = 0;
     const unique = { ...style, values: 'unique' } as const;
     forAll(model, unique, (state, calls) => {
-      // One call is left out: what it brought is missing.
+      // One call is omitted, so the value that it wrote is missing.
       const [, asked, ...others] = calls;
       if (!asked) return;
       const supply = model.supply(state);
@@ -66,7 +66,7 @@ describe.each(models)('what a %s says of calls', (_, model) => {
     expect(ruledOut).toBeGreaterThan(0);
   });
 
-  it('takes states for one only if no call tells them apart, whatever comes between', () => {
+  it('merge states only if no sequence of calls distinguishes them', () => {
     forAll(model, style, (state, calls) => {
       const alike = model.alike?.(calls);
       if (!alike) return;
@@ -80,7 +80,7 @@ describe.each(models)('what a %s says of calls', (_, model) => {
   });
 });
 
-it('a call that is settled comes at once, after those that it has to wait for', () => {
+it('a settled call comes right after its predecessors', () => {
   const set = MODELS.find(({ name }) => name === 'set')!;
   const call = (name: string, element: string, value: HistoryOperation['value'] = null) => {
     return { name, args: { element }, outcome: 'ok', value, error: '' } as const;
@@ -119,7 +119,7 @@ function afterAll(
   return now;
 }
 
-/** The calls of histories, and what their object holds first. */
+/** Checks a property for the calls and initial state of random histories. */
 function forAll(
   model: AnyModel,
   style: HistoryStyle,

@@ -1,16 +1,15 @@
 /**
- * A search that looks ahead. It finds the same answer as one that does not, often in a fraction of
- * the steps, but not all states in which a history gets stuck. Four things make it quick:
+ * Search with lookahead. It gives the same result as the plain search, often in far fewer steps,
+ * but does not find every state in which a history gets stuck. It uses four optimizations:
+ * - It prunes a state from which the next result is impossible (`Model.supply`).
+ * - It merges states that no call distinguishes (`Model.mergeStates`), and treats calls with the
+ *   same effect as interchangeable for every kind of object.
+ * - It places a call as early as possible if its effect is never undone and conflicts with no other
+ *   call (`Model.settled`).
+ * - It places a call with an unknown outcome only if that changes what happens next.
  *
- *   - it leaves a state in which the next answer has become impossible (`Model.supply`);
- *   - states that no call tells apart are one (`Model.alike`), and calls that do the same are alike
- *     whatever the object is;
- *   - a call whose effect nothing undoes and no other minds comes as soon as it can
- *     (`Model.settled`);
- *   - a call of unknown outcome is taken only if what comes next would not be the same without it.
- *
- *     A..D  |- append a..d -|                  Of 24 orders of the appends the first four steps
- *     E                       |- get bdca -|   leave one: what is there must begin “bdca”.
+ * For example, if four concurrent appends of a, b, c and d are followed by a get of “bdca”, the
+ * first four steps leave only one of the 24 orders, because the value must be a prefix of “bdca”.
  */
 import { canonical } from '../../base/json.ts';
 import type { HistoryOperation } from '../history.ts';
@@ -20,7 +19,7 @@ import { problemOf, type SearchInput } from './problem.ts';
 import type { Problem } from './search.ts';
 import type { States } from './states.ts';
 
-/** What it costs to ask whether a call is still possible, for each call that may come before it. */
+/** Cost of a feasibility check, in steps per call that may come first. */
 const ASKING = 10;
 
 export function lookingAhead(input: SearchInput, chains: Chains): Problem {
@@ -40,9 +39,11 @@ export function lookingAhead(input: SearchInput, chains: Chains): Problem {
 
 export class Ahead {
   private readonly settled: readonly (readonly number[] | null)[] | null;
-  /** By operation: the next of its chain, from itself on, that may turn out impossible; or -1. */
+  /**
+   * For each operation, the first from it onwards in its chain that may become impossible, or -1.
+   */
   private readonly telling: Int32Array;
-  /** By operation: 1 if it is placed. */
+  /** For each operation, 1 if it is placed. */
   private readonly isPlaced: Uint8Array;
   cost = 0;
 
@@ -52,7 +53,7 @@ export class Ahead {
     private readonly chains: Chains,
     private readonly states: States,
   ) {
-    // What need not be placed holds nothing up.
+    // An operation that need not be placed cannot block another.
     const binds = (number: number): boolean => operations[number]?.ended !== Infinity;
     const settled = model.settled?.(operations) ?? null;
     this.settled = settled && settled.map((before) => before && before.filter(binds));
@@ -70,7 +71,7 @@ export class Ahead {
     this.isPlaced[operation] = isPlaced ? 1 : 0;
   }
 
-  /** Whether it has no choice of its place: it waits for some, and then comes at once. */
+  /** True if the operation's position is fixed: it comes right after its predecessors. */
   isSettled(operation: number): boolean {
     return (this.settled?.[operation] ?? null) !== null;
   }
@@ -80,7 +81,7 @@ export class Ahead {
     return before !== null && before.every((one) => this.isPlaced[one] === 1);
   }
 
-  /** Of the answers that are left, whether the first to be given has become impossible. */
+  /** True if the earliest remaining result has become impossible. */
   isHopeless(heads: Int32Array, state: number): boolean {
     const next = this.nextTelling(heads);
     const operation = this.operations[next];
@@ -115,7 +116,7 @@ function mayBeImpossible(model: AnyModel, { name, outcome }: HistoryOperation): 
   return outcome === 'fail' || returns !== undefined || refusals !== undefined;
 }
 
-/** By operation: the first that does the same to every state. */
+/** Returns, for each operation, the first operation with the same effect on every state. */
 function kindsOf(
   model: AnyModel,
   operations: readonly HistoryOperation[],

@@ -1,7 +1,7 @@
 /**
- * Operations as chains: within one, each began after the one before it had ended, so any order of
- * the history has them in the chain's order, and how far it has come is one place per chain. With
- * few clients that is far less to remember than a bit per operation.
+ * Chain decomposition of a history. Within a chain, each operation begins after the previous one
+ * ends, so every valid order keeps the chain's order. The search's progress is therefore one
+ * position per chain. With few clients, that is much smaller than one bit per operation.
  *
  *     A  |-a-|      |--c--|          a, c
  *     B     |---b---|     |--d--|    b, d
@@ -10,28 +10,28 @@ import { Heap } from '../../base/heap.ts';
 import type { HistoryOperation } from '../history.ts';
 
 export interface Chains {
-  /** By operation: its chain. */
+  /** For each operation, its chain. */
   readonly chainOf: Int32Array;
-  /** By operation: the next one of its chain, or -1. */
+  /** For each operation, the next operation in its chain, or -1. */
   readonly after: Int32Array;
-  /** By chain: its first operation, and its group: real time binds within groups. */
+  /** For each chain, its first operation and its group. Real-time order applies within a group. */
   readonly first: Int32Array;
   readonly groupOf: Int32Array;
   readonly groups: number;
 }
 
 /**
- * As few chains as possible: as many as there are operations open at once. One that never ends has
- * a chain that ends with it. Real time binds all of them.
- * @param operations in the order in which they began
+ * Builds the fewest possible chains, which is the maximum number of concurrent operations. An
+ * operation that never ends is the last of its chain. All chains are in one group.
+ * @param operations in order of invocation
  */
 export function chainsInTime(operations: readonly HistoryOperation[]): Chains {
   return chainsOf([operations.map((_, number) => number)], operations);
 }
 
 /**
- * The same for each client by itself: its program's order is that of its own calls in real time,
- * and none binds two clients. Calls that it has open together are in no order.
+ * Builds chains for each client separately. Program order is the real-time order of a client's own
+ * calls, so its concurrent calls are unordered. Calls of different clients are unordered too.
  */
 export function chainsByClient(operations: readonly HistoryOperation[]): Chains {
   const clients = new Map<string, number[]>();
@@ -43,7 +43,7 @@ export function chainsByClient(operations: readonly HistoryOperation[]): Chains 
   return chainsOf([...clients.values()], operations);
 }
 
-/** @param groups numbers of operations, each group in the order in which they began */
+/** @param groups operation indexes, with each group in order of invocation */
 function chainsOf(
   groups: readonly (readonly number[])[],
   operations: readonly HistoryOperation[],
@@ -64,7 +64,7 @@ function chainsOf(
   return linked(chainOf, groupOf, groups.length);
 }
 
-/** A chain that can go on, once its last operation has ended. */
+/** A chain that can be extended once its last operation has ended. */
 interface Open {
   readonly end: number;
   readonly chain: number;

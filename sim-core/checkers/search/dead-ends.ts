@@ -1,10 +1,10 @@
 /**
- * Lowe's memory ("Testing for linearizability", 2017): what has been placed and what the object is
- * then. A search that comes there again by another order need not go on. Places are compared as
- * they are; the hash only says where to look.
+ * Lowe's memoization ("Testing for linearizability", 2017). The table stores configurations: the
+ * placed operations and the resulting state. The search can backtrack when it reaches one again by
+ * a different order. Configurations are compared in full, so hash collisions are harmless.
  */
 
-/** Thirty-two-bit words that it may fill: a fixed number, so that every machine gives up alike. */
+/** Memory limit in 32-bit words. It is fixed, so that every machine gives up at the same point. */
 const MOST_WORDS = 16_000_000;
 
 export class DeadEnds {
@@ -13,7 +13,7 @@ export class DeadEnds {
   private words: Int32Array;
   private count = 0;
 
-  /** @param width words of a place: one per chain, and the state */
+  /** @param width words per configuration: one per chain, and one for the state */
   constructor(private readonly width: number) {
     this.words = new Int32Array(width << 3);
   }
@@ -22,7 +22,7 @@ export class DeadEnds {
     return (this.count + 1) * (this.width + 3) > MOST_WORDS;
   }
 
-  /** Whether this place is new; from now on it is not. */
+  /** Adds a configuration. Returns true if it is new. */
   add(heads: Int32Array, state: number, hash: number): boolean {
     const mixed = mix(hash ^ Math.imul(state + 1, 0x9e3779b1));
     let slot = mixed & (this.table.length - 1);
@@ -75,7 +75,7 @@ export class DeadEnds {
   }
 }
 
-/** Thirty-two bits of a number, each depending on all of its bits. */
+/** A 32-bit hash in which every output bit depends on every input bit. */
 export function mix(value: number): number {
   let mixed = Math.imul(value ^ (value >>> 16), 0x7feb352d);
   mixed = Math.imul(mixed ^ (mixed >>> 15), 0x846ca68b);

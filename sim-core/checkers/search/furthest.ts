@@ -1,23 +1,23 @@
 /**
- * What a search keeps of how far it got. Where there is no order, this shows why: the operation
- * that was due next, and the orders after which it cannot come.
+ * Record of how far a search got. If no order exists, it explains why: it holds the operation that
+ * was due next, and the partial orders that this operation cannot follow.
  */
 
-/** An order as far as it got, and the state it leads to. */
+/** A partial order and its resulting state. */
 export interface ReachedOrder {
   readonly order: readonly number[];
   readonly state: number;
 }
 
-/** Of the orders that get furthest, so many are kept. */
+/** Maximum number of furthest orders to keep. */
 const MOST_KEPT = 4;
 
-/** The best that was reached: how far, what was due there, in which states, and by which orders. */
+/** The furthest point reached, the operation due there, and the states and orders that reach it. */
 export class Furthest {
   due = -1;
   private far = -1;
   private now = -1;
-  /** By state: the last time that it was met at what was furthest then. */
+  /** For each state, the value of `time` when the state was last seen at the furthest point. */
   private readonly met: number[] = [];
   private time = 0;
   private at: number[] = [];
@@ -28,7 +28,7 @@ export class Furthest {
     return this.at;
   }
 
-  /** The longest first. */
+  /** The stored orders, longest first. */
   get kept(): readonly ReachedOrder[] {
     const kept = this.orders.slice(0, this.count);
     return kept.sort((a, b) => b.order.length - a.order.length);
@@ -49,7 +49,7 @@ export class Furthest {
     this.at.push(state);
   }
 
-  /** Nothing can come after this. */
+  /** Records an order that cannot be extended. */
   end(path: Int32Array, placed: number, state: number): void {
     if (this.now < this.far) return;
     const kept = this.place(placed);
@@ -60,12 +60,12 @@ export class Furthest {
     kept.state = state;
   }
 
-  /** The path is no longer than this now: what was kept of it is the same up to here at most. */
+  /** Notes that the path has shrunk to this length, so stored orders share at most this prefix. */
   forget(length: number): void {
     for (const kept of this.orders) if (kept.same > length) kept.same = length;
   }
 
-  /** A free place, or that of a shorter order. */
+  /** Returns a free slot, or the slot of a shorter order. */
   private place(length: number): Kept | null {
     if (this.count < MOST_KEPT) {
       const kept = (this.orders[this.count] ??= { order: [], state: 0, same: 0 });
@@ -77,7 +77,9 @@ export class Furthest {
   }
 }
 
-/** An order that was kept, and how much of it is still the path: only the rest is written anew. */
+/**
+ * A stored order and the length of the prefix that it shares with the path, which is not copied.
+ */
 interface Kept {
   readonly order: number[];
   state: number;

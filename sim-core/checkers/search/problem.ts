@@ -1,4 +1,4 @@
-/** A history, ready to be searched. */
+/** Search problems: histories converted to the form that the search uses. */
 import type { Json } from '../../base/json.ts';
 import type { HistoryOperation } from '../history.ts';
 import type { AnyModel } from '../models/all.ts';
@@ -7,13 +7,14 @@ import type { Problem } from './search.ts';
 import { States, type Apply } from './states.ts';
 
 /**
- * Steps of search: looks at operations that might come next, and what it takes to tell states
- * apart. About a quarter of a second's worth, and the same answer on every machine.
+ * Default budget in search steps. A step is one check of a candidate operation, and comparing
+ * states also costs steps. The default takes about a quarter of a second. Counting steps instead of
+ * time gives the same result on every machine.
  */
 export const USUAL_BUDGET = 20_000_000;
 
 /**
- * The operations from which something can be learned: no failure that says nothing, no read of
+ * Drops the operations that carry no information: failures other than rejections, and reads with an
  * unknown outcome.
  */
 export function tellingOperations(
@@ -27,16 +28,16 @@ export function tellingOperations(
   });
 }
 
-/** What is to be searched: telling operations, in the order in which they began. */
+/** Input to a search. The operations are informative, and in order of invocation. */
 export interface SearchInput {
   readonly model: AnyModel;
   readonly operations: readonly HistoryOperation[];
   readonly initial: Json;
-  /** By operation: those of one kind do the same; left out, each is of its own. */
+  /** For each operation, its kind. Equal kinds have equal effects. By default, all kinds differ. */
   readonly kinds?: Int32Array;
 }
 
-/** @param apply what operations do, if not what the model says */
+/** @param apply the transition function, if it differs from the model's */
 export function problemOf(
   { model, operations, initial, kinds }: SearchInput,
   chains: Chains,

@@ -1,17 +1,19 @@
 /**
- * Wing and Gong's search ("Testing and Verifying Concurrent Objects", 1993): place the operations
- * one after the other; next may come any that began before every other one left has ended.
+ * Wing and Gong's search ("Testing and Verifying Concurrent Objects", 1993). It places operations
+ * one at a time. An operation may come next if it began before every other remaining one ended.
  *
- *     A  |--- write 1 ---|           next may come: write 1, read 1 or write 2, for nothing that
- *     B        |-- read 1 --|        is left ended before any of them began
+ *     A  |--- write 1 ---|           any of the three may come next, because no remaining
+ *     B        |-- read 1 --|        operation ended before it began
  *     C                |------ write 2 ------|
  *
- * Four things make it quick. Lowe's memory of dead ends. Operations that change nothing are placed
- * as soon as they can be: whatever order goes on without one goes on with it as well. Of two that
- * do the same only the one that ends sooner is tried. And the one that ends soonest is tried first.
+ * It uses four optimizations:
+ * - It memoizes dead ends (Lowe).
+ * - It places read-only operations as early as possible, which never rules out a continuation.
+ * - Of two operations with the same effect, it tries only the one that ends first.
+ * - It tries the operation that ends first before the others.
  *
- * It is exponential in the operations that are open at once, at worst, and so it gives up after a
- * number of steps, the same on every machine.
+ * The worst case is exponential in the number of concurrent operations. The search therefore gives
+ * up after a fixed number of steps, which is the same on every machine.
  */
 import { DeadEnds, mix } from './dead-ends.ts';
 import type { Ahead } from './ahead.ts';
@@ -23,32 +25,32 @@ export interface Problem {
   readonly chains: Chains;
   readonly states: States;
   readonly initial: number;
-  /** By operation, in the order in which they began; an end may be `Infinity`. */
+  /** Times of each operation, in order of invocation. An end may be `Infinity`. */
   readonly begun: Float64Array;
   readonly ended: Float64Array;
-  /** By operation: 1 if it changes nothing, whatever it finds. */
+  /** For each operation, 1 if it never changes the state. */
   readonly pure: Uint8Array;
   /**
-   * By operation: those of one kind do the same to every state. Only where all are of one group:
-   * what each client has in its program does not change places with another's.
+   * For each operation, its kind. Equal kinds have the same effect on every state. Kinds may be
+   * shared only if there is one group, because operations of different programs cannot be swapped.
    */
   readonly kinds: Int32Array;
-  /** Where only the answer matters, and not all states in which it gets stuck. */
+  /** Set if only the result matters, and not the full set of stuck states. */
   readonly ahead?: Ahead;
 }
 
 export interface SearchResult {
   readonly answer: 'yes' | 'no' | 'gave up';
   readonly steps: number;
-  /** Whether it gave up because it had no memory left: then more steps would not help. */
+  /** True if the search ran out of memory, in which case more steps would not help. */
   readonly isFull: boolean;
-  /** With yes: all that has to be placed, and maybe more. */
+  /** For `yes`: an order of all required operations, and possibly some optional ones. */
   readonly order: Int32Array;
-  /** Else: orders that get furthest, the longest first, and the states they lead to. */
+  /** Otherwise: the orders that got furthest, longest first, with their resulting states. */
   readonly longest: readonly ReachedOrder[];
-  /** All states in which what is due next cannot come; equal ones may be there several times. */
+  /** All states in which the due operation cannot come next. May contain equal states. */
   readonly states: readonly number[];
-  /** What is due next there: the operation that ends first of those left; -1 with yes. */
+  /** The due operation, which is the remaining one that ends first. -1 for `yes`. */
   readonly due: number;
 }
 
@@ -59,21 +61,21 @@ export function search(problem: Problem, budget: number): SearchResult {
 }
 
 class Search {
-  /** By chain: its next operation, or -1. */
+  /** For each chain, its next operation, or -1. */
   private readonly heads: Int32Array;
   private readonly begun: Float64Array;
   private readonly groupOf: Int32Array;
-  /** What is placed, in order. */
+  /** The placed operations, in order. */
   private readonly path: Int32Array;
   private placed = 0;
-  /** By place in it: the state before. */
+  /** For each position in `path`, the state before it. */
   private readonly before: Int32Array;
-  /** By frame: how much was placed when it was opened, where its choices begin, which is next. */
+  /** For each frame: the path length when it opened, its first choice and its next choice. */
   private readonly framePlaced: Int32Array;
   private readonly frameStart: Int32Array;
   private readonly frameNext: Int32Array;
   private frames = 0;
-  /** Choices of all frames: an operation and the state after it, in turns. */
+  /** The choices of all frames, as pairs of an operation and its resulting state. */
   private readonly choices: number[] = [];
   private chosen = 0;
   private readonly seen: DeadEnds;
@@ -82,13 +84,13 @@ class Search {
   private hash = 0;
   private steps = 0;
   private left = 0;
-  /** Of the operations left, the one that ends first; -1 if none has to be placed. */
+  /** The remaining operation that ends first, or -1 if no operation is required. */
   private due = -1;
-  /** What begins from here on has to wait for what is left: of all, and of each group. */
+  /** Operations that begin at or after the limit must wait. `limits` has one limit per group. */
   private limit = 0;
   private readonly limits: Float64Array;
   private readonly isOneGroup: boolean;
-  /** By kind: when choices were last gathered with one of it among them. */
+  /** For each kind, the value of `gathered` when it was last among the choices. */
   private readonly kindSince: Int32Array;
   private gathered = 0;
 
@@ -134,7 +136,7 @@ class Search {
     return this.steps + this.problem.states.cost + (this.problem.ahead?.cost ?? 0);
   }
 
-  /** Places what changes nothing, or can as well come now, as long as something can be placed. */
+  /** Places read-only and settled operations until no more can be placed. */
   private placeReads(): void {
     const { heads } = this;
     const { pure, states, ahead } = this.problem;
@@ -147,7 +149,7 @@ class Search {
         const next = this.mustWait(chain, head) ? -1 : states.after(this.state, head);
         if (next < 0) continue;
         this.place(head, next);
-        // Something else may have had to wait for this one.
+        // This operation may have blocked another.
         placed = true;
       }
     }
@@ -175,20 +177,23 @@ class Search {
     this.limit = soonest;
   }
 
-  /** Something of its group that is left had ended before it began. */
+  /** True if a remaining operation of the same group ended before this one began. */
   private mustWait(chain: number, head: number): boolean {
     const limit = this.isOneGroup ? this.limit : (this.limits[this.groupOf[chain] ?? 0] ?? 0);
     return (this.begun[head] ?? 0) >= limit;
   }
 
-  /** In real time how much of it is explained; else how much is placed. */
+  /**
+   * Returns the real time explained so far or, with several groups, the number of operations
+   * placed.
+   */
   private far(): number {
     return this.isOneGroup ? this.limit : this.placed;
   }
 
   /**
-   * Goes the one way on, if there is only one. Of several it opens a frame, unless this place was
-   * seen before: then, as at an end, it goes nowhere.
+   * Takes the only choice and returns true, if there is exactly one. With several choices it opens
+   * a frame, unless the configuration was seen before, which counts as a dead end.
    */
   private descend(): boolean {
     const start = this.chosen;
@@ -212,7 +217,7 @@ class Search {
     return this.seen.add(this.heads, this.problem.states.identity(this.state), this.hash);
   }
 
-  /** The last frame that has a choice left takes it; those without are closed. */
+  /** Backtracks to the last frame with a remaining choice, and takes that choice. */
   private takeNext(): boolean {
     for (; this.frames > 0; this.frames--) {
       const frame = this.frames - 1;
@@ -228,7 +233,7 @@ class Search {
     return false;
   }
 
-  /** What may come next and changes something, by its end. */
+  /** Collects the mutations that may come next, sorted by end time. */
   private gatherChoices(start: number): void {
     const { heads } = this;
     const { pure, ended, states, ahead } = this.problem;
@@ -238,7 +243,7 @@ class Search {
       if (head < 0 || pure[head] === 1 || this.mustWait(chain, head)) continue;
       if (ahead?.isSettled(head)) continue;
       const next = states.after(this.state, head);
-      // What need not have happened is not placed where it would make no difference.
+      // Skip an optional operation that would not change the state.
       if (next < 0 || (next === this.state && ended[head] === Infinity)) continue;
       if (without >= 0 && states.after(without, head) === next) continue;
       this.choose(start, head, next);
@@ -246,7 +251,7 @@ class Search {
     this.keepSoonest(start);
   }
 
-  /** If what was placed last need not have happened: the state without it; else -1. */
+  /** Returns the state before the last placed operation if that was optional, or else -1. */
   private stateWithoutLost(): number {
     const last = this.path[this.placed - 1] ?? -1;
     if (this.placed === 0 || this.problem.ended[last] !== Infinity) return -1;
@@ -255,8 +260,8 @@ class Search {
   }
 
   /**
-   * Of the choices of one kind only the first, which ends soonest: of two that do the same, the
-   * later one can always come where the sooner one did.
+   * Keeps only the choice of each kind that ends first. Of two operations with the same effect, the
+   * one that ends later can always take the other's position.
    */
   private keepSoonest(start: number): void {
     const { choices, kindSince } = this;
@@ -276,7 +281,7 @@ class Search {
     this.chosen = kept;
   }
 
-  /** In its place among the choices since `start`, by its end. */
+  /** Inserts a choice among those from `start` on, sorted by end time. */
   private choose(start: number, operation: number, next: number): void {
     const { choices } = this;
     const { ended } = this.problem;

@@ -1,32 +1,32 @@
-/** States of a sequential object as small numbers. */
+/** State interning. The search represents the states of an object as small integers. */
 import { canonical, type Json } from '../../base/json.ts';
 import type { HistoryOperation } from '../history.ts';
 import type { Next } from '../models/model.ts';
 
 export type Apply = (state: Json, operation: HistoryOperation) => Next<Json>;
 
-/** What it costs to try an operation in a new state, in steps of search. */
+/** Cost of applying an operation to a new state, in search steps. */
 const TRYING = 8;
 
-/** What it costs to write a state down, for each character. */
+/** Cost of serializing a state, per character. */
 const WRITING = 4;
 
-/** Bytes that states may take, estimated: a fixed number, so that every machine gives up alike. */
+/** Limit on the estimated bytes of all states. It is fixed, so every machine gives up equally. */
 const MOST_BYTES = 128_000_000;
 
-/** What a state takes besides what is in it, with its places in maps and lists. */
+/** Overhead per state in bytes, including its entries in maps and lists. */
 const EACH = 100;
 
 export class States {
-  /** What all that was worth, in steps of search. */
+  /** Total cost so far, in search steps. */
   cost = 0;
   private bytes = 0;
   private readonly states: Json[] = [];
-  /** Plain values have one number each. Lists and objects may have several: see `identity`. */
+  /** A primitive value has one number. A list or object may have several (see `identity`). */
   private readonly plain = new Map<Json, number>();
   private readonly composed = new Map<string, number>();
   private readonly identities: number[] = [];
-  /** By operation: the state it was last tried in, and what came of it. */
+  /** For each operation, the last state that it was applied to, and the result. */
   private readonly tried: Int32Array;
   private readonly found: Int32Array;
 
@@ -42,7 +42,7 @@ export class States {
     return this.bytes > MOST_BYTES;
   }
 
-  /** The state after this operation, or -1 if it cannot end as it did in this state. */
+  /** Returns the state after the operation, or -1 if its result is impossible in this state. */
   after(state: number, operation: number): number {
     if (this.tried[operation] === state) return this.found[operation] ?? -1;
     const call = this.operations[operation];
@@ -74,15 +74,15 @@ export class States {
     return number;
   }
 
-  /** Letters of a text, items of a list. */
+  /** Returns the length of a string or list. */
   sizeOf(number: number): number {
     const state = this.of(number);
     return typeof state === 'string' || Array.isArray(state) ? state.length : 0;
   }
 
   /**
-   * Equal states have the same. It is asked only where orders may meet: to write down a long list
-   * after every operation is what would take the time.
+   * Returns a number that is the same for equal states. The search calls this only where orders may
+   * meet, because serializing a long list after every operation would dominate the run time.
    */
   identity(number: number): number {
     const state = this.of(number);

@@ -13,7 +13,7 @@ describe('each session guarantee', () => {
     [
       'read your writes',
       [...writes('A#1', 'car 2'), ...reads('A#2', 'car 1')],
-      'A read version 1 of car after its put had made version 2.',
+      'A read version 1 of car after its put had written version 2.',
       [1, 2, 3, 4],
     ],
     [
@@ -25,23 +25,23 @@ describe('each session guarantee', () => {
     [
       'monotonic writes',
       [...writes('A#1', 'car 3'), ...writes('A#2', 'car 2')],
-      "A's put made version 2 of car, though its earlier put made version 3.",
+      "A's put wrote version 2 of car, although its earlier put wrote version 3.",
       [1, 2, 3, 4],
     ],
     [
       'writes follow reads',
       [...reads('A#1', 'car 3'), ...writes('A#2', 'car 2')],
-      "A's put made version 2 of car after it had read version 3.",
+      "A's put wrote version 2 of car after A had read version 3.",
       [1, 2, 3, 4],
     ],
-  ])('%s can be broken alone', (guarantee, told, sentence, witness) => {
+  ])('%s can be violated independently', (guarantee, told, sentence, witness) => {
     expect(broken(told)).toEqual([guarantee]);
     const violated = { outcome: 'violated', sentence, witness, premises: 1 };
     expect(judged(sessionGuarantee(WORDS, guarantee), told)).toMatchObject(violated);
     expect(judged(sessionGuarantees(WORDS), told)).toMatchObject(violated);
   });
 
-  it('is kept where nothing is older than before', () => {
+  it('holds if versions never go backwards', () => {
     const told = [
       ...writes('A#1', 'car 1'),
       ...reads('A#2', 'car 1'),
@@ -53,11 +53,11 @@ describe('each session guarantee', () => {
     const verdict = judged(sessionGuarantees(WORDS), told);
     expect(verdict).toMatchObject({ outcome: 'holds', premises: 5 });
     expect(verdict.sentence).toBe(
-      'No client was led back to an older version: 5 pairs of its calls compared.',
+      'No client went back to an older version (5 pairs of calls compared).',
     );
   });
 
-  it('says so where no session came back', () => {
+  it('holds vacuously if no session accesses a key twice', () => {
     const told = [...writes('A#1', 'car 2'), ...reads('B#1', 'car 1'), ...reads('A#2', 'bus 1')];
     for (const guarantee of SESSION_GUARANTEES) {
       const { premises, sentence } = judged(sessionGuarantee(WORDS, guarantee), told);
@@ -68,29 +68,29 @@ describe('each session guarantee', () => {
 });
 
 describe('a session', () => {
-  it('is one client: another one may see less', () => {
+  it('belongs to one client, so another client may see older versions', () => {
     expect(broken([...reads('A#1', 'car 5'), ...reads('B#1', 'car 3')])).toEqual([]);
   });
 
-  it('goes on after a call of unknown outcome', () => {
+  it('continues after a call with an unknown outcome', () => {
     const lost = [begins('A#2'), ends('A#2', 'info')];
     const told = [...reads('A#1', 'car 5'), ...lost, ...reads('A#3', 'car 3')];
     expect(broken(told)).toEqual(['monotonic reads']);
   });
 
-  it('ends when its node crashes: after the restart it remembers nothing', () => {
+  it('ends when its node crashes', () => {
     const told = [...reads('A#1', 'car 5'), crash('A'), ...reads('A#2', 'car 3')];
     expect(broken(told)).toEqual([]);
     const other = [...reads('A#1', 'car 5'), crash('B'), ...reads('A#2', 'car 3')];
     expect(broken(other)).toEqual(['monotonic reads']);
   });
 
-  it('puts calls that are open together in no order', () => {
+  it('does not order concurrent calls', () => {
     const told = [begins('A#1'), begins('A#2'), made('A#1', 'car 2'), ends('A#1')];
     expect(broken([...told, answered('A#2', 'car 1'), ends('A#2')])).toEqual([]);
   });
 
-  it('has calls that no client waits for: from their sending to the first answer', () => {
+  it('includes requests outside operations, from the send to the first reply', () => {
     const asks = (request: string, what: string) => [
       sends('A', 'store', request),
       answered(request, what),
@@ -106,34 +106,34 @@ describe('a session', () => {
     expect(broken([sent, ...reads('A#2', 'car 5'), ...heard])).toEqual([]);
   });
 
-  it('has read what an error was answered out of', () => {
+  it('counts the version behind an error reply as read', () => {
     const refused = [begins('A#1'), answered('A#1', 'car 5'), ends('A#1', 'fail')];
     expect(broken([...refused, ...reads('A#2', 'car 3')])).toEqual(['monotonic reads']);
   });
 
-  it('has seen nothing of a call that was never answered', () => {
+  it('reads nothing through a call without a reply', () => {
     const open = [begins('A#1'), answered('A#1', 'car 5'), made('A#1', 'car 6')];
     expect(broken([...open, ends('A#1', 'info'), ...reads('A#2', 'car 3')])).toEqual([]);
     expect(broken([...open, ...reads('A#2', 'car 3')])).toEqual([]);
   });
 
-  it('knows of no write that was refused, though it had happened', () => {
+  it('does not count a rejected write, even if it took effect', () => {
     const refused = [begins('A#1'), made('A#1', 'car 6'), ends('A#1', 'fail')];
     expect(broken([...refused, ...reads('A#2', 'car 3'), ...writes('A#3', 'car 5')])).toEqual([]);
   });
 
-  it('is held to a write that was never answered', () => {
+  it('checks a write that took effect but got no reply', () => {
     const unsure = [begins('A#2'), made('A#2', 'car 4'), ends('A#2', 'info')];
     expect(broken([...reads('A#1', 'car 5'), ...unsure])).toEqual(['writes follow reads']);
   });
 
-  it('reads its write also where that took effect after its answer', () => {
+  it('must read its write even if that took effect after the reply', () => {
     const early = [begins('A#1', 'put'), ends('A#1'), ...reads('A#2', 'car 1')];
     expect(broken([...early, made('A#1', 'car 2')])).toEqual(['read your writes']);
   });
 });
 
-describe('a request that is carried out twice', () => {
+describe('a request that is executed twice', () => {
   const twice = (first: number, second: number) => [
     begins('A#1', 'put'),
     made('A#1', `car ${first}`),
@@ -142,25 +142,27 @@ describe('a request that is carried out twice', () => {
     made('A#1', `car ${second}`),
   ];
 
-  it('breaks the order of its client’s writes where it undoes a later one', () => {
+  it('violates monotonic writes if it undoes a later write', () => {
     expect(broken(twice(2, 4))).toEqual(['monotonic writes']);
     const { sentence, witness } = judged(sessionGuarantees(WORDS), twice(2, 4));
-    expect(sentence).toBe("A's put made version 3 of car, though its earlier put made version 4.");
+    expect(sentence).toBe(
+      "A's put wrote version 3 of car, although its earlier put wrote version 4.",
+    );
     expect(witness).toEqual([2, 3, 4, 6]);
   });
 
-  it('breaks nothing here where it comes twice in a row', () => {
+  it('violates no session guarantee if the executions are consecutive', () => {
     expect(broken(twice(1, 2))).toEqual([]);
   });
 
-  it('has been read from its first version on', () => {
+  it('counts as read from its first version on', () => {
     const told = [...writes('A#1', 'car 2', 'car 4'), ...reads('A#2', 'car 2')];
     expect(broken(told)).toEqual([]);
     const older = [...writes('A#1', 'car 2', 'car 4'), ...reads('A#2', 'car 1')];
     expect(broken(older)).toEqual(['read your writes']);
   });
 
-  it('may have been answered out of either version', () => {
+  it('may have been served from either version', () => {
     const either = reads('A#1', 'car 3', 'car 5');
     expect(broken([...either, ...reads('A#2', 'car 4')])).toEqual([]);
     expect(broken([...either, ...reads('A#2', 'car 2')])).toEqual(['monotonic reads']);
@@ -169,7 +171,7 @@ describe('a request that is carried out twice', () => {
     expect(broken([...before, ...reads('A#1', 'car 3')])).toEqual(['monotonic reads']);
   });
 
-  it('counts no read of a copy that came after the answer', () => {
+  it('ignores a read by a copy that arrived after the reply', () => {
     const older = [...reads('A#1', 'car 4'), answered('A#1', 'car 1'), ...reads('A#2', 'car 3')];
     expect(broken(older)).toEqual(['monotonic reads']);
     const newer = [...reads('A#1', 'car 4'), ...reads('A#2', 'car 3'), answered('A#2', 'car 9')];
@@ -177,8 +179,8 @@ describe('a request that is carried out twice', () => {
   });
 });
 
-describe('versions of the store as a whole', () => {
-  it('hold a session to what it saw of any key', () => {
+describe('store-wide versions', () => {
+  it('constrain a session by what it saw of any key', () => {
     const told = [...reads('A#1', 'car 5'), ...reads('A#2', 'bus 3')];
     expect(broken(told)).toEqual([]);
     expect(broken(told, 'the store')).toEqual(['monotonic reads']);
@@ -187,7 +189,7 @@ describe('versions of the store as a whole', () => {
     );
   });
 
-  it('judge every key of a call that has several', () => {
+  it('are checked for every key of a multi-key call', () => {
     const told = [...reads('A#1', 'car 5'), ...reads('A#2', 'bus 6', 'cab 4')];
     expect(judged(sessionGuarantees(WORDS, 'the store'), told).sentence).toBe(
       'A read version 4 of cab after it had read version 5 of car.',
@@ -196,25 +198,25 @@ describe('versions of the store as a whole', () => {
 });
 
 /**
- * The stories of Terry et al., section 3, told in versions: two servers, one of which has not heard
- * of the latest writes.
+ * The examples of Terry et al., section 3, expressed as versions. There are two servers, and one
+ * has not received the latest writes.
  */
-describe('published stories', () => {
-  it('3.1: a deleted message is in the mailbox again', () => {
+describe('published examples', () => {
+  it('3.1: a deleted message reappears in the mailbox', () => {
     const deletes = [begins('user#1', 'delete'), made('user#1', 'message 2'), ends('user#1')];
     const told = [...deletes, ...reads('user#2', 'message 1')];
     expect(broken(told)).toEqual(['read your writes']);
     expect(judged(sessionGuarantees(WORDS), told).sentence).toBe(
-      'user read version 1 of message after its delete had made version 2.',
+      'user read version 1 of message after its delete had written version 2.',
     );
   });
 
-  it('3.1: a new password is not yet known where it is first used', () => {
+  it('3.1: a new password is unknown to the server where it is first used', () => {
     const told = [...writes('user#1', 'password 2'), ...reads('user#2', 'password 1')];
     expect(broken(told)).toEqual(['read your writes']);
   });
 
-  it('3.2: an appointment comes and goes as the calendar is shown again', () => {
+  it('3.2: an appointment appears and disappears as the calendar refreshes', () => {
     const told = [
       ...reads('display#1', 'calendar 1'),
       ...writes('colleague#1', 'calendar 2'),
@@ -224,12 +226,12 @@ describe('published stories', () => {
     expect(broken(told)).toEqual(['monotonic reads']);
   });
 
-  it('3.2: the summary of a message is shown, and the message is not there', () => {
+  it('3.2: a message’s summary is listed, but the message is missing', () => {
     const told = [...reads('reader#1', 'inbox 7'), ...reads('reader#2', 'message 6')];
     expect(broken(told, 'the store')).toEqual(['monotonic reads']);
   });
 
-  it('3.3: a reply on a bulletin board comes before the article that it answers', () => {
+  it('3.3: a reply on a bulletin board precedes its article', () => {
     const told = [
       ...writes('author#1', 'article 5'),
       ...reads('reader#1', 'article 5'),
@@ -245,7 +247,7 @@ describe('published stories', () => {
   });
 });
 
-describe('the lessons with a store that say so', () => {
+describe('store lessons that claim the session guarantees', () => {
   const lessons = SCENARIOS.filter(({ lesson }) => lesson.id.startsWith('store/'));
   const variants = lessons.flatMap((scenario) =>
     scenario.lesson.variants
@@ -253,7 +255,7 @@ describe('the lessons with a store that say so', () => {
       .map(({ id }) => [scenario.lesson.id, id, scenario] as const),
   );
 
-  it.each(variants)('keep all four: %s, %s', (id, variant, scenario) => {
+  it.each(variants)('satisfy all four: %s, %s', (id, variant, scenario) => {
     let premises = 0;
     for (let seed = 1; seed <= 20; seed++) {
       const spec = { scenario: id, variant, parameters: {}, seed, interventions: [] };

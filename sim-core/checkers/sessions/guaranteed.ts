@@ -1,4 +1,4 @@
-/** The session guarantees as claims: of all clients of a run, one guarantee or all four. */
+/** Session guarantees as claims. Each claim checks one guarantee, or all four, for every client. */
 import { unreachable } from '../../base/assert.ts';
 import { holds, violated, type Claim, type ClaimWords, type Monitor } from '../claim.ts';
 import { count } from '../../base/numbers-in-words.ts';
@@ -26,7 +26,7 @@ export function sessionGuarantee(
   };
 }
 
-/** All four at once, of the same sessions. */
+/** Claims all four guarantees for the same sessions. */
 export function sessionGuarantees(words: ClaimWords, scope: Scope = 'each key'): Claim {
   return {
     ...words,
@@ -38,7 +38,7 @@ export function sessionGuarantees(words: ClaimWords, scope: Scope = 'each key'):
 const MEMORY: Memory = { looksAt: SESSION_EVENTS };
 
 interface Kept {
-  /** Of how many times the second thing was done after the first. */
+  /** The verdict if the guarantee holds, given the number of pairs of operations compared. */
   words(premises: number): string;
   readonly never: string;
 }
@@ -64,7 +64,7 @@ function byTime(a: SessionBreach, b: SessionBreach): number {
   return a.later.by.operation.begun - b.later.by.operation.begun;
 }
 
-/** What both did, and that the one had been answered before the other began. */
+/** The witness shows both accesses, and that the first call ended before the second began. */
 function witnessOf({ earlier, later }: SessionBreach): number[] {
   const [before, after] = [earlier.by.operation.ended, later.by.operation.begun];
   const events = [earlier.event, before, after, later.event];
@@ -77,44 +77,49 @@ function sentenceOf({ guarantee, earlier, later }: SessionBreach): string {
   const newer = earlier.key === later.key ? `version ${earlier.version}` : versionWords(earlier);
   switch (guarantee) {
     case 'read your writes':
-      return `${node} read ${old} after its ${own} had made ${newer}.`;
+      return `${node} read ${old} after its ${own} had written ${newer}.`;
     case 'monotonic reads':
       return `${node} read ${old} after it had read ${newer}.`;
     case 'monotonic writes':
-      return `${node}'s ${name} made ${old}, though its earlier ${own} made ${newer}.`;
+      return `${node}'s ${name} wrote ${old}, although its earlier ${own} wrote ${newer}.`;
     case 'writes follow reads':
-      return `${node}'s ${name} made ${old} after it had read ${newer}.`;
+      return `${node}'s ${name} wrote ${old} after ${node} had read ${newer}.`;
     default:
       return unreachable(guarantee);
   }
 }
 
-/** "version 3 of car". */
+/** Formats a version: "version 3 of car". */
 function versionWords({ version, key }: VersionAccess): string {
   return `version ${version} of ${key}`;
 }
 
 const KEPT: Readonly<Record<SessionGuarantee, Kept>> = {
   'read your writes': {
-    words: (times) => `${count(times, 'read')} after a write of one's own, none of them older.`,
-    never: 'No client read what it had written.',
+    words: (times) =>
+      `${count(times, 'read')} followed the client's own write, and none returned an older ` +
+      'version.',
+    never: 'No client read a key that it had written.',
   },
   'monotonic reads': {
-    words: (times) => `${count(times, 'read')} after another one, none of them older.`,
+    words: (times) =>
+      `${count(times, 'read')} followed an earlier read, and none returned an older version.`,
     never: 'No client read anything twice.',
   },
   'monotonic writes': {
-    words: (times) => `${count(times, 'write')} after another one, none of them before it.`,
+    words: (times) =>
+      `${count(times, 'write')} followed an earlier write, and none was applied before it.`,
     never: 'No client wrote anything twice.',
   },
   'writes follow reads': {
-    words: (times) => `${count(times, 'write')} after a read, none of them before what was read.`,
-    never: 'No client wrote what it had read.',
+    words: (times) =>
+      `${count(times, 'write')} followed a read, and none preceded the version that was read.`,
+    never: 'No client wrote a key that it had read.',
   },
 };
 
 const ALL_KEPT: Kept = {
   words: (times) =>
-    `No client was led back to an older version: ${count(times, 'pair')} of its calls compared.`,
-  never: 'No client came back to what it had read or written.',
+    `No client went back to an older version (${count(times, 'pair')} of calls compared).`,
+  never: 'No client returned to a key that it had read or written.',
 };

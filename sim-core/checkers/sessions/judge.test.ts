@@ -9,7 +9,7 @@ import { gatherSessions } from './record.ts';
 const SCOPES: readonly Scope[] = ['each key', 'the store'];
 
 describe('the session guarantees', () => {
-  it.each(SCOPES)('mean what they say: each agrees with its definition, for %s', (scope) => {
+  it.each(SCOPES)('agree with their definitions, for %s', (scope) => {
     fc.assert(
       fc.property(anyActs, (acts) => {
         const events = played(acts).map((said, index) => numbered(said(index), index));
@@ -27,7 +27,7 @@ describe('the session guarantees', () => {
     );
   });
 
-  it('are each broken and each kept by some of these, or nothing would have been tested', () => {
+  it('are each violated by some generated histories and satisfied by others', () => {
     const samples = fc.sample(anyActs, 200).map((acts) => {
       return played(acts).map((said, index) => numbered(said(index), index));
     });
@@ -40,7 +40,7 @@ describe('the session guarantees', () => {
     }
   });
 
-  it('name what two operations did, one of which had been answered before the other began', () => {
+  it('report two operations, of which one ended before the other began', () => {
     fc.assert(
       fc.property(anyActs, (acts) => {
         const { operations, see } = gatherSessions();
@@ -60,7 +60,7 @@ describe('the session guarantees', () => {
     );
   });
 
-  it('are judged in about one pass', () => {
+  it('are checked in about one pass', () => {
     const { operations, see } = gatherSessions();
     for (let index = 0; index < 9_000; index += 3) {
       const request = `A#${index}`;
@@ -74,7 +74,7 @@ describe('the session guarantees', () => {
   });
 });
 
-// The definitions, over all pairs of operations.
+// Reference definitions, over all pairs of operations.
 
 interface Operation {
   readonly request: string;
@@ -86,7 +86,7 @@ interface Operation {
   wrote(key: string): number[];
 }
 
-/** Of every later operation and key that breaks it: the highest version that stands against it. */
+/** Returns each violating operation and key, with the highest earlier version. */
 function byDefinition(
   events: readonly TraceEvent[],
   guarantee: SessionGuarantee,
@@ -110,7 +110,7 @@ function byDefinition(
     .sort();
 }
 
-/** `Infinity` for an operation that did nothing of the kind. */
+/** Returns `Infinity` if the operation has no relevant access. */
 function laterVersion(guarantee: SessionGuarantee, later: Operation, key: string): number {
   if (guarantee === 'monotonic writes' || guarantee === 'writes follow reads') {
     return Math.min(...later.wrote(key));
@@ -119,7 +119,7 @@ function laterVersion(guarantee: SessionGuarantee, later: Operation, key: string
   return seen.length === 0 ? Infinity : Math.max(...seen);
 }
 
-/** `-Infinity` for an operation that did nothing of the kind. */
+/** Returns `-Infinity` if the operation has no relevant access. */
 function earlierVersion(guarantee: SessionGuarantee, earlier: Operation, key: string): number {
   const own = guarantee === 'read your writes' || guarantee === 'monotonic writes';
   const done = own ? (earlier.ok ? earlier.wrote(key) : []) : earlier.read(key);
@@ -155,7 +155,7 @@ function operationsOf(events: readonly TraceEvent[]): Operation[] {
   });
 }
 
-// Anything that clients and a store may do.
+// Generators of arbitrary client and store behaviour.
 
 const KEYS = ['car', 'bus'];
 
@@ -185,7 +185,7 @@ function anyAct(): fc.Arbitrary<Act> {
 
 const anyActs = fc.array(anyAct(), { minLength: 6, maxLength: 24, size: 'max' });
 
-/** Facts by themselves are of one of the last requests, whether or not that is still open. */
+/** A standalone fact belongs to one of the last requests, which may already have ended. */
 function played(acts: readonly Act[]): Said[] {
   const requests: string[] = [];
   let open: string[] = [];
@@ -216,7 +216,7 @@ function played(acts: readonly Act[]): Said[] {
   });
 }
 
-/** With a number that joins the end of an operation to its beginning. */
+/** Sets the number that links the end of an operation to its beginning. */
 function numbered(event: TraceEvent, index: number): TraceEvent {
   return { ...event, n: Number(event.request.split('#')[1] ?? index) };
 }

@@ -1,31 +1,32 @@
 /**
- * Does a store let each client see its own past? The session guarantees of Terry, Demers, Petersen,
- * Spreitzer, Theimer and Welch, "Session Guarantees for Weakly Consistent Replicated Data" (PDIS
- * 1994), section 3, over the versions that the store states:
+ * Session guarantees (Terry, Demers, Petersen, Spreitzer, Theimer and Welch, "Session Guarantees
+ * for Weakly Consistent Replicated Data", PDIS 1994, section 3). The checker compares what clients
+ * saw with the versions that the store reports:
  *
- *   read your writes     a read is out of no version before those that the session had written
- *   monotonic reads      ... before those that it had read
- *   monotonic writes     a write makes no version before those that the session had written
- *   writes follow reads  ... before those that it had read
+ *   read your writes     a read returns no version older than the session's earlier writes
+ *   monotonic reads      ... older than its earlier reads
+ *   monotonic writes     a write creates no version older than the session's earlier writes
+ *   writes follow reads  ... older than its earlier reads
  *
- *     A  |- writes 5 -|              |- reads 4 -|     does not read its write
- *     B     |- reads 5 -|  |- reads 5 -|  |- reads 4 -|     and these are not monotonic
+ *     A  |- writes 5 -|              |- reads 4 -|     violates read your writes
+ *     B     |- reads 5 -|  |- reads 5 -|  |- reads 4 -|     violates monotonic reads
  *
- * Terry asks of the last two also that no server has the later write without the earlier one. With
- * one line of versions that is the same thing: a server that has a version has all before it.
+ * For the last two, Terry also requires that no server has the later write without the earlier one.
+ * With totally ordered versions that is equivalent, because a server that has a version has all
+ * earlier ones.
  *
- * *Had* means: its answer had come before the later operation began. Calls of one client that are
- * open together are in no order, and a call of unknown outcome never ended. A write counts as
- * earlier if it was answered ok, a read if it was answered at all; as later, a write counts
- * wherever it took effect.
+ * An operation is *earlier* if its reply arrived before the later operation began. A client's
+ * concurrent calls are unordered, and a call with an unknown outcome never ends. A write counts as
+ * earlier only if it was acknowledged, and a read if it got any reply. A write counts as later
+ * whenever it took effect.
  *
- * Where a request was carried out more than once, no breach is reported on a guess: a read saw the
- * lowest of its versions when it is earlier, the highest when it is later. A write may be read from
- * its first version on. But every version that a write made has to stand in its place: an old write
- * that is carried out again over a newer one has undone it, and its client's writes are no longer
- * in their order. (Twice in a row breaks nothing here; that is a matter of *exactly once*.)
+ * If a request was executed more than once, the checker reports only certain violations. An earlier
+ * read counts with its lowest version, and a later read with its highest. A write can be read from
+ * its first version on. However, every version of a write must be in order: re-executing an old
+ * write over a newer one undoes the newer one and violates monotonic writes. Two consecutive
+ * executions violate only *exactly once*.
  *
- * One pass in the order of events, after a sort of the answers.
+ * The cost is a sort of the replies and one pass in event order.
  */
 import type { SessionOperation, Stamp, VersionRange } from './record.ts';
 
@@ -39,14 +40,14 @@ export const SESSION_GUARANTEES = [
 export type SessionGuarantee = (typeof SESSION_GUARANTEES)[number];
 
 /**
- * What versions count. `each key`: those of every key by themselves. `the store`: those of the
- * store as a whole (etcd's revisions, the numbers of Flux's roots); then a session is held to what
- * it saw of any key, so that it cannot read a reply and miss the question. Where versions are each
- * key's own, that would compare what cannot be compared.
+ * The scope of version numbers. With `each key`, every key has its own versions. With `the store`,
+ * versions are store-wide (etcd's revisions, Flux's root numbers). A session is then constrained by
+ * what it saw of any key, so it cannot read a reply and miss the question. Per-key versions cannot
+ * be compared across keys.
  */
 export type Scope = 'each key' | 'the store';
 
-/** What an operation did to a key, or read of it. */
+/** A version of a key that an operation read or wrote. */
 export interface VersionAccess extends Stamp {
   readonly by: SessionOperation;
   readonly key: string;
@@ -54,19 +55,19 @@ export interface VersionAccess extends Stamp {
 
 export interface SessionBreach {
   readonly guarantee: SessionGuarantee;
-  /** Its version is the higher one. */
+  /** The earlier access, which has the higher version. */
   readonly earlier: VersionAccess;
   readonly later: VersionAccess;
 }
 
 export interface SessionFindings {
-  /** By when the later operation began. */
+  /** Sorted by the invocation of the later operation. */
   readonly breaches: readonly SessionBreach[];
-  /** How often a session did the second thing after the first. */
+  /** Number of later accesses that had an earlier access to compare with. */
   readonly premises: number;
 }
 
-/** @param operations in the order in which they began */
+/** @param operations in order of invocation */
 export function judgeSessions(
   operations: readonly SessionOperation[],
   guarantee: SessionGuarantee,
@@ -120,7 +121,7 @@ function read(by: SessionOperation, end: keyof VersionRange): VersionAccess[] {
   return by.operation.outcome === 'info' ? [] : did(by, by.read, end);
 }
 
-/** A client whose write was refused does not count it as its own, though it may have happened. */
+/** A client does not count a rejected write as its own, even if it took effect. */
 function acknowledged(by: SessionOperation, end: keyof VersionRange): VersionAccess[] {
   return by.operation.outcome === 'ok' ? did(by, by.wrote, end) : [];
 }

@@ -1,4 +1,4 @@
-/** What clients did in a run, and in which versions: operations, and what stores state of them. */
+/** Session recording: the clients' operations, and the versions that stores report for them. */
 import type { Json } from '../../base/json.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { gatherHistory, type HistoryOperation } from '../history.ts';
@@ -7,28 +7,29 @@ import { groupsBy } from '../linearizability-parts.ts';
 import { stated } from '../stated.ts';
 
 /**
- * An operation of a session. A session is what one client does: it goes on after a call of unknown
- * outcome, and it ends when the client's node crashes. After a restart the client remembers nothing
- * that a store could contradict: Terry's sessions are those of one execution of a program (section
- * 2). A request that no client waits for is an operation as well: from its sending to the first
- * answer.
+ * An operation in a session. A session belongs to one client. It continues after a call with an
+ * unknown outcome, and ends when the client's node crashes. A restarted client remembers nothing
+ * that a store could contradict, and Terry's sessions span one execution of a program (section 2).
+ *
+ * A request outside any client operation also counts as an operation, from its send to its first
+ * reply.
  */
 export interface SessionOperation {
   readonly operation: Called;
-  /** Equal for the operations of one session. */
+  /** Identifies the session. */
   readonly session: string;
   /**
-   * The versions that it was answered out of, by key: stated of its request while it was open. What
-   * a late copy reads does not reach the client.
+   * Versions that the store read for the request while it was open, by key. Reads by a late copy do
+   * not reach the client.
    */
   readonly read: ReadonlyMap<string, VersionRange>;
-  /** The versions that it made, by key: whenever, for a write may happen after its answer. */
+  /** Versions that it wrote, by key, at any time. A write may take effect after its reply. */
   readonly wrote: ReadonlyMap<string, VersionRange>;
 }
 
 type Called = Pick<HistoryOperation, 'node' | 'name' | 'request' | 'begun' | 'ended' | 'outcome'>;
 
-/** From the lowest to the highest: of a key, a request that was carried out twice has two. */
+/** The lowest and highest version of a key. They differ if the request was executed twice. */
 export interface VersionRange {
   readonly low: Stamp;
   readonly high: Stamp;
@@ -36,7 +37,7 @@ export interface VersionRange {
 
 export interface Stamp {
   readonly version: number;
-  /** The number of the event that states it. */
+  /** Index of the event that reports the version. */
   readonly event: number;
 }
 
@@ -45,7 +46,7 @@ interface Open extends SessionOperation {
   readonly wrote: Map<string, VersionRange>;
 }
 
-/** What tells of sessions. */
+/** Events that are relevant to sessions. */
 export const SESSION_EVENTS = [
   'begin',
   'end',
@@ -60,7 +61,7 @@ export function gatherSessions() {
   const history = gatherHistory();
   const operations: Open[] = [];
   const byRequest = new Map<string, Open>();
-  /** By request: those that no client waits for, until they are answered. */
+  /** Requests outside any client operation that have no reply yet, by request id. */
   const unawaited = new Map<string, Called>();
   const crashes = new Map<string, number>();
 
@@ -93,7 +94,7 @@ export function gatherSessions() {
     if (read) widen(asked.read, read, event.index);
   }
   return {
-    /** In the order in which they began. */
+    /** In order of invocation. */
     operations: operations as readonly SessionOperation[],
     kept: (): Json =>
       asData([history, crashes, keysOf(unawaited), bySession(operations, byRequest)]),
@@ -109,7 +110,7 @@ export function gatherSessions() {
   };
 }
 
-/** Sessions are judged each by itself: in which order those of different ones came is not kept. */
+/** Sessions are checked separately, so the state omits the order between sessions. */
 function bySession(operations: readonly Open[], byRequest: ReadonlyMap<string, Open>): Keepable {
   const versions = ({ low, high }: VersionRange) => [low.version, high.version];
   return byKey(

@@ -1,6 +1,6 @@
 /**
- * Operations in the terms of a register or a queue. Where every value was written once only, an
- * answer tells whose value it is, and no search is needed.
+ * Operations viewed as register or queue calls. If every value is written only once, each result
+ * identifies its write, and no search is needed.
  */
 import { ByValue } from '../by-value.ts';
 import type { HistoryOperation } from '../history.ts';
@@ -11,12 +11,12 @@ export interface PlainCall extends PlainOperation {
   readonly operation: HistoryOperation;
 }
 
-/** What the quick way found: an order that explains everything, or that there is none. */
+/** Result of a search-free method: a linearization, or a conflict that rules one out. */
 export type QuickAnswer =
   | { readonly order: readonly HistoryOperation[] }
   | { readonly order: null; readonly clash: Clash };
 
-/** An operation that cannot be explained, and what it clashes with, if it is one operation. */
+/** An operation that cannot be linearized, and the single operation it conflicts with, if any. */
 export interface Clash {
   readonly culprit: HistoryOperation;
   readonly against: HistoryOperation | null;
@@ -24,13 +24,15 @@ export interface Clash {
 
 export interface PlainCalls {
   readonly calls: readonly PlainCall[];
-  /** By call: the first that brought the same value in; of others, their own number. */
+  /** For each write, the index of the first write of the same value. Other calls have their own. */
   readonly kinds: Int32Array;
-  /** Whether each value was written, or put in, once only. */
+  /** True if every value was written or enqueued only once. */
   readonly isUnique: boolean;
 }
 
-/** All of them as plain calls of these kinds, of which the first brings values in. */
+/**
+ * Converts the operations, or returns null if one is not of these kinds. `kinds[0]` is the write.
+ */
 export function plainCalls(
   model: AnyModel,
   operations: readonly HistoryOperation[],

@@ -1,10 +1,10 @@
 /**
- * An answer that no call can have brought about: a value that was not written, an element that was
- * not added. The model says what calls could make of an object (`Model.supply`); here each answer
- * is held against all calls that had begun when it was given. In O(n log n), whatever the object.
+ * Detection of impossible results, such as a value that was never written or an element that was
+ * never added. Each result is checked against all calls that had begun when it returned
+ * (`Model.supply`). The cost is O(n log n) for any object.
  *
- *     A  |- append a -|   |- append b -|          No order of these gives c: the search would try
- *     B                 |---- get ac ----|        them all before it said so.
+ *     A  |- append a -|   |- append b -|          No order of these produces c, but the search
+ *     B                 |---- get ac ----|        would try them all to find that out.
  */
 import type { Json } from '../../base/json.ts';
 import type { HistoryOperation } from '../history.ts';
@@ -13,7 +13,7 @@ import type { QuickAnswer } from './calls.ts';
 
 interface Calls {
   readonly model: AnyModel;
-  /** In the order in which they began. */
+  /** In order of invocation. */
   readonly operations: readonly HistoryOperation[];
   readonly initial: Json;
 }
@@ -22,7 +22,7 @@ export function answerOfNothing({ model, operations, initial }: Calls): QuickAns
   const supply = model.supply(initial);
   let begun = 0;
   for (const operation of operations.toSorted((a, b) => a.ended - b.ended)) {
-    // It need not have happened, and nor need those after it.
+    // This operation and all later ones are optional.
     if (operation.ended === Infinity) return null;
     for (; begun < operations.length; begun++) {
       const other = operations[begun];

@@ -1,20 +1,23 @@
 /**
- * Queues in O(n log n), where it is clear which of equal values was taken out. A value has two
- * intervals: when it was put in, and when it was taken out. One value is before another if its
- * first interval is before the other's first, or its second before the other's second.
+ * Queue linearizability in O(n log n), when it is clear which of several equal values was dequeued.
+ * Each value has two intervals, its enqueue and its dequeue. One value precedes another if its
+ * enqueue precedes the other's enqueue, or its dequeue precedes the other's dequeue.
  *
- *     A  |- e1 -|         |-- d1 --|       1 is before 2 by what was put in, and after it by
- *     B           |- e2 -||- d2 -|         what was taken out, if d2 ends before d1 begins
+ *     A  |- e1 -|         |-- d1 --|       1 precedes 2 by their enqueues, and follows it by
+ *     B           |- e2 -||- d2 -|         their dequeues if d2 ends before d1 begins
  *
- * Henzinger, Sezgin and Vafeiadis, "Aspect-Oriented Linearizability Proofs" (2013): a history is
- * explained unless a value is taken out that was not put in, or twice, or before it was put in, or
- * two values are each before the other, or the queue was found empty while some value or other must
- * have been in it all the time. That is enough: both relations are interval orders, in which every
- * longer circle has a shorter one in it.
+ * By Henzinger, Sezgin and Vafeiadis, "Aspect-Oriented Linearizability Proofs" (2013), a history is
+ * linearizable unless:
+ * - a value is dequeued twice, without being enqueued, or before it is enqueued;
+ * - two values each precede the other; or
+ * - a dequeue finds the queue empty although some value must have been in it throughout.
  *
- * Of equal values the first that is put in is the first that is taken out. Which that is may depend
- * on the order if one of their calls lies within another: then an order that is found is right, and
- * none found says nothing.
+ * Checking pairs is enough because both relations are interval orders, in which every longer cycle
+ * contains a shorter one.
+ *
+ * Among equal values, the first enqueued is the first dequeued. If one of their calls lies within
+ * another, the pairing may depend on the order. An order that is found is then still valid, but
+ * failing to find one proves nothing.
  */
 import { assert } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
@@ -26,15 +29,14 @@ import { windowAt, type TimeWindow } from './within.ts';
 interface Item {
   readonly put: HistoryOperation;
   readonly taken: HistoryOperation | null;
-  /** When it was put in at the latest, and taken out at the earliest: the other half says so. */
+  /** The latest time of the enqueue and the earliest of the dequeue. Each call bounds the other. */
   readonly putBy: number;
   readonly takenFrom: number;
 }
 
 /**
- * The answer, or null if a dequeued value is unknown, or if it is not clear which of equal values
- * were taken out.
- * @param calls in the order in which they began
+ * Returns null if a dequeue has an unknown outcome, or the pairing of equal values is ambiguous.
+ * @param calls in order of invocation
  */
 export function explainQueue(
   calls: readonly PlainCall[],
@@ -52,7 +54,7 @@ export function explainQueue(
   return { order: quick.order.filter(({ begun }) => begun >= 0) };
 }
 
-/** One after the other, before everything. */
+/** Represents the initial values as sequential enqueues before the history. */
 function puttingIn(values: readonly Json[]): PlainCall[] {
   return values.map((value, place) => {
     const at = place - values.length;
@@ -111,8 +113,8 @@ function byValue(calls: readonly PlainCall[], order: typeof byEnd): ByValue<Hist
 }
 
 /**
- * Calls with equal values, of which none lies within another: then the first to begin may as well
- * be the first to happen, and so on.
+ * True if none of these calls with equal values lies within another. They can then be assumed to
+ * take effect in order of invocation.
  */
 function isInBothOrders(equal: Operations): boolean {
   return equal.every(({ begun, ended }, place) => {
@@ -123,14 +125,14 @@ function isInBothOrders(equal: Operations): boolean {
 
 interface Pairs {
   readonly items: readonly Item[];
-  /** Taken out, and not put in, or only later: the first of these. */
+  /** The first value that is dequeued without being enqueued, or before it is enqueued. */
   readonly clash: Certain<Clash> | null;
 }
 
-/** `isCertain` if it is so whichever of equal values was taken out. */
+/** `isCertain` is true if the result holds however equal values are paired. */
 type Certain<T> = T & { readonly isCertain: boolean };
 
-/** Of equal values the first that was put in is the first that was taken out. */
+/** Pairs enqueues with dequeues. Among equal values, the first enqueued is the first dequeued. */
 function pairsOf(puts: ByValue<HistoryOperation[]>, takes: ByValue<HistoryOperation[]>): Pairs {
   const items: Item[] = [];
   const clashes: Certain<Clash>[] = [];
@@ -164,7 +166,7 @@ function explainPairs({ items, clash }: Pairs, empties: Operations): Certain<Qui
   return { ...(clashIn(certain) ?? withEmpties(certain, empties)), isCertain: false };
 }
 
-/** Two values that are each before the other. */
+/** Finds two values that each precede the other. */
 function clashIn(items: readonly Item[]): QuickAnswer | null {
   const byPutting = items.toSorted((a, b) => a.putBy - b.putBy);
   let next = 0;
@@ -182,7 +184,7 @@ function clashIn(items: readonly Item[]): QuickAnswer | null {
   return null;
 }
 
-/** A time at which nothing must be in the queue, for each that found it empty. */
+/** Finds, for each empty dequeue, a time at which the queue can be empty. */
 function withEmpties(items: readonly Item[], empties: readonly HistoryOperation[]): QuickAnswer {
   const full = fullTimes(items);
   const found: Moment[] = [];
@@ -202,7 +204,7 @@ function withEmpties(items: readonly Item[], empties: readonly HistoryOperation[
   };
 }
 
-/** When some value or other must be in the queue: from the end of its putting in on. */
+/** Returns the windows in which the queue must hold some value, from the end of its enqueue on. */
 function fullTimes(items: readonly Item[]): Full[] {
   const times: Full[] = [];
   for (const item of items.toSorted((a, b) => a.putBy - b.putBy)) {
@@ -219,15 +221,15 @@ interface Full extends TimeWindow {
   readonly since: Item;
 }
 
-/** A call that found it empty, and when; or any call, and when it happens. */
+/** A call and the time at which it takes effect. */
 interface Moment {
   readonly at: number;
   readonly operation: HistoryOperation;
 }
 
 /**
- * Between two moments at which it is empty, the values that must be put in by then, in an order
- * that both relations allow; and each call as soon as it may be.
+ * Builds the order. Between two empty moments, it orders the values that must be enqueued by then
+ * so that both relations hold. Each call takes effect as early as possible.
  */
 function orderOf(items: readonly Item[], empties: readonly Moment[]): HistoryOperation[] {
   const moments = [...new Set(empties.map(({ at }) => at)), Infinity];
@@ -237,18 +239,18 @@ function orderOf(items: readonly Item[], empties: readonly Moment[]): HistoryOpe
   for (const moment of moments) {
     const from = next;
     while (next < left.length && (left[next]?.putBy ?? 0) < moment) next++;
-    // One by one: a list of a hundred thousand is too long for arguments.
+    // Push one at a time, because 100,000 items are too many for an argument list.
     for (const one of inTime(inBothOrders(left.slice(from, next)), since)) placed.push(one);
     for (let empty = empties[nextEmpty]; empty?.at === moment; empty = empties[++nextEmpty]) {
       placed.push(empty);
     }
     since = moment;
   }
-  // Sorting keeps what is equal as it was: each value goes in before it comes out.
+  // The sort is stable, so each enqueue stays before its dequeue.
   return placed.sort((a, b) => a.at - b.at).map(({ operation }) => operation);
 }
 
-/** @param since before this nothing of it happens */
+/** @param since the earliest time for any of the calls */
 function inTime(items: readonly Item[], since: number): Moment[] {
   const placed: Moment[] = [];
   let [put, taken] = [since, since];
@@ -262,7 +264,7 @@ function inTime(items: readonly Item[], since: number): Moment[] {
   return placed;
 }
 
-/** Again and again one that nothing left is before. */
+/** Topological sort: repeatedly takes an item that no remaining item precedes. */
 function inBothOrders(items: readonly Item[]): Item[] {
   const takenBy = ({ taken }: Item): number => taken?.ended ?? Infinity;
   const puts = new Front(
@@ -280,14 +282,14 @@ function inBothOrders(items: readonly Item[]): Item[] {
       if (count === 2) ready.push(item);
     }
     const item = ready[next];
-    assert(item !== undefined, 'two interval orders agree, or clash in a pair');
+    assert(item !== undefined, 'two interval orders must agree or conflict in a pair');
     puts.remove(item);
     takes.remove(item);
   }
   return ready;
 }
 
-/** Of intervals: those before which nothing is left. */
+/** Tracks the minimal intervals, which no remaining interval precedes. */
 class Front {
   private readonly byBeginning: readonly Item[];
   private readonly byEnd: readonly Item[];
@@ -308,7 +310,7 @@ class Front {
     this.gone.add(item);
   }
 
-  /** Those that have become free since it was asked last. */
+  /** Yields the items that have become minimal since the last call. */
   *freed(): Generator<Item> {
     while (this.gone.has(this.byEnd[this.nextEnd] as Item)) this.nextEnd++;
     const firstEnd = this.byEnd[this.nextEnd];
@@ -321,7 +323,7 @@ class Front {
   }
 }
 
-/** Infinities are equal, where their difference is not a number. */
+/** Compares numbers. Subtracting equal infinities would give NaN. */
 function inOrder(a: number, b: number): number {
   return a === b ? 0 : a - b;
 }

@@ -1,15 +1,15 @@
 /**
- * Registers whose every write has a value of its own, in O(n log n): Gibbons and Korach, "Testing
- * Shared Memories" (1997), theorem 4.1. A write and the reads of its value are a cluster, and a
- * cluster has a zone: from its first end to its last beginning.
+ * Register linearizability in O(n log n), when every write has a unique value (Gibbons and Korach,
+ * "Testing Shared Memories", 1997, Theorem 4.1). A write and the reads of its value form a cluster.
+ * The cluster's zone spans from its earliest return to its latest invocation.
  *
  *     A  |- w1 -|                      zone of 1: from A's end to B's beginning, where the register
  *     B              |- r1 -|          must hold 1 (forward)
- *     C  |------- w2 -------|          zone of 2: all of C; it must hold 2 somewhere in it, as all
- *     D       |-- r2 --|               that overlap can agree on (backward)
+ *     C  |------- w2 -------|          zone of 2: all of C; the register must hold 2 at some
+ *     D       |-- r2 --|               moment that the overlapping calls share (backward)
  *
- * The history can be explained unless two forward zones overlap, a backward one lies within a
- * forward one, or something is read before its writing began, or that was never written.
+ * The history is linearizable unless two forward zones overlap, a backward zone lies within a
+ * forward one, or a read returns a value that was never written or whose write began later.
  */
 import { assert } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
@@ -19,10 +19,10 @@ import type { PlainCall, QuickAnswer } from './calls.ts';
 import { windowAt } from './within.ts';
 
 interface Cluster {
-  /** Null for what the register held at the beginning. */
+  /** Null for the initial value. */
   readonly write: HistoryOperation | null;
   readonly reads: HistoryOperation[];
-  /** The first end and the last beginning, and whose they are. */
+  /** The earliest return and the latest invocation, and their operations. */
   firstEnd: number;
   lastBegun: number;
   ender: HistoryOperation | null;
@@ -30,9 +30,8 @@ interface Cluster {
 }
 
 /**
- * The answer, or null if what the register held at first was written again: then nothing can be
- * told by values.
- * @param calls in the order in which they began, every value written once
+ * Returns null if the initial value is written again, because values are then not unique.
+ * @param calls in order of invocation, with every value written once
  */
 export function explainRegister(calls: readonly PlainCall[], initial: Json): QuickAnswer | null {
   const clusters = new ByValue<Cluster>();
@@ -56,7 +55,7 @@ export function explainRegister(calls: readonly PlainCall[], initial: Json): Qui
   return explainClusters([...clusters.values()].filter(isCertain));
 }
 
-/** Before everything, at the place -1, stands what the register held at the beginning. */
+/** The initial value has the time -1, before all operations. */
 function clusterOf(write: HistoryOperation | null): Cluster {
   const { ended = -1, begun = -1 } = write ?? {};
   return { write, reads: [], firstEnd: ended, lastBegun: begun, ender: write, beginner: write };
@@ -73,7 +72,7 @@ function takeIn(cluster: Cluster, read: HistoryOperation): void {
   }
 }
 
-/** A write of unknown outcome whose value was never read need not have happened. */
+/** A write with an unknown outcome whose value was never read need not have taken effect. */
 function isCertain({ write, reads }: Cluster): boolean {
   return write === null || write.ended !== Infinity || reads.length > 0;
 }
@@ -97,7 +96,7 @@ function explainClusters(clusters: readonly Cluster[]): QuickAnswer {
       placed.push({ at: cluster.firstEnd, cluster });
       continue;
     }
-    // Where it must hold something else, it holds this from there on.
+    // If the zone starts within a forward zone, place the cluster at the end of that zone.
     const around = windowAt(forward, cluster.lastBegun);
     if (around && cluster.firstEnd < around.until) return clashOf(around.cluster, cluster);
     placed.push({ at: around?.until ?? cluster.lastBegun, cluster });
@@ -108,9 +107,9 @@ function explainClusters(clusters: readonly Cluster[]): QuickAnswer {
   };
 }
 
-/** The last call to begin still saw the one value, after a call with the other had ended. */
+/** The last call to begin still saw one value after a call with the other value had ended. */
 function clashOf(one: Cluster, other: Cluster): QuickAnswer {
   const [last, first] = one.lastBegun < other.lastBegun ? [other, one] : [one, other];
-  assert(last.beginner !== null, 'what was there at first began before everything');
+  assert(last.beginner !== null, 'the initial value precedes all operations');
   return { order: null, clash: { culprit: last.beginner, against: first.ender } };
 }

@@ -1,12 +1,12 @@
-/** The window of time that a moment is within, by binary search. */
+/** Binary search for the time window that contains a moment. */
 
-/** Both ends are outside. */
+/** An open interval. */
 export interface TimeWindow {
   readonly from: number;
   readonly until: number;
 }
 
-/** @param stretches that do not overlap, the earliest first */
+/** @param stretches disjoint windows in ascending order */
 export function windowAt<S extends TimeWindow>(stretches: readonly S[], at: number): S | null {
   let [low, high] = [0, stretches.length];
   while (low < high) {

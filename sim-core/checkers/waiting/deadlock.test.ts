@@ -20,7 +20,7 @@ function verdict(story: readonly Said[], options?: WaitForOptions) {
 }
 
 describe('a deadlock', () => {
-  it('is two clients that hold what the other wants, found where the cycle closes', () => {
+  it('occurs when two clients each hold what the other wants', () => {
     const story = [has('A', 'x'), has('B', 'y'), wants('A', 'y'), wants('B', 'x')];
     expect(verdict([...story, releases('A', 'y')])).toEqual({
       outcome: 'violated',
@@ -31,24 +31,24 @@ describe('a deadlock', () => {
     expect(verdict(story.slice(0, 3))).toMatchObject({ outcome: 'holds', premises: 1 });
   });
 
-  it('is two clients that share a resource, and each want it alone', () => {
+  it('occurs when two clients both try to upgrade a shared lock', () => {
     const shared = [has('A', 'x', 'shared'), has('B', 'x', 'shared')];
     expect(verdict([...shared, wants('A', 'x'), wants('B', 'x')])).toMatchObject({
-      sentence: 'B shares x and wants it alone; A shares x and wants it alone.',
+      sentence: 'B shares x and wants it exclusively; A shares x and wants it exclusively.',
       witness: [0, 1, 2, 3],
     });
     const oneGivesUp = [wants('A', 'x'), releases('A', 'x'), wants('B', 'x')];
     expect(verdict([...shared, ...oneGivesUp]).outcome).toBe('holds');
     const oneLeaves = [wants('A', 'x'), releases('B', 'x', 'shared'), wants('B', 'x')];
     expect(verdict([...shared, ...oneLeaves]).outcome).toBe('holds');
-    // A client that no longer wants it alone still shares it.
+    // A client that abandons its upgrade still has the shared lock.
     const stillShares = [has('B', 'y'), ...oneGivesUp, wants('A', 'y')];
     expect(verdict([...shared, ...stillShares]).sentence).toBe(
       'A shares x and wants y; B holds y and wants x.',
     );
   });
 
-  it('is closed by a client that gets a resource as well as by one that wants it', () => {
+  it('can be completed by an acquisition as well as by a request', () => {
     const story = [wants('A', 'x'), has('A', 'y'), wants('B', 'y'), has('B', 'x')];
     expect(verdict(story)).toMatchObject({
       sentence: 'B holds x and wants y; A holds y and wants x.',
@@ -56,18 +56,18 @@ describe('a deadlock', () => {
     });
   });
 
-  it('is not there while all others only share', () => {
+  it('does not occur if all locks are shared', () => {
     const story = [has('A', 'x', 'shared'), has('B', 'y', 'shared'), wants('A', 'y', 'shared')];
     expect(verdict([...story, wants('B', 'x', 'shared')]).outcome).toBe('holds');
   });
 
-  it('is the shortest of its cycles', () => {
+  it('is reported as its shortest cycle', () => {
     const long = [has('A', 'x'), has('B', 'y'), has('C', 'z'), wants('B', 'z'), wants('C', 'x')];
     const both = [...long, awaits('B', 'B#1', 'A'), wants('A', 'y')];
-    expect(verdict(both).sentence).toBe("A wants y; B holds y and waits for A's answer to B#1.");
+    expect(verdict(both).sentence).toBe("A wants y; B holds y and waits for A's reply to B#1.");
   });
 
-  it('does not name clients that only lead into it', () => {
+  it('excludes clients that only wait for the cycle', () => {
     const held = [has('A', 'a'), has('B', 'b'), has('C', 'c'), has('D', 'd')];
     const waits = [wants('C', 'b'), wants('B', 'd'), wants('D', 'a'), wants('A', 'e')];
     const both = [has('B', 'e'), wants('A', 'b'), wants('A', 'c')];
@@ -81,10 +81,10 @@ describe('a deadlock', () => {
     expect(graph.cycleThrough('A')?.map(({ from }) => from)).toEqual(['A', 'B', 'D']);
   });
 
-  it('goes through calls as well as through locks', () => {
+  it('can include both calls and locks', () => {
     const story = [has('A', 'x'), awaits('A', 'A#1', 'B/worker'), wants('B', 'x')];
     expect(verdict(story)).toMatchObject({
-      sentence: "B wants x; A holds x and waits for B/worker's answer to A#1.",
+      sentence: "B wants x; A holds x and waits for B/worker's reply to A#1.",
       witness: [0, 1, 2],
     });
     expect(verdict([...story.slice(0, 2), resumes('A', 'A#1'), wants('B', 'x')]).outcome).toBe(
@@ -92,15 +92,15 @@ describe('a deadlock', () => {
     );
   });
 
-  it('is not there where the answer is underway already', () => {
+  it('does not occur if the reply is already in flight', () => {
     const calls = [awaits('A', 'A#1', 'B'), awaits('B', 'B#1', 'A')];
     expect(verdict(calls).outcome).toBe('violated');
     expect(verdict([calls[0]!, executes('B', 'A#1'), calls[1]!]).outcome).toBe('holds');
     expect(verdict([calls[0]!, executes('B', 'A#0'), calls[1]!]).outcome).toBe('violated');
   });
 
-  it('may lie in a queue, if the lock has one', () => {
-    // A shares x; B wants it alone; C wants to share it, and stands behind B in the queue.
+  it('can include the lock’s queue, if it has one', () => {
+    // A shares x, B wants it exclusively, and C queues behind B for a shared lock.
     const queue = [
       has('A', 'x', 'shared'),
       has('C', 'y'),
@@ -115,7 +115,7 @@ describe('a deadlock', () => {
     });
   });
 
-  it('ends when a client in it dies, but what the client held stays held', () => {
+  it('ends when a client crashes, although its locks stay held', () => {
     const story = [has('A', 'x'), has('B', 'y'), wants('A', 'y'), crashes('A')];
     expect(verdict([...story, wants('B', 'x')]).outcome).toBe('holds');
     const restarted = [...story, wants('A', 'y'), wants('B', 'x')];
@@ -123,7 +123,7 @@ describe('a deadlock', () => {
     expect(verdict(restarted, { onCrash: 'freed' }).outcome).toBe('holds');
   });
 
-  it('knows what dies with a node, whichever node states it', () => {
+  it('drops the waits of a crashed node, whichever node reported them', () => {
     const mode = 'exclusive';
     const says = (fact: 'wants' | 'holds', by: string, resource: string) =>
       states('S', { fact, resource, mode, by });
@@ -135,19 +135,19 @@ describe('a deadlock', () => {
     expect(verdict([...nodes, ...held, last]).sentence).toBe(
       'B/t holds y and wants x; A holds x and wants y.',
     );
-    // Threads that go by a name of their own are on the node that speaks of them.
+    // A thread whose name has no node prefix is on the node that reports it.
     const threads = [says('holds', 't1', 'x'), says('holds', 't2', 'y'), says('wants', 't1', 'y')];
     expect(verdict([...nodes, ...threads, crashes('S'), says('wants', 't2', 'x')]).outcome).toBe(
       'holds',
     );
   });
 
-  it('does not outlive the lock server that gave the locks, where they live in it', () => {
+  it('ends when the lock server crashes, if its locks are volatile', () => {
     const mode = 'exclusive';
     const says = (fact: 'wants' | 'holds', by: string, resource: string) =>
       states('S', { fact, resource, mode, by });
     const nodes = ['A', 'B', 'S'].map((node) => event('start', { node }));
-    // All that S said of A is gone with it: what it has, or what it wants.
+    // The crash removes everything that S reported about A, both holds and requests.
     const held = [says('holds', 'A', 'x'), crashes('S'), says('holds', 'B', 'y')];
     const story = [says('holds', 'B', 'y'), says('wants', 'A', 'y'), crashes('S'), has('B', 'y')];
     const stories = [
@@ -158,38 +158,38 @@ describe('a deadlock', () => {
       expect(verdict([...nodes, ...story]).outcome).toBe('violated');
       expect(verdict([...nodes, ...story], { onCrash: 'freed' }).outcome).toBe('holds');
     }
-    // What A says itself it still wants.
+    // A request that A reported itself survives.
     const own = [has('B', 'y'), wants('A', 'y'), crashes('S'), has('A', 'x'), wants('B', 'x')];
     expect(verdict([...nodes, ...own], { onCrash: 'freed' }).outcome).toBe('violated');
   });
 
-  it('goes through the thread that a call names, and not through others of its node', () => {
+  it('includes only the thread that a call names, not the others on its node', () => {
     const worker = states('A', { fact: 'awaits', request: 'A#1', of: 'B', by: 'A/w' });
-    // Another thread of A may answer.
+    // Another thread of A may reply.
     expect(verdict([worker, awaits('B', 'B#1', 'A')]).outcome).toBe('holds');
     expect(verdict([worker, awaits('B', 'B#1', 'A/other')]).outcome).toBe('holds');
     expect(verdict([worker, awaits('B', 'B#1', 'A/w')])).toMatchObject({
       outcome: 'violated',
-      sentence: "B waits for A/w's answer to B#1; A/w waits for B's answer to A#1.",
+      sentence: "B waits for A/w's reply to B#1; A/w waits for B's reply to A#1.",
     });
   });
 
-  it('is not there where a client asks once more for what it has', () => {
+  it('does not occur when a client requests a lock that it already holds', () => {
     const queue = { queue: 'first come, first served' } as const;
     const shared = [has('A', 'x', 'shared'), wants('B', 'x'), wants('A', 'x', 'shared')];
     expect(verdict(shared, queue)).toMatchObject({ outcome: 'holds', premises: 1 });
     const alone = [has('A', 'x'), wants('B', 'x'), wants('A', 'x'), wants('A', 'x', 'shared')];
     expect(verdict(alone, queue)).toMatchObject({ outcome: 'holds', premises: 1 });
-    // It asks for more, behind a client that waits for it.
+    // A requests an upgrade, behind a client that waits for A.
     expect(verdict([...shared.slice(0, 2), wants('A', 'x')], queue).sentence).toBe(
-      'A shares x and wants it alone; B wants x.',
+      'A shares x and wants it exclusively; B wants x.',
     );
-    // It changes its mind, and wants no more than it has.
+    // A replaces its upgrade with a request for the mode that it already has.
     const two = [has('A', 'x', 'shared'), has('B', 'x', 'shared'), wants('A', 'x')];
     expect(verdict([...two, wants('A', 'x', 'shared'), wants('B', 'x')]).outcome).toBe('holds');
   });
 
-  it('may be a thread alone, if the lock does not know it again', () => {
+  it('can involve a single thread if the lock is not reentrant', () => {
     const again = (who: string, mode: 'shared' | 'exclusive', behind?: 'writers'): Said =>
       states(who, {
         fact: 'wants',
@@ -209,32 +209,32 @@ describe('a deadlock', () => {
     );
   });
 
-  it('is in a pool only if all that have some of it are stuck', () => {
+  it('occurs in a pool only if all of its holders are stuck', () => {
     const wantsAny = (who: string): Said =>
       states(who, { fact: 'wants', resource: 'threads', mode: 'exclusive', pool: true });
     const pool = [has('Q1', 'threads'), has('Q2', 'threads'), wantsAny('D')];
     expect(verdict([...pool, awaits('Q1', 'D', 'D')]).outcome).toBe('holds');
     expect(verdict([...pool, awaits('Q1', 'D', 'D'), awaits('Q2', 'D', 'D')])).toMatchObject({
       outcome: 'violated',
-      sentence: "Q2 holds threads and waits for D's answer to D; D wants threads.",
+      sentence: "Q2 holds threads and waits for D's reply to D; D wants threads.",
     });
   });
 
-  it('keeps the place of a client that asks again', () => {
+  it('check keeps the queue position of a client that repeats its request', () => {
     const queue = { queue: 'first come, first served' } as const;
     const story = [has('A', 'x'), wants('B', 'x'), wants('C', 'x'), wants('B', 'x')];
-    // B stands before C: C waits for B, and not the other way round.
+    // B is ahead of C, so C waits for B but B does not wait for C.
     expect(verdict([...story, has('C', 'y'), wants('B', 'y')], queue).outcome).toBe('violated');
     expect(verdict([...story, has('B', 'y'), wants('C', 'y')], queue).outcome).toBe('holds');
   });
 
-  it('says so if no client waited', () => {
+  it('check is vacuous if no client waited', () => {
     expect(verdict([])).toMatchObject({ outcome: 'holds', premises: 0 });
     expect(verdict(uses('A', 'x')).sentence).toBe('1 wait, and no deadlock.');
   });
 });
 
-describe('whatever is said', () => {
+describe('for any sequence of facts', () => {
   it.each<WaitForOptions>([{}, { queue: 'first come, first served' }])(
     'a cycle is found at the fact that closes it: $queue',
     (options) => {
@@ -270,17 +270,17 @@ const anyFact: fc.Arbitrary<Said> = fc
   );
 
 /**
- * Five philosophers around a table (Dijkstra, "Hierarchical Ordering of Sequential Processes",
- * 1971), each of whom takes the one fork, then the other, eats, and lays both down.
+ * Five philosophers sit around a table (Dijkstra, "Hierarchical Ordering of Sequential Processes",
+ * 1971). Each takes one fork, then the other, eats, and puts both down.
  */
 describe('dining philosophers', () => {
   const FORKS = 5;
-  // Round by round, with one or two that sleep: luck alone seldom makes all five take one fork.
+  // Rounds in which up to two sleep. In a fully random order, all five rarely take one fork each.
   const anyOrder = fc
     .array(fc.shuffledSubarray([0, 1, 2, 3, 4], { minLength: 3 }), { maxLength: 16 })
     .map((rounds) => rounds.flat());
 
-  it('are found in a cycle exactly when there is one, in whatever order they move', () => {
+  it('are reported as deadlocked exactly when there is a cycle', () => {
     let cycles = 0;
     fc.assert(
       fc.property(anyOrder, (order) => {
@@ -299,7 +299,7 @@ describe('dining philosophers', () => {
     expect(cycles).toBeGreaterThan(10);
   });
 
-  it('are all named, five of them', () => {
+  it('are all five named in the verdict', () => {
     const left = [0, 1, 2, 3, 4].flatMap((seat) => [seat, seat]);
     const { sentence, witness } = verdict(
       dine([...left, ...left], (seat) => [seat, (seat + 1) % 5]),
@@ -309,7 +309,7 @@ describe('dining philosophers', () => {
     expect(witness.length).toBe(2 * FORKS);
   });
 
-  it('never are, if each takes the fork with the lower number first', () => {
+  it('never deadlock if each takes the lower-numbered fork first', () => {
     fc.assert(
       fc.property(anyOrder, (order) => {
         const story = dine(order, (seat) => [
@@ -323,7 +323,7 @@ describe('dining philosophers', () => {
   });
 });
 
-/** What is said when the philosophers move in this order; one who cannot move does not. */
+/** Returns the facts for this order of moves. A blocked philosopher skips the move. */
 function dine(order: readonly number[], forksOf: (seat: number) => readonly number[]): Said[] {
   const story: Said[] = [];
   const holder = new Map<number, number>();
@@ -346,7 +346,7 @@ function dine(order: readonly number[], forksOf: (seat: number) => readonly numb
   return story;
 }
 
-/** Brute force: which party waits for which, from all facts so far, and then through others. */
+/** Brute force: rebuilds the wait-for relation from all facts, then takes its closure. */
 function hasCycle(story: readonly Said[]): boolean {
   const holder = new Map<string, string>();
   const wanted = new Map<string, string>();
@@ -362,7 +362,7 @@ function hasCycle(story: readonly Said[]): boolean {
   return isCyclic(who, (one) => [holder.get(wanted.get(one) ?? '') ?? '']);
 }
 
-/** Whether a party reaches itself (Warshall: by way of each in turn). */
+/** True if a party reaches itself (Warshall's algorithm). */
 function isCyclic(who: readonly string[], next: (one: string) => readonly string[]): boolean {
   const reached = new Map(who.map((one) => [one, new Set(next(one))]));
   for (const by of who) {

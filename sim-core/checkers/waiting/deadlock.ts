@@ -1,6 +1,7 @@
 /**
- * Deadlock: a cycle in the wait-for graph, found at the fact that closes it. (Coffman, Elphick and
- * Shoshani, "System Deadlocks", 1971: the fourth of their conditions, circular wait.)
+ * Deadlock detection. A deadlock is a cycle in the wait-for graph, and is reported at the fact that
+ * closes it (Coffman, Elphick and Shoshani, "System Deadlocks", 1971: circular wait, the fourth
+ * condition).
  */
 import { holds, violated, type Claim, type ClaimWords, type Judgement } from '../claim.ts';
 import { count } from '../../base/numbers-in-words.ts';
@@ -42,31 +43,33 @@ export function deadlockFree(words: ClaimWords, options: WaitForOptions = {}): C
   };
 }
 
-/** "A holds x and wants y; B holds y and wants x." */
+/** Describes a cycle: "A holds x and wants y; B holds y and wants x." */
 function deadlockWords(cycle: Cycle): string {
   const parts = cycle.map((edge, place) => partWords(cycle.at(place - 1) ?? edge, edge));
   return `${parts.join('; ')}.`;
 }
 
-/** @param before the edge that leads to where this one begins */
+/** @param before the previous edge in the cycle */
 function partWords({ held }: Edge, { from, wait }: Edge): string {
   if ('request' in wait) return `${from} ${hasWords(held)}waits for ${answerWords(wait)}`;
   if (held?.resource !== wait.resource) return `${from} ${hasWords(held)}wants ${wait.resource}`;
   if (wait.again) return `${from} ${hasWords(held)}wants ${wait.pool ? 'another' : 'it again'}`;
   const isMore = 'asked' in held && held.mode === 'shared' && wait.mode === 'exclusive';
-  return isMore ? `${from} ${hasWords(held)}wants it alone` : `${from} wants ${wait.resource}`;
+  return isMore
+    ? `${from} ${hasWords(held)}wants it exclusively`
+    : `${from} wants ${wait.resource}`;
 }
 
 function hasWords(held: Edge['held']): string {
   if (held === null) return '';
-  if (!('asked' in held)) return `asked first for ${held.resource} and `;
+  if (!('asked' in held)) return `is ahead in the queue for ${held.resource} and `;
   return `${held.mode === 'shared' ? 'shares' : 'holds'} ${held.resource} and `;
 }
 
-/** "B's answer to A#1" */
+/** Describes an awaited reply: "B's reply to A#1". */
 function answerWords({ of, request }: { readonly of: string; readonly request: string }) {
-  // A request may say itself what it is for.
-  return request.endsWith(` of ${of}`) ? `the result of ${of}` : `${of}'s answer to ${request}`;
+  // A request id may already name its target.
+  return request.endsWith(` of ${of}`) ? `the result of ${of}` : `${of}'s reply to ${request}`;
 }
 
 function witnessOf(cycle: Cycle): number[] {

@@ -8,7 +8,7 @@ import { leftWaiting } from './left-waiting.ts';
 const WORDS: ClaimWords = {
   name: 'waits-for-ever',
   kind: 'never',
-  sentence: 'One waits for ever.',
+  sentence: 'A client waits forever.',
   source: 'Holt, Some Deadlock Properties of Computer Systems, 1972',
 };
 
@@ -20,23 +20,31 @@ const verdict = (story: readonly Said[], cut = false) => judged(leftWaiting(WORD
 
 it.each<[string, Said[], string]>([
   [
-    'a lock that is never given back',
+    'a lock that is never released',
     [has('A', 'x'), wants('B', 'x')],
-    'B has wanted x since 0.001 ms, and A never gives it back.',
+    'B has waited for x since 0.001 ms, and A never releases it.',
   ],
-  ['a lock of its own', [has('A', 'x'), wantsAgain('A', 'x')], 'and holds it itself.'],
-  ['what no one has', [wants('A', 'x')], 'A has wanted x since 0 ms, and nothing gives it to A.'],
-])('is left waiting by %s', (_, story, sentence) => {
+  ['a lock that it holds itself', [has('A', 'x'), wantsAgain('A', 'x')], 'but already holds it.'],
+  [
+    'a free lock that is never granted',
+    [wants('A', 'x')],
+    'A has waited for x since 0 ms, and it is never granted.',
+  ],
+])('a client is left waiting for %s', (_, story, sentence) => {
   expect(verdict(story)).toMatchObject({ outcome: 'violated', premises: 1 });
   expect(verdict(story).sentence).toContain(sentence);
-  // A run that was cut off might have gone on.
+  // A truncated run might have continued.
   expect(verdict(story, true).outcome).toBe('unknown');
 });
 
 it.each<[string, Said[], number]>([
-  ['none that asks', [], 0],
-  ['those who take turns', [...uses('A', 'x'), ...uses('B', 'x')], 2],
-  ['one that waited', [has('A', 'x'), wants('B', 'x'), releases('A', 'x'), has('B', 'x')], 1],
+  ['a run without requests', [], 0],
+  ['clients that take turns', [...uses('A', 'x'), ...uses('B', 'x')], 2],
+  [
+    'a client that waited and got the lock',
+    [has('A', 'x'), wants('B', 'x'), releases('A', 'x'), has('B', 'x')],
+    1,
+  ],
 ])('holds for %s', (_, story, premises) => {
   expect(verdict(story)).toMatchObject({ outcome: 'holds', premises });
 });

@@ -1,11 +1,11 @@
-/** Requests for a resource that are still open when all else is over. */
+/** Detection of resource requests that are still pending at the end of a run. */
 import { timeWords } from '../../base/time.ts';
 import { holds, unknown, violated, type Claim, type ClaimWords } from '../claim.ts';
 import { SHARING, WaitFor, type ResourceRequest, type WaitForOptions } from './wait-for.ts';
 
 /**
- * For runs that go on for longer than anything that could still be released is held. A party that
- * only waits for itself, or in a circle, is left waiting as well.
+ * The run must last longer than any hold that is eventually released. A party that waits for itself
+ * or in a cycle also counts as left waiting.
  */
 export function leftWaiting(words: ClaimWords, options: WaitForOptions = {}): Claim {
   return {
@@ -22,8 +22,8 @@ export function leftWaiting(words: ClaimWords, options: WaitForOptions = {}): Cl
         verdict({ cut }) {
           const [waiting] = graph.pendingRequests;
           if (!waiting) {
-            const many = `${requests} requests had to wait, none for ever.`;
-            const sentence = requests === 1 ? 'A request had to wait, but not for ever.' : many;
+            const many = `${requests} requests had to wait, but none forever.`;
+            const sentence = requests === 1 ? 'One request had to wait, but not forever.' : many;
             return holds(requests === 0 ? 'No request had to wait.' : sentence, requests);
           }
           const witness = [waiting.event, ...graph.holdersOf(waiting.resource).map(eventOf)];
@@ -40,11 +40,11 @@ function eventOf({ event }: ResourceRequest): number {
   return event;
 }
 
-/** "B has wanted lock since 12 ms, and A never gives it back." */
+/** Describes the wait: "B has waited for lock since 12 ms, and A never releases it." */
 function waitingWords(graph: WaitFor, { by, resource, at }: ResourceRequest): string {
   const [holder] = graph.holdersOf(resource);
-  const since = `${by} has wanted ${resource} since ${timeWords(at)}`;
-  if (!holder) return `${since}, and nothing gives it to ${by}.`;
-  if (holder.by === by) return `${since}, and holds it itself.`;
-  return `${since}, and ${holder.by} never gives it back.`;
+  const since = `${by} has waited for ${resource} since ${timeWords(at)}`;
+  if (!holder) return `${since}, and it is never granted.`;
+  if (holder.by === by) return `${since}, but already holds it.`;
+  return `${since}, and ${holder.by} never releases it.`;
 }

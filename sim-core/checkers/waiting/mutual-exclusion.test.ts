@@ -9,34 +9,34 @@ import { mutualExclusion } from './mutual-exclusion.ts';
 const WORDS: ClaimWords = {
   name: 'two-holders',
   kind: 'never',
-  sentence: 'Two have what only one can have.',
+  sentence: 'Two clients hold an exclusive resource.',
   source: 'Dijkstra, Solution of a Problem in Concurrent Programming Control, 1965',
 };
 
 const verdict = (story: readonly Said[]) => judged(mutualExclusion(WORDS), story);
 
 describe('mutual exclusion', () => {
-  it('is broken where the second gets what the first still has', () => {
+  it('is violated when a second client acquires a held resource', () => {
     expect(verdict([wants('A', 'x'), has('A', 'x'), wants('B', 'x'), has('B', 'x')])).toEqual({
       outcome: 'violated',
-      sentence: 'A has had x since 0.001 ms, and B has it as well.',
+      sentence: 'A has held x since 0.001 ms, and now B holds it too.',
       witness: [1, 3],
       premises: 2,
     });
   });
 
   it.each<[string, Said[]]>([
-    ['one after the other', [has('A', 'x'), releases('A', 'x'), has('B', 'x')]],
-    ['each another thing', [has('A', 'x'), has('B', 'y')]],
-    ['those who share', [has('A', 'x', 'shared'), has('B', 'x', 'shared')]],
-    ['one who says it twice', [has('A', 'x'), has('A', 'x')]],
-    ['a client that died', [has('A', 'x'), crashes('A'), has('B', 'x')]],
-    ['one who only wants it', [has('A', 'x'), wants('B', 'x')]],
-  ])('is kept by %s', (_, story) => {
+    ['clients that take turns', [has('A', 'x'), releases('A', 'x'), has('B', 'x')]],
+    ['holders of different resources', [has('A', 'x'), has('B', 'y')]],
+    ['shared holders', [has('A', 'x', 'shared'), has('B', 'x', 'shared')]],
+    ['a holder that is reported twice', [has('A', 'x'), has('A', 'x')]],
+    ['a holder that crashed', [has('A', 'x'), crashes('A'), has('B', 'x')]],
+    ['a client that only waits', [has('A', 'x'), wants('B', 'x')]],
+  ])('holds for %s', (_, story) => {
     expect(verdict(story).outcome).toBe('holds');
   });
 
-  it('is what counting the holders at every moment says', () => {
+  it('agrees with counting the holders at every moment', () => {
     const edit = fc.tuple(fc.constantFrom('A', 'B', 'C'), fc.constantFrom('x', 'y'), fc.boolean());
     fc.assert(
       fc.property(fc.array(edit, { maxLength: 8 }), (changes) => {
@@ -49,12 +49,20 @@ describe('mutual exclusion', () => {
     );
   });
 
-  it('says so if nothing was held', () => {
+  it('counts the acquisitions in the scenario’s own terms', () => {
+    const claim = mutualExclusion(WORDS, 'The seat was booked');
+    expect(judged(claim, [has('A', 'x')]).sentence).toBe('The seat was booked once.');
+    expect(verdict([has('A', 'x'), has('B', 'y')]).sentence).toBe(
+      'A resource was acquired twice, with no conflicting holders.',
+    );
+  });
+
+  it('holds vacuously if nothing was held', () => {
     expect(verdict([])).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 });
 
-/** Those whose last fact about it is that they hold it. */
+/** Counts the clients whose last fact about the resource is `holds`. */
 function holdersAfter(edits: readonly (readonly [string, string, boolean])[], what: string) {
   return ['A', 'B', 'C'].filter(
     (who) => edits.findLast((edit) => edit[0] === who && edit[1] === what)?.[2],

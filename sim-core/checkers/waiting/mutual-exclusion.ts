@@ -1,21 +1,24 @@
 /**
  * Mutual exclusion (Dijkstra, "Solution of a Problem in Concurrent Programming Control", 1965):
- * while a party holds a resource alone, no other holds it.
+ * while a party holds a resource exclusively, no other party holds it.
  *
  *     A  ──holds x━━━━━━━━━━releases x──
- *     B  ───────────────holds x━━━━━━━━━   two at once: seen where the second gets it
+ *     B  ───────────────holds x━━━━━━━━━   two holders, reported when the second acquires it
  *
- * What counts is which party acts as if it held the resource, not what a lock server believes. A
- * dead party does not act any more.
+ * The checker counts the parties that act as holders, whatever a lock server believes. A crashed
+ * party no longer acts.
  */
 import { timeWords } from '../../base/time.ts';
-import { count } from '../../base/numbers-in-words.ts';
+import { timesWords } from '../../base/numbers-in-words.ts';
 import { holds, violated, type Claim, type ClaimWords, type Judgement } from '../claim.ts';
 import { keptUntil } from '../kept.ts';
 import { conflict, SHARING, WaitFor } from './wait-for.ts';
 
-/** @param words the claim in a scenario's own terms: two holders of a lock, a seat sold twice */
-export function mutualExclusion(words: ClaimWords): Claim {
+/**
+ * @param words the claim in a scenario's own terms: two holders of a lock, a seat sold twice
+ * @param action starts the verdict if the claim holds, as in "The seat was booked once."
+ */
+export function mutualExclusion(words: ClaimWords, action = 'A resource was acquired'): Claim {
   return {
     ...words,
     memory: { looksAt: SHARING },
@@ -32,15 +35,16 @@ export function mutualExclusion(words: ClaimWords): Claim {
           const others = graph.holdersOf(hold.resource);
           const other = others.find((one) => one.by !== by && conflict(one, hold));
           if (!other || broken) return;
-          const since = `${other.by} has had ${hold.resource} since ${timeWords(other.at)}`;
-          const sentence = `${since}, and ${by} has it as well.`;
+          const since = `${other.by} has held ${hold.resource} since ${timeWords(other.at)}`;
+          const sentence = `${since}, and now ${by} holds it too.`;
           broken = violated(sentence, [other.event, event.index]);
         },
         kept: () => keptUntil(broken, graph),
         verdict() {
           if (broken) return { ...broken, premises: had };
-          const times = count(had, 'time');
-          const kept = `A resource was held ${times}, and no exclusive hold overlapped another.`;
+
+          const overlap = had === 1 ? '' : ', with no conflicting holders';
+          const kept = `${action} ${timesWords(had)}${overlap}.`;
           return holds(had === 0 ? 'No resource was held.' : kept, had);
         },
       };

@@ -8,7 +8,7 @@ import { starvationFree } from './starvation.ts';
 const WORDS: ClaimWords = {
   name: 'starvation-free',
   kind: 'always',
-  sentence: 'No request is overtaken for ever.',
+  sentence: 'No request is overtaken forever.',
   source: 'Courtois, Heymans and Parnas, Concurrent Control with Readers and Writers, 1971',
 };
 
@@ -20,10 +20,10 @@ const reads = (who: string) => uses(who, 'book', 'shared');
 const waiting = [wants('W', 'book'), ...reads('R1'), ...reads('R2')];
 
 describe('starvation', () => {
-  it('is being overtaken more often than is allowed', () => {
+  it('occurs when a request is overtaken more often than allowed', () => {
     expect(verdict([...waiting, ...reads('R1'), has('W', 'book')])).toEqual({
       outcome: 'violated',
-      sentence: 'W asked for book at 0 ms; R1 (twice) and R2 asked later and had it before.',
+      sentence: 'W requested book at 0 ms; R1 (twice) and R2 requested it later but got it first.',
       witness: [0, 2, 5, 8],
       premises: 4,
     });
@@ -34,46 +34,43 @@ describe('starvation', () => {
     });
   });
 
-  it('is waiting at the end, though a client that asked later had it', () => {
-    const before = 'W asked for book at 0 ms; R1 and R2 asked later and had it before';
-    const sentence = `${before}, and it still waited at the end.`;
+  it('occurs when an overtaken request is still waiting at the end', () => {
+    const before = 'W requested book at 0 ms; R1 and R2 requested it later but got it first';
+    const sentence = `${before}, and W was still waiting at the end.`;
     const witness = [0, 2, 5];
     expect(verdict(waiting)).toEqual({ outcome: 'violated', sentence, witness, premises: 3 });
     expect(verdict(waiting, 2, true)).toMatchObject({ outcome: 'unknown', sentence, witness });
     expect(verdict([wants('W', 'x'), wants('A', 'x'), has('A', 'x')]).outcome).toBe('violated');
   });
 
-  it('can happen to a writer if readers take turns: one comes before the other leaves', () => {
+  it('can happen to a writer if the readers’ holds overlap', () => {
     const readers = [1, 2, 3, 4].flatMap((n) => [
       wants(`R${n}`, 'book', 'shared'),
       has(`R${n}`, 'book', 'shared'),
       ...(n === 1 ? [wants('W', 'book')] : [releases(`R${n - 1}`, 'book', 'shared')]),
     ]);
-    // R1 had asked before; R2 and R3 came later, and R4 is there still.
+    // R1 requested before W. R2 and R3 came later, and R4 still holds the lock.
     expect(verdict(readers, 1)).toMatchObject({ outcome: 'violated', witness: [2, 4, 7] });
-    expect(verdict(readers, 1).sentence).toContain('; R2 and R3 asked later');
-    expect(verdict(readers, 3).sentence).toContain('; R2, R3 and R4 asked later');
+    expect(verdict(readers, 1).sentence).toContain('; R2 and R3 requested it later');
+    expect(verdict(readers, 3).sentence).toContain('; R2, R3 and R4 requested it later');
   });
 
   it.each<[string, Said[]]>([
-    [
-      'those who asked before',
-      [wants('A', 'x'), wants('W', 'x'), has('A', 'x'), releases('A', 'x')],
-    ],
-    ['those with whom one shares', [wants('R', 'book', 'shared'), ...reads('R1'), ...reads('R2')]],
-    ['those who have something else', [wants('W', 'book'), ...uses('A', 'other')]],
-    ['a client, once the other is dead', [...waiting, crashes('W')]],
-    ['a client, once the other has given up', [...waiting, releases('W', 'book')]],
-  ])('is not a matter of %s', (_, story) => {
+    ['earlier requests', [wants('A', 'x'), wants('W', 'x'), has('A', 'x'), releases('A', 'x')]],
+    ['compatible shared requests', [wants('R', 'book', 'shared'), ...reads('R1'), ...reads('R2')]],
+    ['holders of another resource', [wants('W', 'book'), ...uses('A', 'other')]],
+    ['overtaking a client that then crashes', [...waiting, crashes('W')]],
+    ['overtaking a client that then gives up', [...waiting, releases('W', 'book')]],
+  ])('is not caused by %s', (_, story) => {
     expect(verdict(story).outcome).toBe('holds');
   });
 
-  it('counts anew for each request', () => {
+  it('is counted separately for each request', () => {
     const served = [...waiting, has('W', 'book'), releases('W', 'book')];
     expect(verdict([...served, ...served]).outcome).toBe('holds');
   });
 
-  it('says so if nothing was wanted', () => {
+  it('check is vacuous if nothing was requested', () => {
     expect(verdict([])).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 });

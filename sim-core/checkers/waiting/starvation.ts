@@ -1,7 +1,7 @@
 /**
- * Starvation: a request for a resource is overtaken again and again by later ones. A lock that lets
- * this happen only so often has *bounded overtaking*. The first without starvation is in Knuth,
- * "Additional Comments on a Problem in Concurrent Programming Control", 1966.
+ * Starvation: later requests for a resource repeatedly overtake an earlier one. A lock that limits
+ * this has *bounded overtaking*. The first starvation-free lock is in Knuth, "Additional Comments
+ * on a Problem in Concurrent Programming Control", 1966.
  */
 import type { Json } from '../../base/json.ts';
 import { timeWords } from '../../base/time.ts';
@@ -29,9 +29,9 @@ import {
 } from './wait-for.ts';
 
 /**
- * A request is overtaken when a later one, with which it cannot share, gets the resource and gives
- * it back. The claim is violated if that happens more than `most` times, or if a request that was
- * overtaken at all is still waiting at the end.
+ * A request is overtaken when a later, conflicting request acquires and releases the resource. The
+ * claim is violated if that happens more than `maxOvertakes` times, or if an overtaken request is
+ * still waiting at the end.
  */
 export function starvationFree(
   words: ClaimWords,
@@ -46,7 +46,7 @@ export function starvationFree(
 }
 
 export interface StarvationOptions extends WaitForOptions {
-  /** Only requests in this mode are looked at. */
+  /** Only requests in this mode are checked. */
   readonly of?: ResourceRequest['mode'] | undefined;
 }
 
@@ -95,7 +95,11 @@ class Starvation implements Monitor {
         .filter((hold) => overtakes(hold, request));
       const all = [...(this.overtakers.get(request) ?? []), ...having];
       if (all.length === 0) continue;
-      const { sentence, witness } = starved(request, all, ', and it still waited at the end');
+      const { sentence, witness } = starved(
+        request,
+        all,
+        `, and ${request.by} was still waiting at the end`,
+      );
       return cut ? unknown(sentence, witness) : violated(sentence, witness, this.requests);
     }
     const times = this.most === 0 ? 'at all' : `more than ${timesWords(this.most)}`;
@@ -118,12 +122,12 @@ function starved(
   overtakers: Hold[],
   rest: string,
 ): Judgement {
-  const asked = `${by} asked for ${resource} at ${timeWords(at)}`;
-  const sentence = `${asked}; ${namesOf(overtakers)} asked later and had it before${rest}.`;
+  const asked = `${by} requested ${resource} at ${timeWords(at)}`;
+  const sentence = `${asked}; ${namesOf(overtakers)} requested it later but got it first${rest}.`;
   return violated(sentence, [event, ...overtakers.map((hold) => hold.event)]);
 }
 
-/** "R1 (twice) and R2" */
+/** Lists the holders: "R1 (twice) and R2". */
 function namesOf(holds: readonly Hold[]): string {
   const times = new Map<string, number>();
   for (const { by } of holds) times.set(by, (times.get(by) ?? 0) + 1);

@@ -1,24 +1,25 @@
 /**
- * The wait-for graph (Holt, "Some Deadlock Properties of Computer Systems", 1972), kept as facts
- * come: which party waits for which, and because of what.
+ * Wait-for graph (Holt, "Some Deadlock Properties of Computer Systems", 1972), updated from facts.
+ * It records which party waits for which, and why.
  *
- *     A ──wants y──> B       A holds x, B holds y: a cycle, and neither will ever go on.
+ *     A ──wants y──> B       A holds x, B holds y: a cycle, so neither can ever proceed.
  *     ^              |
- *     +───wants x────+       An awaited answer makes an edge as well: to what owes it.
+ *     +───wants x────+       An awaited reply also adds an edge, to the callee.
  *
- * Where a resource is a pool, any of its holders can let a party go on: then a cycle is one only if
- * all of them are stuck (Holt's reduction).
+ * If a resource is a pool, any of its holders can unblock a waiter. A cycle is then a deadlock only
+ * if all the holders are stuck (Holt's reduction).
  *
- * A party is what a fact names with `by`, a node or something on one (`A/worker`), else the node
- * that states it. One that wants several things needs them all. Parties
- * of one node are independent: while one of them waits, another may answer, and their number is
- * unknown. So a call waits for a party that calls itself so (`rank2/kvs`), or else for its node, if
- * that speaks for all of itself. A call to a node whose workers all state their own facts waits for
- * none of them: it closes no cycle.
+ * A party is named by a fact's `by` field. It is a node or something on a node (`A/worker`), and
+ * defaults to the node that reports the fact. A party that wants several resources needs them all.
  *
- * A party that dies waits no longer. What it held stays held: a lock server that has not heard of
- * the death keeps the lock for it, and that is worth seeing. Where locks live in the process that
- * died, say that they are freed: then what a lock server said of others is gone with it as well.
+ * Parties on one node are independent. One may reply while another waits, and their number is
+ * unknown. A call therefore waits for the party with that exact name (`rank2/kvs`), or else for its
+ * node if the node reports facts as a whole. A call to a node whose workers all report their own
+ * facts waits for none of them, so it closes no cycle.
+ *
+ * A crashed party stops waiting, but its locks stay held. This shows the case of a lock server that
+ * has not noticed the crash. If locks live in the crashed process, use `onCrash: 'freed'`, which
+ * also removes what a crashed lock server reported about others.
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -30,19 +31,19 @@ import { stated, type Stated } from '../stated.ts';
 export type Party = string;
 
 export interface WaitForOptions {
-  /** What happens to locks when a node dies: those that it held, and those that it gave. */
+  /** The effect of a crash on the locks that the node held or granted. */
   readonly onCrash?: 'kept' | 'freed';
   /**
-   * Whether a request waits only for the holders of the resource, or also for earlier requests, as
-   * in a queue. That depends on the lock, and where no request says `behind` which ones go first
-   * this does; an edge to a party that is not in the way would make a cycle of a mere queue.
+   * Selects whether a request waits only for the holders, or also for earlier requests. This
+   * depends on the lock, and applies to requests that have no `behind` field. An edge to a party
+   * that is not in the way would turn an ordinary queue into a false cycle.
    */
   readonly queue?: 'none' | 'first come, first served';
 }
 
 interface Mark {
   readonly by: Party;
-  /** The node that stated it. */
+  /** The node that reported the fact. */
   readonly node: NodeId;
   readonly event: number;
   readonly at: Instant;
@@ -51,25 +52,25 @@ interface Mark {
 export interface ResourceRequest extends Mark {
   readonly resource: string;
   readonly mode: Mode;
-  /** As its fact said: it has the resource already, and which requests go before it. */
+  /** From the fact: whether the party already holds the resource, and which requests go first. */
   readonly again?: true;
   readonly behind?: Stated<'wants'>['behind'];
   readonly pool?: true;
 }
 
 export interface Hold extends ResourceRequest {
-  /** The event with which it asked; without a request, the one with which it got it. */
+  /** Index of the request event, or of the acquisition if there was no request. */
   readonly asked: number;
 }
 
 export interface BlockingCall extends Mark {
   readonly request: string;
   readonly of: Party;
-  /** It has been carried out: only the answer is still to come, and that waits for nothing. */
+  /** True once the call has been executed. Only the reply is outstanding, and nothing blocks it. */
   readonly isDone?: true;
 }
 
-/** A party waits for another: for what it holds, or requested before; or for its answer. */
+/** A party waits for another party's hold, earlier request or reply. */
 export interface Edge {
   readonly from: Party;
   readonly to: Party;
@@ -77,7 +78,7 @@ export interface Edge {
   readonly held: Hold | ResourceRequest | null;
 }
 
-/** Each edge leads to where the next one begins, and the last to where the first does. */
+/** Each edge ends where the next begins, and the last ends where the first begins. */
 export type Cycle = readonly Edge[];
 
 export type GraphChange =
@@ -86,24 +87,24 @@ export type GraphChange =
 
 type Mode = Stated<'wants'>['mode'];
 
-/** What tells of resources, and what of calls that block. */
+/** Events about resources. The next list has the events about blocking calls. */
 export const SHARING = ['start', 'crash', 'wants', 'holds', 'releases'] as const;
 export const CALLING = ['awaits', 'resumes', 'executed', 'recalled'] as const;
 
 export class WaitFor {
   private readonly holders = new Table<Hold>();
   private readonly waiters = new Table<ResourceRequest>();
-  /** By party: what it wants, and the answers that it awaits. */
+  /** Resource requests and awaited replies, by party. */
   private readonly requests = new Table<ResourceRequest>();
   private readonly calls = new Table<BlockingCall>();
-  /** Requests that were carried out: one may be asked for its answer only afterwards. */
+  /** Executed requests. A party may start waiting for the reply only after the execution. */
   private readonly done = new Set<string>();
   private readonly parties = new Set<Party>();
   private readonly nodes = new Set<NodeId>();
 
   constructor(private readonly options: WaitForOptions = {}) {}
 
-  /** Takes the event in; says what is new. */
+  /** Records the event and returns the change to the graph, if any. */
   see(event: TraceEvent): GraphChange | null {
     if (event.kind === 'start') this.nodes.add(event.node);
     if (event.kind === 'crash') this.crash(event.node);
@@ -123,7 +124,7 @@ export class WaitFor {
     return null;
   }
 
-  /** Of the order of requests, only which ones go first. */
+  /** The state keeps the order of requests only where one must go before another. */
   kept(): Json {
     const holders = this.holders.kept(({ node, mode }) => ({ node, mode }));
     const waiters = this.waiters.kept((request) => {
@@ -143,12 +144,12 @@ export class WaitFor {
     return this.holders.of(resource);
   }
 
-  /** Of all resources, in the order in which they were got. */
+  /** Current holds on all resources, in order of acquisition. */
   get standingHolds(): Hold[] {
     return this.holders.all();
   }
 
-  /** In the order in which they began. */
+  /** In order of invocation. */
   get pendingRequests(): ResourceRequest[] {
     return this.requests.all();
   }
@@ -157,7 +158,7 @@ export class WaitFor {
     return this.calls.all();
   }
 
-  /** The party that a name means: one that facts have named, or else the node that it is on. */
+  /** Resolves a name to a party that facts have named, or else to its node. */
   private partyNamed(name: string): Party {
     return this.parties.has(name) ? name : nodeOf(name);
   }
@@ -177,8 +178,8 @@ export class WaitFor {
   }
 
   /**
-   * A shortest cycle through this party, or null. A fact makes edges only from or to the party that
-   * it is about: looking from there finds a cycle as soon as there is one.
+   * Returns a shortest cycle through this party, or null. A fact only adds edges from or to its own
+   * party, so searching from that party finds a cycle as soon as it forms.
    */
   cycleThrough(start: Party): Cycle | null {
     const stuck = this.requests.some(({ pool }) => pool === true) ? this.stuckParties() : null;
@@ -194,7 +195,7 @@ export class WaitFor {
     return null;
   }
 
-  /** Those that nothing can let go on any more: all others are taken away, one after the other. */
+  /** Returns the parties that can never proceed, by repeatedly removing those that can. */
   stuckParties(): ReadonlySet<Party> {
     const stuck = new Set([...this.parties].filter((party) => this.edgesFrom(party).length > 0));
     const isStuck = (party: Party): boolean => {
@@ -214,8 +215,8 @@ export class WaitFor {
   }
 
   /**
-   * A party that repeats its request keeps its place. One that asks for no more than it has waits
-   * for no other and stands in no queue, unless the lock says that it does.
+   * A repeated request keeps its position. A request for no more than the party already holds
+   * neither waits nor queues, unless the fact sets `again`.
    */
   private want(request: ResourceRequest): GraphChange | null {
     if (this.waiters.get(request.resource, request.by)?.mode === request.mode) return null;
@@ -229,7 +230,7 @@ export class WaitFor {
     return { type: 'waits', by: request.by };
   }
 
-  /** Having it, a party wants it no longer; if it shared it before, it has it in the new mode. */
+  /** Acquiring a resource ends the party's request, and replaces the mode of an earlier hold. */
   private hold(got: ResourceRequest): GraphChange {
     const { by, resource, event } = got;
     const asked = this.forget(by, resource)?.event ?? event;
@@ -238,7 +239,7 @@ export class WaitFor {
     return { type: 'has', by, hold };
   }
 
-  /** A party that shares a resource and wants it alone may give up the one or the other. */
+  /** A party that is upgrading a shared lock may give up either the hold or the request. */
   private release({ by, resource, mode, again }: ResourceRequest): GraphChange | null {
     const hold = this.holders.get(resource, by);
     const request = this.waiters.get(resource, by);
@@ -285,7 +286,7 @@ export class WaitFor {
     }
   }
 
-  /** A party that is not named after a node is on the node that states facts about it. */
+  /** A party that is not named after a node is on the node that reports its facts. */
   private isOn(node: NodeId, { by, node: speaker }: Mark): boolean {
     const home = nodeOf(by);
     return home === node || (speaker === node && !this.nodes.has(home));
@@ -294,7 +295,7 @@ export class WaitFor {
   private inTheWayOf(request: ResourceRequest): (Hold | ResourceRequest)[] {
     const all = this.holders.of(request.resource).filter((hold) => conflict(request, hold));
     const others = all.filter(({ by }) => by !== request.by);
-    // Of a pool it waits for itself only if it has all there is.
+    // In a pool, a party waits for itself only if it holds the whole pool.
     const isOwn = request.again === true && (!request.pool || others.length === 0);
     const holders = isOwn ? all : others;
     const first = this.waiters.of(request.resource).filter((other) => {
@@ -316,12 +317,12 @@ export class WaitFor {
   }
 }
 
-/** The node that a party is, or is on. */
+/** Returns the node that a party is on. */
 export function nodeOf(party: Party): NodeId {
   return party.split('/')[0] ?? party;
 }
 
-/** Parties that share a resource do not wait for each other. */
+/** True unless both modes are shared. */
 export function conflict(
   one: Pick<ResourceRequest, 'mode'>,
   other: Pick<ResourceRequest, 'mode'>,
@@ -335,7 +336,7 @@ function pathTo(last: Edge, reached: ReadonlyMap<Party, Edge | null>): Cycle {
   return path;
 }
 
-/** Rows and columns, in the order in which they came. */
+/** A two-level map that preserves insertion order. */
 class Table<Entry extends Mark> {
   private readonly rows = new Map<string, Map<string, Entry>>();
 

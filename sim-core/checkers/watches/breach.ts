@@ -1,8 +1,8 @@
 /**
- * The nine guarantees of a watch, and what breaks them. The names are etcd's: six from its API
- * guarantees (etcd.io, Learning, "etcd API guarantees", Watch APIs), and the three that its
- * robustness tests add (tests/robustness/validate/watch.go). Versions are the store's and not a
- * key's: etcd's revisions, the numbers of Flux's roots.
+ * The nine watch guarantees and their violations. The names are etcd's. Six come from its API
+ * guarantees (etcd.io, Learning, "etcd API guarantees", Watch APIs), and three from its robustness
+ * tests (tests/robustness/validate/watch.go). Versions are store-wide, like etcd's revisions and
+ * Flux's root numbers.
  */
 import { inOrder } from '../stated.ts';
 import type { BookmarkEvent, ObservedEvent } from './record.ts';
@@ -25,28 +25,28 @@ export type WatchGuarantee = (typeof WATCH_GUARANTEES)[number];
 export interface WatchBreach {
   readonly guarantee: WatchGuarantee;
   readonly watcher: string;
-  /** The change that it is about: repeated, missing, untrue. */
+  /** The change that was repeated, missing or wrong. */
   readonly version: number;
   readonly key: string;
-  /** The number of the watch event that shows it: what the watcher was told at that moment. */
+  /** Index of the watch event that reveals the violation. */
   readonly event: number;
-  /** For the reader of this run. */
+  /** Describes the violation to the user. */
   readonly sentence: string;
-  /** Numbers of the events that show it, in order. */
+  /** Indexes of the events that show the result, in ascending order. */
   readonly witness: readonly number[];
 }
 
-/** What one guarantee has to say of one watch. */
+/** Checks one watch against one guarantee. */
 export type Judge = (followed: FollowedWatch) => readonly WatchBreach[];
 
-/** What a breach is about, when it was shown, and by which other events. */
+/** The change that a violation concerns, the event that reveals it, and other witness events. */
 interface Shown {
   readonly about: { readonly version: number; readonly key: string };
   readonly by: ObservedEvent | BookmarkEvent;
   readonly with?: readonly (number | undefined)[];
 }
 
-/** @param words the sentence, less its full stop */
+/** @param words the sentence without its full stop */
 export function breach(
   guarantee: WatchGuarantee,
   { about, by, with: others = [] }: Shown,
@@ -59,7 +59,7 @@ export function breach(
   return { guarantee, watcher, version, key, event, sentence: `${words}.`, witness };
 }
 
-/** "version 4 of car". */
+/** Formats a version: "version 4 of car". */
 export function named({
   version,
   key,

@@ -1,33 +1,33 @@
-/** What a store went through, in the order of its versions: what watches are judged against. */
+/** Store history: the changes of a store in version order, against which watches are checked. */
 import type { Json } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
 import type { Stated } from '../stated.ts';
 
-/** A write to one key. All changes of one version are one transaction. */
+/** A write to one key. All changes with the same version form one transaction. */
 export interface StoreChange {
   readonly key: string;
   readonly version: number;
-  /** Null: removed. */
+  /** Null for a removal. */
   readonly value: Json;
-  /** The number of the event that states it. */
+  /** Index of the event that reports the version. */
   readonly event: number;
 }
 
-/** What a watch asks for. */
+/** The keys and kinds of change that a watch subscribes to. */
 export type WatchFilter = Pick<Stated<'watches'>, 'keys' | 'without'>;
 
 export interface StoreHistory {
-  /** The changes that were asked for, by version; those of one version by key. */
+  /** Returns the changes that match the filter, sorted by version and then by key. */
   matching(asked: WatchFilter): readonly StoreChange[];
-  /** What the store wrote to this key at this version, if it did. */
+  /** The store's write to this key at this version, if any. */
   at(key: string, version: number): StoreChange | null;
-  /** What was last written to this key before this version, if anything was. */
+  /** The last write to this key before this version, if any. */
   before(key: string, version: number): StoreChange | null;
 }
 
 /**
- * Commits may be stated in any order, and more than once. Two of one key in one version were merged
- * before the first could be seen: the version holds the last.
+ * Commits may be reported in any order, and more than once. Two commits to one key in the same
+ * version were merged before the first was visible, so the version holds the last one.
  */
 export function historyOf(stated: readonly StoreChange[]): StoreHistory {
   const changes = lastOfEach([...stated].sort(byVersion));
@@ -66,8 +66,8 @@ export function isAskedFor(
 }
 
 /**
- * The place of the first change of this version or a later one, in a list by version; with a key,
- * of the first in that version whose key is this one or follows it.
+ * Returns the index of the first change at or after this version in a sorted list. With a key, it
+ * also skips the smaller keys of that version.
  */
 export function firstFrom(list: readonly StoreChange[], version: number, key = ''): number {
   let [low, high] = [0, list.length];

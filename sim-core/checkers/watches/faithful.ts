@@ -1,4 +1,4 @@
-/** The guarantees of watches as claims: each judges all watchers of a run by one guarantee. */
+/** Watch guarantees as claims. Each claim checks all watchers of a run against one guarantee. */
 import { holds, violated, type Claim, type ClaimWords } from '../claim.ts';
 import { count } from '../../base/numbers-in-words.ts';
 import type { Memory } from '../memory.ts';
@@ -20,7 +20,7 @@ export function watchGuarantee(words: ClaimWords, guarantee: WatchGuarantee): Cl
           const [first] = judgeWatches(record, [guarantee]);
           const premises = occasionsOf(record, guarantee);
           if (first) return violated(first.sentence, first.witness, Math.max(1, premises));
-          if (premises === 0) return holds('No watcher was told any such thing.', 0);
+          if (premises === 0) return holds('No watcher received an event that this applies to.', 0);
           return holds(`${count(premises, occasion)}${kept}.`, premises);
         },
       };
@@ -30,23 +30,23 @@ export function watchGuarantee(words: ClaimWords, guarantee: WatchGuarantee): Cl
 
 const MEMORY: Memory = { looksAt: ['committed', 'watches', 'observed', 'bookmarked'] };
 
-/** No commit that is stated later can mend a breach of these. */
+/** A commit that is reported later cannot undo a violation of these guarantees. */
 const BY_ITSELF: readonly WatchGuarantee[] = ['ordered', 'unique', 'filter'];
 
-/** What a watcher was told, counted, and how it was: "3 changes told, none of them twice". */
+/** The counted noun and the rest of the verdict: "3 changes received, none of them twice". */
 interface Kept {
   readonly occasion: string;
   readonly kept: string;
 }
 
 const WORDS: Readonly<Record<WatchGuarantee, Kept>> = {
-  ordered: { occasion: 'change', kept: ' told, never an older one after a newer one' },
-  unique: { occasion: 'change', kept: ' told, none of them twice' },
-  reliable: { occasion: 'thing', kept: ' told, and nothing left out in between' },
-  atomic: { occasion: 'change', kept: ' told, each with all that changed with it' },
-  resumable: { occasion: 'start', kept: ' of a watch, where it was asked to begin' },
-  bookmarkable: { occasion: 'bookmark', kept: ' told, with nothing still to come' },
-  filter: { occasion: 'change', kept: ' told, each of them asked for' },
-  'previous value': { occasion: 'change', kept: ' told with what was there before' },
-  'is create': { occasion: 'change', kept: ' told with whether it was new' },
+  ordered: { occasion: 'change', kept: ' received, never an older one after a newer one' },
+  unique: { occasion: 'change', kept: ' received, none of them twice' },
+  reliable: { occasion: 'event', kept: ' received, with no gaps' },
+  atomic: { occasion: 'change', kept: ' received, each with its whole transaction' },
+  resumable: { occasion: 'start', kept: ' of a watch, always at the requested version' },
+  bookmarkable: { occasion: 'bookmark', kept: ' received, with no earlier change outstanding' },
+  filter: { occasion: 'change', kept: ' received, all matching the watch' },
+  'previous value': { occasion: 'change', kept: ' received with the correct previous value' },
+  'is create': { occasion: 'change', kept: ' received with the correct create flag' },
 };

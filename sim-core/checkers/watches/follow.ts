@@ -1,4 +1,4 @@
-/** A watch beside its store: everything that it was told, with its place in what it asked for. */
+/** A watch aligned with its store: each event that it received, with its index in the history. */
 import { firstFrom, isAskedFor, type StoreChange, type StoreHistory } from './changes.ts';
 import type { BookmarkEvent, ObservedEvent, Watch, WatchOpened } from './record.ts';
 
@@ -6,22 +6,24 @@ export interface FollowedWatch {
   readonly watcher: string;
   readonly opened: WatchOpened;
   readonly history: StoreHistory;
-  /** All changes of the store that were asked for, from its beginning. */
+  /** All changes that match the watch, from the beginning of the store. */
   readonly asked: readonly StoreChange[];
-  /** The place in `asked` of the first change that is owed: the first one after `after`. */
+  /**
+   * Index in `matching` of the first change that the watch must receive, the first after `after`.
+   */
   readonly from: number;
-  /** In the order in which it was told. */
+  /** In order of receipt. */
   readonly told: readonly (SeenChange | BookmarkEvent)[];
-  /** What was told of changes, without the bookmarks. */
+  /** The received changes, without the bookmarks. */
   readonly seen: readonly SeenChange[];
 }
 
-/** What a watcher was told of a change, and what there is to say about it. */
+/** A received change, with the result of looking it up in the store's history. */
 export interface SeenChange extends ObservedEvent {
   readonly wanted: boolean;
-  /** What the store wrote to this key at this version, if it did. */
+  /** The store's write to this key at this version, if any. */
   readonly change: StoreChange | null;
-  /** Its place in `asked`; -1 if it was not asked for, or never happened. */
+  /** Index in `matching`, or -1 if the change does not match the watch or never happened. */
   readonly place: number;
 }
 
@@ -47,7 +49,7 @@ export function follow(
   };
 }
 
-/** The place of the first change after this version. */
+/** Returns the index of the first matching change after this version. */
 export function firstAfter({ asked }: FollowedWatch, version: number): number {
   return firstFrom(asked, version + 1);
 }

@@ -1,4 +1,4 @@
-/** What is left out: reliable, resumable, bookmarkable. */
+/** Watch guarantees about missing events: reliable, resumable and bookmarkable. */
 import { assert } from '../../base/assert.ts';
 import { canonical } from '../../base/json.ts';
 import { breach, named, type WatchBreach } from './breach.ts';
@@ -7,14 +7,14 @@ import { firstAfter, type FollowedWatch, type SeenChange } from './follow.ts';
 import type { BookmarkEvent } from './record.ts';
 
 /**
- * Reliable: of what a watch asked for, every change after `after` and up to the highest version
- * that it was told of, by a change or by a bookmark, was told to it, in whatever order. What is
- * newer may still be on its way when the run ends: it is not owed. A hole at the very start breaks
- * *resumable* too, one before a bookmark *bookmarkable*, half a transaction *atomic*.
+ * Reliable: a watch receives, in any order, every matching change after `after` and up to the
+ * highest version that it has received in a change or a bookmark. Newer changes may still be in
+ * flight when the run ends, so they are not required. A gap at the start also violates *resumable*,
+ * a gap before a bookmark violates *bookmarkable*, and half a transaction violates *atomic*.
  *
- * A change that never happened, or that was another, breaks this one as well. etcd has no tenth
- * word for it: its robustness tests compare what was told, as a whole, with what should have been.
- * Commits count from wherever in the run they are stated.
+ * A change that never happened, or that has the wrong value, also violates this guarantee. etcd has
+ * no separate name for that, because its robustness tests compare the whole stream with the
+ * expected one. A commit counts wherever in the run it is reported.
  */
 export function reliable(followed: FollowedWatch): WatchBreach[] {
   return [...untrue(followed), ...gaps(followed)];
@@ -24,16 +24,19 @@ function untrue({ seen, opened }: FollowedWatch): WatchBreach[] {
   return seen.flatMap((one) => {
     const { change, watcher, value } = one;
     if (change && canonical(change.value) === canonical(value)) return [];
-    const [told, held] = [`${watcher} was told that ${named(one)}`, change && state(change.value)];
+    const [told, held] = [
+      `${watcher} was notified that ${named(one)}`,
+      change && state(change.value),
+    ];
     const truth = held ? `in ${opened.store} it ${held}` : `${opened.store} has no such version`;
-    const words = `${told} ${state(value)}; ${truth}`;
+    const words = `${told} ${state(value)}, but ${truth}`;
     return [breach('reliable', { about: one, by: one, with: [change?.event] }, words)];
   });
 }
 
-/** "holds sedan", "is its removal". */
+/** Describes a change: "holds sedan", "is a removal". */
 function state(value: SeenChange['value']): string {
-  if (value === null) return 'is its removal';
+  if (value === null) return 'is a removal';
   return `holds ${typeof value === 'string' ? value : canonical(value)}`;
 }
 
@@ -46,13 +49,13 @@ function gaps(followed: FollowedWatch): WatchBreach[] {
     if (next < one.place) found.push(gap(followed, { from: next, end: one.place }, one));
     next = one.place + 1;
   }
-  // The last change may have lost what changed with it, and no bookmark need say so.
+  // The rest of the last change's transaction may be missing, even if no bookmark reveals it.
   const reach = reachOf(followed, owed.at(-1));
   if (!reach || reach.end <= next) return found;
   return [...found, gap(followed, { from: next, end: reach.end }, reach.by)];
 }
 
-/** How far the watch has come, by what it was told: the highest change, or a bookmark beyond it. */
+/** Returns the watch's progress: its highest received change, or a bookmark beyond that. */
 function reachOf(followed: FollowedWatch, highest: SeenChange | undefined): Reach | null {
   const bookmarks = followed.told.filter((one) => one.kind === 'bookmarked');
   const told = highest ? [highest, ...bookmarks] : bookmarks;
@@ -64,11 +67,11 @@ function reachOf(followed: FollowedWatch, highest: SeenChange | undefined): Reac
 
 interface Reach {
   readonly by: SeenChange | BookmarkEvent;
-  /** The place of the first change beyond it. */
+  /** Index of the first change beyond it. */
   readonly end: number;
 }
 
-/** Changes that were never told, one after the other: their places in what was asked for. */
+/** A range of consecutive matching changes that were never received. */
 interface Hole {
   readonly from: number;
   readonly end: number;
@@ -80,48 +83,48 @@ function gap(
   by: SeenChange | BookmarkEvent,
 ): WatchBreach {
   const first = asked[from];
-  assert(first !== undefined, 'a hole has a change in it');
+  assert(first !== undefined, 'a gap must contain a change');
   const more = end - from - 1;
   const what = more === 0 ? named(first) : `${named(first)} and ${more} more`;
-  const words = `${by.watcher} was never told of ${what}, though ${reached(by)}`;
+  const words = `${by.watcher} never received ${what}, although ${reached(by)}`;
   return breach('reliable', { about: first, by, with: [first.event] }, words);
 }
 
-/** "it was told of version 5 of car". */
+/** Describes the event that reveals a gap: "it received version 5 of car". */
 function reached(by: SeenChange | BookmarkEvent): string {
-  if (by.kind === 'observed') return `it was told of ${named(by)}`;
-  return `a bookmark said that it had seen all up to version ${by.version}`;
+  if (by.kind === 'observed') return `it received ${named(by)}`;
+  return `it received a bookmark for version ${by.version}`;
 }
 
 /**
- * Resumable: the first change that a watch is told of is of the first version after `after` that
- * has one it asked for; not a later one, and nothing from before. So it is of every watch, whether
- * it resumes another or is the first.
+ * Resumable: a watch's first change belongs to the first version after `after` that has a matching
+ * change, and to no earlier or later version. This applies to every watch, whether or not it
+ * resumes another.
  */
 export function resumable({ seen, opened, asked, from }: FollowedWatch): WatchBreach[] {
   const first = seen.find(({ place }) => place >= 0);
   const due = asked[from];
   if (!first || first.version === due?.version) return [];
-  const start = `${first.watcher} watched for what follows version ${opened.after}`;
+  const start = `${first.watcher} watched for changes after version ${opened.after}`;
   const stale = first.version <= opened.after;
   const missed = stale || !due ? first : due;
-  const also = stale ? '' : `, not of ${named(missed)}`;
-  const words = `${start}, and was first told of ${named(first)}${also}`;
+  const also = stale ? '' : ` instead of ${named(missed)}`;
+  const words = `${start}, but first received ${named(first)}${also}`;
   const shown = { about: missed, by: first, with: [opened.event, first.change?.event] };
   return [breach('resumable', { ...shown, with: [...shown.with, missed.event] }, words)];
 }
 
 /**
- * Bookmarkable: at a bookmark everything that was asked for, after `after` and up to the bookmark's
- * version, has been told; and from then on nothing that is not newer. A bookmark goes on to hold as
- * long as its watch, and no longer: a watch that resumes from before it is told again.
+ * Bookmarkable: before a bookmark, a watch has received every matching change after `after` and up
+ * to the bookmark's version. After the bookmark, it receives only newer changes. A bookmark applies
+ * only to its own watch, so a watch that resumes from an earlier version receives changes again.
  */
 export function bookmarkable(followed: FollowedWatch): WatchBreach[] {
   const { asked, from, told } = followed;
   const found: WatchBreach[] = [];
   const known = new Set<number>();
   let best: BookmarkEvent | undefined;
-  /** Everything owed before it has been told. */
+  /** All required changes before `next` have been received. */
   let [next, blamed] = [from, -1];
   for (const one of told) {
     if (one.kind === 'observed') {
@@ -139,13 +142,13 @@ export function bookmarkable(followed: FollowedWatch): WatchBreach[] {
 }
 
 function late(one: SeenChange, bookmark: BookmarkEvent): WatchBreach {
-  const after = `after a bookmark of version ${bookmark.version}`;
-  const words = `${one.watcher} was told of ${named(one)} ${after}`;
+  const after = `after a bookmark for version ${bookmark.version}`;
+  const words = `${one.watcher} received ${named(one)} ${after}`;
   return breach('bookmarkable', { about: one, by: one, with: [bookmark.event] }, words);
 }
 
 function early(bookmark: BookmarkEvent, missing: StoreChange): WatchBreach {
-  const said = `A bookmark told ${bookmark.watcher} that it had seen all up to version`;
-  const words = `${said} ${bookmark.version}, and it had not been told of ${named(missing)}`;
+  const said = `${bookmark.watcher} received a bookmark for version`;
+  const words = `${said} ${bookmark.version} without having received ${named(missing)}`;
   return breach('bookmarkable', { about: missing, by: bookmark, with: [missing.event] }, words);
 }

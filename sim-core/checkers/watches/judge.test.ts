@@ -8,15 +8,15 @@ import { WATCH_GUARANTEES, type WatchBreach, type WatchGuarantee } from './breac
 import { judgeWatches, occasionsOf } from './judge.ts';
 import { gatherWatches } from './record.ts';
 
-describe('the nine guarantees of a watch', () => {
-  it('are kept by every watch that is told what it should be', () => {
+describe('the nine watch guarantees', () => {
+  it('hold for every correct watch', () => {
     fc.assert(
       fc.property(anyFaithful, (facts) => void expect(breachesOf(facts)).toEqual([])),
       { numRuns: 80 },
     );
   });
 
-  it('mean what they say: each agrees with its definition, whatever watchers are told', () => {
+  it('agree with their definitions on arbitrary events', () => {
     fc.assert(
       fc.property(
         anyNoise,
@@ -26,7 +26,7 @@ describe('the nine guarantees of a watch', () => {
     );
   });
 
-  it('agree with their definitions also on watches that are nearly right', () => {
+  it('agree with their definitions on nearly correct watches', () => {
     const nearly = fc.tuple(anyFaithful, anyDamage, anyDamage).map(([facts, one, other]) => {
       return damaged(damaged(facts, one), other);
     });
@@ -39,7 +39,7 @@ describe('the nine guarantees of a watch', () => {
     );
   });
 
-  it('are each broken by some of these, or nothing would have been tested', () => {
+  it('are each violated by some of the generated cases', () => {
     const samples = [
       ...fc.sample(anyNoise, 150).map(brokenIn),
       ...fc.sample(fc.tuple(anyFaithful, anyDamage), 150).map(([f, d]) => brokenIn(damaged(f, d))),
@@ -50,7 +50,7 @@ describe('the nine guarantees of a watch', () => {
     }
   });
 
-  it('may be judged one by one: together they find the same', () => {
+  it('give the same violations separately and together', () => {
     fc.assert(
       fc.property(anyNoise, (facts) => {
         const { record } = gathered(facts);
@@ -61,7 +61,7 @@ describe('the nine guarantees of a watch', () => {
     );
   });
 
-  it('name the version, the key and the watch event, and show it with events in order', () => {
+  it('report the version, the key, the watch event and a sorted witness', () => {
     fc.assert(
       fc.property(anyNoise, (facts) => {
         for (const { event, witness, sentence, version, key } of breachesOf(facts)) {
@@ -77,7 +77,7 @@ describe('the nine guarantees of a watch', () => {
     );
   });
 
-  it('are judged in about one pass: a watcher that resumes all the time costs no more', () => {
+  it('are checked in about one pass, even if a watcher keeps resuming', () => {
     const history = range(1_000).map((version) => {
       return { fact: 'committed', store: 'store', key: 'car', version, value: version } as const;
     });
@@ -89,7 +89,7 @@ describe('the nine guarantees of a watch', () => {
     const { record } = gathered([...history, ...told]);
     const all = judgeWatches(record);
     expect(occasionsOf(record, 'resumable')).toBe(1_000);
-    // All but the watch whose first change is the first of all.
+    // Every watch has a gap, except the one that receives the first version.
     expect(all.filter(({ guarantee }) => guarantee === 'reliable').length).toBe(999);
   });
 });

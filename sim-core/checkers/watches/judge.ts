@@ -1,13 +1,14 @@
 /**
- * Were watches kept as promised? What each of the nine guarantees means stands with its rule:
- * `order.ts` has how changes came, `gaps.ts` what was left out, `content.ts` what was said of them.
+ * Watch checker. It compares what watchers received with what stores committed. Each of the nine
+ * guarantees is defined with its check: `order.ts` covers the order of events, `gaps.ts` missing
+ * events, and `content.ts` their content.
  *
  *     store    1 car   2 bus   3 car+bus   4 car
- *     watcher  watches car after 1 ...... 3 car ... bookmark 3 ... 4 car        all nine kept
- *     watcher  watches car after 1 ............................... 4 car        3 was left out
+ *     watcher  watches car after 1 ...... 3 car ... bookmark 3 ... 4 car        all nine hold
+ *     watcher  watches car after 1 ............................... 4 car        3 is missing
  *
- * Everything is judged at the end, against all that a store ever wrote: a sort, then one pass over
- * what was told, with a binary search for each.
+ * The checks run at the end, against the store's complete history. The cost is a sort, and then one
+ * pass over the received events with a binary search for each.
  */
 import { unreachable } from '../../base/assert.ts';
 import { WATCH_GUARANTEES, type Judge, type WatchBreach, type WatchGuarantee } from './breach.ts';
@@ -18,7 +19,7 @@ import { bookmarkable, reliable, resumable } from './gaps.ts';
 import { atomic, ordered, unique } from './order.ts';
 import type { Watch, WatchRecord } from './record.ts';
 
-/** Everything that broke one of these guarantees, in the order in which it was shown. */
+/** Returns all violations of these guarantees, in the order of the events that reveal them. */
 export function judgeWatches(
   { stores, watches }: WatchRecord,
   guarantees: readonly WatchGuarantee[] = WATCH_GUARANTEES,
@@ -29,11 +30,11 @@ export function judgeWatches(
     const history = histories.get(watch.opened?.store ?? '') ?? nothing;
     return breachesOf(watch, history, guarantees);
   });
-  // Those shown by one event stay in the order of the guarantees: the sort is stable.
+  // The sort is stable, so violations at one event stay in the order of the guarantees.
   return breaches.sort((a, b) => a.event - b.event);
 }
 
-/** How often a guarantee had something to say, whether or not it was kept. */
+/** Counts how often a guarantee applied, whether or not it held. */
 export function occasionsOf({ watches }: WatchRecord, guarantee: WatchGuarantee): number {
   const told = watches.flatMap((watch) => watch.told);
   const seen = told.filter((one) => one.kind === 'observed');

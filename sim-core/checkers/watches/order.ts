@@ -1,12 +1,12 @@
-/** How changes came: ordered, unique, atomic. */
+/** Watch guarantees about the order of events: ordered, unique and atomic. */
 import { breach, named, type WatchBreach } from './breach.ts';
 import { firstAfter, type FollowedWatch, type SeenChange } from './follow.ts';
 import { firstFrom, type StoreChange } from './changes.ts';
 
 /**
- * Ordered: a watch that was told of a version is never told of a lower one. It says nothing of keys
- * within a version, nor of bookmarks: a low bookmark is late, and true (etcd's robustness tests let
- * it pass too). A watch that resumes begins afresh.
+ * Ordered: after a watch receives a version, it never receives a lower one. The guarantee does not
+ * cover keys within a version, or bookmarks. A low bookmark is late but true, and etcd's robustness
+ * tests also allow it. A resumed watch starts again.
  */
 export function ordered({ seen }: FollowedWatch): WatchBreach[] {
   let highest: SeenChange | undefined;
@@ -15,12 +15,12 @@ export function ordered({ seen }: FollowedWatch): WatchBreach[] {
       highest = one;
       return [];
     }
-    const words = `${one.watcher} was told of ${named(one)} after ${named(highest)}`;
+    const words = `${one.watcher} received ${named(one)} after ${named(highest)}`;
     return [breach('ordered', { about: one, by: one, with: [highest.event] }, words)];
   });
 }
 
-/** Unique: a watch is told of a change once. A watch that resumes may be told again. */
+/** Unique: a watch receives each change at most once. A resumed watch may receive it again. */
 export function unique({ seen }: FollowedWatch): WatchBreach[] {
   const first = new Map<string, SeenChange>();
   return seen.flatMap((one) => {
@@ -30,15 +30,15 @@ export function unique({ seen }: FollowedWatch): WatchBreach[] {
       first.set(id, one);
       return [];
     }
-    const words = `${one.watcher} was told twice of ${named(one)}`;
+    const words = `${one.watcher} received ${named(one)} twice`;
     return [breach('unique', { about: one, by: one, with: [before.event] }, words)];
   });
 }
 
 /**
- * Atomic: a watch that is told of a version is told in that response of all its changes that it
- * asked for. So a response neither shares a version with another nor leaves out a part of it. A
- * change told again later breaks *unique*, not this.
+ * Atomic: a response that contains a version contains all of that version's matching changes. A
+ * version is therefore neither split across responses nor incomplete. A change that is repeated
+ * later violates only *unique*.
  */
 export function atomic(followed: FollowedWatch): WatchBreach[] {
   const versions = new Map<number, SeenChange[]>();
@@ -57,7 +57,7 @@ function split([first, ...others]: readonly SeenChange[]): WatchBreach | null {
   const later = others.find(({ response }) => response !== first?.response);
   if (!first || !later) return null;
   const parts = `${first.key} in one and ${later.key} in another`;
-  const words = `${later.watcher} was told of version ${later.version} in two responses, ${parts}`;
+  const words = `${later.watcher} received version ${later.version} in two responses, ${parts}`;
   return breach('atomic', { about: later, by: later, with: [first.event] }, words);
 }
 
@@ -70,7 +70,7 @@ function partial(followed: FollowedWatch, parts: readonly SeenChange[]): WatchBr
   return breach(
     'atomic',
     { about: missing, by: last, with: [missing.event] },
-    `${last.watcher} was told of ${half}`,
+    `${last.watcher} received ${half}`,
   );
 }
 

@@ -1,4 +1,4 @@
-/** The record of a run's watches: what stores wrote, and what watchers asked for and were told. */
+/** Watch recording: the stores' writes, and the watchers' subscriptions and received events. */
 import type { Json } from '../../base/json.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { asData, byKey } from '../kept.ts';
@@ -7,22 +7,22 @@ import { stated, type Stated } from '../stated.ts';
 import type { StoreChange } from './changes.ts';
 
 export interface WatchRecord {
-  /** By store, as they were stated. */
+  /** Changes by store, in the order in which they were reported. */
   readonly stores: ReadonlyMap<string, readonly StoreChange[]>;
   readonly watches: readonly Watch[];
 }
 
 /**
- * From the moment it stands until the same watcher watches again: a client that lost its connection
- * and resumes has two watches, and so has one whose node went down. Each is judged by itself, from
- * its own `after`: a client that asks again for what it has seen is told again, and one that asks
- * only for what is new (its place in the history was compacted away) has given up the rest.
+ * A watch lasts from when it is established until the same watcher opens another. A client that
+ * resumes after a lost connection or a crash therefore has two watches. Each is checked separately,
+ * from its own `after`. A client that resumes from an earlier version receives changes again. A
+ * client that requests only new changes, because its position was compacted, gives up the rest.
  */
 export interface Watch {
   readonly watcher: string;
-  /** Null for a watcher that is told things and never asked. */
+  /** Null for a watcher that receives events without having opened a watch. */
   readonly opened: WatchOpened | null;
-  /** In the order in which it was told. */
+  /** In order of receipt. */
   readonly told: readonly WatchEvent[];
 }
 
@@ -45,7 +45,7 @@ export interface BookmarkEvent extends Stated<'bookmarked'> {
 export function gatherWatches() {
   const stores = new Map<string, StoreChange[]>();
   const watches: (Watch & { readonly told: WatchEvent[] })[] = [];
-  /** By watcher: its current watch. */
+  /** The events of each watcher's current watch. */
   const standing = new Map<string, WatchEvent[]>();
 
   function open(watcher: string, opened: WatchOpened | null): WatchEvent[] {
@@ -73,7 +73,7 @@ export function gatherWatches() {
   };
 }
 
-/** The record as data: each watcher's watches in their order, and no numbers of events. */
+/** Returns the record as monitor state: each watcher's watches in order, without event indexes. */
 export function keptOf({ stores, watches }: WatchRecord): Json {
   const said = <Said extends { readonly event: number }>({ event: _, ...rest }: Said) => rest;
   const byWatcher = groupsBy(watches, ({ watcher }) => watcher);
