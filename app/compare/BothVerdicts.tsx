@@ -66,11 +66,11 @@ interface ToldProps {
 
 /** Shows the outcome as a button that leads to the witness, and the verdict's sentence. */
 function Told({ verdict, onShow }: ToldProps) {
-  const { tone, sentence } = verdict;
+  const { tone, sentence, didNotHappen } = verdict;
   return (
     <>
       <button type="button" className={styles['told']} data-tone={tone} onClick={onShow}>
-        <ToneIcon tone={tone} /> {outcomeWords(verdict)}
+        <ToneIcon tone={tone} /> {(tone === 'holds' && didNotHappen) || outcomeWords(verdict)}
       </button>
       <small>{sentence}</small>
     </>

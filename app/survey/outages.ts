@@ -89,7 +89,7 @@ function lastingOf(trace: Trace): FaultSpan[] {
 function weatherWords(data: Json): string[] {
   const { rules } = data as unknown as { readonly rules: readonly Rule[] };
   const kinds = [...new Set(rules.map(({ type }) => type))];
-  return kinds.length === 0 ? [] : [`weather: ${kinds.join(', ')}`, 'weather'];
+  return kinds.length === 0 ? [] : [`network: ${kinds.join(', ')}`, 'network'];
 }
 
 function livenessWords(data: Json): string[] {

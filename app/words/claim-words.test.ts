@@ -1,7 +1,14 @@
 /** Tests of the text for claims and verdicts. */
 import { expect, it } from 'vitest';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
-import { innocentWords, markWords, toldWith, verdictWords, wholeVerdict } from './claim-words.ts';
+import {
+  innocentWords,
+  labelVerdict,
+  markWords,
+  toldWith,
+  verdictWords,
+  wholeVerdict,
+} from './claim-words.ts';
 import type { ToldVerdict } from './tone.ts';
 
 const told = (change: Partial<ToldVerdict>): ToldVerdict => {
@@ -23,6 +30,12 @@ it.each<[string, Partial<ToldVerdict>]>([
   ['Observed: a deadlock', { happened: 'a deadlock' }],
   ['The seat was booked twice', { happened: 'The seat was booked twice' }],
   ['Not observed: some claim', held],
+  [
+    'No seat was taken',
+    { ...held, happened: 'A seat was taken', didNotHappen: 'No seat was taken' },
+  ],
+  ['A seat was taken', { happened: 'A seat was taken', didNotHappen: 'No seat was taken' }],
+  ['not exercised in this run: some claim', { ...unmet, didNotHappen: 'No seat was taken' }],
   ['Not observed: a seat was taken', { ...held, happened: 'A seat was taken' }],
   ['Not observed: WATCH was deaf', { ...held, happened: 'WATCH was deaf' }],
   ['not exercised in this run: some claim', unmet],
@@ -49,6 +62,14 @@ it('appends the verdict’s sentence without repeating the headline', () => {
   expect(wholeVerdict(told({ kind: 'always' }))).toBe(told({}).sentence);
   const kept = told({ ...held, kind: 'always', sentence: '4 calls.' });
   expect(toldWith(verdictWords(kept), kept)).toEqual(['some claim:', ' 4 calls.']);
+});
+
+it('labels a never claim positively if it holds', () => {
+  const seat = { happened: 'A seat was taken', didNotHappen: 'No seat was taken' };
+  const holds = { ...held, tone: 'holds' } as const;
+  expect(labelVerdict(told({ ...seat, ...holds }))).toEqual(['holds', 'no seat was taken']);
+  expect(labelVerdict(told(seat))).toEqual(['happened', 'a seat was taken']);
+  expect(labelVerdict(told(holds))).toEqual(['not observed', 'some claim']);
 });
 
 const right = told({ claim: 'store-is-linearizable', kind: 'always', ...held, tone: 'holds' });

@@ -10,10 +10,10 @@
  *               booked-twice             No seat was booked twice
  *               split-decision           Not observed: split decision
  */
-import type { ToldVerdict } from './tone.ts';
+import { outcomeWords, type ToldVerdict } from './tone.ts';
 
 type Named = Pick<ToldVerdict, 'claim' | 'kind' | 'happened' | 'words'>;
-type Told = Named & Pick<ToldVerdict, 'outcome' | 'premises' | 'sentence'>;
+type Told = Named & Pick<ToldVerdict, 'outcome' | 'premises' | 'sentence' | 'didNotHappen'>;
 
 /** Returns the verdict as a headline. */
 export function verdictWords(verdict: Told): string {
@@ -30,11 +30,21 @@ export function markWords(verdict: Told): string {
   if (outcome === 'unknown') return `${name}?`;
   if (outcome === 'holds') {
     if (premises === 0) return `not exercised in this run: ${name}`;
-    return kind === 'never' ? `did not happen: ${name}` : name;
+    return kind === 'never' ? (verdict.didNotHappen ?? `Not observed: ${name}`) : name;
   }
   // This claim is built into the engine, and its id means nothing to the user.
   if (claim === 'run-is-bounded') return 'The run was cut off';
   return happened ?? (kind === 'never' ? name : sentence.split(/[;:] |\.(?= |$)/)[0] || name);
+}
+
+/**
+ * Returns the outcome and the claim's name, for display side by side. A `never` claim that holds is
+ * phrased positively if possible: "holds" and "no update was lost".
+ */
+export function labelVerdict(verdict: ToldVerdict): readonly [outcome: string, claim: string] {
+  const { tone, kind, didNotHappen } = verdict;
+  if (tone !== 'holds' || kind !== 'never') return [outcomeWords(verdict), nameWords(verdict)];
+  return didNotHappen ? ['holds', within(didNotHappen)] : ['not observed', nameWords(verdict)];
 }
 
 /** Splits a verdict into the headline and the rest of its sentence, without repetition. */
@@ -74,6 +84,10 @@ export function solvedWords({ solved }: { readonly solved: string | null }): str
 /** Returns a claim's display name. A `never` claim is named after the event that it forbids. */
 export function nameWords({ claim, kind, happened, words }: Named): string {
   return words ?? (happened && kind === 'never' ? within(happened) : spaced(claim));
+}
+
+export function capitalise(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** Replaces the hyphens in a claim's id: "silent conflict". */

@@ -1,12 +1,29 @@
 /** Text for a claim that was not violated, with its coverage. */
+import { grouped } from '../../sim-core/base/numbers-in-words.ts';
 import type { ClaimKind } from '../../sim-core/checkers/claim.ts';
-import { footingWords, type Footing } from '../../sim-core/run/footing.ts';
+import type { Footing } from '../../sim-core/run/footing.ts';
 
 /**
  * Returns the text that follows a claim's name, such as "never happens (model-checked, 212
  * states)". Only an exhaustive search justifies the present tense.
  */
 export function neverWords(footing: Footing, kind: ClaimKind): string {
-  if (kind !== 'never') return `holds ${footingWords(footing)}`;
-  return `${footing.on === 'all states' ? 'never,' : 'not'} ${footingWords(footing)}`;
+  const isNever = kind === 'never';
+  if (footing.on === 'depth') {
+    return `${isNever ? 'not' : 'no violation'} found up to depth ${grouped(footing.depth)}`;
+  }
+  if (footing.on === 'seeds') {
+    return `${isNever ? 'never happened' : 'always held'} ${describeSample(footing.seeds)}`;
+  }
+  const coverage = `(model-checked, ${formatCount(footing.states, 'state')})`;
+  return `${isNever ? 'never happens' : 'always holds'} ${coverage}`;
+}
+
+/** "(sampled, 200 seeds)" */
+export function describeSample(seeds: number): string {
+  return `(sampled, ${formatCount(seeds, 'seed')})`;
+}
+
+function formatCount(number: number, noun: string): string {
+  return `${grouped(number)} ${noun}${number === 1 ? '' : 's'}`;
 }

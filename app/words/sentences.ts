@@ -7,7 +7,14 @@ import type { Fault } from '../../sim-core/run/spec.ts';
 import { describeFault } from '../../sim-core/run/words.ts';
 import type { EventKind, TraceEvent } from '../../sim-core/trace/event.ts';
 import { factSentence } from './fact-sentences.ts';
-import { answerInWords, fieldsOf, fieldWords, valueWords } from './words.ts';
+import {
+  answerInWords,
+  fieldsOf,
+  fieldWords,
+  formatArguments,
+  timerName,
+  valueWords,
+} from './words.ts';
 import type { ToldEvent } from '../../sim-core/trace/trace.ts';
 
 /** Returns a sentence without a full stop: "put from A to server was lost: partition". */
@@ -79,19 +86,19 @@ const SENTENCES: Readonly<Record<EventKind, (event: ToldEvent) => string>> = {
   lose: (event) => `${way(event)} was lost: ${reasonWords(event.why)}`,
   duplicate: (event) => `${way(event)} was duplicated${byYou(event.why)}`,
   delay: (event) => `${way(event)} is delayed: ${reasonWords(event.why)}`,
-  timerSet: ({ node, type, data }) => `${node} set its timer ${type}${lengthWords(data)}`,
-  timerFired: ({ node, type }) => `${node}’s timer ${type} fired`,
-  timerCancelled: ({ node, type }) => `${node} cancelled its timer ${type}`,
+  timerSet: (event) => `${event.node} set its timer ${nameTimer(event)}${lengthWords(event.data)}`,
+  timerFired: (event) => `${event.node}’s timer ${nameTimer(event)} fired`,
+  timerCancelled: (event) => `${event.node} cancelled its timer ${nameTimer(event)}`,
   persist: (event) => `${place(event)} writes to disk`,
   synced: (event) => `${place(event)} is synced to disk`,
   open: ({ node, peerPart }) => `${node} opens its ${peerPart}`,
   close: ({ node, peerPart }) => `${node} closes its ${peerPart}`,
-  begin: ({ node, type, data }) => `${node} calls ${type}${argumentWords(data)}`,
+  begin: (event) => `${event.node} calls ${event.type}${argumentWords((event.said ?? event).data)}`,
   end: (event) => `${event.node}’s ${event.type} ${outcomeWords(event)}`,
   fact: ({ node, type, data }) => factSentence(node, type, data),
   note: ({ node, data }) => `${node}: ${valueWords(data)}`,
-  partition: ({ data }) => wallWords(data, 'rise'),
-  heal: ({ data }) => (data === null ? 'all partitions heal' : wallWords(data, 'fall')),
+  partition: ({ data }) => wallWords(data, 'start'),
+  heal: ({ data }) => (data === null ? 'all partitions heal' : wallWords(data, 'heal')),
   clog: ({ data }) => faultWords('clog', data),
   unclog: ({ data }) => faultWords('unclog', data),
   linkDown: ({ node, peer }) => `${node} loses its connection to ${peer}`,
@@ -131,13 +138,11 @@ function faultWords(type: Fault['type'], data: Json): string {
   return describeFault({ type, ...fieldsOf(data) } as unknown as Fault);
 }
 
-function wallWords(data: Json, verb: 'rise' | 'fall'): string {
+function wallWords(data: Json, verb: 'start' | 'heal'): string {
   const { type } = fieldsOf(data);
-  if (type === undefined) return `a wall ${verb}s`;
+  if (type === undefined) return `a partition ${verb}s`;
   const wall = describeFault({ type: 'partition', wall: data } as unknown as Fault);
-  return type === 'majorityRing'
-    ? wall.replace('walls', `walls ${verb}`)
-    : wall.replace('a wall', `a wall ${verb}s`);
+  return wall.replace('partition', `partition ${verb}s`);
 }
 
 function clockWords(node: string, data: Json): string {
@@ -162,7 +167,11 @@ function messageWords(event: ToldEvent): string {
 function twin(event: ToldEvent): string {
   const { type, short = type } = event.said ?? { type: event.type };
   const words = short.startsWith(type) ? short : `${type} (${short})`;
-  return event.copy === 0 ? words : `a copy of ${words}`;
+  return event.copy === 0 ? words : `a duplicate ${words}`;
+}
+
+function nameTimer({ said, type }: ToldEvent): string {
+  return said?.type ?? timerName(type);
 }
 
 function byYou(why: string): string {
@@ -175,12 +184,12 @@ function lengthWords(data: Json): string {
 }
 
 function argumentWords(data: Json): string {
-  const words = fieldWords(fieldsOf(data)['args'] ?? null);
+  const words = formatArguments(fieldsOf(data)['args'] ?? null);
   return words === '' ? '' : ` (${words})`;
 }
 
-function outcomeWords({ why, data }: TraceEvent): string {
-  const { value, error } = fieldsOf(data);
+function outcomeWords({ why, data, said }: ToldEvent): string {
+  const { value, error } = fieldsOf(said?.data ?? data);
   const returned = value === undefined || value === null ? '' : answerInWords(value);
   switch (why) {
     case 'ok':

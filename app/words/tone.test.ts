@@ -59,6 +59,12 @@ it('marks alarms, conflict outcomes and always claims with a witness', () => {
   expect(isMarked({ ...told, tone: 'holds', kind: 'always', witness: [] })).toBe(false);
 });
 
+it('adds the guide’s text for a never claim that holds', () => {
+  const guide = { didNotHappen: { x: 'No update was lost' } };
+  const [first] = tellVerdicts([{ ...verdict, claim: 'x', kind: 'never' }], lesson, variant, guide);
+  expect(first?.didNotHappen).toBe('No update was lost');
+});
+
 function toneOf(one: Verdict) {
   return tellVerdicts([one], lesson, variant)[0]?.tone;
 }

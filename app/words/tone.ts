@@ -24,6 +24,8 @@ export interface ToldVerdict extends Verdict {
   readonly isObservation?: boolean;
   /** The family's description of a violation. */
   readonly happened?: string | undefined;
+  /** The family's description of a `never` claim that holds. */
+  readonly didNotHappen?: string | undefined;
   /** The family's display name for the claim. */
   readonly words?: string | undefined;
 }
@@ -48,7 +50,7 @@ export function tellVerdicts(
   verdicts: readonly Verdict[],
   lesson: Pick<Lesson, 'claims'>,
   variant: Pick<Variant, 'expect'>,
-  guide: Pick<Guide, 'happened' | 'claims'> = {},
+  guide: Pick<Guide, 'happened' | 'didNotHappen' | 'claims'> = {},
 ): readonly ToldVerdict[] {
   return gravestFirst(
     verdicts.map((verdict) => ({
@@ -56,6 +58,7 @@ export function tellVerdicts(
       tone: toneOf(verdict, lesson, variant),
       isObservation: isObservationIn(lesson, variant, verdict.claim),
       happened: guide.happened?.[verdict.claim],
+      didNotHappen: guide.didNotHappen?.[verdict.claim],
       words: guide.claims?.[verdict.claim],
     })),
   );

@@ -5,8 +5,9 @@
 import { isObject, type Fields } from '../../sim-core/base/fields.ts';
 import type { Json } from '../../sim-core/base/json.ts';
 import { count } from '../../sim-core/base/numbers-in-words.ts';
+import type { PlainWords } from '../../sim-core/trace/guide.ts';
 import type { Operation } from '../../sim-core/trace/spans.ts';
-import { changeName, entryName } from './words.ts';
+import { changeName, displayOperation, entryName, isAmount } from './words.ts';
 
 /** Longer values are truncated. The table and the inspector show them in full. */
 const LONGEST_VALUE = 22;
@@ -16,7 +17,8 @@ const LONGEST_SHORT = 30;
  * Returns `put car=roadster  ok`, `put roadster  ok`, `put  ok` and `ok`. There are always four, so
  * the second omits exactly the key.
  */
-export function operationWords(operation: Operation): string[] {
+export function operationWords(raw: Operation, words?: PlainWords): string[] {
+  const operation = displayOperation(raw, words);
   const { name, args } = operation;
   const outcome = outcomeWords(operation);
   // An arrow needs only one space.
@@ -164,8 +166,8 @@ function valuesOf({ content, value, comparand, ...others }: Fields): string {
     const words = given(held);
     // A flag that is set: `NX`.
     if (held === true) return field;
-    // The field name is redundant in `RemoveServer S2`.
-    if (field.endsWith('Server')) return words;
+    // The field name is redundant in `RemoveServer S2` and `add 1`.
+    if (field.endsWith('Server') || isAmount(field, held)) return words;
     if (isOfRecords(held)) return count(held.length, field.replace(/ies$/, 'y').replace(/s$/, ''));
     return words === null ? null : `${field} ${words}`;
   });

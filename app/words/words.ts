@@ -1,6 +1,9 @@
 /** Compact formatting of data for sentences and lists, without quotes. */
 import type { Json } from '../../sim-core/base/json.ts';
 import { ms, seconds, timeWords, type Micros } from '../../sim-core/base/time.ts';
+import type { PlainWords } from '../../sim-core/trace/guide.ts';
+import { displayTimer, displayValues } from '../../sim-core/trace/plain-words.ts';
+import type { Operation } from '../../sim-core/trace/spans.ts';
 
 export type DataFields = { readonly [field: string]: Json };
 
@@ -20,6 +23,13 @@ export function valueWords(value: Json): string {
 export function fieldWords(data: Json): string {
   const held = Object.entries(fieldsOf(data)).filter(([, value]) => value !== null);
   return held.map(([field, value]) => fieldInWords(field, value)).join(', ');
+}
+
+/** Formats the arguments of an operation: `alias car`, or `1` for `add`. */
+export function formatArguments(args: Json): string {
+  const [first, ...others] = Object.entries(fieldsOf(args));
+  const isBare = first !== undefined && others.length === 0 && isAmount(...first);
+  return isBare ? valueWords(first[1]) : fieldWords(args);
 }
 
 /** Longer lists are only counted. The inspector shows them in full. */
@@ -102,8 +112,29 @@ export function commandWords(command: Json | undefined): string {
 }
 
 /** Returns a timer's display name, without its part: `raft/heartbeat` is `heartbeat`. */
-export function timerName(name: string): string {
-  return name.slice(name.lastIndexOf('/') + 1);
+export function timerName(name: string, words?: PlainWords): string {
+  return displayTimer(name.slice(name.lastIndexOf('/') + 1), words);
+}
+
+/** Returns the display name of an event kind. */
+export function formatKind(kind: string): string {
+  return kind === 'weather' ? 'network conditions' : kind;
+}
+
+/** Returns an operation with display names in its arguments, result and error. */
+export function displayOperation(operation: Operation, words?: PlainWords): Operation {
+  if (!words?.values) return operation;
+  return {
+    ...operation,
+    args: fieldsOf(displayValues(operation.args, words)),
+    value: displayValues(operation.value, words),
+    error: valueWords(displayValues(operation.error, words)),
+  };
+}
+
+/** True for the argument of `add 1`, which is shown without its field name. */
+export function isAmount(field: string, value: Json): boolean {
+  return field === 'by' && typeof value === 'number';
 }
 
 /** Joins each number to its unit with a non-breaking space. */

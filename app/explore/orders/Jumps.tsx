@@ -69,7 +69,7 @@ function courseWords(chances: Chances, { isObservation }: Explored['verdict']): 
     if (isObservation) return 'Every run ended the same way, from every starting point.';
     return `${end === 1 ? 'Every' : 'No'} run violated the claim, from any starting point.`;
   }
-  const course = `The probability is ${percent(start)} at the start and ${percent(end)} at the end.`;
+  const course = `The probability starts at ${percent(start)} and ends at ${percent(end)}.`;
   if (jumps.length > 0 || !isOver) return course;
   return `${course} No single event changes it by more than the sampling error.`;
 }

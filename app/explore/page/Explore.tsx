@@ -13,8 +13,7 @@ import type { OpenRun } from '../../run/open-run.ts';
 import { player } from '../../session/player.ts';
 import { stopExploring, vary } from '../../session/visit.ts';
 import controls from '../../style/controls.module.css';
-import { nameWords, toldWith, verdictWords } from '../../words/claim-words.ts';
-import { outcomeWords } from '../../words/tone.ts';
+import { labelVerdict, toldWith, verdictWords } from '../../words/claim-words.ts';
 import styles from '../explore.module.css';
 import { labLink, verdictLookedAt, verdictsOf, type Explored } from '../explored.ts';
 import { Orders } from '../orders/Orders.tsx';
@@ -109,6 +108,11 @@ function Head({ run, verdict }: Explored) {
   );
 }
 
+function formatOption(verdict: Explored['verdict']): string {
+  const [outcome, claim] = labelVerdict(verdict);
+  return `${claim} (${outcome})`;
+}
+
 function Choices({ run, verdict }: Explored) {
   const lookAt = (claim: string): void => player.setState({ claim, order: 0 });
   const seeVariant = (variant: string): void => {
@@ -135,7 +139,7 @@ function Choices({ run, verdict }: Explored) {
         >
           {verdictsOf(run).map((one) => (
             <option key={one.claim} value={one.claim}>
-              {`${nameWords(one)} (${outcomeWords(one)})`}
+              {formatOption(one)}
             </option>
           ))}
         </select>

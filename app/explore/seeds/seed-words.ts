@@ -2,7 +2,8 @@
 import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
 import type { Ending } from '../../../sim-core/explore/judging.ts';
 import type { SeedEnding } from '../../../sim-core/explore/seeds.ts';
-import { nameWords } from '../../words/claim-words.ts';
+import { capitalise, nameWords } from '../../words/claim-words.ts';
+import { describeSample, neverWords } from '../../words/never-words.ts';
 import { outcomeWords, type ToldVerdict } from '../../words/tone.ts';
 
 export type Counts = Readonly<Record<Ending, number>>;
@@ -21,14 +22,12 @@ export function seedsTitle(
 ): string {
   if (runs === 0) return 'What happens with other seeds?';
   const words = endingWords(verdict, 'violated');
-  const name = nameWords(verdict);
-  if (untested === runs) return `Not exercised in ${grouped(runs)} seeds: ${name}`;
-  if (violated === 0) return `${NONE[verdict.kind]} ${grouped(runs)} seeds: ${name}`;
-  const happened = words.charAt(0).toUpperCase() + words.slice(1);
-  return `${happened} in ${grouped(violated)} of ${grouped(runs)} runs: ${name}`;
+  const name = capitalise(nameWords(verdict));
+  if (untested === runs) return `${name}: not exercised ${describeSample(runs)}`;
+  if (violated > 0) return `${name}: ${words} in ${grouped(violated)} of ${grouped(runs)} runs`;
+  if (verdict.didNotHappen) return `${verdict.didNotHappen} ${describeSample(runs)}`;
+  return `${name}: ${neverWords({ on: 'seeds', seeds: runs, why: '' }, verdict.kind)}`;
 }
-
-const NONE = { never: 'Not in', always: 'Not broken in', eventually: 'Not missed in' } as const;
 
 /** "happened", "holds", "not exercised". */
 export function endingWords({ kind }: Pick<ToldVerdict, 'kind'>, ending: Ending): string {

@@ -4,7 +4,7 @@ import type { Endings, SeedEnding } from '../../../sim-core/explore/seeds.ts';
 import { percent } from '../percent.ts';
 import { centreOf, dotAfter, dotAt, fieldOf, type Dot } from './field.ts';
 import { groupsOf } from './groups.ts';
-import { confidenceWords } from './seed-words.ts';
+import { confidenceWords, seedsTitle } from './seed-words.ts';
 
 const NONE = { violated: 0, unknown: 0, holds: 0, untested: 0 };
 
@@ -22,6 +22,18 @@ describe('runs without a violation', () => {
     expect(confidenceWords({ ...NONE, untested: 10_000 })).not.toContain('confidence');
     expect(confidenceWords({ ...NONE, holds: 9999, violated: 1 })).toBeNull();
   });
+});
+
+it('titles a sample with the claim first and then its result', () => {
+  const claim = { claim: 'update-lost', kind: 'never', outcome: 'holds', tone: 'holds' } as const;
+  const verdict = { ...claim, sentence: '', witness: [], premises: 1 };
+  const named = { ...verdict, happened: 'An update was lost', didNotHappen: 'No update was lost' };
+  const clean = { ...NONE, holds: 200 };
+  expect(seedsTitle(verdict, clean, 200)).toBe('Update lost: never happened (sampled, 200 seeds)');
+  expect(seedsTitle(named, clean, 200)).toBe('No update was lost (sampled, 200 seeds)');
+  expect(seedsTitle(named, { ...NONE, holds: 61, violated: 139 }, 200)).toBe(
+    'An update was lost: happened in 139 of 200 runs',
+  );
 });
 
 it('never rounds a percentage to 0 or 100', () => {

@@ -114,7 +114,7 @@ function Known({ verdict, report, isRunning }: MinimalityProps) {
 function Whole({ run, verdict, report }: Explored & { readonly report: Report }) {
   const marked = report.keptEvents.length > 0 ? report.keptEvents : verdict.witness;
   const { trace, spec } = run;
-  const label = `${nameRun(verdict)}: ${grouped(trace.length)} events, drawn as ticks on their lanes.`;
+  const label = `${nameRun(verdict)}: ${grouped(trace.length)} events, as ticks on their lanes.`;
   return (
     <figure className={styles['whole']}>
       <Strips trace={trace} marked={marked} label={label} />

@@ -86,6 +86,7 @@ function Asking({ run, verdict, spec, configuration }: AskingProps) {
       <Limits
         ref={begins}
         configuration={configuration}
+        words={subject.guide?.words}
         onStates={onStates}
         claim={verdict.claim}
         onSeeds={() => ask(null)}

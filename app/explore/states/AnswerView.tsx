@@ -45,7 +45,9 @@ export function AnswerView({
   return (
     <div className={styles['answers']}>
       <figure>
-        <h3 data-is={first.is}>{`${headingOf(first)}${isOpen ? ', so far' : ''}`}</h3>
+        <h3
+          data-is={first.is}
+        >{`${headingOf(first, findKind(subject, first.claim))}${isOpen ? ', so far' : ''}`}</h3>
         {shape}
         <figcaption>
           <strong>{`${name}: ${words}.`}</strong> {`${reservationOf(subject, first)} ${caption}`}
@@ -88,10 +90,15 @@ function reservationOf({ doubts }: Subject, answer: Answer): string {
   return (isOnStates && doubts[answer.claim]) || '';
 }
 
+function findKind({ claims }: Subject, claim: string) {
+  return claims.find(({ name }) => name === claim)?.kind ?? 'always';
+}
+
 /** Returns a claim's display name and its result as text. */
-function toldOf({ claims, guide }: Subject, answer: Answer): readonly [string, string] {
+function toldOf(subject: Subject, answer: Answer): readonly [string, string] {
   const { claim } = answer;
-  const kind = claims.find(({ name }) => name === claim)?.kind ?? 'always';
+  const { guide } = subject;
+  const kind = findKind(subject, claim);
   const [happened, words] = [guide?.happened?.[claim], guide?.claims?.[claim]];
   return [nameWords({ claim, kind, happened, words }), answerWords(answer, kind)];
 }

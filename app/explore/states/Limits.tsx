@@ -2,6 +2,7 @@
 import type { FormEvent, Ref } from 'react';
 import { allOf, grouped } from '../../../sim-core/base/numbers-in-words.ts';
 import type { SearchOptions } from '../../../sim-core/explore/states/report.ts';
+import type { PlainWords } from '../../../sim-core/trace/guide.ts';
 import controls from '../../style/controls.module.css';
 import type { Configuration } from '../../worker/search-messages.ts';
 import { grantedWords } from './answers.ts';
@@ -11,6 +12,8 @@ import { SEEDS } from './use-tallies.ts';
 
 export interface LimitsProps {
   readonly configuration: Configuration;
+  /** Display names of the timers. */
+  readonly words: PlainWords | undefined;
   readonly onStates: (options: SearchOptions) => void;
   readonly onSeeds: () => void;
   readonly onChange: () => void;
@@ -20,8 +23,9 @@ export interface LimitsProps {
   readonly ref: Ref<HTMLButtonElement>;
 }
 
-export function Limits({ configuration, claim, onStates, onSeeds, onChange, ref }: LimitsProps) {
-  const limits = limitsOf(configuration);
+export function Limits(props: LimitsProps) {
+  const { configuration, words, claim, onStates, onSeeds, onChange, ref } = props;
+  const limits = limitsOf(configuration, words);
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const form = new FormData(event.currentTarget);

@@ -8,8 +8,9 @@ import type { ClaimKind } from '../../../sim-core/checkers/claim.ts';
 import { describeVacuity, MISSED_BY_SEARCH } from '../../../sim-core/explore/states/report.ts';
 import { MEGABYTE, type SearchReport } from '../../../sim-core/explore/states/report.ts';
 import type { Tally } from '../../../sim-core/explore/tally.ts';
-import { footingWords, type Footing } from '../../../sim-core/run/footing.ts';
+import type { Footing } from '../../../sim-core/run/footing.ts';
 import { describeObservation } from '../../../sim-core/run/observation.ts';
+import { capitalise } from '../../words/claim-words.ts';
 import { neverWords } from '../../words/never-words.ts';
 import type { Configuration } from '../../worker/search-messages.ts';
 import { confidenceWords } from '../seeds/seed-words.ts';
@@ -101,19 +102,18 @@ export function runsOf(tallies: readonly Tally[]): number {
 /**
  * "Never happens (model-checked, 212 states)", "Not found up to depth 15", "Happens in 8 steps".
  */
-export function headingOf(answer: Answer): string {
+export function headingOf(answer: Answer, kind: ClaimKind): string {
   if (answer.is === 'observation') return 'An observation, not a safety property';
-  if (answer.is === 'violated') return `It happens ${answer.how}`;
-  if (answer.is !== 'never') return answer.is === 'not judged' ? 'Not judged' : 'Not exercised';
-  const { footing } = answer;
-  return `${footing.on === 'all states' ? 'Never,' : 'Not'} ${footingWords(footing)}`;
+  return capitalise(
+    answer.is === 'never' ? neverWords(answer.footing, kind) : answerWords(answer, kind),
+  );
 }
 
 /** Returns the text that follows a claim's name. A `never` claim is named after the bad event. */
 export function answerWords(answer: Answer, kind: ClaimKind): string {
   if (answer.is === 'observation') return describeObservation(kind);
   if (answer.is === 'violated') return `${kind === 'never' ? 'happens' : 'violated'} ${answer.how}`;
-  if (answer.is !== 'never') return answer.is;
+  if (answer.is !== 'never') return answer.is === 'not judged' ? 'not checked' : answer.is;
   return `${neverWords(answer.footing, kind)}${answer.atRest ? 'at the end of a run' : ''}`;
 }
 

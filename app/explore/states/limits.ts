@@ -1,6 +1,8 @@
 /** Search limits as form fields, and the conversion of the entered values to search options. */
 import { MEGABYTE, type SearchOptions } from '../../../sim-core/explore/states/report.ts';
 import { BYTES_IN_A_TAB, type Configuration } from '../../worker/search-messages.ts';
+import type { PlainWords } from '../../../sim-core/trace/guide.ts';
+import { timerName } from '../../words/words.ts';
 import { megabytes } from './answers.ts';
 
 export interface Limit {
@@ -18,7 +20,11 @@ export interface Limit {
 const USUAL_DEPTH = 8;
 const TIMER = 'timer ';
 
-export function limitsOf({ budgets, isSmallest }: Configuration): readonly Limit[] {
+export function limitsOf(
+  { budgets, isSmallest }: Configuration,
+  words?: PlainWords,
+): readonly Limit[] {
+  const display = (timer: string) => timer.replace(/[^/]+$/, (name) => timerName(name, words));
   const { '*': others = null, ...named } = budgets.timeouts;
   const timers = Object.entries(named);
   const budget = (name: string, title: string, usual: number | null): Limit => {
@@ -27,7 +33,7 @@ export function limitsOf({ budgets, isSmallest }: Configuration): readonly Limit
   const [depth, empty] = isSmallest ? [null, 'any'] : [USUAL_DEPTH, null];
   const memory = megabytes(BYTES_IN_A_TAB);
   return [
-    ...timers.map(([timer, most]) => budget(TIMER + timer, `Time-outs of ${timer}`, most)),
+    ...timers.map(([timer, most]) => budget(TIMER + timer, `Timeouts of ${display(timer)}`, most)),
     budget(`${TIMER}*`, timers.length > 0 ? 'Other timeouts' : 'Timeouts', others),
     budget('crashes', 'Crashes', budgets.crashes),
     budget('losses', 'Losses', budgets.losses),

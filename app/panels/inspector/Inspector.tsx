@@ -18,6 +18,7 @@ import { Judged } from './Judged.tsx';
 import { NodeState } from './NodeState.tsx';
 import { sentenceOf } from '../../words/sentences.ts';
 import { termsIn } from '../../words/terms.ts';
+import { formatKind } from '../../words/words.ts';
 import { Why } from './Why.tsx';
 import styles from './inspector.module.css';
 import controls from '../../style/controls.module.css';
@@ -96,7 +97,7 @@ function Head({ run: { trace }, event: index }: HeadProps) {
           .map((words) => (words.startsWith(' (') ? <span key={words}>{words}</span> : words))}
       </p>
       <p className={styles['fine']}>
-        <code>{event.kind}</code> · event {event.index} · {timeWords(event.at)}
+        <code>{formatKind(event.kind)}</code> · event {event.index} · {timeWords(event.at)}
       </p>
       {termsIn(sentence, trace.data.guide?.terms).map(([name, about]) => (
         <p key={name} className={styles['fine']}>

@@ -71,7 +71,7 @@ function PartOf({ part: { name, value, was, fields } }: { readonly part: PartVie
 
 function timerWords({ trace }: OpenRecording, { set, name }: TimerSpan, now: Micros): string {
   const { length } = fieldsOf(trace.event(set).data);
-  const timer = `timer ${timerName(name)}`;
+  const timer = `timer ${timerName(name, trace.data.guide?.words)}`;
   if (typeof length !== 'number') return `${timer}, set at ${shortTime(trace.at(set))}`;
   const due = trace.at(set) + length;
   // On a clock that drifts it fires a little earlier or later than it seems from outside.

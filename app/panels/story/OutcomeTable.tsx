@@ -122,7 +122,7 @@ function Count({ cell, isRunning, isOpen, heads }: CountProps) {
       data-leaves-story
       onClick={() => void seeVariant(variant, { parameters, seed: first ?? 1 })}
     >
-      <strong>{`${share} %`}</strong>
+      <strong>{`${share}%`}</strong>
       <i data-counted style={{ width: `${share}%` }} />
       <small>
         <span className={controls['hidden']}>, </span>

@@ -54,7 +54,7 @@ it('reports all violations of an edited run, and which are unexpected', () => {
   const broken = brokenPromises(run);
   expect(broken.map(markWords)).toEqual([
     'The store is not linearizable',
-    'server carried out A#1 twice',
+    'server executed A#1 twice',
   ]);
   expect(brokenPromises(sampleRun({ seed: 2 }))).toEqual([]);
 });

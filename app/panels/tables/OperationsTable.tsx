@@ -6,7 +6,7 @@ import { timeWords } from '../../../sim-core/base/time.ts';
 import type { Operation } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { Moment } from '../../controls/Moment.tsx';
-import { answerInWords, fieldWords } from '../../words/words.ts';
+import { answerInWords, displayOperation, formatArguments } from '../../words/words.ts';
 import { currentEvent, goTo, player } from '../../session/player.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { Grid } from '../../controls/grid/Grid.tsx';
@@ -107,13 +107,14 @@ function comparing(column: string, trace: Trace): (a: Operation, b: Operation) =
 
 function cellsOf(operation: Operation | undefined, trace: Trace): readonly string[] {
   if (!operation) return [];
-  const { begun, node, name, args } = operation;
+  const shown = displayOperation(operation, trace.data.guide?.words);
+  const { begun, node, name, args } = shown;
   return [
     timeWords(trace.at(begun)),
     timeWords(tookOf(operation, trace)),
     node,
-    `${name} ${fieldWords(args)}`,
-    outcomeWords(operation),
+    `${name} ${formatArguments(args)}`,
+    outcomeWords(shown),
   ];
 }
 

@@ -1,13 +1,12 @@
 /** Table of claims and verdicts. Each row leads to its witness. */
 import { useStore } from 'zustand';
 import { player } from '../../session/player.ts';
-import { nameWords } from '../../words/claim-words.ts';
+import { labelVerdict } from '../../words/claim-words.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { showVerdict } from '../../session/navigate.ts';
 import { Grid } from '../../controls/grid/Grid.tsx';
 import type { GridColumn } from '../../controls/grid/grid-props.ts';
 import { ROW_OF_THREE_LINES, ROW_OF_TWO_LINES } from '../../controls/grid/rows.ts';
-import { outcomeWords } from '../../words/tone.ts';
 import { NARROW, PHONE, useMedia } from '../../page/use-media.ts';
 import { ToneIcon } from '../verdicts/VerdictChip.tsx';
 import styles from './tables.module.css';
@@ -49,17 +48,18 @@ export function VerdictsTable({ run: { verdicts } }: { readonly run: OpenRecordi
         const verdict = verdicts[row];
         if (!verdict) return [];
         const { tone } = verdict;
+        const [outcome, claim] = labelVerdict(verdict);
         return [
           <span key="outcome" className={styles['outcome']} data-tone={tone}>
-            <ToneIcon tone={tone} /> {outcomeWords(verdict)}
+            <ToneIcon tone={tone} /> {outcome}
           </span>,
-          nameWords(verdict),
+          claim,
           verdict.sentence,
         ];
       }}
       text={(row) => {
         const verdict = verdicts[row];
-        return verdict ? [outcomeWords(verdict), nameWords(verdict), verdict.sentence] : [];
+        return verdict ? [...labelVerdict(verdict), verdict.sentence] : [];
       }}
       onEnter={(row) => {
         const verdict = verdicts[row];

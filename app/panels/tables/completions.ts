@@ -4,6 +4,7 @@ import { openTexts } from '../../../sim-core/trace/texts.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { once } from '../../page/once.ts';
 import { COUNTED, NAMED, SIDES, wordsOf, written, type NameField } from './find.ts';
+import { formatKind } from '../../words/words.ts';
 import { nodesOf } from './search.ts';
 
 export interface Completion {
@@ -53,7 +54,12 @@ export function completionsOf(trace: Trace, line: string, caret: number): readon
   return (field ? valuesOf(trace, field) : [])
     .filter((one) => one.toLowerCase().includes(begun) && one.toLowerCase() !== begun)
     .slice(0, MOST)
-    .map((one) => put(`${field}${is}${written(one)}`, '', ' '));
+    .map((one) => put(`${field}${is}${written(one)}`, describeValue(field, one), ' '));
+}
+
+/** Returns the display name of an event kind if it differs from the id, otherwise ''. */
+function describeValue(field: NameField | undefined, value: string): string {
+  return field === 'kind' && formatKind(value) !== value ? formatKind(value) : '';
 }
 
 /** Returns a space after a light-cone keyword. A field's value follows without one. */

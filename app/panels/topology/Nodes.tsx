@@ -41,7 +41,7 @@ export function Nodes({ run, world, timers, selected }: NodesProps) {
           words={words[lane]!}
           waiting={talk.waiting(lane, moment.event)}
           queued={queuedAt(world, lane)}
-          timers={timersOf(timers, lane)}
+          timers={timersOf(timers, lane, world)}
           isLooked={lane === looked}
         />
       ))}
@@ -55,10 +55,11 @@ function queuedAt(world: Stage, lane: number): string {
 }
 
 /** As one text, so that a node is not made anew while its timers only run. */
-function timersOf(timers: readonly TimerMark[], lane: number): string {
+function timersOf(timers: readonly TimerMark[], lane: number, { trace }: Stage): string {
+  const words = trace.data.guide?.words;
   return timers
     .filter((timer) => timer.lane === lane)
-    .map(({ name, left }) => timerWords(name, player.getState().playing ? null : left))
+    .map(({ name, left }) => timerWords(name, player.getState().playing ? null : left, words))
     .join('; ');
 }
 

@@ -41,15 +41,16 @@ export function legendAt(stage: Stage, at: number | null): TopologyLegendItem[] 
     [has('broken'), 'broken', 'broken connection'],
   ];
   const marks = items.flatMap(([shown, mark, words]) => (shown ? [{ mark, words }] : []));
-  return [...marks, ...timerItems(timers)];
+  return [...marks, ...timerItems(timers, stage)];
 }
 
 /** Of what runs now; those that look alike together. */
-function timerItems(timers: readonly TimerMark[]): TopologyLegendItem[] {
+function timerItems(timers: readonly TimerMark[], { trace }: Stage): TopologyLegendItem[] {
   const marks = ['timer', 'second'] as const;
   return marks.flatMap((mark, ring) => {
     const own = timers.filter((timer) => Math.min(1, timer.ring) === ring);
-    const words = [...new Set(own.map(({ name }) => timerName(name)))].toSorted().join(', ');
+    const names = own.map(({ name }) => timerName(name, trace.data.guide?.words));
+    const words = [...new Set(names)].toSorted().join(', ');
     return words === '' ? [] : [{ mark, words }];
   });
 }

@@ -9,7 +9,7 @@ import { chartWords } from '../../survey/changes.ts';
 import { termOf } from '../../survey/terms.ts';
 import { messageWords } from '../../words/wording.ts';
 import { dataWords, fieldsOf, shortTime, timerName } from '../../words/words.ts';
-import type { Names } from '../../../sim-core/trace/guide.ts';
+import type { Names, PlainWords } from '../../../sim-core/trace/guide.ts';
 
 export interface NodeWords {
   /** In the node's middle: its term, where it has one. */
@@ -59,9 +59,9 @@ export function nodeSentence(name: string, words: NodeWords, more: readonly stri
 }
 
 /** "timer electionTimeout due in 57.6 ms"; without its time while that runs. */
-export function timerWords(name: string, left: number | null): string {
+export function timerWords(name: string, left: number | null, words?: PlainWords): string {
   const due = left === null ? 'runs' : `due in ${shortTime(Math.max(0, Math.round(left)))}`;
-  return `timer ${timerName(name)} ${due}`;
+  return `timer ${timerName(name, words)} ${due}`;
 }
 
 export function inboxWords(waiting: number): string {

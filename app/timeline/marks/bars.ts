@@ -164,7 +164,8 @@ function barOf(drawing: Drawing, number: number, route: Route | null): BarMark |
 function labelFor(drawing: Drawing, bar: BarMark, taken: Taken = NOWHERE): Label | null {
   const operation = drawing.survey.spans.operations[bar.operation];
   if (!operation) return null;
-  const [whole = '', ...shorter] = operationWords(operation);
+  const words = drawing.survey.trace.data.guide?.words;
+  const [whole = '', ...shorter] = operationWords(operation, words);
   return (
     inside(drawing, whole, bar, taken) ??
     firstOf(shorter, (text) => inside(drawing, text, bar, taken) ?? beside(drawing, bar, text))
@@ -175,7 +176,8 @@ function labelFor(drawing: Drawing, bar: BarMark, taken: Taken = NOWHERE): Label
 function labelInside(drawing: Drawing, bar: BarMark, taken: Taken = NOWHERE): Label | null {
   const operation = drawing.survey.spans.operations[bar.operation];
   if (!operation || bar.right - bar.left < 2 * LINE) return null;
-  return firstOf(operationWords(operation), (text) => inside(drawing, text, bar, taken));
+  const labels = operationWords(operation, drawing.survey.trace.data.guide?.words);
+  return firstOf(labels, (text) => inside(drawing, text, bar, taken));
 }
 
 /** What is in the way within a bar. */

@@ -12,7 +12,14 @@ import { attemptsIn, attemptWords } from '../../../survey/attempts.ts';
 import { requestEvents } from '../../../survey/requests.ts';
 import { journeyAt } from '../../../survey/survey.ts';
 import { reasonWords, whoIn } from '../../../words/sentences.ts';
-import { answerInWords, dataWords, fieldsOf, fieldWords, timerName } from '../../../words/words.ts';
+import {
+  answerInWords,
+  displayOperation,
+  dataWords,
+  fieldsOf,
+  fieldWords,
+  timerName,
+} from '../../../words/words.ts';
 import { threadOf } from './requests.ts';
 
 export interface AboutRow {
@@ -97,7 +104,7 @@ function aboutTimer({ trace, spans }: OpenRecording, event: number): About | nul
   return {
     title: 'Timer',
     rows: [
-      row('name', timerName(name)),
+      row('name', timerName(name, trace.data.guide?.words)),
       row('set', timeWords(trace.at(set)), set),
       ...due,
       ...endOfTimer(trace, span),
@@ -133,7 +140,7 @@ function aboutOperation({ trace, spans }: OpenRecording, event: number): About |
       row('invoked', timeWords(trace.at(begun)), begun),
       row(outcomeName(operation), timeWords(trace.at(ended)), ended),
       row('took', duration(trace, operation)),
-      ...answerRows(operation),
+      ...answerRows(displayOperation(operation, trace.data.guide?.words)),
       ...threadRows(trace, trace.event(begun).request),
     ],
     data: null,
