@@ -46,7 +46,6 @@ export const FAMILY: Family = {
         lookingAgain: 'reading again',
         returning: 'reconnected',
         knowing: 'notified',
-        over: 'done',
         gone: 'exited',
       },
       says: {

@@ -328,7 +328,7 @@ export function backHere(
   return [{ part, type: 'response', payload: { topic, matchtag, errnum, payload } }];
 }
 
-/** The hop that an answer goes to next; null if none is wanted. */
+/** Returns the next hop of a response, or null if the request wants no response. */
 function wanted(header: Header): Hop | null {
   return has('noresponse', header) ? null : (header.route.at(-1) ?? null);
 }
