@@ -35,13 +35,19 @@ test('any input yields a list or an error message', () => {
 
 describe('a fault is rejected', () => {
   test.each<readonly [unknown, RegExp]>([
-    [{ type: 'explode' }, /^There is no fault “explode”\. There are partition, heal,/],
-    [{ type: 'crahs', node: 'S1' }, /^There is no fault “crahs”\. Did you mean crash\?$/],
-    [{}, /^A fault should say its “type”: partition,/],
-    [{ type: 'crash' }, /^The node of a crash should be the name of a node, .* not nothing\.$/],
-    [{ type: 'crash', nod: 'S1', node: 'S1' }, /^A crash has no field “nod”; did you mean node\?$/],
+    [{ type: 'explode' }, /^Unknown fault “explode”\. Did you mean \w+, \w+ or \w+\?$/],
+    [{ type: 'crahs', node: 'S1' }, /^Unknown fault “crahs”\. Did you mean crash, clog or heal\?$/],
+    [{}, /^A fault needs a “type” field, one of: partition,/],
+    [{ type: 'crash' }, /^The node of a crash is missing\.$/],
+    [
+      { type: 'crash', nod: 'S1', node: 'S1' },
+      /^A crash has no field “nod”\. Did you mean node, type or unsynced\?$/,
+    ],
     [{ type: 'crash', node: 'S1/raft' }, /^The node of a crash .* not “S1\/raft”\.$/],
-    [{ type: 'crash', node: 'S1', unsynced: 'kept' }, /unsynced writes should be lost or torn/],
+    [
+      { type: 'crash', node: 'S1', unsynced: 'kept' },
+      /“unsynced” of a crash should be lost or torn/,
+    ],
     [
       { type: 'restart', node: 'S1', disk: 'full' },
       /^The disk of a restart should be empty, not “full”\.$/,
@@ -51,7 +57,7 @@ describe('a fault is rejected', () => {
     [{ type: 'clockDrift', node: 'S1', ppm: -999_001 }, /from -999000 to 500000, not -999001/],
     [
       { type: 'slowSync', node: 'S1', range: { low: 5, high: 1 } },
-      /^The range of a slow sync should go from “low” to a “high” that is no less\.$/,
+      /^The range of a slow sync should have a “low” no greater than its “high”\.$/,
     ],
     [
       { type: 'swizzle', nodes: [], over: 5 },
@@ -65,25 +71,31 @@ describe('a fault is rejected', () => {
       { type: 'liveness', core: ['S1', 'S1'] },
       /core of a liveness fault should name each node once/,
     ],
-    [{ type: 'reset', between: ['S1', 'S1'] }, /^A reset is between two nodes\.$/],
-    [{ type: 'reset', between: ['S1'] }, /^A reset is between two nodes\.$/],
+    [{ type: 'reset', between: ['S1', 'S1'] }, /^A reset needs two different nodes\.$/],
+    [{ type: 'reset', between: ['S1'] }, /^A reset needs two different nodes\.$/],
     [wall({ type: 'groups', groups: [['S1']] }), /at least two groups/],
-    [wall({ type: 'groups', groups: [['S1'], ['S1']] }), /no node in two of its groups/],
-    [wall({ type: 'moat' }), /^There is no wall “moat”\./],
-    [wall({ type: 'drawn', shape: 'reaches', of: ['S1', 'S2'] }), /should say whose “node”/],
+    [wall({ type: 'groups', groups: [['S1'], ['S1']] }), /cannot be in two groups/],
+    [wall({ type: 'moat' }), /^Unknown partition “moat”\./],
+    [wall({ type: 'drawn', shape: 'reaches', of: ['S1', 'S2'] }), /needs a “node”/],
     [wall({ type: 'bridge', node: 'S1', sides: [['S1'], ['S2']] }), /should be on neither side/],
-    [rule({ type: 'loss', chance: { num: 3, of: 2 } }), /chance of a loss .* from 0 to 1/],
-    [rule({ type: 'loss', chance: { num: 0, of: 0 } }), /“of” of the chance of a loss .* not 0\./],
+    [rule({ type: 'loss', chance: { num: 3, of: 2 } }), /probability of a loss .* from 0 to 1/],
+    [
+      rule({ type: 'loss', chance: { num: 0, of: 0 } }),
+      /“of” of the probability of a loss .* not 0\./,
+    ],
     [rule({ type: 'loss', chance: { num: 1, of: 2_000_000 } }), /to 1000000, not 2000000/],
-    [rule({ type: 'loss', chance: 0.5 }), /chance of a loss should be a record of num, of/],
-    [rule({ type: 'latency', latency: { shape: 'normal' } }), /no latency “normal”/],
+    [
+      rule({ type: 'loss', chance: 0.5 }),
+      /probability of a loss should be an object with the fields num, of/,
+    ],
+    [rule({ type: 'latency', latency: { shape: 'normal' } }), /Unknown latency shape “normal”/],
     [
       rule({ type: 'latency', latency: { shape: 'uniform', low: 2, high: 1 } }),
-      /^A uniform latency should go from “low”/,
+      /^A uniform latency should have a “low” no greater/,
     ],
     [
       rule({ type: 'latency', latency: { shape: 'uniform', low: 0, high: 5_000_000_000 } }),
-      /^A uniform latency should go .* at most 4294967295 microseconds more\.$/,
+      /^A uniform latency should span at most 4294967295 microseconds from “low” to “high”\.$/,
     ],
     [
       rule({ type: 'latency', latency: { shape: 'exponential', least: 0, mean: 5_000_000_000 } }),
@@ -91,11 +103,11 @@ describe('a fault is rejected', () => {
     ],
     [
       { type: 'slowSync', node: 'S1', range: { low: 1, high: 36_000_000_000 } },
-      /range of a slow sync .* microseconds more\.$/,
+      /range of a slow sync should span at most 4294967295 microseconds/,
     ],
     [
       rule({ type: 'capacity', messages: 3, whenFull: 'wait' }),
-      /A full link should be drop newest/,
+      /“whenFull” of a capacity rule should be drop newest/,
     ],
   ])('%j', (fault, sentence) => {
     expect(parse([{ do: 'fault', at: 1, fault }])).toEqual({
@@ -112,14 +124,14 @@ const timer = { node: 'S1', part: 'raft', timer: 'electionTimeout', key: '', n: 
 test.each<readonly [object, RegExp]>([
   [{ do: 'fault', at: -1, fault: heal }, /^The time of a fault, in microseconds, .* not -1\.$/],
   [{ do: 'fault', at: 1.5, fault: heal }, /time of a fault.* not 1\.5\.$/],
-  [{ do: 'when', when: { kind: 'boom' }, fault: heal }, /kind of a pattern .* not “boom”/],
-  [{ do: 'when', when: deep, fault: heal }, /^At most 4 patterns one after the other\.$/],
+  [{ do: 'when', when: { kind: 'boom' }, fault: heal }, /Unknown event kind “boom” in a pattern/],
+  [{ do: 'when', when: deep, fault: heal }, /^At most 4 patterns can be chained with “after”\.$/],
   [{ do: 'when', when: { kind: 'heal', nth: 0 }, fault: heal }, /“nth” of a pattern .* not 0/],
   [{ do: 'when', when: { kind: 'heal', data: { a: [] } }, fault: heal }, /data of a pattern/],
   [{ do: 'when', when: { kind: 'heal' }, fault: heal, times: 0 }, /“times” of a fault .* not 0/],
   [{ do: 'hurry', at: 1, ...timer, n: -2 }, /number of a timer .* not -2/],
-  [{ do: 'collide', timers: [timer] }, /^A collision is of two timers\.$/],
-  [{ do: 'loseReplies', from: 5, until: 5 }, /should end \(“until”\) after it begins/],
+  [{ do: 'collide', timers: [timer] }, /^A timer collision needs two timers\.$/],
+  [{ do: 'loseReplies', from: 5, until: 5 }, /should end \(“until”\) after it starts/],
   [{ do: 'swarm', kinds: [], on: { num: 1, of: 2 }, until: 9 }, /at least one kind of fault/],
   [{ do: 'swarm', kinds: ['fire'], on: { num: 1, of: 2 }, until: 9 }, /kind of a swarm .* “fire”/],
   [
@@ -134,7 +146,7 @@ test('interventions that are too large for a link are rejected', () => {
   const data = Object.fromEntries(Array.from({ length: 16 }, (_, i) => [`f${i}`, 'x'.repeat(200)]));
   const one = { do: 'when', when: { kind: 'fact', data }, fault: heal };
   expect(parse(Array.from({ length: 30 }, () => one))).toMatchObject({
-    error: expect.stringMatching(/at most 65536 characters together/),
+    error: expect.stringMatching(/total at most 65536 characters/),
   });
 });
 

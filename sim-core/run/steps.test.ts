@@ -150,7 +150,7 @@ describe('the verdicts of a step-by-step run', () => {
       return 'take' in step ? { take: step.take.replace('#0~', '#5~') } : step;
     });
     const [words] = run(scenario, stepsRun(spec, shifted)).notApplied.map(notAppliedWords);
-    expect(words).toMatch(/^The step “[AB]>server:update#5~0” and \d+ more found nothing/);
+    expect(words).toMatch(/^The step “[AB]>server:update#5~0” and \d+ more matched nothing/);
     const loose = run(scenario, stepsRun(spec, shifted), { isLoose: true });
     expect(loose.followed?.taken.map((one) => one?.step)).toEqual(steps);
   });

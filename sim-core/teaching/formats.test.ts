@@ -95,7 +95,7 @@ describe('a pack', () => {
     ['{"format":"lightcone-answers","version":1}', /contains a student’s answers/],
     ['[]', /does not contain a JSON object/],
     ['{"format":', /Line 1, column 11/],
-    [' '.repeat(LARGEST_PACK + 1), /at most 200000/],
+    [' '.repeat(LARGEST_PACK + 1), /maximum for a pack is 200000/],
     [withStep({ lesson: 'counter' }), /^Step 1: A lesson should be an id like store\/counter/],
     [withStep({ lesson: 'store/aba', seed: -1 }), /^Step 1: The seed should be a whole number/],
     [withStep({ lesson: 'store/aba', variants: 'a' }), /[Dd]id you mean “?variant/],

@@ -24,7 +24,7 @@ const anyStep = fc.record({
   part: fc.constantFrom('raft', 'watcher#1', 'watcher#7'),
   what: fc.constantFrom('edit', 'edit', 'edit', 'edit', 'persist', 'value', 'timers', 'end', 'die'),
   edit: anyEdit,
-  luck: fc.nat(5),
+  pick: fc.nat(5),
 });
 type Step = typeof anyStep extends fc.Arbitrary<infer T> ? T : never;
 
@@ -149,13 +149,13 @@ function told(steps: readonly Step[]): Written[] {
   });
 }
 
-function partsAfter(parts: Parts, { part: name, what, edit, luck }: Step): Parts {
+function partsAfter(parts: Parts, { part: name, what, edit, pick }: Step): Parts {
   const part = parts[name] ?? { context: {} };
   if (what === 'die') return {};
   if (what === 'end') return Object.fromEntries(Object.entries(parts).filter(([n]) => n !== name));
   if (what === 'edit') return { ...parts, [name]: { ...part, context: edited(part.context) } };
   if (what === 'persist') return { ...parts, [name]: { ...part, durable: { ...part.context } } };
-  if (what === 'value') return { ...parts, [name]: { ...part, value: { at: String(luck) } } };
+  if (what === 'value') return { ...parts, [name]: { ...part, value: { at: String(pick) } } };
   return parts;
 
   function edited(context: EditedData): EditedData {
@@ -163,7 +163,7 @@ function partsAfter(parts: Parts, { part: name, what, edit, luck }: Step): Parts
   }
 }
 
-function timersAfter(timers: readonly string[], { part, what, luck }: Step): readonly string[] {
+function timersAfter(timers: readonly string[], { part, what, pick }: Step): readonly string[] {
   if (what === 'die') return [];
-  return what === 'timers' ? [`${part}/b${luck}`, `${part}/a`].slice(luck % 3) : timers;
+  return what === 'timers' ? [`${part}/b${pick}`, `${part}/a`].slice(pick % 3) : timers;
 }
