@@ -182,9 +182,7 @@ function asText(rows: readonly CheckRow[], lessons: readonly Lesson[], terminal:
     const others = own.filter(isUntested).map(({ claim }) => claim);
     return [
       ...told.map((row) => [heading, mark(row, ink), row.claim, describeRow(row, lessons)]),
-      ...(others.length > 0
-        ? [[heading, ink.unsure('–'), NOT_EXERCISED, others.join(', ')]]
-        : []),
+      ...(others.length > 0 ? [[heading, ink.unsure('–'), NOT_EXERCISED, others.join(', ')]] : []),
     ];
   });
   const texts = aligned(

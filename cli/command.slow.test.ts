@@ -114,7 +114,7 @@ describe.concurrent('lightcone', () => {
     expect(JSON.parse(again.out)).toEqual({
       ...run,
       same: true,
-      replay: `The same run, to the last bit: ${run.fingerprint}.`,
+      replay: `The run is identical (fingerprint ${run.fingerprint}).`,
     });
   });
 
@@ -139,9 +139,9 @@ describe.concurrent('lightcone', () => {
       lightcone('replay', `${link}&v=999`, '--json'),
     ]);
     expect([scenario.exit, engine.exit]).toEqual([1, 1]);
-    expect(scenario.out.replace(/\s+/g, ' ')).toContain('the scenario has changed since.');
+    expect(scenario.out.replace(/\s+/g, ' ')).toContain('the lesson has changed since.');
     expect(JSON.parse(engine.out)).toMatchObject({ same: false });
-    expect(engine.error).toMatch(/the engine has changed since \(format 999 then, \d+ now\)\.\n$/);
+    expect(engine.error).toMatch(/the engine has changed since \(from format 999 to \d+\)\.\n$/);
   });
 
   test('replay reports an intervention that does not apply', async () => {
@@ -150,11 +150,11 @@ describe.concurrent('lightcone', () => {
       lightcone('replay', linkWith({ ...drop, n: 99 })),
     ]);
     expect({ ...found, out: '' }).toEqual({ exit: 0, out: '', error: '' });
-    expect(found.out).toMatch(/\?\s+The link carries no\s+fingerprint/);
+    expect(found.out).toMatch(/\?\s+The link has no\s+fingerprint/);
     expect(lost.exit).toBe(2);
     expect(lost.out).toMatch(/fingerprint +[0-9a-f]{16}/);
     expect(lost.error).toBe(
-      'The intervention “drop get 100 from A to server” found nothing to act on in this run.\n',
+      'The intervention “drop get 100 from A to server” matched nothing in this run.\n',
     );
   });
 
@@ -169,7 +169,7 @@ describe.concurrent('lightcone', () => {
     expect(same.out).toMatch(/^The runs are identical: [0-9a-f]{16}\.\n$/);
     expect(dropped).toMatchObject({ exit: 1, error: '' });
     expect(dropped.out).toMatch(
-      /^First difference\. In the first run, at \S+ ms, server receives get 1 from A .*In the second, at \S+ ms, /,
+      /^First difference\. In the first run, .*server receives get 1 from A .*In the second, at /,
     );
     const { same: equal, sentence, first, second } = JSON.parse(json.out);
     expect(sentence).toMatch(/A sets its think timer to \S+ ms in the first run and \S+ ms in/);
@@ -184,7 +184,7 @@ describe.concurrent('lightcone', () => {
       return `#/raft/expired-session?seed=2&variant=${variant}`;
     });
     const { out } = await lightcone('diff', ...links);
-    expect(out).toMatch(/^The runs have the same messages and timers: \w+\. .*: same-log-other-state\.\n$/);
+    expect(out).toMatch(/ same messages and timers: \w+\. .*: same-log-other-state\.\n$/);
   });
 
   test('diff warns about an outdated link', async () => {
@@ -192,7 +192,7 @@ describe.concurrent('lightcone', () => {
     expect(lost.exit).toBe(0);
     expect(lost.error).toBe(
       'In the second link: The intervention “drop get 100 from A to server” ' +
-        'found nothing to act on in this run.\n',
+        'matched nothing in this run.\n',
     );
     const old = await lightcone('diff', `#/${id}?seed=7&fp=0123456789abcdef&v=1`, `#/${id}?seed=7`);
     expect(old.error).toMatch(/^In the first link: The run differs from the one in the link/);
@@ -286,20 +286,20 @@ describe.concurrent('lightcone', () => {
   test.each([
     ['command', ['chek'], 'Unknown command “chek”. Did you mean check,'],
     ['option', ['list', '--jsn'], 'Unknown option --jsn. Did you mean --json?'],
-    ['scenario', ['run', 'store/countr'], 'Did you mean store/counter?'],
-    [
-      'variant',
-      ['run', id, '--variant', 'x'],
-      'store/counter has no variant “x”; its variants are',
-    ],
+    ['scenario', ['run', 'store/countr'], 'Did you mean store/counter,'],
+    ['variant', ['run', id, '--variant', 'x'], 'store/counter has no variant “x”. Did you mean'],
     ['seed', ['run', id, '--seed', '4294967296'], 'from 0 to 4294967295, not 4294967296.'],
     ['count', ['check', '--seeds', '0'], 'a whole number from 1 to 1000000, not 0.'],
     ['malformed link', ['replay', '#/store/counter?x=1.zzzz'], 'damaged or cut off'],
-    ['newer link', ['replay', '#/store/counter?x=7.zzzz'], 'made by a newer Lightcone'],
+    [
+      'newer link',
+      ['replay', '#/store/counter?x=7.zzzz'],
+      'created by a newer version of Lightcone',
+    ],
     ['oversized link', ['replay', `#/a?${'b=1&'.repeat(3000)}`], 'characters long'],
     ['history', ['judge', 'nowhere.json'], 'In nowhere.json: The file does not exist.'],
     ['model', ['judge', '--model', 'regster', '-'], 'Did you mean register?'],
-    ['node', ['replay', linkWith({ ...drop, to: 'S9' })], 'names “S9”; the nodes are A, server'],
+    ['node', ['replay', linkWith({ ...drop, to: 'S9' })], 'unknown node “S9”. Did you mean A,'],
   ])('an invalid %s is rejected with an error message', async (_, args, sentence) => {
     expect(await refused(...args)).toContain(sentence);
   });

@@ -24,7 +24,7 @@ describe('each result states its coverage', () => {
     expect(out).toMatch(
       new RegExp(`✓ +silent-conflict +never happens \\(model-checked, ${states} states\\)`),
     );
-    expect(out).toMatch(/budgets +no crash, no loss/);
+    expect(out).toMatch(/budgets +no crash, no message loss/);
     expect(exit).toBe(0);
     const crashing = asJson(`${BOTH_PUT} --crashes 1`);
     expect(crashing.budgets.crashes).toBe(1);
@@ -89,7 +89,7 @@ test.each([
   ['--json', 'Name a lesson to explore'],
   ['store/countr', 'Did you mean'],
   ['models/two-phas', 'Did you mean models/two-phase,'],
-  ['store/counter --variant x', 'Unknown variant “x” of store/counter. Did you mean'],
+  ['store/counter --variant x', 'store/counter has no variant “x”. Did you mean'],
   ['store/counter --claim x', 'Unknown claim “x”. Did you mean'],
   ['store/counter --crashes many', '--crashes should be a whole number from 0 to 100'],
   ['store/counter --timeouts a/b=1', 'Unknown or disabled timer'],

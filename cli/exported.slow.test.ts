@@ -74,8 +74,8 @@ test('a run with a late duplicate is not linearizable after export either', () =
   };
   const parsed = parseHistory(exported(spec));
   expect(parsed.ok && judgeHistory(parsed.value.model, parsed.value.operations).sentence).toBe(
-    'B got roadster after its own update of sedan had returned; no order of these operations ' +
-      'allows it. In every order that gets so far, car holds sedan.',
+    'B got roadster after its own update of sedan had returned, but car holds sedan ' +
+      'in every valid order up to that point.',
   );
 });
 

@@ -27,7 +27,7 @@ describe('a claim that was not exercised', () => {
     'is marked in explore%s, which exits with 2 if it was requested',
     (how) => {
       const all = call(explore, `kvs/two-caches --variant ${caches.lesson.variants[1].id}${how}`);
-      expect(all.out).toMatch(new RegExp(`– +${IDLE} +not exercised `));
+      expect(all.out).toMatch(new RegExp(`– +${IDLE} +not exercised\\. `));
       expect(all.exit).toBe(0);
       const asked = call(explore, `kvs/two-caches --claim ${IDLE}${how} --json`);
       expect(JSON.parse(asked.out).claims).toMatchObject([{ claim: IDLE, exercised: false }]);

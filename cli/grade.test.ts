@@ -150,7 +150,9 @@ describe('a submission', () => {
     writeFileSync(join(folder, 'bob.json'), '{"format": "lightcone-answers", "version": 7}');
     const { out, errors, exit } = await graded(join(folder, '*.json'));
     expect(out).toContain('1 student,');
-    expect(errors).toEqual([expect.stringMatching(/bob\.json: .* made by a newer Lightcone/)]);
+    expect(errors).toEqual([
+      expect.stringMatching(/bob\.json: .* created by a newer version of Lightcone/),
+    ]);
     expect(exit).toBe(1);
     expect(await graded(join(folder, 'bob.json'))).toMatchObject({ out: '', exit: 2 });
   });
@@ -223,7 +225,7 @@ describe('the report', () => {
     const file = join(folderOf({}), 'class.csv');
     writeFileSync(file, `Name,Link\nAda,${linkOfAnswers({ answers: [said(1)] })}\nBob,\n`);
     const { out, errors, exit } = await graded('--json', file);
-    expect(errors).toEqual([`In ${file}, line 3 (Bob): There is no hand-in link.`]);
+    expect(errors).toEqual([`In ${file}, line 3 (Bob): There is no submission link.`]);
     expect(JSON.parse(out)).toMatchObject({
       students: [{ name: 'Ada', right: 1 }],
       unreadable: [{ from: `${file}, line 3`, name: 'Bob' }],

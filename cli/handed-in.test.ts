@@ -289,7 +289,7 @@ test('an unreadable file is named with its cause, and system files are skipped',
     expect.stringMatching(/^In a\.xlsx: .*save it as CSV/),
     expect.stringMatching(/^In b\.pdf: This is not a text file/),
     `In c.txt: ${NO_LINK}`,
-    expect.stringMatching(/^In d\.json: .*cannot be read as a file of answers/),
-    expect.stringMatching(/^In e\.json: .*characters; a file of answers has at most 500000/),
+    expect.stringMatching(/^In d\.json: .*cannot be read as an answers file/),
+    expect.stringMatching(/^In e\.json: .*The maximum for an answers file is 500000/),
   ]);
 });

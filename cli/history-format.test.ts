@@ -27,8 +27,8 @@ test('the documented example history is a stale read', () => {
   if (!parsed.ok) return;
   const { model, operations, initial } = parsed.value;
   expect(judgeHistory(model, operations, { initial }).sentence).toBe(
-    "B read 0 after A's write of 1 had returned; no order of these operations allows it. " +
-      'In every order that gets so far, x holds 1.',
+    "B read 0 after A's write of 1 had returned, but x holds 1 " +
+      'in every valid order up to that point.',
   );
 });
 

@@ -199,8 +199,8 @@ describe('an unreadable input is rejected before any history is checked:', () =>
     ['a path below a file', ['good/none'], /^In \S*: The file does not exist\.$/],
     ['a folder', [''], /^In \S*: This is a folder, not a file\.$/],
     ['a file that is too long', ['long'], /^In \S*long: A history has at most 16777216 bytes, and/],
-    ['a binary file', ['bytes'], /^In \S*bytes: It is not text in UTF-8\.$/],
-    ['a truncated file', ['cut'], /^In \S*cut: Line 1, column 30: .*, and here the text ends\.$/],
+    ['a binary file', ['bytes'], /^In \S*bytes: The file is not UTF-8 text\.$/],
+    ['a truncated file', ['cut'], /^In \S*cut: Line 1, column 30: .*, but the input ends here\.$/],
     ['an invalid event', ['wrong'], /^In \S*wrong: Event 0, on line 1: “A” has no operation/],
   ])('%s', async (_, names, sentence) => {
     file('good', GOOD);

@@ -20,7 +20,7 @@ test("a recording has the run's events, and its verdicts with their claims", () 
   expect(recording.verdicts[0]).toMatchObject({
     claim: 'update-lost',
     outcome: 'violated',
-    promise: 'A write replaces a value that is newer than what its writer has read.',
+    promise: 'A write overwrites a value that is newer than the one its writer read.',
   });
 });
 

@@ -62,7 +62,10 @@ test.each([
     '{"format": "lightcone-run",\n  "version" 1}',
     /: This file cannot .* Line 2, column 13: “:” was/,
   ],
-  ['{"format": "lightcone-recording"}', /^In .*: This file is not a run: .* the page shows it\.$/],
+  [
+    '{"format": "lightcone-recording"}',
+    /^In .*: This file is not a run: .* the page to view it\.$/,
+  ],
 ])('%j is rejected with the reason', (text, sentence) => {
   const { errors, exit } = replayed(file('broken.json', text));
   expect({ errors, exit }).toEqual({ errors: [expect.stringMatching(sentence)], exit: 2 });

@@ -25,7 +25,7 @@ test('a run that exceeds its bounds is printed, with an error', () => {
   // No call has returned yet.
   expect(out).toMatch(/– not exercised +store-is-linearizable/);
   expect(errors).toEqual([
-    expect.stringMatching(/^The run was cut off after .*: it may not have more than 20 events\.$/),
+    expect.stringMatching(/^The run was cut off after .*: it reached the limit of 20 events\.$/),
   ]);
   expect(exit).toBe(2);
 });

@@ -79,7 +79,7 @@ describe('the generated test', () => {
   test('passes in the fixed variant only after its advice is followed', async () => {
     const variant = /as in the variant ('[\w-]+')/.exec(text)![1]!;
     const fixed = text.replace("'both-update'", variant);
-    await expect(executed(fixed)).rejects.toThrow(/silent-conflict: holds\..*found nothing/);
+    await expect(executed(fixed)).rejects.toThrow(/silent-conflict: holds\..*matched nothing/);
     const inverted = fixed.replace('isViolated, true', 'isViolated, false');
     const message = await executed(inverted).catch((error: Error) => error.message);
     const option = /\{ mayMiss: .*?\] \}/.exec(message ?? '')![0];
@@ -130,6 +130,6 @@ describe('the generated test', () => {
     const { out } = shrink(args, SCENARIOS, terminal, () => file);
     expect(out).toContain("import { SCENARIOS } from './scenarios/store/scenarios.ts';");
     await executed(out.replace("'./scenarios/store/scenarios.ts'", JSON.stringify(file)));
-    await expect(follow('silent-conflict', LINK, { among: [] })).rejects.toThrow('no scenario');
+    await expect(follow('silent-conflict', LINK, { among: [] })).rejects.toThrow('Unknown lesson');
   });
 });

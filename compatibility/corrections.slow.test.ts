@@ -75,7 +75,7 @@ describe('a corrected run', () => {
   test('is explained even if another variant still gives its old run', () => {
     const { link } = replay('#/store/reply-means-done?variant=evicted&seed=830&sync=20');
     const { correction } = replay(link.replace('evicted', 'no-memory'));
-    expect(correction.sentence).toContain('A full memory now evicts entries');
+    expect(correction.sentence).toContain('full memory now evicts entries');
   });
 
   test('is explained if it ends before a broker that lost its parent restarts', () => {
@@ -149,7 +149,7 @@ describe('an edit of a released link', () => {
   });
 
   test.each([
-    ['kvs/broker-dies', 'leaf', hurry('hartbeat'), /names “hartbeat”; the parts of rank0 are/],
+    ['kvs/broker-dies', 'leaf', hurry('hartbeat'), /“hartbeat”.* Did you mean /],
     [
       'kvs/replacement-updates',
       'appended',

@@ -1,11 +1,11 @@
-/** What README and the page give to be copied is so, word for word: links, a test, a command. */
+/** Executes the links, test and command that the docs and the page offer for copying, verbatim. */
 import { expect, type Page } from '@playwright/test';
 import { exec } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { atRest, fingerprintOf, open, test } from './visitor.ts';
 
-const readme = readFileSync('README.md', 'utf8');
+const lessons = readFileSync('docs/lessons.md', 'utf8');
 
 test('the three lines of a test pass in an ordinary project', async ({ browser, baseURL }) => {
   const [example = ''] = blocksOf('ts', readFileSync('docs/api.md', 'utf8'));
@@ -16,7 +16,7 @@ test('the three lines of a test pass in an ordinary project', async ({ browser, 
   await page.close();
 });
 
-test('its links open what the text says', async ({ page }) => {
+test('the links in docs/lessons.md open as described', async ({ page }) => {
   const links = blocksOf('').filter((text) => text.startsWith('#/'));
   const [doubled = '', explored = '', shared = '', ...more] = links;
   expect(more).toEqual([]);
@@ -29,7 +29,7 @@ test('its links open what the text says', async ({ page }) => {
   await page.getByRole('tab', { name: 'Verdicts' }).click();
   await page.getByRole('row', { name: /store is linearizable/ }).click();
   const said = 'B got roadster after its own update of sedan had returned';
-  expect(readme).toContain(said);
+  expect(lessons).toContain(said);
   await expect(page.getByRole('complementary', { name: 'Story' })).toContainText(said);
 
   await open(page, shared);
@@ -47,11 +47,11 @@ test('what is copied for a terminal makes the same run there', async ({ page }) 
   await page.getByRole('button', { name: 'Share' }).click();
   const command = await page.getByRole('textbox', { name: 'Terminal' }).inputValue();
   const { stdout } = await promisify(exec)(command);
-  expect(stdout).toContain(`The same run, to the last bit: ${fingerprint}.`);
+  expect(stdout).toContain(`The run is identical (fingerprint ${fingerprint}).`);
 });
 
 /** Returns the fenced code blocks in this language. */
-function blocksOf(language: string, markdown = readme): string[] {
+function blocksOf(language: string, markdown = lessons): string[] {
   const fenced = markdown.matchAll(/^```(\w*)\n(.*?)\n```$/gms);
   return [...fenced].filter(([, said]) => said === language).map(([, , text = '']) => text);
 }

@@ -56,9 +56,12 @@ test('checking one variant gives the same rows as checking all', async () => {
 describe("invalid input throws the CLI's error message", () => {
   const invoke = { process: 'A', type: 'invoke', operation: 'wrte' } as const;
   const refusals: readonly (readonly [sentence: string, ask: () => unknown])[] = [
-    ['There is no scenario “store/countr”. Did you mean store/counter?', () => run('store/countr')],
+    ['Unknown lesson “store/countr”. Did you mean store/counter,', () => run('store/countr')],
     ['“think” (', () => run({ scenario, parameters: { think: 100_000 } })],
-    ['store/counter has no variant “best”; ', () => check(scenario, { variant: 'best' })],
+    [
+      'store/counter has no variant “best”. Did you mean',
+      () => check(scenario, { variant: 'best' }),
+    ],
     ['seeds should be a whole number from 1 to ', () => check(scenario, { seeds: 0 })],
     ['There is no model “regster”. ', () => judge({ events: [] }, { model: 'regster' })],
     ['Event 0: the model register has', () => judge({ model: 'register', events: [invoke] })],

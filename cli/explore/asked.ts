@@ -132,7 +132,7 @@ function variantOf(id: string, typed: string | undefined, scenarios: readonly Sc
   const variants = (model?.variants ?? scenario?.value.lesson.variants ?? []).map((one) => one.id);
   const variant = typed ?? variants[0] ?? '';
   if (variants.includes(variant)) return ok(variant);
-  return wrong(`Unknown variant ${quoted(variant)} of ${id}. ${suggest(variant, variants)}`);
+  return wrong(`${id} has no variant ${quoted(variant)}. ${suggest(variant, variants)}`);
 }
 
 /** `--timeouts 2` applies to every timer and replaces the configuration's own timer budgets. */

@@ -22,7 +22,7 @@ const FEW_ZEROS = 8;
 
 const TOO_LARGE =
   `This file is larger than ${LARGEST_FILE / 1_000_000} MB, the limit for a table or a log. ` +
-  `A file of answers has at most ${LARGEST_ANSWERS} characters, and a pack ${LARGEST_PACK}.`;
+  `An answers file has at most ${LARGEST_ANSWERS} characters, and a pack ${LARGEST_PACK}.`;
 
 /** Reads UTF-8, UTF-16 or Windows-1252. Every line of the result ends with `\n`. */
 export function readText(file: string): Result<string> {
