@@ -77,7 +77,7 @@ describe('the report', () => {
     const { out } = await judged(
       file('text', GOOD.replace('"type":"ok","value":1', '"type":"ok","value":"1"')),
     );
-    expect(out).toContain('B read "1"; no order of these operations allows it.');
+    expect(out).toContain('B read "1", but the register holds 1');
   });
 
   test('suggests a larger budget if the verdict is unknown', async () => {
