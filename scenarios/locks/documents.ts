@@ -1,6 +1,6 @@
-/** What the lessons about locks are drawn from. */
+/** Source documents of the locks lessons. */
 
-/** FlowKit’s decision record of 2018: what replaces `RLock`, once there are several processes? */
+/** FlowKit’s 2018 decision record on replacing `RLock` in a multi-process server. */
 export const DECISION = 'Interprocess Communication (IPC) Methods - zeromq and redis';
 
 export const PYTHON = 'Python documentation: threading';

@@ -1,4 +1,4 @@
-/** What this family is, what it teaches, and how its runs are to be read. */
+/** Family definition: title, lessons and trace guide. */
 import type { Family } from '../../sim-core/run/family.ts';
 import { DECISION, PYTHON, RWLOCK } from './documents.ts';
 import { LESSONS } from './lessons.ts';
@@ -6,23 +6,34 @@ import { LESSONS } from './lessons.ts';
 export const FAMILY: Family = {
   id: 'locks',
   title: 'Locks',
-  about: 'Threads that wait for each other, and a lease for those that are not in one process.',
+  about: 'Threads that block on each other, and leases for processes that share no memory.',
   place: 7,
   documents: [DECISION, PYTHON, RWLOCK],
   lessons: LESSONS,
   protocols: ['locks', 'lease', 'redis', 'program'],
   guide: {
     unfolds: ['processes'],
-    // What a thread does between two calls.
+    // Timers for a thread's local work between two calls.
     transport: ['rest', 'line', 'work', 'think', 'change', 'between', 'again', 'wakes'],
-    // A lock in Redis is asked for again and again.
+    // A process polls Redis for the lock.
     polls: ['again'],
     words: {
       nothing: 'nil',
       says: { EVAL: '{script}' },
+      values: { 'number too low': 'stale token', 'take with number': 'acquire with token' },
+      timers: {
+        rest: 'idle',
+        again: 'retry',
+        wakes: 'wake-up',
+        moment: 'short delay',
+        between: 'between locks',
+        line: 'between lines',
+        think: 'compute',
+        change: 'write',
+      },
       states: {
         whole: '',
-        mixed: 'half of each',
+        mixed: 'half written',
         quiet: '',
         waking: '',
         resting: '',
@@ -32,36 +43,54 @@ export const FAMILY: Family = {
         acquiringAgain: 'waits for itself',
         readingOn: 'reads',
         writingOn: 'writes',
-        thinking: 'works it out',
+        thinking: 'computing',
         promoting: 'waits to write',
         acquiringToWrite: 'waits to write',
-        refused: 'refused',
+        refused: 'rejected',
+        turnedAway: 'rejected',
+        taking: 'acquiring',
+        numbering: 'fetching token',
+        lettingGo: 'releasing',
+        givingBack: 'releasing',
+        givingBackBoth: 'releasing',
         writing: 'writes',
-        holdingOne: 'has one lock',
+        holdingOne: 'holds one lock',
         acquiringTheOther: 'waits for the other',
         acquiringOne: 'waits',
-        working: 'has both',
-        backingOff: 'has let go',
+        working: 'holds both',
+        backingOff: 'backing off',
       },
     },
     claims: {
-      'token-grows': 'each holder has a higher number than the last',
-      'writer-alone': 'a writer has the lock to itself',
+      'token-grows': 'each holder has a higher token than the last',
+      'writer-alone': 'a writer has exclusive access',
       'gets-the-lock': 'a thread gets the lock',
+      'every-thread-ends': 'every thread finishes',
     },
     happened: {
       'waits-for-itself': 'A thread waited for itself',
-      'others-wait-for-ever': 'The lock was never given back',
-      'half-a-file-read': 'A reader read half an old file and half a new one',
-      'writer-starves': 'Readers overtook a writer again and again',
-      'reader-starves': 'Writers overtook a reader again and again',
+      'others-wait-for-ever': 'The lock was never released',
+      'half-a-file-read': 'A reader saw a half-written file',
+      'writer-starves': 'Readers repeatedly overtook a writer',
+      'reader-starves': 'Writers repeatedly overtook a reader',
       'update-lost': 'An update was lost',
       'older-token-after-newer': 'An earlier holder wrote after a later one',
-      'dead-owner-blocks': 'A dead process kept the lock',
-      deadlock: 'a deadlock',
+      'dead-owner-blocks': 'A crashed process kept the lock',
+      deadlock: 'A deadlock occurred',
+    },
+    didNotHappen: {
+      'waits-for-itself': 'No thread waited for itself',
+      'others-wait-for-ever': 'No thread waited forever for the lock',
+      'half-a-file-read': 'No reader saw a half-written file',
+      'writer-starves': 'No writer starved',
+      'reader-starves': 'No reader starved',
+      'update-lost': 'No update was lost',
+      'older-token-after-newer': 'No earlier holder wrote after a later one',
+      'dead-owner-blocks': 'No crashed process kept the lock',
+      deadlock: 'No deadlock occurred',
     },
     terms: {
-      RLock: 'A lock that its owner may take again without waiting for itself.',
+      RLock: 'A reentrant lock, which its owner can acquire again without blocking.',
     },
   },
 };

@@ -1,4 +1,4 @@
-/** What the ring lessons are drawn from. */
+/** Source document of the ring lessons. */
 import type { Source } from '../../sim-core/run/lesson.ts';
 
 export const DOCUMENT = 'Summary of My Explorative Work on the RPC Library';

@@ -1,4 +1,4 @@
-/** What this family is, what it teaches, and how its runs are to be read. */
+/** Family definition: title, lessons and trace guide. */
 import type { Family } from '../../sim-core/run/family.ts';
 import { RAFT_SAYS, RAFT_STEPS } from '../raft-words.ts';
 import { DOCUMENT } from './document.ts';
@@ -7,7 +7,7 @@ import { LESSONS } from './lessons.ts';
 export const FAMILY: Family = {
   id: 'ring',
   title: 'The ring resize',
-  about: 'A Master stops its members, gives their jobs to new owners, and lets them go on.',
+  about: 'A Master stops its members, reassigns their jobs, and resumes them.',
   place: 6,
   documents: [DOCUMENT],
   lessons: LESSONS,
@@ -17,16 +17,16 @@ export const FAMILY: Family = {
     steps: RAFT_STEPS,
     words: {
       term: 'epoch',
-      // What the servers of the record answer is a whole record.
+      // Replies from the record servers contain the whole record, so show only the status.
       says: { ...RAFT_SAYS, ClientReply: '{status}' },
-      // On a lane it is worth a word when a member stands still, and why.
+      // Lanes are labelled only when a member is stopped or blocked.
       states: {
         normal: '',
         working: '',
         idle: '',
         starting: '',
         out: 'not in the ring',
-        // Of a member with a thread for its jobs, and a lock on its list.
+        // States of a member that has a job thread and a lock on its list.
         quiet: '',
         waking: '',
         resting: '',
@@ -37,14 +37,14 @@ export const FAMILY: Family = {
         stopping: 'phase 1',
         cutting: 'phase 2',
         releasing: 'phase 3',
-        stopped: 'stands still',
-        synchronised: 'stands still',
+        stopped: 'stopped',
+        synchronised: 'stopped',
         catchingUp: 'catching up',
-        givingUp: 'giving up',
+        givingUp: 'aborting',
       },
       phase: 'phase',
       messages: { 'SYNC 0': 'health check' },
-      // Of SYNC: what is in its `data`.
+      // Show the fields inside a SYNC's `data`.
       of: ['data'],
       fields: { name: '', data: '' },
       reads: {
@@ -59,23 +59,40 @@ export const FAMILY: Family = {
       'stopped-before-phase-2': 'all members have stopped before phase 2',
     },
     happened: {
-      'member-stands-for-ever': 'A member never went on',
+      'member-stands-for-ever': 'A member never resumed',
       'job-never-run': 'A job was never run',
-      'resumed-meets-unsynchronised': 'The ring went on before all members were ready',
-      'two-member-lists-at-work': 'Two members worked by different lists',
+      'resumed-meets-unsynchronised': 'The ring resumed before all members were ready',
+      'two-member-lists-at-work': 'Two members used different lists',
       'master-believes-all-is-well': 'The Master did not notice that a member had stopped',
       'executed-twice': 'A job was run twice',
-      'ring-stopped-for-ever': 'The whole ring stopped, and never went on',
-      'living-member-dropped': 'A living member was taken for dead',
+      'ring-stopped-for-ever': 'The whole ring stopped and never resumed',
+      'living-member-dropped': 'A live member was declared dead',
       'two-masters': 'Two Masters acted at once',
-      'sync_to-below-done': 'The ring was cut before a job that had been run',
-      'result-recorded-twice': 'A job was given two results',
+      'sync_to-below-done': 'The cut was placed before a job that had already run',
+      'result-recorded-twice': 'A job got two results',
       'handed-in-once-run-twice': 'One job was run under two numbers',
-      deadlock: 'a deadlock',
+      deadlock: 'A deadlock occurred',
+    },
+    didNotHappen: {
+      'member-stands-for-ever': 'No member stayed stopped forever',
+      'job-never-run': 'No job was skipped',
+      'resumed-meets-unsynchronised': 'The ring never resumed before all members were ready',
+      'two-member-lists-at-work': 'Members never used different lists',
+      'master-believes-all-is-well': 'The Master never overlooked a stopped member',
+      'executed-twice': 'No job was run twice',
+      'ring-stopped-for-ever': 'The ring did not stop forever',
+      'living-member-dropped': 'No live member was declared dead',
+      'two-masters': 'Two Masters never acted at once',
+      'sync_to-below-done': 'No cut was placed before a job that had already run',
+      'result-recorded-twice': 'No job got two results',
+      'handed-in-once-run-twice': 'No job was run under two numbers',
+      deadlock: 'No deadlock occurred',
     },
     terms: {
-      SYNC: 'The message by which the Master stops the ring, cuts it, and lets it go on.',
-      sync_to: 'The last job that is run by the old list of members.',
+      SYNC:
+        'The message that the Master uses to stop the ring, send the new member list, and ' +
+        'resume.',
+      sync_to: 'The cut: the last job that is assigned by the old member list.',
     },
   },
 };

@@ -1,6 +1,6 @@
 /**
- * What the ring lessons have in common: a Master, and A, B, C and D with their places on a clock. D
- * joins the other three, or leaves them.
+ * Shared setup of the ring lessons: a Master and members A, B, C and D at positions on a clock
+ * face. D joins or leaves the other three.
  */
 import { ms } from '../../sim-core/base/time.ts';
 import type { Pattern } from '../../sim-core/kernel/pattern.ts';
@@ -17,15 +17,15 @@ import { within } from '../vocabulary.ts';
 export const THREE = ['A', 'B', 'C'];
 export const FOUR = [...THREE, 'D'];
 
-/** The Master sends A its SYNC of this phase. */
+/** Matches the Master's SYNC to A in the given phase. */
 export function syncToA(phase: 1 | 2 | 3): Pattern {
   return { kind: 'send', node: MASTER, peer: 'A', type: 'SYNC', data: { phase } };
 }
 
-/** Ready from the start. */
+/** Number of jobs that exist at the start. */
 export const JOBS = 24;
 
-/** D joins. Jobs take B longest, and A and D least. */
+/** D joins. B is the slowest member, and A and D are the fastest. */
 export const D_JOINS: Omit<RingOptions, 'resize'> = {
   clock: TWELVE_HOURS,
   jobs: JOBS,
@@ -35,8 +35,8 @@ export const D_JOINS: Omit<RingOptions, 'resize'> = {
 };
 
 /**
- * Connections: each message takes 1 to 10 ms, and none is lost unless its connection breaks. Then
- * it is set up again at once.
+ * Ordered connections with a latency of 1 to 10 ms. A message is lost only if its connection
+ * breaks, and a broken connection reconnects immediately.
  */
 export const CONNECTIONS: Network = {
   links: 'ordered',
@@ -46,7 +46,7 @@ export const CONNECTIONS: Network = {
   ],
 };
 
-/** For a smallest configuration: D joins A, and there are two jobs. */
+/** Minimal model: D joins A, with two jobs. */
 export const D_JOINS_A: RingOptions = {
   clock: TWELVE_HOURS,
   jobs: 2,
@@ -56,10 +56,10 @@ export const D_JOINS_A: RingOptions = {
   work: { A: within(0, 0), D: within(0, 0) },
 };
 
-/** For `endless`: the repaired ring suspects no member, and waits for its record. */
+/** Timers to disable, so that the repaired ring suspects no member and waits for its record. */
 export const NO_SUSPICION = ['master/check', 'member/lease', 'client/patience'];
 
-/** For a smallest configuration: the Master cannot reach D, drops it, and gives its job to A. */
+/** Minimal model: the Master cannot reach D, drops it, and reassigns its job to A. */
 export function dropsD(
   repairs: RingOptions['repairs'],
 ): Pick<Smallest, 'nodes' | 'script' | 'endless' | 'budgets'> {

@@ -1,8 +1,8 @@
-/** What matters in the pictures of this family. */
+/** Diagram settings shared by the ring lessons. */
 import type { HeldValue } from '../../sim-core/run/lesson.ts';
 
 /**
- * By which list a member works: the old one, or the new one. It covers the words on a lane, so it
- * is for lessons in which it matters more than who stands still.
+ * The member list that a member is using. It hides the state labels on a lane, so use it only in
+ * lessons where the list matters more than who is stopped.
  */
 export const LIST: HeldValue = { name: 'list', part: 'member', path: ['members'] };

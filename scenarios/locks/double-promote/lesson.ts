@@ -1,4 +1,4 @@
-/** Two readers that both want to write. */
+/** Lesson: two readers upgrade their read locks to write locks. */
 import {
   DEADLOCK,
   EVERY_THREAD_ENDS,
@@ -7,37 +7,37 @@ import {
 import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { RWLOCK } from '../documents.ts';
 
-const SPARED = 'One thread had written before the other one read.';
+const SPARED = 'One thread wrote before the other read.';
 
 export const lesson: Lesson = {
   id: 'locks/double-promote',
   title: 'From reader to writer',
   alsoCalled: ['lock upgrade', 'promote'],
   theme: 'conflicts',
-  question: prose`Two threads have read 10, and each adds 1. They write one after the other. What is
-    the result?`,
+  question: prose`Two threads read 10, and each adds 1. They write one after the other. What is the
+    result?`,
   source: { document: RWLOCK, where: 'promote' },
   text: [
-    prose`P1 and P2 read a counter under a read lock, work something out, and add 1. To write, each
-      turns its read lock into a write lock with \`promote\`. If both kept their read locks, each
-      would wait for the other to stop reading. So the library releases the read lock first, and
-      there is no deadlock.`,
-    prose`**But what a thread has read is valid only as long as it holds its read lock.** One thread
-      writes 11 while the other waits. Then the other one gets its turn, and writes 11 as well. The
-      lock has kept all its promises, and still an update is lost.`,
-    prose`To release the lock and then acquire it for writing does the same. There are two ways to
-      get it right. A thread can read again once it may write. Or only one reader at a time may wait
-      to be promoted, and it goes before every other writer. A second one is refused: it has to
-      release its lock, and read again.`,
+    prose`P1 and P2 each read a counter under a read lock, do some computation, and add 1. To write,
+      each upgrades its read lock to a write lock with \`promote\`. If both kept their read locks,
+      each would wait for the other to stop reading. The library therefore releases the read lock
+      first, which avoids the deadlock.`,
+    prose`**But a value is valid only while the thread holds its read lock.** One thread writes 11
+      while the other waits. The other then gets the lock and also writes 11. The lock met all its
+      guarantees, yet an update is lost.`,
+    prose`Releasing the read lock and then acquiring the write lock has the same effect. There are
+      two fixes. A thread can read again once it holds the write lock. Or the lock can allow only
+      one pending promotion, which goes ahead of all other writers. A second promotion is rejected,
+      and that thread must release its lock and read again.`,
   ],
   advice: 'promote: “Promote an already-acquired read lock to a write lock.”',
-  challenge: 'Find a run of *promote* in which both are promoted and nothing is lost.',
+  challenge: 'In *promote*, find a run in which both threads are promoted and no update is lost.',
   goal: {
     variant: 'promote',
     by: 'seed',
     keeps: ['update-lost', 'every-thread-ends'],
-    why: prose`One thread had written before the other began to read. A test that starts its threads
-      one after the other sees only this.`,
+    why: prose`One thread wrote before the other started to read. A test that starts its threads one
+      after the other sees only this case.`,
   },
   seed: 3,
   parameters: [],
@@ -54,11 +54,11 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'committed', nth: 1 },
-          text: 'The first thread has written.',
+          text: 'The first thread writes.',
         },
         {
           when: { violated: 'update-lost' },
-          text: prose`The other thread had read the old number. It adds 1 to that, and writes the
+          text: prose`The other thread read the old value. It adds 1 to that value and writes the
             same result.`,
         },
       ],
@@ -72,8 +72,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'update-lost' },
-          text: prose`Between its two locks the thread held none, and the counter has changed. It
-            should have read again.`,
+          text: prose`The counter changed while the thread held neither lock. The thread should have
+            read it again.`,
         },
       ],
       otherwise: SPARED,
@@ -86,8 +86,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'step', enters: 'refused' },
-          text: prose`The other thread is already waiting to be promoted. This one is refused,
-            releases its lock, and will read again.`,
+          text: prose`The other thread is already waiting for promotion. This thread is rejected, so
+            it releases its lock and will read again.`,
         },
         {
           when: {
@@ -96,10 +96,10 @@ export const lesson: Lesson = {
             nth: 2,
             after: { kind: 'step', enters: 'refused' },
           },
-          text: 'It has read what the first thread wrote, and adds 1 to that.',
+          text: 'The thread read the first thread’s value and adds 1 to it.',
         },
       ],
-      otherwise: 'They did not read at the same time, and both updates are there.',
+      otherwise: 'The reads did not overlap, so both updates were applied.',
     },
   ],
 };

@@ -1,4 +1,4 @@
-/** Two threads add 1, and only one may write at a time. */
+/** Question: the result when two threads add 1 and write one at a time. */
 import { beforeOrAfter, saidIn, timeFrom } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -8,8 +8,8 @@ export const question: Question = {
   stop: { kind: 'begin', type: 'add' },
 
   ask: () => ({
-    text: prose`P1 and P2 each read the counter, *10*, and add 1, and a lock lets only one of them
-      write at a time. What is the result?`,
+    text: prose`P1 and P2 each read the counter, *10*, and add 1. A lock allows only one writer at a
+      time. What is the result?`,
     choices: [
       { text: '*12*', because: 'They take turns.' },
       { text: '*11*', because: 'Both may add 1 to the same 10.' },
@@ -30,14 +30,14 @@ export const question: Question = {
       right: RESULTS.indexOf(result),
       happened: isLost ? 'The result is *11*: an update is lost.' : `The result is *${result}*.`,
       because: isLost
-        ? prose`${last} had read *10*, ${by} wrote *11*. It did wait until it could write, but then
-          it did not read again.`
+        ? prose`${last} read *10* ${by} wrote *11*. It waited for the write lock, but did not read
+          again.`
         : refused
-          ? prose`${first} was already waiting to write, so ${last} was refused. It had to read
-            again, and found *11*.`
-          : `${last} read the counter ${by} had written, and found *11*.`,
+          ? prose`${first} was already waiting to write, so ${last} was rejected. It had to read
+            again and got *11*.`
+          : `${last} read the counter ${by} wrote, and got *11*.`,
       decides: refused ?? read,
-      label: refused ? `${last} is refused` : `${last} reads, ${by} writes`,
+      label: refused ? `${last} is rejected` : `${last} reads ${by} writes`,
       shows: lastWrite,
       measure: timeFrom(write, read),
     };
@@ -48,6 +48,6 @@ export const question: Question = {
     counts: [1],
     yes: 'lost an update',
     no: 'counted both',
-    by: { title: 'When the second one to write had read, from the first write', unit: 'ms' },
+    by: { title: 'The second writer’s read, relative to the first write', unit: 'ms' },
   },
 };

@@ -1,4 +1,4 @@
-/** Two threads that read a counter and add one to it. */
+/** Scenario: two threads read a counter and increment it. */
 import { deadlock, everyThreadEnds, updateLost } from '../../../sim-core/protocols/locks/claims.ts';
 import {
   lock,

@@ -1,4 +1,4 @@
-/** A lock that lasts for a while, and a holder that does not know that it is over. */
+/** Lesson: a lease expires without its holder noticing. */
 import {
   AN_UPDATE_IS_WRITTEN,
   DEAD_OWNER_BLOCKS,
@@ -11,16 +11,16 @@ import { DECISION } from '../documents.ts';
 
 const paused: Beat = {
   when: { kind: 'pause' },
-  text: prose`The process that has the lock is paused: by its garbage collector, or because its
-    machine is busy. It does not notice.`,
+  text: prose`The lock holder is paused, by garbage collection or a busy machine. It does not notice
+    the pause.`,
 };
 
 const lost: Beat = {
   when: { violated: 'update-lost' },
-  text: 'A process writes over an update that it has not read. That update is lost.',
+  text: 'A process overwrites an update that it has not read. That update is lost.',
 };
 
-const SPARED = 'Each process had written before the next one read the file.';
+const SPARED = 'Each process wrote before the next one read the file.';
 
 export const lesson: Lesson = {
   id: 'locks/lease',
@@ -30,39 +30,39 @@ export const lesson: Lesson = {
   question: 'A’s lock expires while A is paused. Who may write then?',
   source: { document: DECISION, where: 'Decision' },
   text: [
-    prose`Processes that share no memory can use a key in Redis, a small database, as their lock:
-      \`SET lock A NX\` succeeds for only one of them. If that process dies, the key stays, and all
-      others wait for ever. So the key gets a time limit. With \`PX 100\` it is gone after 100 ms,
-      whatever its owner does. Such a lock is called a *lease*.`,
-    prose`**The owner is not told.** A process can be paused between any two lines of its program.
-      When it goes on, it no longer has the lock. But it takes its next step, and writes over what
-      the next owner has written. To look at the clock first only makes the gap smaller.`,
-    prose`Only the file itself can prevent this. Each owner of the lock gets a higher number than
-      the one before, its *token*, and the file refuses a number that is lower than one it has seen.
-      It has to check reads, too: else a late write is accepted after the next owner has read, and
-      before it writes. And the number has to come with the lock, in one step. If it is fetched with
-      a second command, a late process can get the higher number, and then the owner of the lock is
-      refused.`,
+    prose`Processes that share no memory can use a key in Redis, a small database, as a lock: \`SET
+      lock A NX\` succeeds for only one of them. If that process crashes, the key remains and the
+      others wait forever. The key therefore gets a time limit. With \`PX 100\` it expires after 100
+      ms, whatever its owner does. Such a lock is called a *lease*.`,
+    prose`**The owner is not notified.** A process can be paused between any two lines of its
+      program. When it resumes, it no longer holds the lock, but it takes its next step and
+      overwrites the next owner’s update. Checking the clock first only narrows the window.`,
+    prose`Only the storage can prevent this. Each lock owner gets a *fencing token*, a number higher
+      than the previous owner’s, and the file rejects any token lower than one it has seen. The file
+      must check reads too. Otherwise it accepts a late write between the next owner’s read and
+      write. The token must also be issued atomically with the lock. If a second command fetches it,
+      a delayed process can get the higher token, and the real owner is rejected.`,
     prose`**A Redis restart breaks the tokens.** This Redis has no persistence, so a restart erases
       the lock and the counter, and the next token is 1 again. Two owners can then have the same
       token, and the file accepts writes from both. Tokens need a counter that survives a crash.`,
   ],
-  footnote: prose`FlowKit’s decision record says that Redis mediates, and nothing about dead owners
-    or time limits. What was built has no lease: see *A query whose process dies*. *Redlock* asks
-    several servers for the lock, and needs a majority of them. A pause does the same harm there.`,
+  footnote: prose`FlowKit’s decision record says that Redis mediates, but does not mention crashed
+    owners or expiry. The implementation has no lease: see *A query whose process crashes*.
+    *Redlock* requests the lock from several servers and needs a majority. A pause is just as
+    harmful there.`,
   advice: '“IPC in the backend will be mediated by redis.”',
-  challenge: prose`Make the lock last longer, until no update is lost. What does that cost when an
-    owner dies?`,
+  challenge: prose`Lengthen the lease until no update is lost. What does that cost when an owner
+    crashes?`,
   goal: {
     variant: 'lease',
     by: { lease: [260, 1000] },
     keeps: ['update-lost'],
-    why: prose`Now the lock lasts longer than the pause. But no time is long enough for every pause,
-      and when an owner dies, all others have to wait that long.`,
+    why: prose`The lease now outlasts the pause. But no lease outlasts every pause, and when an
+      owner crashes, the others must wait for its lease to expire.`,
   },
   seed: 2,
   parameters: [
-    { name: 'lease', title: 'The lock lasts for', unit: 'ms', least: 20, most: 1000, usual: 100 },
+    { name: 'lease', title: 'Lease duration', unit: 'ms', least: 20, most: 1000, usual: 100 },
   ],
   picture: {
     messages: ['SET', 'EVAL', 'read', 'write'],
@@ -94,20 +94,20 @@ export const lesson: Lesson = {
     {
       id: 'no-lease',
       title: 'no lease',
-      ends: 'all others wait',
+      ends: 'the others wait',
       expect: { 'update-lost': holds, 'dead-owner-blocks': breaks, 'an-update-is-written': holds },
       story: [
         {
           when: { kind: 'crash' },
-          text: prose`The process that has the lock dies. Its key stays. The other one asks again
-            and again, and is always refused.`,
+          text: prose`The lock holder crashes, and its key remains. The other process keeps retrying
+            and is always rejected.`,
         },
       ],
     },
     {
       id: 'second-command',
-      title: 'a number, fetched afterwards',
-      ends: 'the wrong process is refused',
+      title: 'token fetched separately',
+      ends: 'the wrong process is rejected',
       expect: {
         'update-lost': holds,
         'token-grows': sometimes(47),
@@ -117,20 +117,20 @@ export const lesson: Lesson = {
         paused,
         {
           when: { violated: 'token-grows' },
-          text: prose`It fetches its number only now, and gets a higher one than the process that
-            has the lock.`,
+          text: prose`The process fetches its token only now, and gets a higher one than the current
+            lock holder.`,
         },
         {
           when: { kind: 'end', type: 'add', why: 'fail' },
-          text: 'The file has seen a higher number, and refuses this process.',
+          text: 'The file has seen a higher token and rejects this process.',
         },
       ],
-      otherwise: 'The process that got the lock later had the higher number, as it should.',
+      otherwise: 'The process that got the lock later had the higher token, as intended.',
     },
     {
       id: 'writes-checked',
       title: 'the file checks writes',
-      ends: 'now and then, an update is lost',
+      ends: 'an update is sometimes lost',
       expect: {
         'update-lost': sometimes(12),
         'older-token-after-newer': holds,
@@ -141,17 +141,17 @@ export const lesson: Lesson = {
         paused,
         {
           when: { violated: 'update-lost' },
-          text: prose`The next owner had read the file, and not written yet. So the file had seen no
-            higher number, and accepted the late write. Then the next owner wrote over it.`,
+          text: prose`The next owner had read the file but not yet written. The file had seen no
+            higher token, so it accepted the late write. The next owner then overwrote it.`,
         },
       ],
-      otherwise: prose`No write was late, or the late one came after the next owner’s write and was
-        refused.`,
+      otherwise: prose`No write was late, or the late write followed the next owner’s write and was
+        rejected.`,
     },
     {
       id: 'all-checked',
-      title: 'the file checks reads, too',
-      ends: 'the late process is refused',
+      title: 'the file checks reads too',
+      ends: 'the late process is rejected',
       expect: {
         'update-lost': holds,
         'older-token-after-newer': holds,
@@ -162,8 +162,8 @@ export const lesson: Lesson = {
         paused,
         {
           when: { kind: 'end', type: 'add', why: 'fail' },
-          text: prose`The file has seen a higher number, and refuses this process. Now it knows that
-            it is too late.`,
+          text: prose`The file has seen a higher token and rejects this process. The process now
+            knows that its lease has expired.`,
         },
       ],
       otherwise: SPARED,

@@ -1,31 +1,31 @@
-/** A lock lasts for a while, and its owner may take longer. */
+/** Question: the outcome when the lock holder may outlast its lease. */
 import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
 const IN_THE_FILE = { kind: 'fact', node: 'file' } as const;
 
 const FIRST_WRITE = {
-  title: 'When the second one read the file, from the first write',
+  title: 'The second read of the file, relative to the first write',
   unit: 'ms',
 } as const;
 
 export const question: Question = {
-  // A lock without a time limit has another question.
+  // The question does not apply to the variant without a lease.
   variants: ['lease', 'second-command', 'writes-checked', 'all-checked'],
   stop: { kind: 'fact', type: 'holds' },
 
   ask(run) {
     const { first, other } = ownersIn(run);
     return {
-      text: prose`${first} has the lock for ${String(run.parameters['lease'])} ms, and adds 1 to a
-        number in a file. ${other} wants to do the same: will they get in each other’s way?`,
+      text: prose`${first} holds the lock for ${String(run.parameters['lease'])} ms and adds 1 to a
+        number in a file. ${other} wants to do the same. Will they conflict?`,
       choices: [
         { text: 'No, they take turns', because: 'That is what a lock is for.' },
         {
-          text: 'Yes, one writes over the other’s update',
+          text: 'Yes, one overwrites the other’s update',
           because: 'The lock may expire too early.',
         },
-        { text: 'Yes, the file refuses one of them', because: 'One of them may come too late.' },
+        { text: 'Yes, the file rejects one of them', because: 'One of them may arrive too late.' },
       ],
     };
   },
@@ -43,19 +43,19 @@ export const question: Question = {
     if (result === '2') {
       return {
         right: 0,
-        happened: 'They took turns, and both updates are there.',
-        because: `${first} had written its *1* ${by} before ${other} read the file.`,
+        happened: 'They took turns, and both updates were applied.',
+        because: `${first} wrote *1* ${by} before ${other} read the file.`,
         decides: read,
-        label: `${by} after ${first} has written`,
+        label: `${by} after ${first} wrote`,
         shows,
         measure,
       };
     }
     return {
       right: 1,
-      happened: 'One wrote over the other’s update, which is lost.',
-      because: prose`${first} was not done when its lock expired, and was not told. ${other} got the
-        lock, and read the file ${by} before there was anything new in it.`,
+      happened: 'One overwrote the other’s update, which is lost.',
+      because: prose`${first} was still working when its lock expired, and was not notified.
+        ${other} got the lock and read the file ${by} before the first write.`,
       decides: run.first({ kind: 'timerFired', node: 'Redis', type: 'expiry' }),
       label: `${first}’s lock expires`,
       shows,
@@ -68,7 +68,7 @@ export const question: Question = {
     counts: [1],
     yes: 'lost an update',
     no: 'lost none',
-    // Where the file checks numbers, it is not the time alone that decides.
+    // If the file checks tokens, timing alone does not determine the outcome.
     ...(variant === 'lease' ? { by: FIRST_WRITE } : {}),
   }),
 };
@@ -81,15 +81,15 @@ function refusal(
   const refused = end?.node ?? '';
   return {
     right: 2,
-    happened: `The file refused ${refused}’s update, and no update is lost.`,
+    happened: `The file rejected ${refused}’s update, so no update is lost.`,
     because:
       refused === first
-        ? prose`${first} was not done when its lock expired. ${other} had come with a higher number
-          by then, so the file knew that ${first} was late.`
-        : prose`But ${refused} was the one that had the lock. ${first} was late, and fetched its
-          number only then: so it had the higher one.`,
+        ? prose`${first} was still working when its lock expired. By then the file had seen
+          ${other}’s higher token, so it knew that ${first} was late.`
+        : prose`But ${refused} held the lock. ${first} was delayed and fetched its token last, so it
+          got the higher one.`,
     decides: run.first({ kind: 'deliver', node: refused, data: { error: 'number too low' } }),
-    label: `${refused} is refused`,
+    label: `${refused} is rejected`,
   };
 }
 

@@ -1,4 +1,4 @@
-/** A Redis without persistence counts from 1 again after a restart. */
+/** Token reuse. Without persistence, the Redis counter starts at 1 again after a restart. */
 import { expect, it } from 'vitest';
 import { ms } from '../../../sim-core/base/time.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
@@ -19,7 +19,7 @@ it('gives two owners the same token after a Redis restart, and the lesson says s
   });
   expect(verdicts.find(({ claim }) => claim === 'token-grows')).toMatchObject({
     outcome: 'violated',
-    sentence: expect.stringMatching(/has the same number\.$/),
+    sentence: expect.stringMatching(/has the same token\.$/),
   });
   expect(lesson.text.join(' ')).toContain('A Redis restart breaks the tokens.');
 });

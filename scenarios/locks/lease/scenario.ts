@@ -1,4 +1,4 @@
-/** Two processes, a lock in Redis, and a file; the variants differ in what tells old from new. */
+/** Scenario: two processes, a Redis lock and a file. The variants differ in their fencing. */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import { when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -37,7 +37,7 @@ const WAYS: Readonly<Record<string, Way>> = {
 
 const HAS_IT = { kind: 'fact', type: 'holds' } as const;
 
-/** A holder stands still for longer than its lease: at once, or while it works. */
+/** Pauses a holder for longer than its lease, either immediately or while it works. */
 const pauses = (after: Micros): readonly ScriptedFault[] => [
   when(HAS_IT, pause(THAT_NODE), { chance: ratio(1, 2), after }),
   when({ kind: 'pause' }, resume(THAT_NODE), { after: ms(130) }),
@@ -47,8 +47,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, parameters) => build(variant, parameters, variant === 'no-lease' ? 2 : 1),
-  // The lease may end at any moment: that is what a pause comes to. Who is refused asks again only
-  // when nothing else happens.
+  // The lease may expire at any moment, which is equivalent to a pause. A rejected process retries
+  // only when nothing else can happen.
   smallest: (variant) =>
     variant === 'no-lease'
       ? inStates(build(variant, {}, 1), {
@@ -61,8 +61,8 @@ export const scenario: Scenario = {
           script: [],
           endless: [],
           patient: ['program/again'],
-          // An answer matters to its receiver alone, and a pause is as good before a message as in
-          // it.
+          // A reply affects only its receiver, so pausing before a message is equivalent to pausing
+          // while it is in flight.
           prompt: [
             'Redis>A',
             'Redis>B',

@@ -1,4 +1,4 @@
-/** Two locks, acquired in opposite order. */
+/** Lesson: two locks acquired in opposite order. */
 import {
   DEADLOCK,
   EVERY_THREAD_ENDS,
@@ -19,32 +19,31 @@ export const lesson: Lesson = {
     'deadlock',
   ],
   theme: 'waiting',
-  question: 'A and B each need two locks, and each holds one of them. Which of them can go on?',
+  question: 'A and B each need two locks, and each holds one of them. Which of them can continue?',
   source: { document: PYTHON, where: 'Lock objects' },
   text: [
-    prose`A moves money from one account to another, and B moves some back. Each locks the account
-      it takes money from, then the one it gives money to. Each is right by itself.`,
-    prose`If both hold their first lock, each waits for the other’s. **Nothing is broken, and
-      neither will ever go on.** An \`RLock\` does not help: it lets in only its owner, and here
-      that is the other thread.`,
-    prose`If all threads lock in the same order, they cannot wait for each other in a circle: for
-      example, always the account with the lower number first. Where you cannot agree on an order,
-      do not wait for a lock while you hold another one. Try the second lock, and if it is taken,
-      release the first and start again after a random time. If both waited equally long, they would
-      do the same again.`,
+    prose`A transfers money from one account to another, and B transfers some back. Each locks the
+      source account, then the destination account. Each thread is correct on its own.`,
+    prose`If both hold their first lock, each waits for the other’s. **Nothing has failed, yet
+      neither can ever continue.** An \`RLock\` does not help: it admits only its owner, which here
+      is the other thread.`,
+    prose`If all threads acquire locks in the same order, such as the lower account number first, no
+      cycle of waiting threads can form. If you cannot agree on an order, do not block on one lock
+      while holding another. Try the second lock, and if it is taken, release the first and retry
+      after a random delay. With equal delays, the threads would collide again.`,
   ],
-  footnote: prose`To try again after a random time depends on timing. So that both get through was
-    checked with many seeds; that there is no deadlock, in all states.`,
-  advice: 'Acquire locks in one order everywhere.',
+  footnote: prose`Retrying after a random delay depends on timing. Completion of both threads was
+    therefore sampled over many seeds. Freedom from deadlock was model-checked.`,
+  advice: 'Acquire locks in the same order everywhere.',
   isOurAdvice: true,
-  challenge: prose`With the locks acquired in opposite order, find a run in which both finish all
-    their turns.`,
+  challenge: prose`With the locks acquired in opposite order, find a run in which both threads
+    finish all their transfers.`,
   goal: {
     variant: 'unordered',
     by: 'seed',
     keeps: ['deadlock', 'every-thread-ends'],
-    why: prose`Many runs go well, although each thread takes five turns. Such a program passes its
-      tests, and gets stuck one night.`,
+    why: prose`Many runs succeed, even with five transfers per thread. Such a program passes its
+      tests and deadlocks later in production.`,
   },
   seed: 2,
   parameters: [],
@@ -69,34 +68,33 @@ export const lesson: Lesson = {
         {
           when: { violated: 'deadlock' },
           text: prose`Each thread holds one lock and waits for the other. Neither will release the
-            lock that it has.`,
+            lock that it holds.`,
         },
       ],
-      otherwise: 'It never happened that each of them held one lock.',
+      otherwise: 'The threads never held one lock each at the same time.',
     },
     {
       id: 'ordered',
-      title: 'in one order',
+      title: 'in the same order',
       ends: 'one after the other',
       expect: { deadlock: holds, 'gets-the-lock': holds, 'every-thread-ends': holds },
       story: [
         {
           when: { kind: 'fact', type: 'wants' },
-          text: 'The second thread has to wait, and holds no lock while it does.',
+          text: 'The second thread blocks, but holds no lock while it waits.',
         },
       ],
       otherwise: 'Neither of them had to wait.',
     },
     {
       id: 'try-lock',
-      title: 'try, and release',
+      title: 'try-lock and back off',
       ends: 'both finish',
       expect: { deadlock: holds, 'gets-the-lock': holds, 'every-thread-ends': holds },
       story: [
         {
           when: { kind: 'step', enters: 'lettingGo' },
-          text: prose`The second lock is taken. The thread releases the first one, and tries again
-            later.`,
+          text: prose`The second lock is taken. The thread releases the first and retries later.`,
         },
       ],
       otherwise: 'The second lock was free each time.',

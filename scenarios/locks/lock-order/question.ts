@@ -1,4 +1,4 @@
-/** Two threads, two locks, opposite orders: do both get through? */
+/** Question: do both threads finish if they acquire two locks in opposite order? */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
@@ -6,7 +6,7 @@ import { prose, type Answer, type Question } from '../../vocabulary.ts';
 const TURNS = 5;
 
 const CLOSEST = {
-  title: 'When one took its first lock, from when the other asked for its second',
+  title: 'One thread’s first lock, relative to the other’s request for its second',
   unit: 'ms',
 } as const;
 
@@ -17,8 +17,8 @@ export const question: Question = {
   },
 
   ask: () => ({
-    text: prose`A moves money from one account to another five times, B moves some back as often,
-      and each time both accounts have to be locked. How does it end?`,
+    text: prose`A makes five transfers from one account to another, and B makes five back. Each
+      transfer locks both accounts. How does it end?`,
     choices: [
       { text: 'Both finish', because: 'The locks make them take turns.' },
       { text: 'Only one of them finishes', because: 'The faster one gets both locks.' },
@@ -37,19 +37,19 @@ export const question: Question = {
       right: 2,
       happened: 'Neither finished: each waits for the other.',
       because: prose`${takes?.part ?? ''} took its first lock ${shortly(takes, asks)} before
-        ${asks?.part ?? ''} asked for that same one. Now each has what the other needs, and neither
-        lets go.`,
+        ${asks?.part ?? ''} requested the same lock. Now each holds what the other needs, and
+        neither releases it.`,
       decides: takes,
-      label: 'Now each has one lock',
+      label: 'Now each holds one lock',
       shows: run.last({ kind: 'fact', type: 'wants' }),
       measure,
     };
   },
 
   often: (variant) => ({
-    ask: 'In how many of 100 runs do the two get stuck?',
+    ask: 'In how many of 100 runs do the threads deadlock?',
     counts: [2],
-    yes: 'got stuck',
+    yes: 'deadlocked',
     no: 'finished',
     ...(variant === 'unordered' ? { by: CLOSEST } : {}),
   }),
@@ -62,29 +62,28 @@ function goodEnd(run: Played): Answer {
   if (letsGo) {
     return {
       ...finished,
-      because: prose`When ${letsGo.part ?? ''} found its second lock taken, it did not wait. It
-        released the first one, and tried again later.`,
+      because: prose`When ${letsGo.part ?? ''} found its second lock taken, it did not block. It
+        released the first lock and retried later.`,
       decides: letsGo,
-      label: 'lets go of its first lock',
+      label: 'releases its first lock',
     };
   }
   if (run.variant === 'ordered' && waits) {
     return {
       ...finished,
-      because: prose`Both lock the same account first. So the one that comes second waits before it
-        has any lock, and keeps none from the other.`,
+      because: prose`Both lock the same account first. The second thread blocks before it holds any
+        lock, so it cannot block the first.`,
       decides: waits,
-      label: 'waits, and holds no lock',
+      label: 'waits, holding no lock',
     };
   }
   const { takes = null, asks = null } = closestIn(run);
   return {
     ...finished,
-    because: prose`It never happened that each of them had one lock. At the closest,
-      ${takes?.part ?? ''} took its first lock ${shortly(asks, takes)} after ${asks?.part ?? ''} had
-      asked for its second.`,
+    because: prose`The threads never held one lock each. In the closest case, ${takes?.part ?? ''}
+      took its first lock ${shortly(asks, takes)} after ${asks?.part ?? ''} requested its second.`,
     decides: takes,
-    label: 'This was as close as it got',
+    label: 'The closest call',
   };
 }
 
@@ -94,13 +93,16 @@ function shortly(from: TraceEvent | null, until: TraceEvent | null): string {
 }
 
 interface OneLock {
-  /** A thread has its first lock from here on, ... */
+  /** The thread acquires its first lock. */
   readonly takes: TraceEvent;
-  /** ... and asks for its second one here. */
+  /** The thread requests its second lock. */
   readonly asks: TraceEvent;
 }
 
-/** Where one took its first lock soonest after the other had asked for its second, or before. */
+/**
+ * Finds the closest call: the smallest gap from one thread's request for its second lock to the
+ * other's acquisition of its first. The gap is negative in a deadlock.
+ */
 function closestIn(run: Played): Partial<OneLock> {
   const ofB = withOneLock(run, 'B');
   const pairs = withOneLock(run, 'A').flatMap((a) => {

@@ -1,4 +1,4 @@
-/** Two threads that need both locks; the variants differ in how they acquire them. */
+/** Scenario: two threads need both locks. The variants differ in how they acquire them. */
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   deadlock,
@@ -24,7 +24,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant) => build(variant, 5),
-  // Two that try again and again never come to an end: only their states can be counted.
+  // Two threads can retry forever, so the search enumerates states instead of runs.
   smallest: (variant) =>
     variant === 'try-lock' ? inStates(build(variant, 1)) : { ...build(variant, 1), endless: [] },
 };

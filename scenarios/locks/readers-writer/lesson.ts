@@ -1,4 +1,4 @@
-/** Readers and writers of one file: half a file, and then the question of who starves. */
+/** Lesson: readers and writers of one file, torn reads and starvation. */
 import {
   EVERY_THREAD_ENDS,
   HALF_A_FILE,
@@ -25,31 +25,38 @@ export const lesson: Lesson = {
   question: 'Many threads read a file, and a few write it. Who has to wait for whom?',
   source: { document: RWLOCK, where: 'acquire_read, acquire_write' },
   text: [
-    prose`The file has two lines, and a writer writes one after the other. Without a lock, a reader
-      may read the file in between. **It gets one line of the old file and one of the new**, and no
-      error says so.`,
-    prose`Readers do not disturb each other, so they may share the lock. But if new readers are let
-      in while others are reading, the lock may never be free for a writer: the writer *starves*.
-      The library’s \`RWLock\` does it the other way round: a waiting writer keeps new readers out.
-      Then readers starve while one writer follows another.`,
-    prose`No thread starves as long as the lock is free now and then. Under load it may not be. A
-      fair lock has one queue: the readers at its head go in together, up to the next writer. That
-      costs a little time, because some readers wait although they could have read.`,
+    prose`The file has two lines, which a writer writes one after the other. Without a lock, a
+      reader may read between the two writes. **It gets one line of the old file and one of the
+      new**, and no error is reported.`,
+    prose`Readers do not interfere with each other, so they can share the lock. But if new readers
+      are admitted while others are reading, the lock may never be free for a writer, and the writer
+      *starves*. The library’s \`RWLock\` does the opposite: a waiting writer blocks new readers.
+      Readers then starve for as long as writers keep arriving.`,
+    prose`No thread starves if the lock is occasionally free, but under load it may never be. A fair
+      lock has one queue. The readers at its head, up to the next writer, enter together. This costs
+      a little time, because some readers wait when they could have read.`,
   ],
-  advice: 'A waiting writer goes before new readers.',
+  advice: 'Give a waiting writer priority over new readers.',
   isOurAdvice: true,
-  challenge: prose`With *readers first*, give the threads more time between their turns, until no
-    writer starves. What would a test have to do to find this mistake?`,
+  challenge: prose`In *readers first*, increase the time between turns until no writer starves. What
+    would a test have to do to find this bug?`,
   goal: {
     variant: 'readers-first',
     by: { rest: [60, 200] },
     keeps: ['writer-starves'],
-    why: prose`If the lock is free now and then, every thread gets in. A writer starves only if
-      readers follow one another without a gap, so a test has to keep the lock busy.`,
+    why: prose`If the lock is occasionally free, every thread gets it. A writer starves only if
+      readers overlap without a gap, so a test must keep the lock busy.`,
   },
   seed: 6,
   parameters: [
-    { name: 'rest', title: 'Between two turns, up to', unit: 'ms', least: 5, most: 200, usual: 15 },
+    {
+      name: 'rest',
+      title: 'Maximum time between turns',
+      unit: 'ms',
+      least: 5,
+      most: 200,
+      usual: 15,
+    },
   ],
   picture: {
     holds: [
@@ -72,7 +79,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'half-a-file-read' },
-          text: prose`The reader gets one line of the old file and one of the new. It cannot tell.`,
+          text: prose`The reader gets one line of the old file and one of the new, and cannot detect
+            it.`,
         },
       ],
       otherwise: 'No reader read the file between a writer’s two lines.',
@@ -85,7 +93,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'writer-starves' },
-          text: 'Three times, a thread that asked later than this writer got the lock before it.',
+          text: 'Later requests have overtaken this writer three times.',
         },
       ],
       otherwise: 'The lock was free often enough for the writers.',
@@ -98,11 +106,11 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'reader-starves' },
-          text: 'Three times, a writer that asked later than this reader got the lock before it.',
+          text: 'Later writers have overtaken this reader three times.',
         },
       ],
-      otherwise: prose`The readers got in often enough, because there were moments without a waiting
-        writer.`,
+      otherwise: prose`The readers got the lock often enough, because at times no writer was
+        waiting.`,
     },
     {
       id: 'fair',
@@ -112,8 +120,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'holds', data: { mode: 'exclusive' }, nth: 2 },
-          text: prose`There is one queue for all. A writer gets in as soon as the threads before it
-            are done.`,
+          text: prose`All threads share one queue. A writer gets the lock as soon as the threads
+            ahead of it finish.`,
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** What does a reader get that comes when a writer is half way? */
+/** Question: the result of a read that starts halfway through a write. */
 import { apart, saidIn, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
@@ -9,10 +9,10 @@ export const question: Question = {
   ask(run) {
     const writer = run.last({ kind: 'call', type: 'write', data: { place: 'first' } })?.part ?? '';
     return {
-      text: prose`${writer} has written the first of the file’s two lines. What does a reader get
-        that comes now?`,
+      text: prose`${writer} has written the first of the file’s two lines. What does a reader get if
+        it starts now?`,
       choices: [
-        { text: 'The old file', because: `${writer} is not done yet.` },
+        { text: 'The old file', because: `${writer} has not finished yet.` },
         { text: 'The whole new file', because: `${writer} came first.` },
         { text: 'One line of each', because: 'The second line may still be the old one.' },
       ],
@@ -29,8 +29,8 @@ export const question: Question = {
     if (waits) {
       return {
         right: 1,
-        happened: `${reader} got a whole new file.`,
-        because: `The lock kept ${reader} out until both lines were there.`,
+        happened: `${reader} got the whole new file.`,
+        because: `The lock blocked ${reader} until both lines were written.`,
         decides: waits,
         label: `${reader} has to wait`,
         shows: end,
@@ -48,7 +48,7 @@ export const question: Question = {
   },
 };
 
-/** The first read that begins between a writer’s two lines. */
+/** Finds the first read that starts between a writer’s two lines. */
 function readWhileWriting(run: Played): TraceEvent | null {
   const halfWay = new Set<string>();
   for (const event of run.events) {
@@ -60,7 +60,7 @@ function readWhileWriting(run: Played): TraceEvent | null {
   return null;
 }
 
-/** @param second where the reader reads the second line */
+/** @param second the event in which the reader reads the second line */
 function withoutLock(run: Played, second: TraceEvent | null, lines: readonly string[]) {
   const [first = '', other = ''] = lines;
   const reader = second?.part ?? '';
@@ -72,8 +72,8 @@ function withoutLock(run: Played, second: TraceEvent | null, lines: readonly str
   if (first === other) {
     return {
       right: 1,
-      happened: `${reader} got a whole new file.`,
-      because: prose`The second line was written ${by} before ${reader} read it. That was luck:
+      happened: `${reader} got the whole new file.`,
+      because: prose`The second line was written ${by} before ${reader} read it. That was chance:
         nothing made ${reader} wait.`,
       label,
     };
@@ -83,9 +83,9 @@ function withoutLock(run: Played, second: TraceEvent | null, lines: readonly str
     happened: `${reader} got one line of each: *${first}* and *${other}*.`,
     because: isReplaced
       ? prose`Another writer had already replaced the second line when ${reader} read it. There is
-        no error, so ${reader} cannot tell.`
+        no error, so ${reader} cannot detect this.`
       : prose`${reader} read the second line ${by} before the new one was written. There is no
-        error, so ${reader} cannot tell.`,
+        error, so ${reader} cannot detect this.`,
     label,
   };
 }

@@ -1,4 +1,4 @@
-/** Two readers and two writers of one file; the variants differ in who goes first. */
+/** Scenario: two readers and two writers of one file. The variants differ in lock priority. */
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   everyThreadEnds,
@@ -33,7 +33,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, { rest = 0 }: Parameters) => build(variant, { ...THREADS, turns: 3, rest }),
-  // With a turn each a request is overtaken once, if at all: a fair lock lets none be.
+  // With one turn per thread, a request is overtaken at most once. A fair lock allows no
+  // overtaking.
   smallest: (variant) =>
     variant.endsWith('-first')
       ? inStates(build(variant, { ...THREADS, turns: 1, rest: 10, overtaken: 0 }), {
@@ -48,7 +49,7 @@ export const scenario: Scenario = {
           keepsPrompt: true,
         },
   whyNoSmallest:
-    'It bears that a request is overtaken a few times: so many turns have too many states.',
+    'The claim tolerates a few overtakes per request, and that many turns produce too many states.',
 };
 
 interface Threads {
@@ -57,7 +58,7 @@ interface Threads {
   readonly turns: number;
   /** In milliseconds. */
   readonly rest: number;
-  /** How often a request may be; left out: as often as the claim says. */
+  /** Maximum number of times a request may be overtaken. Defaults to the claim's limit. */
   readonly overtaken?: number;
 }
 

@@ -1,4 +1,4 @@
-/** A thread acquires a lock that it has: the decision record’s first example. */
+/** Lesson: a thread acquires a lock that it already holds (the decision record’s first example). */
 import {
   GETS_THE_LOCK,
   OTHERS_WAIT_FOR_EVER,
@@ -9,7 +9,7 @@ import { DECISION } from '../documents.ts';
 
 const once: Beat = {
   when: { kind: 'step', node: 'process', part: 'A', enters: 'once' },
-  text: 'A has the lock, and prints: “Got the lock once.”',
+  text: 'A holds the lock and prints “Got the lock once.”',
 };
 
 export const lesson: Lesson = {
@@ -20,17 +20,16 @@ export const lesson: Lesson = {
   question: 'A thread holds a lock and acquires it again. What happens?',
   source: { document: DECISION, where: 'Context' },
   text: [
-    prose`Thread A holds a lock and calls a function. The function needs the same lock, and acquires
-      it. Each piece of code is right by itself. But with Python’s \`Lock\`, **A now waits until A
-      releases the lock.** That will never happen, and it takes no other thread to get stuck like
-      this.`,
-    prose`An \`RLock\` (a reentrant lock) knows which thread owns it. A may acquire it again, and
-      the lock counts: it is free once A has released it as often as it acquired it. If some seldom
-      used branch forgets one release, A itself goes on, but all other threads wait for ever. \`with
-      lock:\` never forgets to release.`,
-    prose`A \`Lock\` has no owner: any thread may release it. An \`RLock\` refuses that with a
-      \`RuntimeError\`. Both work within one process only. That is why the authors of FlowKit, a
-      server for long database queries, needed something else when they went from threads to several
+    prose`Thread A holds a lock and calls a function that acquires the same lock. Each piece of code
+      is correct on its own. But with Python’s \`Lock\`, **A now waits for A to release the lock.**
+      That never happens, so a single thread is enough for a deadlock.`,
+    prose`An \`RLock\` (reentrant lock) records which thread owns it. A may acquire it again, and
+      the lock keeps a count: it is free once A has released it as many times as it acquired it. If
+      a rarely used branch misses one release, A continues, but all other threads wait forever.
+      \`with lock:\` always releases the lock.`,
+    prose`A \`Lock\` has no owner, so any thread may release it. An \`RLock\` rejects that with a
+      \`RuntimeError\`. Both work only within one process. The authors of FlowKit, a server for long
+      database queries, therefore needed something else when they moved from threads to multiple
       processes.`,
   ],
   advice: '“This restriction is relaxed with an `RLock`.”',
@@ -59,19 +58,18 @@ export const lesson: Lesson = {
         once,
         {
           when: { violated: 'waits-for-itself' },
-          text: prose`A acquires the lock again, and waits for the thread that holds it. That is A
-            itself.`,
+          text: prose`A acquires the lock again and waits for its holder, which is A itself.`,
         },
         {
           when: { kind: 'fact', type: 'wants', data: { by: 'B' } },
-          text: 'B wants the lock too, and waits.',
+          text: 'B also requests the lock and blocks.',
         },
       ],
     },
     {
       id: 'rlock',
       title: 'RLock',
-      ends: 'goes on',
+      ends: 'continues',
       expect: { 'waits-for-itself': holds, 'others-wait-for-ever': holds, 'gets-the-lock': holds },
       story: [
         once,
@@ -89,13 +87,13 @@ export const lesson: Lesson = {
     {
       id: 'released-once',
       title: 'RLock, released once instead of twice',
-      ends: 'the others wait for ever',
+      ends: 'the others wait forever',
       expect: { 'waits-for-itself': holds, 'others-wait-for-ever': breaks, 'gets-the-lock': holds },
       story: [
         once,
         {
           when: { violated: 'others-wait-for-ever' },
-          text: 'B wants the lock, and waits.',
+          text: 'B requests the lock and blocks.',
         },
         {
           when: { kind: 'step', node: 'process', part: 'A', enters: 'done' },

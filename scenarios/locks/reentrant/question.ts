@@ -1,4 +1,4 @@
-/** When is it B’s turn, if A acquires the lock twice? */
+/** Question: when does B get the lock if A acquires it twice? */
 import type { Played } from '../../../sim-core/run/played.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
@@ -6,13 +6,13 @@ export const question: Question = {
   stop: { kind: 'call', part: 'A', type: 'acquire', nth: 2 },
 
   ask: () => ({
-    text: prose`A has the lock, and acquires it again in the middle of its work. When will B get the
-      lock?`,
+    text: prose`A holds the lock and acquires it again in the middle of its work. When will B get
+      the lock?`,
     choices: [
-      { text: 'When A releases it', because: 'It is only one lock.' },
+      { text: 'When A releases it', because: 'There is only one lock.' },
       { text: 'When A has released it twice', because: 'A has acquired it twice.' },
-      { text: 'Never: A waits for itself', because: 'A wants what is taken.' },
-      { text: 'Never: A goes on, and keeps the lock', because: 'One release may be too few.' },
+      { text: 'Never: A waits for itself', because: 'The lock is already taken.' },
+      { text: 'Never: A continues and keeps the lock', because: 'One release may not be enough.' },
     ],
   }),
 
@@ -30,8 +30,8 @@ function released(run: Played): Omit<Answer, 'shows'> {
   return {
     right: isOnce ? 0 : 1,
     happened: isOnce ? 'B got the lock when A released it.' : 'B had to wait for both releases.',
-    because: prose`An \`RLock\` knows its owner and lets A in again. It also counts: after A’s first
-      release the count was 1, and only the second one made it 0.`,
+    because: prose`An \`RLock\` records its owner and lets A acquire it again. It also keeps a
+      count, which was 1 after A’s first release and 0 only after the second.`,
     decides,
     label: 'the count is 0',
   };
@@ -41,8 +41,8 @@ function stuckIn(run: Played): Answer {
   return {
     right: 2,
     happened: 'A waited for itself, and B waits behind it.',
-    because: prose`A \`Lock\` does not know whose it is, only that it is taken. So A waits until A
-      releases it, and that will never be.`,
+    because: prose`A \`Lock\` records only that it is taken, not by which thread. So A waits for A
+      to release it, which never happens.`,
     decides: run.first({ kind: 'fact', type: 'wants', data: { by: 'A' } }),
     label: 'A waits for A',
     shows: null,
@@ -52,9 +52,9 @@ function stuckIn(run: Played): Answer {
 function keptFor(run: Played): Answer {
   return {
     right: 3,
-    happened: 'A finished its work, and B waits for ever.',
-    because: prose`An \`RLock\` counts. A acquired it twice and released it once, so the count is
-      still 1, and the lock still belongs to A.`,
+    happened: 'A finished its work, and B waits forever.',
+    because: prose`An \`RLock\` keeps a count. A acquired it twice and released it once, so the
+      count is still 1 and A still owns the lock.`,
     decides: run.first({ kind: 'call', part: 'A', type: 'release' }),
     label: 'the count is still 1',
     shows: null,

@@ -1,4 +1,4 @@
-/** Two threads and a lock; the variants differ in its kind, and in a forgotten release. */
+/** Scenario: two threads and a lock. The variants differ in lock type and in a missing release. */
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   getsTheLock,
@@ -21,7 +21,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  // Where a lock is never given back, B may have been before A; in a run it comes later.
+  // If the lock is never released, the search also covers B acquiring it before A. In a timed run,
+  // B always comes later.
   smallest: (variant) =>
     variant === 'released-once' ? inStates(build(variant)) : { ...build(variant), endless: [] },
 };

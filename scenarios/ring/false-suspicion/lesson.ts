@@ -1,4 +1,4 @@
-/** A member is taken for dead, and works on. */
+/** Lesson: a member is wrongly declared dead and keeps working. */
 import {
   EXECUTED_TWICE,
   LIVING_MEMBER_DROPPED,
@@ -20,7 +20,7 @@ import { LIST } from '../pictures.ts';
 
 const walled: Beat = {
   when: { kind: 'partition' },
-  text: prose`The network between the Master and A is cut. A does not notice: it has jobs, and its
+  text: prose`The Master and A are partitioned. A does not notice, because it has jobs and its
     results are still recorded.`,
 };
 
@@ -28,8 +28,8 @@ const givenUp = { kind: 'fact', type: 'noticed', data: { value: 'A' } } as const
 
 const dropped: Beat = {
   when: givenUp,
-  text: prose`The Master has heard nothing from A for a second. It gives A up, and begins a new
-    round without it.`,
+  text: prose`The Master has not heard from A for a second. It drops A and starts a new round
+    without it.`,
 };
 
 const comesBack: Beat = {
@@ -40,36 +40,35 @@ const comesBack: Beat = {
     data: { value: 'is at work' },
     after: { kind: 'heal' },
   },
-  text: 'The network is whole again, and A is at work with the others.',
+  text: 'The partition has healed, and A works with the others again.',
 };
 
 export const lesson: Lesson = {
   id: 'ring/false-suspicion',
-  title: 'A living member is taken for dead',
+  title: 'A live member is declared dead',
   alsoCalled: ['zombie', 'fencing', 'split brain'],
   theme: 'membership',
-  question: 'The Master takes A for dead, but A is alive and works on. What can go wrong?',
+  question: 'The Master declares A dead, but A is alive and keeps working. What can go wrong?',
   source: masterServer('the last paragraph'),
   text: [
-    prose`A Master shares out numbered jobs among the members A, B, C and D. If no message comes
-      from A, the Master cannot tell why: A may be dead, or slow, or cut off. It cannot wait for
-      ever, so it drops A from the list of members, and gives its jobs to the others. If A is alive,
-      it knows nothing of that. It works on by the old list, and the others work by the new one.`,
-    prose`One solution is to *refuse its results*. The server that records the results knows the
-      members of each round. When A sends its next result, that is refused. A stops, and joins again
-      as a new member. So each job has only one result. But a job that A was working on is done
-      twice.`,
-    prose`The other solution is *a lease*. A stops by itself if it does not know that the Master has
-      heard from it in the last 600 ms. (That A has heard from the Master is not enough, because a
-      message may be old when it arrives.) The Master waits for longer than the lease and the
-      longest job. So A has stopped when the others take over its jobs, although no message could
-      reach it.`,
+    prose`A Master assigns numbered jobs to the members A, B, C and D. If it hears nothing from A,
+      it cannot tell whether A is dead, slow or partitioned. It cannot wait forever, so it drops A
+      from the member list and reassigns its jobs. If A is alive, it does not know this. It keeps
+      using the old list while the others use the new one.`,
+    prose`One solution is to *reject its results*. The server that records results knows the members
+      of each round, so it rejects A’s next result. A then stops and rejoins as a new member. Each
+      job has only one result, but the job that A was working on runs twice.`,
+    prose`The other solution is *a lease*. A stops itself unless it knows that the Master has heard
+      from it in the last 600 ms. (Hearing from the Master is not enough, because a message may be
+      stale when it arrives.) The Master waits longer than the lease plus the longest job. A has
+      therefore stopped before the others take over its jobs, even though no message could reach
+      it.`,
   ],
-  footnote: prose`A lease depends on clocks that run about equally fast. So it was checked with many
-    seeds, and not in every possible order of events, that members never work by two lists.`,
+  footnote: prose`A lease assumes that clocks run at about the same rate. The claim that members
+    never use two different lists was therefore sampled over many seeds, not model-checked.`,
   advice: prose`We can also send periodic pings to all clients to check their livelihood.`,
-  challenge: prose`How long may the network be cut before the Master gives A up? With *drop it*,
-    find a time after which it does not.`,
+  challenge: prose`How long can the partition last before the Master drops A? In *drop it*, find a
+    duration for which A is not dropped.`,
   goal: {
     variant: 'drop',
     by: { wall: [100, 700] },
@@ -80,8 +79,7 @@ export const lesson: Lesson = {
   parameters: [
     {
       name: 'wall',
-      title: prose`The network is cut
-      for`,
+      title: prose`Partition duration`,
       unit: 'ms',
       least: 100,
       most: 6000,
@@ -100,7 +98,7 @@ export const lesson: Lesson = {
     {
       id: 'drop',
       title: 'drop it',
-      ends: 'members work by two lists',
+      ends: 'two member lists in use',
       expect: {
         'living-member-dropped': breaks,
         'two-member-lists-at-work': sometimes(22),
@@ -113,19 +111,19 @@ export const lesson: Lesson = {
         dropped,
         {
           when: { violated: 'two-member-lists-at-work' },
-          text: prose`The others work by a list without A. A has never stopped, and still works by
-            the old one.`,
+          text: prose`The others use a list without A. A never stopped and still uses the old
+            list.`,
         },
         {
           when: { violated: 'result-recorded-twice' },
           text: 'Two members have run the same job, and both results are recorded.',
         },
       ],
-      otherwise: prose`A and the others never worked by different lists this time.`,
+      otherwise: prose`A and the others never used different lists in this run.`,
     },
     {
       id: 'refuse-results',
-      title: 'and refuse its results',
+      title: 'and reject its results',
       ends: 'one result, but some work is done twice',
       expect: {
         'living-member-dropped': breaks,
@@ -139,8 +137,8 @@ export const lesson: Lesson = {
         dropped,
         {
           when: { kind: 'step', node: 'A', enters: 'out', after: givenUp },
-          text: prose`A’s result was refused, because A is not a member in this round. So A learns
-            that it was dropped, and stops.`,
+          text: prose`A’s result was rejected because A is not a member in this round. A learns that
+            it was dropped, and stops.`,
         },
         {
           when: { violated: 'executed-twice' },
@@ -148,12 +146,12 @@ export const lesson: Lesson = {
         },
         comesBack,
       ],
-      otherwise: 'No job was run twice this time.',
+      otherwise: 'No job ran twice in this run.',
     },
     {
       id: 'lease',
       title: 'and a lease',
-      ends: 'A stops by itself',
+      ends: 'A stops itself',
       expect: {
         'living-member-dropped': observed(breaks),
         'two-member-lists-at-work': holds,
@@ -165,8 +163,8 @@ export const lesson: Lesson = {
         walled,
         {
           when: { kind: 'step', node: 'A', enters: 'suspended' },
-          text: prose`For 600 ms, A has not known whether the Master hears it. A stops after the job
-            that it is working on.`,
+          text: prose`A has had no confirmation from the Master for 600 ms. It stops after its
+            current job.`,
         },
         dropped,
         comesBack,

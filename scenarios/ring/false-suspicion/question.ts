@@ -1,4 +1,4 @@
-/** A member that the Master does not hear: what does it do with its jobs? */
+/** Question: the behaviour of a member that is partitioned from the Master. */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { syncToA } from '../four-members.ts';
@@ -8,21 +8,21 @@ const done = { kind: 'fact', node: 'A', type: 'executed' } as const;
 const givenUp = { kind: 'fact', type: 'noticed', data: { value: 'A' } } as const;
 
 export const question: Question = {
-  // Whether A was told to stop before that decides: neither may be seen yet.
+  // The outcome depends on whether SYNC 1 precedes the partition, so stop before either is visible.
   stop(run) {
     const [falls, begins] = [run.first(wall), run.first(syncToA(1))];
     return falls && begins && begins.index < falls.index ? begins : falls;
   },
 
   ask: ({ parameters }) => ({
-    text: prose`The network between the Master and A fails for ${seconds(parameters['wall'])}, so
-      the Master cannot tell whether A is alive. What will A do?`,
+    text: prose`The Master and A are partitioned for ${seconds(parameters['wall'])}, so the Master
+      cannot tell whether A is alive. What will A do?`,
     choices: [
-      { text: 'It stops.', because: 'It no longer hears the Master.' },
-      { text: 'It works on, and its results count.', because: 'No one has told it to stop.' },
+      { text: 'It stops.', because: 'It no longer hears from the Master.' },
+      { text: 'It keeps working, and its results count.', because: 'No one has told it to stop.' },
       {
-        text: 'It works on, but its results are refused.',
-        because: 'The jobs are not its own now.',
+        text: 'It keeps working, but its results are rejected.',
+        because: 'It no longer owns the jobs.',
       },
     ],
   }),
@@ -36,11 +36,11 @@ export const question: Question = {
       return {
         right: 0,
         decides: stopsItself,
-        label: 'A stops by itself',
+        label: 'A stops itself',
         shows: stopsItself,
-        happened: 'A stopped by itself.',
-        because: prose`It has a lease, and stops when it has not known for 600 ms whether the Master
-          hears it.`,
+        happened: 'A stopped itself.',
+        because: prose`A has a lease, so it stops after 600 ms without confirmation from the
+          Master.`,
         measure,
       };
     }
@@ -52,26 +52,26 @@ export const question: Question = {
         decides: order,
         label: 'A is told to stop',
         shows: run.first(givenUp),
-        happened: 'A had stopped already.',
-        because: prose`The Master had told all to stop ${apart(order, falls)} before the network
-          failed.${run.variant === 'lease' ? '' : ' Otherwise A would have worked on.'}`,
+        happened: 'A had already stopped.',
+        because: prose`The Master told all members to stop ${apart(order, falls)} before the
+          partition.${run.variant === 'lease' ? '' : ' Otherwise A would have kept working.'}`,
         measure,
       };
     }
     const gaveUp = run.first(givenUp);
-    const late = `The Master had given A up ${apart(gaveUp, job)} before A finished this job.`;
+    const late = `The Master dropped A ${apart(gaveUp, job)} before A finished this job.`;
     return {
       right: refused ? 2 : 1,
       decides: job,
       shows: refused ?? job,
       measure,
-      label: refused ? 'This result is refused' : 'A works on',
-      happened: refused ? 'A worked on, and its result was refused.' : 'A worked on.',
+      label: refused ? 'This result is rejected' : 'A keeps working',
+      happened: refused ? 'A kept working, and its result was rejected.' : 'A kept working.',
       because: !gaveUp
-        ? 'The Master heard from A again before it gave A up.'
+        ? 'The Master heard from A again in time and did not drop it.'
         : refused
-          ? `${late} The record knows that A is no longer a member.`
-          : `${late} Others did it, too, and both results were recorded.`,
+          ? `${late} The record shows that A is no longer a member.`
+          : `${late} Another member also ran it, and both results were recorded.`,
     };
   },
 
@@ -79,11 +79,11 @@ export const question: Question = {
     variant === 'lease'
       ? null
       : {
-          ask: 'In how many of 100 runs does A work on when it was given up?',
+          ask: 'In how many of 100 runs does A keep working after it is dropped?',
           counts: [1, 2],
-          yes: 'worked on',
-          no: 'had stopped already',
-          by: { title: 'When the Master told A to stop, from the failure', unit: 'ms' },
+          yes: 'kept working',
+          no: 'had already stopped',
+          by: { title: 'The Master’s stop message to A, relative to the partition', unit: 'ms' },
         },
 };
 
@@ -91,7 +91,7 @@ function seconds(milliseconds = 0): string {
   return `${milliseconds / 1000} s`;
 }
 
-/** The first job that A finishes when it was given up, and before it hears the Master again. */
+/** Finds the first job that A finishes after it is dropped and before the partition heals. */
 function jobAfter(run: Played) {
   const isGivenUp = run.first(givenUp) !== null;
   const job = run.first({ ...done, after: isGivenUp ? givenUp : wall });

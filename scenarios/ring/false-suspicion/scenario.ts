@@ -1,6 +1,6 @@
 /**
- * A wall between the Master and A, and none between A and its work. The variants differ in what a
- * member that was dropped may still do.
+ * Scenario: A is partitioned from the Master but can still work. The variants differ in what a
+ * dropped member may still do.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
@@ -24,7 +24,7 @@ const WAYS: Readonly<Record<string, RingOptions['repairs']>> = {
   lease: {},
 };
 
-/** More than in other lessons: A is to have enough to do behind the wall. */
+/** More jobs than in other lessons, to keep A busy during the partition. */
 const JOBS = 48;
 
 export const scenario: Scenario = {
@@ -32,8 +32,8 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: prose`It rests on time: a member that is dropped has to stop before the others go
-    on without it.`,
+  whyNoSmallest: prose`It depends on timing: a dropped member must stop before the others resume
+    without it.`,
 };
 
 function build(variant: string, parameters: Parameters): Built {
@@ -54,7 +54,9 @@ function build(variant: string, parameters: Parameters): Built {
   };
 }
 
-/** For the record of results. When a member that was dropped stops working is a matter of time. */
+/**
+ * Checks only the recorded results. The moment at which a dropped member stops depends on timing.
+ */
 function smallest(variant: string): Smallest {
   return {
     ...inStates(build(variant, {}), dropsD(WAYS[variant])),

@@ -1,4 +1,4 @@
-/** A job reads the list of members twice, and the new list comes in between. */
+/** Lesson: a job read-locks the member list twice, and a new list arrives in between. */
 import {
   RING_STOPPED_FOR_EVER,
   THE_RESIZE_BEGINS,
@@ -17,11 +17,11 @@ const wants = {
 
 const goesOn: Beat = {
   when: { kind: 'deliver', node: 'B', type: 'SYNC', data: { phase: 3 } },
-  text: prose`Each member has the new list, and the ring goes on. A job that was already done may be
-    run again.`,
+  text: prose`Every member has the new list, and the ring resumes. A completed job may be run
+    again.`,
 };
 
-const SPARED = prose`The job did not read the list again after the new one had come, so it could
+const SPARED = prose`The job did not read the list again after the new list arrived, so it could
   finish.`;
 
 export const lesson: Lesson = {
@@ -29,40 +29,41 @@ export const lesson: Lesson = {
   title: 'A job under the lock',
   alsoCalled: ['nested read lock', 'writer preference', 'recursive read lock'],
   theme: 'waiting',
-  question: prose`A job is reading the list of members when a new list arrives. How long does the
-    new list have to wait?`,
+  question: prose`A job is reading the member list when a new list arrives. How long must the new
+    list wait?`,
   source: { document: DOCUMENT, where: 'MasterServer' },
   text: [
-    prose`A Master shares out jobs among the members A, B, C and D, and sends them a new list when
-      the members change. B has two threads: one runs its jobs, and the other one listens to the
-      Master. Both use the list, so there is a lock for it. A job holds the **read lock** while it
-      works, so that the list does not change meanwhile. To write a new list takes the **write
-      lock**. That has to wait until the job is done, and no other job may begin before it. Else
-      there might always be a job, and the new list would wait for ever.`,
-    prose`Now a job reads the list twice. In the middle of its work it needs to know which member
-      has the next job, and takes the read lock again. It already has that lock, so that looks
-      harmless. But if a new list has come in between, the second read has to wait until the new
-      list is written. **And the new list waits for the job.** Neither can go on. B never answers
-      the Master, the Master waits for all answers, and so A, C and D stand still as well.`,
-    prose`Some locks count how often each thread reads. Then a thread that is already reading may
-      read again, even if a writer waits. The new list waits for the whole job, as it should. It is
-      even better to read the list only once, and keep what was read.`,
+    prose`A Master assigns jobs to the members A, B, C and D, and sends them a new list when the
+      membership changes. B has two threads: one runs jobs, and the other listens to the Master.
+      Both use the list, so a lock protects it. A job holds the **read lock** while it runs, so that
+      the list cannot change. Writing a new list takes the **write lock**. The writer waits for the
+      current job, and no other job may start ahead of it. Otherwise a steady stream of jobs could
+      block the new list forever.`,
+    prose`Now suppose that a job reads the list twice. Partway through, it needs to know which
+      member owns the next job, so it takes the read lock again. It already holds that lock, so this
+      looks harmless. But if a new list has arrived in between, the second read waits for the new
+      list to be written. **And the new list waits for the job.** Neither can continue. B never
+      replies, the Master waits for all replies, and so A, C and D stay stopped too.`,
+    prose`Some locks count read acquisitions per thread. A thread that is already reading may then
+      read again, even if a writer is waiting. The new list waits for the whole job, as it should.
+      Better still, read the list only once and keep a copy.`,
   ],
-  footnote: prose`In the document, a member has one thread, and no lock. The two threads are ours,
-    and the lock is that of a library from 2004. Here the new list begins after the last job that
-    all have done, so that no member has to catch up. So a later job that is already done may be run
-    again by another member. In “A ring is resized” it is the other way.`,
-  advice: 'If a lock lets waiting writers go first, do not take it for reading twice.',
+  footnote: prose`In the document, a member has one thread and no lock. We added the second thread,
+    and the lock comes from a library published in 2004. Here the new list applies after the last
+    job that all members have completed, so no member has to catch up. A later job that is already
+    complete may therefore be run again by another member. “A ring is resized” makes the opposite
+    choice.`,
+  advice: 'If a lock gives waiting writers priority, do not nest read locks.',
   isOurAdvice: true,
-  challenge: prose`With *a job reads the list again*, find a run in which the new list has to wait, and the
-      ring still goes on.`,
+  challenge: prose`In *a job reads the list again*, find a run in which the new list has to wait and
+    the ring still resumes.`,
   goal: {
     variant: 'reads-again',
     by: 'seed',
     shows: [wants],
     keeps: ['deadlock'],
-    why: prose`The new list came after the second read. The job did not need the lock again, and
-      finished.`,
+    why: prose`The new list arrived after the second read. The job did not need the lock again, so
+      it finished.`,
   },
   seed: 2,
   parameters: [],
@@ -85,13 +86,13 @@ export const lesson: Lesson = {
       story: [
         {
           when: wants,
-          text: 'The new list has arrived. It can be written once no job reads the old one.',
+          text: 'The new list has arrived. It can be written once no job is reading the old one.',
         },
         {
           when: { violated: 'deadlock' },
-          text: prose`The job wants to read the list again, and has to wait for the new one, which
-            waits for the job. So B does not answer the Master, the Master waits for B, and all
-            others wait for the Master.`,
+          text: prose`The job’s second read waits for the new list, which waits for the job. B
+            therefore never replies, the Master waits for B, and the other members wait for the
+            Master.`,
         },
       ],
       otherwise: SPARED,
@@ -108,8 +109,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: wants,
-          text: prose`The new list can be written once no job reads the old one. No other job begins
-            before that.`,
+          text: prose`The new list can be written once no job is reading the old one. No other job
+            starts before then.`,
         },
         goesOn,
       ],
@@ -126,8 +127,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: wants,
-          text: prose`The new list waits for the job. If the job reads the list again, it may,
-            because it already has the read lock.`,
+          text: prose`The new list waits for the job. The job may read the list again, because it
+            already holds the read lock.`,
         },
         goesOn,
       ],

@@ -1,4 +1,4 @@
-/** A new list for a job that reads the old one: how long does it have to wait? */
+/** Question: the time that a new list waits for a job that is reading the old one. */
 import { ms } from '../../../sim-core/base/time.ts';
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
@@ -7,7 +7,7 @@ const wants = { kind: 'fact', node: 'B', type: 'wants', data: { mode: 'exclusive
 const writes = { kind: 'fact', node: 'B', type: 'holds', data: { mode: 'exclusive' } } as const;
 const reads = { kind: 'fact', node: 'B', type: 'holds', data: { by: 'jobs' } } as const;
 
-/** Of some 300: a job that is nearly done does not keep a list waiting for long. */
+/** A job takes about 300 ms. A job that is nearly done does not block the list for long. */
 const NEARLY_DONE = ms(80);
 
 export const question: Question = {
@@ -19,14 +19,14 @@ export const question: Question = {
   ask: ({ variant }) => ({
     text:
       variant === 'reads-once'
-        ? prose`B’s next job locks the list of members for reading, until it is done. If a new list
-            arrives meanwhile, how long must it wait?`
-        : prose`B’s next job locks the list of members for reading, and later reads it again. If a
-            new list arrives meanwhile, how long must it wait?`,
+        ? prose`B’s next job read-locks the member list until it finishes. If a new list arrives
+          meanwhile, how long must it wait?`
+        : prose`B’s next job read-locks the member list, and later reads it again. If a new list
+          arrives meanwhile, how long must it wait?`,
     choices: [
       { text: 'until the job is done', because: 'Then the list is free.' },
-      { text: 'not at all', because: 'A job that only reads is in no one’s way.' },
-      { text: 'for ever', because: 'In the end the job waits, too.' },
+      { text: 'not at all', because: 'A job that only reads blocks no one.' },
+      { text: 'forever', because: 'The job ends up waiting too.' },
     ],
   }),
 
@@ -41,9 +41,9 @@ export const question: Question = {
         label: 'between the two reads',
         shows: again,
         measure,
-        happened: 'The new list waits for ever, and so does the whole ring.',
-        because: prose`It came ${apart(comes, again)} before the job’s second read, which has to
-          wait for it now. And it waits for the job, so neither can go on.`,
+        happened: 'The new list waits forever, and so does the whole ring.',
+        because: prose`The list arrived ${apart(comes, again)} before the job’s second read, which
+          now waits for it. The list waits for the job, so neither can continue.`,
       };
     }
     const isAtOnce = written.at === comes?.at;
@@ -61,26 +61,26 @@ export const question: Question = {
   often: (variant) =>
     variant === 'reads-again'
       ? {
-          ask: 'In how many of 100 runs is the whole ring stuck for ever?',
+          ask: 'In how many of 100 runs is the whole ring stuck forever?',
           counts: [2],
-          yes: 'stuck for ever',
-          no: 'went on after the job',
-          by: { title: 'When the new list came, from the job’s second read', unit: 'ms' },
+          yes: 'stuck forever',
+          no: 'resumed after the job',
+          by: { title: 'Arrival of the new list, relative to the job’s second read', unit: 'ms' },
         }
       : null,
 };
 
 function becauseOf(run: Played, waited: string): string {
   const { comes, again } = jobIn(run);
-  if (!again) return `${waited}. This job reads the list only once, and then needs no other lock.`;
+  if (!again) return `${waited}. This job reads the list only once and needs no other lock.`;
   return again.index < (comes?.index ?? 0)
-    ? prose`${waited}. The job had read the list for the second time ${apart(again, comes)} before
-        it came, and needed no other lock.`
-    : prose`${waited}. The job could read the list again meanwhile, because it already had the
+    ? prose`${waited}. The job’s second read came ${apart(again, comes)} before the new list, and
+      the job needed no other lock.`
+    : prose`${waited}. The job could read the list again meanwhile, because it already held the
       lock.`;
 }
 
-/** The job that runs when the new list comes, and its second look at the old one. */
+/** Finds the job that is running when the new list arrives, and its second read of the old list. */
 function jobIn(run: Played) {
   const comes = run.first(wants);
   const job = run.all(reads).findLast(({ index }) => index < (comes?.index ?? 0)) ?? null;

@@ -1,4 +1,6 @@
-/** D joins A, B and C. B has one thread for SYNC and one for jobs, and a lock around its list. */
+/**
+ * Scenario: D joins A, B and C. B has one thread for SYNC, one for jobs, and a lock on its list.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import { deadlock, resizeWaits } from '../../../sim-core/protocols/ring/lock-claims.ts';
 import { ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
@@ -24,7 +26,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant) => build(variant, { ...D_JOINS, resize: within(300, 900) }),
-  /** B alone, and D joins. */
+  /** D joins a ring that contains only B. */
   smallest: (variant) => ({
     ...build(variant, {
       ...D_JOINS,

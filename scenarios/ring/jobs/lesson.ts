@@ -1,4 +1,4 @@
-/** What becomes of the jobs while the ring changes: none lost, none run twice? */
+/** Lesson: lost and duplicated jobs during a resize. */
 import {
   EXECUTED_TWICE,
   HANDED_IN_ONCE_RUN_TWICE,
@@ -22,12 +22,12 @@ const cut = { kind: 'fact', node: 'Master', type: 'believes', data: { about: 'sy
 const handsIn: readonly Beat[] = [
   {
     when: { kind: 'begin', node: 'Client', type: 'submit' },
-    text: prose`A client hands in a job. If the Master’s only thread is busy with a resize, the
+    text: prose`A client submits a job. If the Master’s only thread is busy with a resize, the
       request has to wait.`,
   },
   {
     when: { kind: 'timerFired', node: 'Client', type: 'patience' },
-    text: prose`The client has had no answer for 2.5 s. It sends its request again.`,
+    text: prose`The client has had no reply for 2.5 s, so it resends its request.`,
   },
 ];
 
@@ -48,38 +48,38 @@ export const lesson: Lesson = {
     'Jobs that are lost, or run twice',
   ],
   theme: 'exactly-once',
-  question: prose`D leaves the ring in the middle of its work. Is every job still run once, and only
+  question: prose`D leaves the ring in the middle of its work. Does every job still run exactly
     once?`,
   source: { document: DOCUMENT, where: 'RPC Protocol' },
   text: [
-    prose`“First off, you dont want to lose any jobs.” A Master shares out numbered jobs among the
-      members. When the members change, all stop, each at another job, and get a new list. From
-      which job on does the new list hold? It can begin after the last job that *all* members have
-      passed. Then no member has to wait, but some later jobs are already done, and are run again by
-      their new owner. Or it begins after the last job that *any* member has done. Then no job is
-      run twice, but the slow members have to catch up while the others stand still.`,
-    prose`A job can also be handed in twice. The Master has one thread, and takes no requests while
-      it resizes the ring. The client waits for 2.5 s, and sends its request again. When the Master
-      goes on, it finds both. Without a *key* they become two jobs, with two numbers. With a key,
-      the Master can tell that they are the same job.`,
-    prose`The author expects of Raft, which keeps a log on several servers, that “each operation
-      that is executed is not lost, or duplicated”. That is true for what is *in the log*: a job
-      gets one result. It does not mean that the work is done only once. If A has run a job, and is
-      cut off before it can say so, another member has to run it again. No one can tell that from a
-      job that was never run.`,
+    prose`“First off, you dont want to lose any jobs.” A Master assigns numbered jobs to the
+      members. When the membership changes, all members stop, each at a different job, and get a new
+      list. From which job does the new list apply? It can start after the last job that *all*
+      members have passed. Then no member waits, but some later jobs are already complete, and their
+      new owner runs them again. Or it can start after the last job that *any* member has completed.
+      Then no job runs twice, but the slow members must catch up while the others stay stopped.`,
+    prose`A job can also be submitted twice. The Master has one thread and handles no requests
+      during a resize. The client waits 2.5 s and resends its request. After the resize, the Master
+      finds both requests. Without an idempotency *key*, they become two jobs with two numbers. With
+      a key, the Master recognises them as the same job.`,
+    prose`Raft replicates a log across several servers, and the author expects that with it “each
+      operation that is executed is not lost, or duplicated”. That is true of what is *in the log*:
+      a job gets one result. It does not mean that the work is done only once. If A runs a job and
+      is partitioned before it can report the result, another member must run the job again. To the
+      others, it looks exactly like a job that never ran.`,
   ],
-  footnote: prose`How jobs are shared out, what \`sync_to\` means and what a client does is our
-    reading: of the client the document only says “Barely started”. Jobs take longer here than in
-    the other lessons, so that a resize can take longer than a client waits.`,
-  advice: prose`In raft you can replicate each delta with up to n redundant versions. Overall, it promises
-    that each operation that is executed is not lost, or duplicated.`,
-  challenge: prose`With *handed in twice*, find a run in which the client’s job is run under two
-    numbers. When was it handed in?`,
+  footnote: prose`Job assignment, the meaning of \`sync_to\` and the client’s behaviour are our
+    interpretation. The document describes the client only as “Barely started”. Jobs take longer
+    here than in the other lessons, so that a resize can outlast the client’s timeout.`,
+  advice: prose`In raft you can replicate each delta with up to n redundant versions. Overall, it
+    promises that each operation that is executed is not lost, or duplicated.`,
+  challenge: prose`In *submitted twice*, find a run in which the client’s job is run under two
+    numbers. When was it submitted?`,
   goal: {
     variant: 'handed-in-twice',
     by: 'seed',
     shows: [{ violated: 'handed-in-once-run-twice' }],
-    why: 'The resize had just begun, and took more than another 2.5 s.',
+    why: 'The resize had just started, and it lasted more than another 2.5 s.',
   },
   seed: 1,
   parameters: [],
@@ -92,8 +92,8 @@ export const lesson: Lesson = {
   pairs: [
     {
       name: 'less-standstill',
-      sentence: prose`If the new list begins after the last job that all have passed, the ring
-        stands still for less time.`,
+      sentence: prose`If the new list starts after the last job that all members have passed, the
+        ring is stopped for less time.`,
       measure: 'stood-still',
       less: 'at-the-least',
       than: 'at-the-most',
@@ -109,13 +109,13 @@ export const lesson: Lesson = {
       story: [
         {
           when: cut,
-          text: prose`The new list begins where the slowest member is. All can go on at
-          once.`,
+          text: prose`The new list starts at the slowest member’s position. All members can resume
+            immediately.`,
         },
         {
           when: { violated: 'executed-twice' },
-          text: prose`D had already done this job. But D has left, and by the new list the job
-            belongs to A.`,
+          text: prose`D had already run this job. But D has left, and the new list assigns the job
+            to A.`,
         },
       ],
     },
@@ -127,40 +127,40 @@ export const lesson: Lesson = {
       story: [
         {
           when: cut,
-          text: prose`The new list begins where the fastest member is. B and C have to do all their
-            jobs up to there, while A stands still.`,
+          text: prose`The new list starts at the fastest member’s position. B and C must finish
+            their jobs up to there while A stays stopped.`,
         },
         {
           when: { kind: 'fact', node: 'A', type: 'believes', data: { value: 'is at work' } },
-          text: 'They have caught up. A goes on, and also gets jobs that would have been D’s.',
+          text: 'They have caught up. A resumes, and also gets jobs that would have been D’s.',
         },
       ],
     },
     {
       id: 'handed-in-twice',
-      title: 'handed in twice',
+      title: 'submitted twice',
       ends: 'two numbers, two runs',
       expect: { ...well, 'handed-in-once-run-twice': sometimes(15) },
       story: [
         ...handsIn,
         {
           when: { violated: 'handed-in-once-run-twice' },
-          text: prose`Both requests were accepted, and each got a number. So the same job has been
+          text: prose`Both requests were accepted, and each got a number. The same job has therefore
             run twice.`,
         },
       ],
-      otherwise: 'The client’s job was run only once this time.',
+      otherwise: 'The client’s job ran only once in this run.',
     },
     {
       id: 'with-a-key',
-      title: 'handed in twice, with a key',
+      title: 'submitted twice, with a key',
       ends: 'one number',
       expect: { ...well, 'handed-in-once-run-twice': holds },
       story: [
         ...handsIn,
         {
           when: { kind: 'end', node: 'Client', type: 'submit', why: 'ok' },
-          text: 'The client gets one number for its job, no matter how often it asked.',
+          text: 'The client gets one number for its job, however often it retried.',
         },
       ],
     },
@@ -172,20 +172,19 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'partition' },
-          text: prose`A has just run a job. Its result is on the way when A is cut off.`,
+          text: prose`A has just run a job. Its result is in flight when A is partitioned.`,
         },
         {
           when: { kind: 'fact', type: 'noticed', data: { value: 'A' } },
-          text: prose`The Master gives A up. All of A’s jobs that have no recorded result go to B
-            and C.`,
+          text: prose`The Master drops A. All of A’s jobs without a recorded result go to B and C.`,
         },
         {
           when: { violated: 'executed-twice' },
-          text: prose`So this job has been run again. When A is back and sends its own result, that
-            is refused, because there is one already.`,
+          text: prose`This job has therefore run again. When A reconnects and sends its own result,
+            it is rejected, because the job already has one.`,
         },
       ],
-      otherwise: 'No job was run twice this time.',
+      otherwise: 'No job ran twice in this run.',
     },
   ],
 };

@@ -1,23 +1,29 @@
-/** A member leaves, and others get its jobs: also one that it has done? */
+/** Question: is a completed job run again when its member leaves? */
 import { saidIn, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { GOES_ON } from '../moments.ts';
 
-/** All have stopped, and the Master makes the new list. */
+/** All members have stopped, and the Master computes the new list. */
 const cut = { kind: 'step', node: 'Master', enters: 'cutting' } as const;
 
 export const question: Question = {
-  // In the others the question is another one: what is handed in twice, and what is cut off.
+  // The question does not apply to the variants about duplicate submissions and partitions.
   variants: ['at-the-least', 'at-the-most'],
   stop: cut,
 
   ask: (run) => ({
-    text: prose`D has done *${doneIn(run)}*, and leaves the ring, so the others get its jobs. Will
-      *${doneIn(run)}* be done again?`,
+    text: prose`D has run *${doneIn(run)}* and leaves the ring, so the others get its jobs. Will
+      *${doneIn(run)}* run again?`,
     choices: [
       { text: 'no', because: 'It is done, and the Master has its result.' },
-      { text: 'yes, but only one result counts', because: 'The Master knows that it has one.' },
-      { text: 'yes, and it gets two results', because: 'By the new list, another member has it.' },
+      {
+        text: 'yes, but only one result counts',
+        because: 'The Master knows that it has a result.',
+      },
+      {
+        text: 'yes, and it gets two results',
+        because: 'The new list assigns it to another member.',
+      },
     ],
   }),
 
@@ -34,21 +40,21 @@ export const question: Question = {
     const from = saidIn(syncTo, 'value');
     return {
       right: again ? (results.length > 1 ? 2 : 1) : 0,
-      happened: again ? `${again.node} did *${job}* again.` : `*${job}* was done only once.`,
+      happened: again ? `${again.node} ran *${job}* again.` : `*${job}* ran only once.`,
       because: again
-        ? prose`The new list holds for all jobs after job ${from}, the last one that all members had
-            passed. By that list *${job}* belongs to ${again.node}, and no one looks whether it is
-            done.`
-        : prose`The new list holds only for jobs after job ${from}, the last one that any member had
-            done. But the slower members had to catch up first.`,
+        ? prose`The new list applies to all jobs after job ${from}, the last one that all members
+          had passed. It assigns *${job}* to ${again.node}, and nothing checks whether that job is
+          done.`
+        : prose`The new list applies only to jobs after job ${from}, the last one that any member
+          had completed. But the slower members had to catch up first.`,
       decides: syncTo,
-      label: `The new list begins after job ${from}`,
+      label: `The new list starts after job ${from}`,
       shows: again ?? run.last(GOES_ON),
     };
   },
 };
 
-/** The last job that D has done before the new list is made. */
+/** Finds the last job that D completed before the new list was computed. */
 function doneIn(run: Played) {
   const begins = run.first(cut)?.index ?? run.events.length;
   const all = run.all({ kind: 'fact', node: 'D', type: 'executed' });

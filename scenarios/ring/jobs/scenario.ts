@@ -1,6 +1,6 @@
 /**
- * D leaves the ring while there is work. The variants differ in where the Master cuts the jobs, in
- * how it takes new ones, and in what the record knows.
+ * Scenario: D leaves the ring while there is work. The variants differ in where the Master places
+ * the cut, how it accepts new jobs, and what the record stores.
  */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -31,7 +31,7 @@ import { CONNECTIONS, D_JOINS, D_JOINS_A, FOUR, JOBS, THREE } from '../four-memb
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-/** Long jobs: a round takes longer than a client is patient. */
+/** Long jobs, so that a round outlasts the client's timeout. */
 const D_LEAVES: Omit<RingOptions, 'resize'> = {
   ...D_JOINS,
   members: FOUR,
@@ -51,7 +51,7 @@ const client = ringClient('Client', {
   program: handIn({ jobs: 1, think: within(0, 4000), pause: within(400, 500) }),
 });
 
-/** A has just run a job: its result is underway, and does not arrive. */
+/** Isolates A just after it runs a job, so that its result is lost in flight. */
 const cutOff = when({ kind: 'fact', node: 'A', type: 'executed', nth: 2 }, isolate('A'), {
   chance: ratio(1, 2),
 });
@@ -72,8 +72,8 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: prose`A ring that drops a member beside three Raft servers has too many states;
-    ring/false-suspicion searches it with one.`,
+  whyNoSmallest: prose`Dropping a member with three Raft servers produces too many states.
+    ring/false-suspicion model-checks it with one server.`,
 };
 
 function build(variant: string): Built {
@@ -97,8 +97,8 @@ function build(variant: string): Built {
 }
 
 /**
- * D leaves A with three jobs; or with the one of a client that loses its patience once, and asks
- * once for its result.
+ * D leaves A with three jobs. In the variants with a client, there is only the client's job, and
+ * the client times out once and requests its result once.
  */
 function smallest(variant: string): Smallest | null {
   const { options, clients } = WAYS[variant] ?? {};

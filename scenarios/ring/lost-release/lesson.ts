@@ -1,4 +1,4 @@
-/** The last message of a resize is lost: who waits for an answer to it? */
+/** Lesson: the last message of a resize is lost. */
 import {
   MASTER_BELIEVES_ALL_IS_WELL,
   MEMBER_STANDS_FOR_EVER,
@@ -14,15 +14,15 @@ const loss = { kind: 'lose', node: 'A', type: 'SYNC', data: { phase: 3 } } as co
 const before: readonly Beat[] = [
   {
     when: released,
-    text: 'All members have stopped, and all have the new list. The Master sends SYNC 3: go on.',
+    text: 'All members have stopped and have the new list. The Master sends SYNC 3 (resume).',
   },
   {
     when: loss,
-    text: 'A’s connection breaks, and the SYNC 3 that was on its way to A is lost.',
+    text: 'A’s connection breaks, and the SYNC 3 in flight to A is lost.',
   },
 ];
 
-const heldThisTime = 'A’s connection did not break this time. All were told to go on.';
+const heldThisTime = 'A’s connection did not break in this run. All members were told to resume.';
 
 const well = {
   'member-stands-for-ever': holds,
@@ -36,33 +36,33 @@ export const lesson: Lesson = {
   title: 'The last message of a resize',
   alsoCalled: ['lost wake-up', 'two generals', 'last acknowledgement', 'The last message is lost'],
   theme: 'membership',
-  question: 'The Master says “go on”, but the message to A is lost. Will the Master notice?',
+  question: 'The Master sends “resume”, but the message to A is lost. Will the Master notice?',
   source: masterServer('phase 3, and the advice below it'),
   text: [
-    prose`A Master shares out jobs among the members A, B, C and D. To change the list of members it
-      sends SYNC 1 (stop), SYNC 2 (the new list) and SYNC 3 (go on). What can go wrong with the last
-      one? In the protocol as written, the Master waits for answers to SYNC 3, too. If A has not got
-      the message, the Master waits for ever, but the others work on. The author’s advice is not to
-      wait for these answers. Then the Master believes that the ring is at work, A stands still with
-      its jobs, and *no one notices*.`,
-    prose`The advice is partly right: no member has to wait for these answers. But the Master must
-      read them. In our repaired protocol, the Master goes back to normal work, and keeps sending
-      SYNC 3 to members that have not answered. That is safe, because the message has the number of
-      its round. A member that has already gone on only answers again.`,
-    prose`The Master cannot go back at this point. Once the first member has been told to go on, it
-      works by the new list. If the Master gave up now, members would work by two different lists.`,
+    prose`A Master assigns jobs to the members A, B, C and D. To change the member list, it sends
+      SYNC 1 (stop), SYNC 2 (the new list) and SYNC 3 (resume). What can go wrong with the last one?
+      In the protocol as written, the Master also waits for replies to SYNC 3. If A misses the
+      message, the Master waits forever while the others keep working. The author advises not
+      waiting for these replies. Then the Master believes that the ring is running, A stays stopped
+      with its jobs, and *no one notices*.`,
+    prose`The advice is partly right: no member needs to wait for these replies. But the Master must
+      read them. In our repaired protocol, the Master returns to normal operation and keeps
+      resending SYNC 3 to members that have not replied. This is safe because the message carries
+      its round number. A member that has already resumed just replies again.`,
+    prose`The Master cannot roll back at this point. As soon as one member is told to resume, it
+      uses the new list. If the Master aborted now, members would use two different lists.`,
   ],
   advice: prose`Only the first phase needs to be managed this way. This only needs to be done up to
     phase 2.`,
-  challenge: prose`With *says it again*, lose the second SYNC 3 to A as well. How often can it be
-    lost before a job is not run?`,
+  challenge: prose`In *resends*, drop the second SYNC 3 to A as well. How many times can it be lost
+    before a job is skipped?`,
   goal: {
     variant: 'repeated',
     by: 'hand',
     shows: [{ ...loss, nth: 2 }],
     keeps: ['the-ring-resumes'],
-    why: prose`As often as you like: the Master repeats it until A answers. If A does not answer for
-      too long, the next round begins without it.`,
+    why: prose`Any number of times: the Master resends it until A replies. If A is silent for too
+      long, the next round starts without it.`,
   },
   seed: 1,
   parameters: [],
@@ -76,8 +76,8 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'as-written',
-      title: 'waits for answers',
-      ends: 'A stands still, and the Master waits',
+      title: 'waits for replies',
+      ends: 'A stays stopped, and the Master waits',
       expect: {
         ...well,
         'member-stands-for-ever': sometimes(50),
@@ -87,8 +87,8 @@ export const lesson: Lesson = {
         ...before,
         {
           when: { violated: 'member-stands-for-ever' },
-          text: prose`A stands still. The Master waits for A’s answer, and does not repeat its
-            message. So neither goes on.`,
+          text: prose`A stays stopped. The Master waits for A’s reply and does not resend its
+            message, so neither makes progress.`,
         },
       ],
       otherwise: heldThisTime,
@@ -96,7 +96,7 @@ export const lesson: Lesson = {
     {
       id: 'the-advice',
       title: 'does not wait',
-      ends: 'A stands still, and no one notices',
+      ends: 'A stays stopped, and no one notices',
       expect: {
         ...well,
         'member-stands-for-ever': sometimes(50),
@@ -107,7 +107,7 @@ export const lesson: Lesson = {
         ...before,
         {
           when: { violated: 'master-believes-all-is-well' },
-          text: prose`The Master has finished. If it had read the answers, it would have seen that
+          text: prose`The Master has finished. If it had read the replies, it would have seen that
             one of the four is missing.`,
         },
       ],
@@ -115,19 +115,19 @@ export const lesson: Lesson = {
     },
     {
       id: 'repeated',
-      title: 'says it again',
-      ends: 'all go on',
+      title: 'resends',
+      ends: 'all resume',
       expect: well,
       story: [
         ...before,
         {
           when: { ...released, peer: 'A', after: loss },
-          text: prose`A has not answered. After 100 ms the Master sends SYNC 3 again, with the same
+          text: prose`A has not replied. After 100 ms, the Master resends SYNC 3 with the same round
             number.`,
         },
         {
           when: { kind: 'fact', node: 'A', type: 'believes', data: { value: 'is at work' } },
-          text: 'A goes on.',
+          text: 'A resumes.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** “Go on” may not arrive: what does the member do that should hear it? */
+/** Question: the behaviour of a member whose SYNC 3 may be lost. */
 import { apart } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { syncToA } from '../four-members.ts';
@@ -8,12 +8,12 @@ export const question: Question = {
   stop: syncToA(3),
 
   ask: () => ({
-    text: prose`All members have stopped. The Master now tells A to go on, but A’s connection may
-      break at this very moment. What will A do?`,
+    text: prose`All members have stopped. The Master now tells A to resume, but A’s connection may
+      break at this moment. What will A do?`,
     choices: [
-      { text: 'go on, perhaps a little later', because: 'A message that is lost is sent again.' },
-      { text: 'go on at once', because: 'Connections seldom break.' },
-      { text: 'stand still for ever', because: 'It does not know that it has missed anything.' },
+      { text: 'resume, perhaps a little later', because: 'A lost message is resent.' },
+      { text: 'resume immediately', because: 'Connections rarely break.' },
+      { text: 'stay stopped forever', because: 'It does not know that it missed anything.' },
     ],
   }),
 
@@ -25,45 +25,45 @@ export const question: Question = {
       return {
         right: 1,
         decides: told,
-        label: 'A is told to go on',
+        label: 'A is told to resume',
         shows: goesOn,
-        happened: 'A went on at once.',
-        because: 'Its connection did not break this time, and the message arrived.',
+        happened: 'A resumed immediately.',
+        because: 'Its connection did not break in this run, so the message arrived.',
       };
     }
     if (goesOn) {
       return {
         right: 0,
         decides: told,
-        label: 'said again',
+        label: 'resent',
         shows: goesOn,
-        happened: 'A went on a little later.',
-        because: prose`The message was lost. A did not answer, so the Master sent it again, and it
+        happened: 'A resumed a little later.',
+        because: prose`The message was lost. A did not reply, so the Master resent it, and it
           arrived ${apart(lost, told)} later.`,
       };
     }
     return {
       right: 2,
       decides: lost,
-      label: '“go on” is lost',
+      label: '“resume” is lost',
       shows: null,
-      happened: 'A stands still for ever.',
+      happened: 'A stays stopped forever.',
       because:
         run.variant === 'the-advice'
-          ? prose`The message was lost. The Master does not wait for an answer to it, so it does not
-              notice.`
-          : prose`The message was lost, and the Master does not send it again. It waits for
-              A’s answer, and A waits for the Master.`,
+          ? prose`The message was lost. The Master does not wait for a reply, so it does not
+            notice.`
+          : prose`The message was lost, and the Master does not resend it. The Master waits for A’s
+            reply, and A waits for the Master.`,
     };
   },
 
   often: (variant) => ({
     ask:
       variant === 'repeated'
-        ? 'In how many of 100 runs does A have to be told again?'
-        : 'In how many of 100 runs does A stand still for ever?',
+        ? 'In how many of 100 runs must the Master resend the message to A?'
+        : 'In how many of 100 runs does A stay stopped forever?',
     counts: variant === 'repeated' ? [0] : [2],
-    yes: variant === 'repeated' ? 'had to be told again' : 'stood still for ever',
-    no: 'went on at once',
+    yes: variant === 'repeated' ? 'needed a resend' : 'stayed stopped forever',
+    no: 'resumed immediately',
   }),
 };

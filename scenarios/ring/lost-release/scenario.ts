@@ -1,4 +1,7 @@
-/** The connection of the Master and A breaks under SYNC 3. The variants differ in who minds. */
+/**
+ * Scenario: the connection between the Master and A is reset while SYNC 3 is in flight. The
+ * variants differ in how the Master handles the missing reply.
+ */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import { when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -27,7 +30,7 @@ const breaks: ScriptedFault = when(
   { chance: ratio(1, 2) },
 );
 
-/** The second that is sent, whenever that is. */
+/** Drops the second SYNC 3, whenever it is sent. */
 const loseItAgain = {
   do: 'when',
   when: { ...syncToA(3), nth: 2 },
@@ -59,7 +62,8 @@ function build(variant: string): Built {
 }
 
 /**
- * The connection breaks at any moment after SYNC 3, which is said again when nothing else happens.
+ * The connection is reset at any moment after SYNC 3. The Master resends it only when nothing else
+ * can happen.
  */
 function smallest(variant: string): Smallest {
   return inStates(build(variant), {

@@ -1,4 +1,4 @@
-/** The Master dies in a resize: who may take over, and how does it know? */
+/** Lesson: the Master crashes during a resize, and a standby may take over. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   EXECUTED_TWICE,
@@ -17,15 +17,15 @@ const wall: Pattern = { kind: 'partition' };
 
 const begins: Beat = {
   when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
-  text: 'The Master begins the resize, and tells all members to stop.',
+  text: 'The Master starts the resize and tells all members to stop.',
 };
 
-const dies: Beat = { when: death, text: 'The Master dies.' };
+const dies: Beat = { when: death, text: 'The Master crashes.' };
 
 const walled: Beat = {
   when: wall,
-  text: prose`Only the network between the Master and its deputy is cut. The members hear both. No
-    process has died.`,
+  text: prose`The Master and its standby are partitioned from each other. The members can reach
+    both. No process has crashed.`,
 };
 
 const well = {
@@ -40,43 +40,43 @@ const well = {
 
 export const lesson: Lesson = {
   id: 'ring/master-dies',
-  title: 'The Master dies',
+  title: 'The Master crashes',
   alsoCalled: ['two-phase commit', 'standby', 'failover', 'split brain'],
   theme: 'consensus',
-  question: 'The Master stops all members to change their list, and dies. Who tells them to go on?',
+  question:
+    'The Master stops all members to change their list, then crashes. Who tells them to resume?',
   source: masterServer('Protocol Phases'),
   text: [
-    prose`To change the list of members, the Master tells all of them to stop, and later to go on.
-      If the Master is dead by then, no one tells them to go on. They cannot ask each other either:
-      none of them knows what the Master had decided, and one may already have been told to go on.
-      Two-phase commit has the same problem: a member that has promised to wait cannot decide by
-      itself.`,
-    prose`A simple *standby*, or deputy, takes over when it has heard nothing from the Master for
-      300 ms. If the Master is dead, that is right. But if only the network between them is cut, the
-      Master is alive. Then two Masters command the same members, and the members cannot tell which
-      of them counts. One tells a member to go on that the other has just stopped, or gives out a
-      job that has been done meanwhile.`,
-    prose`So the Master’s decisions are kept in a *record* on three Raft servers, here R1, R2 and
-      R3, of which a majority must agree. The Master acts on a decision only once it is recorded. It
-      also asks the record regularly whether it is still the Master. As long as it does, a deputy
-      that wants to take over is refused. Once the deputy is accepted, the old Master is refused.
-      The new Master either repeats the last message, SYNC 3 (go on), if that was decided, or begins
-      a new round.`,
+    prose`To change the member list, the Master tells all members to stop, and later to resume. If
+      it crashes in between, no one tells them to resume. They cannot ask each other either: none of
+      them knows what the Master decided, and one may already have been told to resume. Two-phase
+      commit has the same problem: a participant that has promised to wait cannot decide on its
+      own.`,
+    prose`A simple *standby* (the node Deputy) takes over after 300 ms without a message from the
+      Master. That is correct if the Master has crashed. But if the two are only partitioned, the
+      Master is alive. Two Masters then command the same members, which cannot tell which one to
+      obey. One Master resumes a member that the other has just stopped, or assigns a job that has
+      since been completed.`,
+    prose`The fix is to store the Master’s decisions in a *record* on three Raft servers (R1, R2 and
+      R3), a majority of which must agree. The Master acts on a decision only after it is recorded.
+      It also regularly asks the record whether it is still the Master. While it does so, the record
+      rejects any takeover by the standby. Once the standby is accepted, the old Master is rejected.
+      The new Master either resends SYNC 3 (resume), if that was decided, or starts a new round.`,
   ],
-  footnote: prose`The document has one Master, and does not say that it may die: all of this is our
-    own. Raft is the same as in the Raft lessons, and Master, deputy and members are its clients.
-    That the ring goes on depends on timing, so it was checked with many seeds; the rest also in all
-    states of a ring of two.`,
+  footnote: prose`The document has one Master and does not consider its failure, so all of this is
+    our addition. Raft is the same as in the Raft lessons, and the Master, standby and members are
+    its clients. The claim that the ring resumes depends on timing, so it was sampled over many
+    seeds. The other claims were also model-checked on a ring of two.`,
   advice: prose`The guarantees that are needed to make this work are consistent with that of a
     consensus algorithm.`,
-  challenge: prose`With *on Raft*, let one of the record’s three servers die, too. Does the ring
-    still go on? Then try it with two.`,
+  challenge: prose`In *on Raft*, also crash one of the three Raft servers. Does the ring still
+    resume? Then crash two.`,
   goal: {
     variant: 'on-raft',
     by: 'hand',
     shows: [{ kind: 'crash', node: 'R1' }],
     keeps: ['the-ring-resumes'],
-    why: 'Two of three are a majority. One alone could not know what had been decided.',
+    why: 'Two of three servers are a majority. A single server could not know what was decided.',
   },
   seed: 4,
   parameters: [],
@@ -94,7 +94,7 @@ export const lesson: Lesson = {
     {
       id: 'as-written',
       title: 'as written',
-      ends: 'stuck for ever',
+      ends: 'stuck forever',
       expect: {
         ...well,
         'ring-stopped-for-ever': sometimes(56),
@@ -105,29 +105,29 @@ export const lesson: Lesson = {
         dies,
         {
           when: { violated: 'ring-stopped-for-ever' },
-          text: 'All members have stopped, and only the Master could tell them to go on.',
+          text: 'All members have stopped, and only the Master could tell them to resume.',
         },
       ],
-      otherwise: 'The Master had told members to go on before it died.',
+      otherwise: 'The Master told the members to resume before it crashed.',
     },
     {
       id: 'standby',
       title: 'a standby',
-      ends: 'goes on',
+      ends: 'resumes',
       expect: well,
       story: [
         begins,
         dies,
         {
           when: { kind: 'fact', type: 'leads', node: 'Deputy' },
-          text: prose`The deputy has heard nothing from the Master for 300 ms. It takes over, and
-            resizes the ring again, to be sure.`,
+          text: prose`The standby has not heard from the Master for 300 ms. It takes over and
+            repeats the resize to be safe.`,
         },
       ],
     },
     {
       id: 'standby-behind-a-wall',
-      title: 'a standby, and only the network is cut',
+      title: 'a standby, with a partition',
       ends: 'two Masters',
       expect: {
         ...well,
@@ -139,42 +139,42 @@ export const lesson: Lesson = {
         walled,
         {
           when: { violated: 'two-masters' },
-          text: prose`The deputy has heard nothing from the Master for 300 ms. It takes over,
-            although the Master is alive.`,
+          text: prose`The standby has not heard from the Master for 300 ms. It takes over although
+            the Master is alive.`,
         },
         {
           when: { violated: 'sync_to-below-done' },
-          text: prose`Both Masters had asked the members how far they were. One told them to go on,
-            and they did more jobs. The other one now gives out some of these jobs again.`,
+          text: prose`Both Masters asked the members for their progress. One told them to resume,
+            and they ran more jobs. The other now assigns some of those jobs again.`,
         },
       ],
     },
     {
       id: 'on-raft',
       title: 'on Raft',
-      ends: 'goes on',
+      ends: 'resumes',
       expect: well,
       story: [
         begins,
         dies,
         {
           when: { kind: 'fact', type: 'leads', node: 'Deputy' },
-          text: prose`The record has not heard from the Master either. So it lets the deputy take
-            over, and tells it what was decided.`,
+          text: prose`The record has not heard from the Master either. It lets the standby take over
+            and returns what was decided.`,
         },
       ],
     },
     {
       id: 'on-raft-behind-a-wall',
-      title: 'on Raft, and only the network is cut',
+      title: 'on Raft, with a partition',
       ends: 'one Master',
       expect: well,
       story: [
         walled,
         {
           when: { kind: 'send', node: 'Deputy', type: 'ClientRequest', after: wall },
-          text: prose`The deputy wants to take over. The record refuses that, because it still hears
-            from the Master.`,
+          text: prose`The standby tries to take over. The record rejects it, because the Master is
+            still in contact.`,
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** The Master is dead, or only not heard: who gives the orders now? */
+/** Question: who commands the members when the Master has crashed or is partitioned? */
 import { apart, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Answer, type Asked, type Question } from '../../vocabulary.ts';
 import { BEGINS } from '../moments.ts';
@@ -14,10 +14,10 @@ export const question: Question = {
   often: (variant) =>
     variant === 'as-written'
       ? {
-          ask: 'In how many of 100 runs does no one tell the members to go on?',
+          ask: 'In how many of 100 runs does no one tell the members to resume?',
           counts: [2],
-          yes: 'stood still for ever',
-          no: 'were told in time',
+          yes: 'stayed stopped forever',
+          no: 'resumed in time',
         }
       : null,
 };
@@ -28,13 +28,16 @@ function isWalled({ variant }: Played): boolean {
 
 function whoReleases({ variant }: Played): Asked {
   return {
-    text: prose`The Master is telling all members to stop, and at 1.2 s it will die. Who will tell
-      them to go on?`,
+    text: prose`The Master is telling all members to stop, and it will crash at 1.2 s. Who will tell
+      them to resume?`,
     choices: [
-      { text: 'the Master, before it dies', because: 'It needs only a few messages.' },
+      { text: 'the Master, before it crashes', because: 'It needs only a few messages.' },
       variant === 'as-written'
-        ? { text: 'the members tell each other', because: 'All of them see that they stand still.' }
-        : { text: 'its deputy', because: 'That is what a deputy is for.' },
+        ? {
+            text: 'the members tell each other',
+            because: 'They can all see that they are stopped.',
+          }
+        : { text: 'its standby', because: 'That is what a standby is for.' },
       { text: 'no one', because: 'Only the Master could do it.' },
     ],
   };
@@ -47,10 +50,10 @@ function releases(run: Played): Answer {
     return {
       right: 0,
       decides: told,
-      label: 'The Master says “go on”',
+      label: 'The Master sends “resume”',
       shows: dead,
       happened: 'The Master told them in time.',
-      because: `Its SYNC 3, “go on”, was sent ${apart(told, dead)} before it died.`,
+      because: `It sent SYNC 3 (resume) ${apart(told, dead)} before it crashed.`,
     };
   }
   const leads = run.first({ kind: 'fact', type: 'leads', node: 'Deputy' });
@@ -58,29 +61,29 @@ function releases(run: Played): Answer {
     ? {
         right: 1,
         decides: leads,
-        label: 'The deputy takes over',
+        label: 'The standby takes over',
         shows: told,
-        happened: 'The deputy told them.',
-        because: prose`It had heard nothing from the Master for a while, and took over
-          ${apart(dead, leads)} after the Master’s death.`,
+        happened: 'The standby told them.',
+        because: prose`It stopped hearing from the Master, and took over ${apart(dead, leads)} after
+          the crash.`,
       }
     : {
         right: 2,
         decides: dead,
-        label: 'The Master dies',
+        label: 'The Master crashes',
         shows: null,
-        happened: 'No one told them, and they stand still for ever.',
-        because: prose`The Master died before it had all answers. The members have stopped, and none
-          of them may decide for the others.`,
+        happened: 'No one told them, so they stay stopped forever.',
+        because: prose`The Master crashed before it had all replies. The members have stopped, and
+          none of them may decide for the others.`,
       };
 }
 
 const WHO_COMMANDS: Asked = {
-  text: prose`The Master and its deputy no longer hear each other, but the members hear both. Who
-    will command the members?`,
+  text: prose`The Master and its standby are partitioned from each other, but the members can reach
+    both. Who will command the members?`,
   choices: [
-    { text: 'only the Master', because: 'It is alive, and has always done it.' },
-    { text: 'only the deputy', because: 'It takes over when it does not hear the Master.' },
+    { text: 'only the Master', because: 'It is alive and has always been in charge.' },
+    { text: 'only the standby', because: 'It takes over when the Master is silent.' },
     { text: 'both', because: 'Each thinks that it is in charge.' },
   ],
 };
@@ -93,20 +96,20 @@ function commands(run: Played): Answer {
     return {
       right: 0,
       decides: asks,
-      label: 'The deputy may not take over',
+      label: 'The standby may not take over',
       shows: asks,
       happened: 'Only the Master commands them.',
-      because: prose`The deputy asked the record whether it may take over. The record still hears
-        the Master, and refused.`,
+      because: prose`The standby asked the record for permission to take over. The record was still
+        in contact with the Master, so it rejected the request.`,
     };
   }
   return {
     right: master ? 2 : 1,
     decides: deputy,
-    label: 'The deputy takes over',
+    label: 'The standby takes over',
     shows: deputy,
-    happened: master ? 'Both of them command the members.' : 'Only the deputy commands them.',
-    because: prose`The deputy had heard nothing from the Master for 300 ms, and took it for dead.
-      The members obey both, because they cannot tell which of them counts.`,
+    happened: master ? 'Both of them command the members.' : 'Only the standby commands them.',
+    because: prose`The standby heard nothing from the Master for 300 ms and assumed that it had
+      crashed. The members obey both, because they cannot tell which is legitimate.`,
   };
 }

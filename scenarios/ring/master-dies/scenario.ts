@@ -1,6 +1,6 @@
 /**
- * The Master dies while D joins. The variants differ in who takes over, and in whether the Master
- * is dead at all: behind a wall it looks the same.
+ * Scenario: the Master crashes while D joins. The variants differ in who takes over, and in whether
+ * the Master has crashed or is only partitioned, which looks the same.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -24,7 +24,7 @@ const DEPUTY = 'Deputy';
 
 const dies: readonly ScriptedFault[] = [at(ms(1200), crash(MASTER))];
 
-/** Only these two do not hear each other. */
+/** Partitions only the Master and the standby. */
 const wall: readonly ScriptedFault[] = [
   at(ms(700), partition([MASTER], [DEPUTY])),
   at(ms(2500), heal()),
@@ -54,8 +54,8 @@ export const scenario: Scenario = {
   solution: { seed: 4, change: { do: 'fault', at: ms(1500), fault: crash('R1') } },
   build,
   smallest,
-  whyNoSmallest: prose`It rests on time: the Deputy takes over after a silence, and the Master’s
-    signs of life never end.`,
+  whyNoSmallest: prose`It depends on timing: the standby takes over after a timeout, and the
+    Master’s heartbeats never end.`,
 };
 
 function build(variant: string): Built {
@@ -78,8 +78,9 @@ function build(variant: string): Built {
 }
 
 /**
- * One job. The Deputy does not hear the Master, which is as if that were dead, and takes over at
- * any moment. One server keeps the record: to the ring, Raft's three are like one.
+ * One job. The standby never hears from the Master, as if the Master had crashed, and may take over
+ * at any moment. One server stores the record, because the three Raft servers behave like one as
+ * seen from the ring.
  */
 function smallest(variant: string): Smallest | null {
   const options = WAYS[variant]?.options;

@@ -1,4 +1,4 @@
-/** The author's "glaring issue": a member that dies while the ring is resized. */
+/** Lesson: a member crashes during a resize, which the author calls a "glaring issue". */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   FALSE_SUSPICIONS,
@@ -14,14 +14,14 @@ import { masterServer } from '../document.ts';
 
 const death: Pattern = { kind: 'crash', node: 'A' };
 
-const dies: Beat = { when: death, text: 'A dies. No other process is told.' };
+const dies: Beat = { when: death, text: 'A crashes. No other process is notified.' };
 
 const noticed: Pattern = { kind: 'fact', type: 'noticed', data: { value: 'A' }, after: death };
 
 const givesUp: Beat = {
   when: noticed,
-  text: prose`A has not answered several health checks. The Master gives A up, and begins a new
-    round without it.`,
+  text: prose`A has missed several health checks. The Master drops A and starts a new round without
+    it.`,
 };
 
 const goesOn: Beat = {
@@ -32,7 +32,7 @@ const goesOn: Beat = {
     data: { value: 'is at work' },
     after: noticed,
   },
-  text: prose`The others go on, and take over A’s jobs. Jobs that have a recorded result are not run
+  text: prose`The others resume and take over A’s jobs. Jobs with a recorded result are not run
     again.`,
 };
 
@@ -46,40 +46,41 @@ const well = {
 
 export const lesson: Lesson = {
   id: 'ring/member-dies',
-  title: 'A member dies',
+  title: 'A member crashes',
   alsoCalled: ['failure detector', 'heartbeat', 'ping', 'health check'],
   theme: 'membership',
-  question: 'A member dies while the ring is resized. When does the Master notice?',
+  question: 'A member crashes during a resize. When does the Master notice?',
   source: masterServer('the last paragraph'),
   text: [
-    prose`A Master shares out jobs among the members A, B, C and D. To change the list of members,
-      it tells all to stop, and waits for an answer from each. A dead member does not answer, so one
-      death can stop the whole ring for ever. The author calls it “one glaring issue that I didnt
-      have time to engineer a solution to”. If A dies later, the others work on, and only A’s jobs
-      are never run.`,
-    prose`He suggests health checks, “a slow option”, or periodic pings. These are the same thing,
-      slow or fast, and fast has a price. A member has one thread, and answers only between two
-      jobs. If the Master waits for less time than a job takes, it gives up members that are only
-      working. They are dropped, join again, and are dropped again.`,
-    prose`So the Master has to wait at least for the longest job and one health check. And to notice
-      a death is the easier part. Then the Master has to begin a new round without A, and give A’s
-      jobs to others, but not those that have a result. And it has to make sure that A does not go
-      on if it is alive after all. *A living member is taken for dead* is about that.`,
+    prose`A Master assigns jobs to the members A, B, C and D. To change the member list, it tells
+      them all to stop and waits for a reply from each. A crashed member never replies, so one crash
+      can stop the whole ring forever. The author calls this “one glaring issue that I didnt have
+      time to engineer a solution to”. If A crashes later, the others keep working, and only A’s
+      jobs are never run.`,
+    prose`He suggests health checks, “a slow option”, or periodic pings. These are the same
+      mechanism at two speeds, and speed has a cost. A member has one thread and replies only
+      between jobs. If the Master’s timeout is shorter than a job, it drops members that are merely
+      busy. They rejoin and are dropped again.`,
+    prose`The timeout must therefore cover the longest job plus one health check. Detecting the
+      crash is the easier part. The Master must then start a new round without A and reassign those
+      of A’s jobs that have no result. It must also ensure that A does not continue if it is alive
+      after all. *A live member is declared dead* covers that case.`,
   ],
-  footnote: prose`Even in the repaired ring, a job that a member was working on when it died may be
-    run twice, but it has only one result. All of this depends on timing, so it was checked with
-    many seeds, and not in every possible order of events.`,
-  advice: prose`We can use the health checks to prevent any deadlocks in this protocol. But this would
-    be a slow option. So, we can also send periodic pings to all clients to check their livelihood.`,
-  challenge: prose`With *repaired: waits longer than a job takes*, let B die as well. Are all jobs
-    still run, and by which members?`,
+  footnote: prose`Even in the repaired ring, a job that a member was running when it crashed may run
+    twice, but it has only one result. All of this depends on timing, so it was sampled over many
+    seeds, not model-checked.`,
+  advice: prose`We can use the health checks to prevent any deadlocks in this protocol. But this
+    would be a slow option. So, we can also send periodic pings to all clients to check their
+    livelihood.`,
+  challenge: prose`In *repaired: waits longer than a job takes*, crash B as well. Are all jobs still
+    run, and by which members?`,
   goal: {
     variant: 'repaired',
     by: 'hand',
     shows: [{ kind: 'crash', node: 'B' }],
     keeps: ['the-ring-resumes'],
-    why: prose`C and D have run all jobs that were left. If a round is interrupted, the Master
-      begins another one with the members that answer.`,
+    why: prose`C and D ran all remaining jobs. If a round is interrupted, the Master starts another
+      with the members that reply.`,
   },
   seed: 4,
   parameters: [],
@@ -95,7 +96,7 @@ export const lesson: Lesson = {
   pairs: [
     {
       name: 'pings-are-sooner',
-      sentence: 'Pings find a dead member sooner than slow health checks do.',
+      sentence: 'Pings detect a crashed member sooner than slow health checks do.',
       measure: 'time-to-detect',
       less: 'pings',
       than: 'health-checks',
@@ -105,8 +106,8 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'nothing',
-      title: 'nothing',
-      ends: 'stuck for ever',
+      title: 'no detection',
+      ends: 'stuck forever',
       expect: {
         ...well,
         'ring-stopped-for-ever': sometimes(41),
@@ -116,24 +117,23 @@ export const lesson: Lesson = {
         dies,
         {
           when: { violated: 'ring-stopped-for-ever' },
-          text: prose`B, C and D stand still, and the Master waits for A’s answer. It will wait for
-            ever.`,
+          text: prose`B, C and D are stopped, and the Master will wait forever for A’s reply.`,
         },
       ],
-      otherwise: prose`A had given its last answer before it died, so the others work on. Only A’s
+      otherwise: prose`A sent its last reply before it crashed, so the others keep working. Only A’s
         jobs are never run.`,
     },
     {
       id: 'health-checks',
       title: 'a health check every second',
-      ends: 'noticed after seconds',
+      ends: 'detected after seconds',
       expect: well,
       story: [dies, givesUp, goesOn],
     },
     {
       id: 'pings',
       title: 'a ping every 100 ms',
-      ends: 'noticed soon, but with false alarms',
+      ends: 'detected quickly, with false alarms',
       expect: {
         ...well,
         'living-member-dropped': sometimes(72),
@@ -142,19 +142,19 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'living-member-dropped' },
-          text: prose`This member is alive. It is working on a long job, and would have answered
-            after that. The Master gives it up, stops all others, and gives them its jobs.`,
+          text: prose`This member is alive. It is running a long job and would have replied
+            afterwards. The Master drops it, stops all the others, and reassigns its jobs.`,
         },
         dies,
         givesUp,
         goesOn,
       ],
-      otherwise: 'No living member was taken for dead this time.',
+      otherwise: 'No live member was declared dead in this run.',
     },
     {
       id: 'repaired',
       title: 'repaired: waits longer than a job takes',
-      ends: 'noticed after a second',
+      ends: 'detected after a second',
       expect: well,
       story: [dies, givesUp, goesOn],
     },

@@ -1,4 +1,4 @@
-/** A member dies while all have to stop: what are the others waiting for? */
+/** Question: when do the others resume if a member crashes during a resize? */
 import { apart, saidIn, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { BEGINS, GOES_ON, standsStill } from '../moments.ts';
@@ -6,14 +6,14 @@ import { BEGINS, GOES_ON, standsStill } from '../moments.ts';
 const death = { kind: 'crash', node: 'A' } as const;
 
 export const question: Question = {
-  // Later it can be seen what A has answered.
+  // Stopping any later would reveal A's replies.
   stop: BEGINS,
 
   ask: () => ({
-    text: prose`While the Master changes the list of members, all have to stop, and at 0.9 s A will
-      die. When will the others go on?`,
+    text: prose`All members must stop while the Master changes the member list, and A will crash at
+      0.9 s. When will the others resume?`,
     choices: [
-      { text: 'when the Master notices that A is dead', because: 'Silence is suspicious.' },
+      { text: 'when the Master detects A’s crash', because: 'Silence is suspicious.' },
       { text: 'as planned', because: 'They are alive and well.' },
       { text: 'never', because: 'The Master waits for A, and they wait for the Master.' },
     ],
@@ -39,10 +39,10 @@ export const question: Question = {
         ...base,
         right: 2,
         decides: dead,
-        label: `A has not answered ${asked}`,
-        happened: 'The others stand still for ever.',
-        because: prose`When A died, the Master had no answer to ${asked} from it. It will wait for
-          that for ever.`,
+        label: `A has not replied to ${asked}`,
+        happened: 'The others stay stopped forever.',
+        because: prose`When A crashed, the Master had no reply from it to ${asked}. It will wait for
+          that reply forever.`,
       };
     }
     if (noticed && (!goesOn || noticed.index < goesOn.index)) {
@@ -50,36 +50,36 @@ export const question: Question = {
         ...base,
         right: 0,
         decides: noticed,
-        label: 'The Master gives A up',
-        happened: 'The others went on when the Master had given A up.',
-        because: prose`A had not answered for too long. The Master noticed that
-          ${apart(dead, noticed)} after A’s death, and began a new round without it.`,
+        label: 'The Master drops A',
+        happened: 'The others resumed after the Master dropped A.',
+        because: prose`A was silent for too long. The Master noticed ${apart(dead, noticed)} after
+          the crash and started a new round without A.`,
       };
     }
     return {
       ...base,
       right: 1,
       decides: last,
-      label: `A has answered SYNC ${saidIn(last, 'phase')}`,
-      happened: 'The others went on as planned.',
-      because: prose`A had given its last answer in time, ${apart(last, dead)} before it died. The
-        Master did not need another one to let the others go on.`,
+      label: `A has replied to SYNC ${saidIn(last, 'phase')}`,
+      happened: 'The others resumed as planned.',
+      because: prose`A sent its last reply in time, ${apart(last, dead)} before it crashed. The
+        Master needed no further reply to resume the others.`,
     };
   },
 
   often: (variant) =>
     variant === 'nothing'
       ? {
-          ask: 'In how many of 100 runs do the others stand still for ever?',
+          ask: 'In how many of 100 runs do the others stay stopped forever?',
           counts: [2],
-          yes: 'stood still for ever',
-          no: 'went on as planned',
-          by: { title: 'How many answers the Master had got from A', unit: 'times' },
+          yes: 'stayed stopped forever',
+          no: 'resumed as planned',
+          by: { title: 'Replies that the Master received from A', unit: 'times' },
         }
       : null,
 };
 
-/** What the Master has heard from A in this resize. */
+/** Returns A's replies to the Master in this resize. */
 function answersIn(run: Played) {
   return run
     .all({ kind: 'deliver', node: 'Master', peer: 'A', type: 'SYNC' })

@@ -1,6 +1,6 @@
 /**
- * A dies while D joins, in whatever phase that is. The variants differ in what the Master makes of
- * silence, and how soon.
+ * Scenario: A crashes while D joins, in any phase. The variants differ in how, and how quickly, the
+ * Master detects failures.
  */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
@@ -26,7 +26,7 @@ import { question } from './question.ts';
 const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
   nothing: {},
   'health-checks': { repairs: { check: seconds(1), checks: 3, lease: ms(1500) } },
-  // Sooner than a member may take for a job: there is no lease that would end in time.
+  // The timeout is shorter than a job may take, so no lease could expire in time.
   pings: { repairs: { check: ms(100), checks: 5, lease: null } },
   repaired: { repairs: {} },
 };
@@ -38,10 +38,11 @@ export const scenario: Scenario = {
   build,
   smallest,
   whyNoSmallest:
-    'It rests on time: health checks tell the dead from the slow by how long they are silent.',
+    'It depends on timing: health checks distinguish crashed from slow members by how long ' +
+    'they are silent.',
 };
 
-/** Some jobs take B longer than others. */
+/** B's jobs vary in length. */
 const work = { ...D_JOINS.work, B: within(250, 450) };
 
 function build(variant: string): Built {
@@ -62,7 +63,10 @@ function build(variant: string): Built {
   };
 }
 
-/** A dies at any moment. Only where the Master makes nothing of silence: that is time. */
+/**
+ * A crashes at any moment. Failure detection depends on time, so only the variant without it has a
+ * minimal model.
+ */
 function smallest(variant: string): Smallest | null {
   if (variant !== 'nothing') return null;
   return inStates(build(variant), { nodes: ring(D_JOINS_A) });

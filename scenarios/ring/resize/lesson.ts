@@ -1,4 +1,4 @@
-/** A ring gets a fourth member: for whom must everybody wait, and in which phases? */
+/** Lesson: a fourth member joins, and the Master waits for replies in some or all phases. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   EXECUTED_TWICE,
@@ -17,31 +17,31 @@ import { masterServer } from '../document.ts';
 const begins: Beat = {
   when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
   text: prose`Phase 1. The Master tells the members to stop. Each has one thread, so it finishes its
-    job first, and then says how far it is.`,
+    current job and then reports its progress.`,
 };
 
 const cuts: Beat = {
   when: { kind: 'fact', node: 'Master', type: 'believes', data: { about: 'sync_to' } },
-  text: prose`Phase 2. All have stopped. For jobs up to where the fastest member is, the old list
-    holds, and for all later ones the new list. Members that are behind have to catch up, and the
-    others stand still meanwhile.`,
+  text: prose`Phase 2. All members have stopped. The old list applies up to the fastest member’s
+    last job, and the new list to all later jobs. Slower members catch up while the others stay
+    stopped.`,
 };
 
 const goesOn: Beat = {
   when: { kind: 'fact', node: 'D', type: 'believes', data: { value: 'is at work' } },
-  text: 'Phase 3. All go on, and D gets some of the jobs that were A’s.',
+  text: 'Phase 3. All members resume, and D gets some of A’s jobs.',
 };
 
 function lost(phase: number, text: string): Beat {
   return { when: { kind: 'lose', node: 'A', type: 'SYNC', data: { phase } }, text };
 }
 
-/** One of them, and which is luck. */
+/** At most one of these occurs, chosen at random. */
 const loses: readonly Beat[] = [
   lost(
     1,
-    prose`The connection between the Master and A breaks, and SYNC 1 is lost. A does not know of the
-      resize.`,
+    prose`The connection between the Master and A breaks, and SYNC 1 is lost. A does not learn of
+      the resize.`,
   ),
   lost(
     2,
@@ -51,26 +51,26 @@ const loses: readonly Beat[] = [
   lost(
     3,
     prose`The connection between the Master and A breaks, and SYNC 3 is lost. A is not told to
-    go on.`,
+      resume.`,
   ),
 ];
 
 const standsForEver: Beat = {
   when: { violated: 'member-stands-for-ever' },
-  text: prose`A member has stopped, and is never told to go on. No member asks, and the Master does
-    not repeat its messages.`,
+  text: prose`A member has stopped and is never told to resume. Members do not poll, and the Master
+    does not resend its messages.`,
 };
 
-/** Only if the viewer lets one die. */
+/** Occurs only if the user crashes a member. */
 const leavesOut: Beat = {
   when: { kind: 'fact', type: 'noticed', after: { kind: 'crash' } },
-  text: prose`A member has not answered for a second. The Master gives it up, and begins a new round
+  text: prose`A member has not replied for a second. The Master drops it and starts a new round
     without it. The others take over its jobs.`,
 };
 
 const stands: Pattern = { kind: 'fact', type: 'believes', data: { value: 'stands still' } };
 
-const nothingLost = 'A’s connection did not break this time, so no SYNC was lost.';
+const nothingLost = 'A’s connection did not break in this run, so no SYNC was lost.';
 
 const well = {
   'stopped-before-phase-2': holds,
@@ -83,7 +83,7 @@ const well = {
   'the-resize-begins': holds,
 };
 
-/** Who is not concerned works on by its old list, and no harm is done: nothing is asked of that. */
+/** Unaffected members keep using the old list. That is harmless, so it is not checked. */
 const onlySomeStop = {
   'resumed-meets-unsynchronised': holds,
   'member-stands-for-ever': holds,
@@ -99,45 +99,45 @@ export const lesson: Lesson = {
   alsoCalled: ['rebalancing', 'resharding', 'membership change', 'stop the world'],
   theme: 'membership',
   question: prose`A fourth member joins a ring of three. In which phases must the Master wait for
-    all answers?`,
+    all replies?`,
   source: masterServer('Protocol Phases'),
   text: [
-    prose`A, B and C share numbered jobs by a list of members, and D is to join them. All must
-      change to the new list at the same job. Else some job has two owners, or none. The author’s
-      protocol has three phases, each with a message called SYNC. In phase 1, all members stop and
-      tell the Master their \`current_job\`. In phase 2, each finishes its jobs up to \`sync_to\`,
-      and takes the new list. In phase 3, they go on. The Master waits for all answers in each
-      phase. The author calls that “a bad way”: it is needed only in the first phase, or in the
-      first two.`,
-    prose`As long as no message is lost, even the first phase is enough. But if A’s connection
-      breaks and a single SYNC is lost, it goes wrong either way. *If the Master waits* for the
-      answer, it waits for ever, and so does the whole ring. *If it does not wait*, it does not
-      notice. Then A stands still for ever, or it works on by the old list, and jobs are run twice.
-      What is missing is that the Master repeats its message. The *repaired* Master does.`,
-    prose`But why should all members stop? Only A gives jobs away, and only D gets any. If these two
-      agree, B and C need not stop at all. Real systems do it that way. Kafka’s consumers used to
+    prose`A, B and C divide numbered jobs according to a member list, and D is about to join. All
+      must switch to the new list at the same job. Otherwise some job has two owners or none. The
+      author’s protocol has three phases, each with a message called SYNC. In phase 1, all members
+      stop and report their \`current_job\` to the Master. In phase 2, each finishes its jobs up to
+      \`sync_to\` and installs the new list. In phase 3, they resume. The Master waits for all
+      replies in every phase. The author calls that “a bad way” and says that waiting is needed only
+      in the first phase, or the first two.`,
+    prose`If no message is lost, waiting in the first phase is indeed enough. But if A’s connection
+      breaks and a single SYNC is lost, both choices fail. *If the Master waits* for the reply, it
+      waits forever, and so does the whole ring. *If it does not wait*, it does not notice the loss.
+      A then stays stopped forever, or it continues with the old list and jobs run twice. The
+      missing piece is retransmission, which the *repaired* Master adds.`,
+    prose`But why should all members stop? Only A gives up jobs, and only D gains any. If these two
+      agree, B and C need not stop at all. Real systems work this way. Kafka’s consumers used to
       give up all their work at every change, and now give up only what has to move. Redis Cluster
-      moves one of its 16 384 slots at a time, and both sides answer requests meanwhile. Raft does
-      not stop either: while its members change, a decision needs a majority of the old members and
-      a majority of the new ones.`,
+      moves one of its 16,384 slots at a time, and both sides keep serving requests. Raft does not
+      stop either: during a membership change, a decision needs a majority of both the old and the
+      new members.`,
   ],
-  footnote: prose`The document describes the phases, the messages and the names in them. The program
-    itself is lost, so what the names mean is our reading. Jobs and members have places on a circle,
-    and a job belongs to the first member at or after its place. \`sync_to\` is the last job that
-    any member has finished. The document does not say how SYNC is sent: here it goes over
-    connections, to members that have subscribed. A Master that does not wait for answers in phase 2
-    waits for up to half a second instead.`,
+  footnote: prose`The document describes the phases, the messages and their field names. The program
+    itself is lost, so the meaning of the names is our interpretation. Jobs and members have
+    positions on a circle, and a job belongs to the first member at or after its position.
+    \`sync_to\` is the last job that any member has finished. The document does not say how SYNC is
+    sent. Here it travels over connections to the members that have subscribed. A Master that does
+    not wait for replies in phase 2 waits for up to half a second instead.`,
   advice: prose`Only the first phase needs to be managed this way. This only needs to be done up to
     phase 2. Once every server is stopped and synchronized, then the server should resume normal
     operation.`,
-  challenge: prose`With *waits in 1 only*, all goes well as long as no message is lost. Lose one
-    message, so that a job is run twice.`,
+  challenge: prose`The variant *waits in 1 only* works as long as no message is lost. Drop one
+    message so that a job runs twice.`,
   goal: {
     variant: 'first-only',
     by: 'hand',
     shows: [{ violated: 'executed-twice' }],
-    why: prose`A did not get the new list, but it was told to go on. So it went on with jobs that
-      belonged to D by then.`,
+    why: prose`A missed the new list but was told to resume. It continued with jobs that by then
+      belonged to D.`,
   },
   seed: 2,
   parameters: [],
@@ -156,8 +156,8 @@ export const lesson: Lesson = {
   pairs: [
     {
       name: 'less-standstill',
-      sentence: prose`If only members stop that give away or get jobs, the ring stands still for
-        less time.`,
+      sentence: prose`If only the members that lose or gain jobs stop, the ring is stopped for less
+        time.`,
       measure: 'stood-still',
       less: 'what-moves',
       than: 'as-written',
@@ -168,7 +168,7 @@ export const lesson: Lesson = {
     {
       id: 'as-written-lossy',
       title: 'waits in 1, 2 and 3; a SYNC is lost',
-      ends: 'stuck for ever',
+      ends: 'stuck forever',
       expect: {
         ...well,
         'member-stands-for-ever': sometimes(57),
@@ -180,7 +180,7 @@ export const lesson: Lesson = {
     {
       id: 'the-advice-lossy',
       title: 'waits in 1 and 2; a SYNC is lost',
-      ends: 'stuck for ever, perhaps unnoticed',
+      ends: 'stuck forever, perhaps unnoticed',
       expect: {
         ...well,
         'member-stands-for-ever': sometimes(57),
@@ -192,8 +192,8 @@ export const lesson: Lesson = {
         ...loses,
         {
           when: { violated: 'master-believes-all-is-well' },
-          text: prose`The Master does not wait for answers to SYNC 3. It believes that the ring is
-            at work, but A stands still with its jobs.`,
+          text: prose`The Master does not wait for replies to SYNC 3. It believes that the ring is
+            running, but A stays stopped with its jobs.`,
         },
         standsForEver,
       ],
@@ -202,7 +202,7 @@ export const lesson: Lesson = {
     {
       id: 'first-only-lossy',
       title: 'waits in 1 only; a SYNC is lost',
-      ends: 'members work by two lists',
+      ends: 'two member lists in use',
       expect: {
         ...well,
         'resumed-meets-unsynchronised': sometimes(43),
@@ -217,17 +217,17 @@ export const lesson: Lesson = {
         ...loses,
         {
           when: { violated: 'resumed-meets-unsynchronised' },
-          text: 'The Master tells all to go on, although a member has not caught up yet.',
+          text: 'The Master tells all members to resume, although one has not caught up yet.',
         },
         {
           when: { violated: 'two-member-lists-at-work' },
-          text: prose`A member gets SYNC 3, and goes on by the old list, because it has no other.
-            The others work by the new one.`,
+          text: prose`A member receives SYNC 3 and resumes with the old list, the only one that it
+            has. The others use the new list.`,
         },
         {
           when: { violated: 'executed-twice' },
-          text: prose`By A’s list this job belongs to A, and by the others’ list to D. Both have run
-            it.`,
+          text: prose`A’s list assigns this job to A, and the others’ list assigns it to D. Both
+            have run it.`,
         },
         standsForEver,
       ],
@@ -236,7 +236,7 @@ export const lesson: Lesson = {
     {
       id: 'what-moves-lossy',
       title: 'only A and D stop; a SYNC is lost',
-      ends: 'two of four are stuck for ever',
+      ends: 'two of four are stuck forever',
       expect: {
         ...onlySomeStop,
         'member-stands-for-ever': sometimes(57),
@@ -245,13 +245,13 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
-          text: 'The Master tells only A and D to stop: A gives jobs away, and D gets them.',
+          text: 'The Master tells only A and D to stop, because jobs move from A to D.',
         },
         ...loses,
         {
           when: { violated: 'member-stands-for-ever' },
-          text: prose`This member waits for ever as well. But B and C have never stopped, and do not
-            notice.`,
+          text: prose`This member also waits forever. But B and C never stopped and are
+            unaffected.`,
         },
       ],
       otherwise: nothingLost,
@@ -259,15 +259,15 @@ export const lesson: Lesson = {
     {
       id: 'repaired-lossy',
       title: 'repaired; a SYNC is lost',
-      ends: 'resized all the same',
+      ends: 'resized anyway',
       expect: well,
       story: [
         begins,
         ...loses,
         {
           when: { kind: 'fact', node: 'A', type: 'believes', data: { value: 'is at work' } },
-          text: prose`A has the new list, and goes on. If it had missed a message, the Master has
-            repeated it, with the number of this round.`,
+          text: prose`A has the new list and resumes. If it missed a message, the Master resent it
+            with this round’s number.`,
         },
         leavesOut,
       ],
@@ -289,15 +289,15 @@ export const lesson: Lesson = {
     {
       id: 'first-only',
       title: 'waits in 1 only',
-      ends: 'resized, but only by luck',
+      ends: 'resized, but only by chance',
       expect: { ...well, 'resumed-meets-unsynchronised': sometimes(46) },
       story: [
         begins,
         cuts,
         {
           when: { violated: 'resumed-meets-unsynchronised' },
-          text: prose`The Master sends SYNC 3 while a member is still catching up. That does no
-            harm: the member handles one SYNC after the other, in the right order.`,
+          text: prose`The Master sends SYNC 3 while a member is still catching up. This is harmless,
+            because the member handles SYNC messages one at a time, in order.`,
         },
         goesOn,
       ],
@@ -317,13 +317,13 @@ export const lesson: Lesson = {
       story: [
         {
           when: stands,
-          text: prose`Only A and D are told to stop. B and C work on, because their jobs stay where
-            they are.`,
+          text: prose`Only A and D are told to stop. B and C keep working, because their jobs do not
+            move.`,
         },
         {
           when: { kind: 'fact', node: 'A', type: 'believes', data: { value: 'is at work' } },
-          text: prose`A has told the Master how far it is, and goes on. It stood still only for a
-            few messages.`,
+          text: prose`A has reported its progress and resumes. It was stopped for only a few
+            messages.`,
         },
         goesOn,
       ],

@@ -1,4 +1,4 @@
-/** A message to one member may be lost: who goes on after the resize? */
+/** Question: which members resume if a message to one of them may be lost? */
 import type { Played } from '../../../sim-core/run/played.ts';
 import { saidIn } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
@@ -8,18 +8,18 @@ import { BEGINS, GOES_ON, standsStill } from '../moments.ts';
 const REPAIRED = 'repaired-lossy';
 
 export const question: Question = {
-  // Where no message is lost, all go on.
+  // In the variants without message loss, all members resume.
   variants: ['as-written-lossy', 'the-advice-lossy', 'first-only-lossy', REPAIRED],
   stop: BEGINS,
 
   ask: () => ({
-    text: prose`All members must stop while D joins, and one of the Master’s messages to A may
-      be lost. Who will go on?`,
+    text: prose`All members must stop while D joins, and one of the Master’s messages to A may be
+      lost. Who will be working afterwards?`,
     choices: [
-      { text: 'all four', because: 'A message that is lost is sent again.' },
-      { text: 'all but A', because: 'Only A has missed something.' },
-      { text: 'only A', because: 'It never heard that it should stop.' },
-      { text: 'none of them', because: 'Each waits for another one.' },
+      { text: 'all four', because: 'A lost message is resent.' },
+      { text: 'all but A', because: 'Only A missed a message.' },
+      { text: 'only A', because: 'It was never told to stop.' },
+      { text: 'none of them', because: 'Each waits for another.' },
     ],
   }),
 
@@ -33,7 +33,7 @@ export const question: Question = {
       happened: HAPPENED[right] ?? '',
       because: lost ? becauseOf(run, saidIn(lost, 'phase'), right) : 'No message was lost.',
       decides: lost ?? run.first({ kind: 'deliver', node: 'A', type: 'SYNC', data: { phase: 3 } }),
-      label: lost ? `SYNC ${saidIn(lost, 'phase')} is lost` : 'A is told to go on',
+      label: lost ? `SYNC ${saidIn(lost, 'phase')} is lost` : 'A is told to resume',
       shows: right === 0 ? run.last(GOES_ON) : null,
     };
   },
@@ -42,30 +42,30 @@ export const question: Question = {
     variant === REPAIRED
       ? null
       : {
-          ask: 'In how many of 100 runs does a member stand still for ever?',
+          ask: 'In how many of 100 runs does a member stay stopped forever?',
           counts: [1, 2, 3],
-          yes: 'left a member standing still',
-          no: 'all four went on',
+          yes: 'left a member stopped',
+          no: 'all four resumed',
         },
 };
 
 const HAPPENED = [
-  'All four went on.',
-  'B, C and D went on, and A stands still for ever.',
-  'Only A works, and the others stand still for ever.',
-  'All four stand still for ever.',
+  'All four resumed.',
+  'B, C and D resumed, and A stays stopped forever.',
+  'Only A works, and the others stay stopped forever.',
+  'All four stay stopped forever.',
 ];
 
 const LOST: Readonly<Record<string, string>> = {
   '1': 'SYNC 1, “stop”',
   '2': 'SYNC 2, the new list',
-  '3': 'SYNC 3, “go on”',
+  '3': 'SYNC 3, “resume”',
 };
 
 function becauseOf({ variant }: Played, phase: string, right: number): string {
   const missed = `A did not get ${LOST[phase] ?? ''}.`;
-  if (variant === REPAIRED) return `${missed} So the Master sent it again.`;
-  if (right === 0) return `${missed} It was told to go on all the same, and works by the old list.`;
-  if (right === 1) return `${missed} The Master does not send it a second time.`;
-  return `${missed} The Master waits for A’s answer, and the others wait for the Master.`;
+  if (variant === REPAIRED) return `${missed} So the Master resent it.`;
+  if (right === 0) return `${missed} It was told to resume anyway, and uses the old list.`;
+  if (right === 1) return `${missed} The Master does not resend it.`;
+  return `${missed} The Master waits for A’s reply, and the others wait for the Master.`;
 }

@@ -1,6 +1,6 @@
 /**
- * D joins A, B and C. The variants differ in the phases in which the Master waits for all answers,
- * or in who has to stand still; and in whether a connection breaks under a SYNC.
+ * Scenario: D joins A, B and C. The variants differ in the phases in which the Master waits for all
+ * replies, in which members stop, and in whether a connection reset drops a SYNC.
  */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ratio } from '../../../sim-core/base/integers.ts';
@@ -29,7 +29,7 @@ import { question } from './question.ts';
 const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
   'as-written': { waitsIn: [1, 2, 3] },
   'the-advice': { waitsIn: [1, 2] },
-  // It does not wait for answers: it gives the members some time.
+  // The Master waits for a set time instead of waiting for replies.
   'first-only': { waitsIn: [1], pause: within(50, 550) },
   'what-moves': { stops: 'those concerned' },
   repaired: { repairs: {} },
@@ -37,15 +37,15 @@ const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
 
 const LOSSY = '-lossy';
 
-/** In each phase, when the Master sends A its SYNC: whether it is lost is luck. */
+/** In each phase, the Master's SYNC to A may be lost at random. */
 const breaks = ([1, 2, 3] as const).map((phase) =>
   when(syncToA(phase), { type: 'reset', between: [MASTER, 'A'] }, { chance: ratio(1, 4) }),
 );
 
-/** The same without luck: each strikes. */
+/** The same faults, each with probability 1. */
 const BREAKS = breaks.map(({ chance: _, ...always }) => always);
 
-/** SYNC 2: A's connection breaks with it, and stands again before SYNC 3. */
+/** Drops SYNC 2. This resets A's connection, which reconnects before SYNC 3. */
 const loseTheList = { do: 'drop', from: MASTER, to: 'A', type: 'SYNC', n: 1, copy: 0 } as const;
 
 export const scenario: Scenario = {
@@ -53,7 +53,10 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: loseTheList },
   build: (variant) => build(variant, { ...D_JOINS, resize: within(300, 700) }),
-  /** The repaired Master says things again, when nothing else happens: its orders have no end. */
+  /**
+   * The repaired Master resends when nothing else can happen, so it has infinitely many
+   * interleavings.
+   */
   smallest: (variant) =>
     variant.startsWith('repaired')
       ? inStates(build(variant, D_JOINS_A), {
@@ -64,7 +67,7 @@ export const scenario: Scenario = {
       : {
           ...build(variant, { ...D_JOINS_A, jobs: variant.endsWith(LOSSY) ? 2 : 3 }),
           endless: [],
-          // No fault strikes D, and what it says changes nothing for A.
+          // No fault affects D, and its messages do not affect A.
           prompt: ['Master>D', 'D>Master'],
         },
 };
@@ -72,7 +75,7 @@ export const scenario: Scenario = {
 function build(variant: string, options: RingOptions): Built {
   const isLossy = variant.endsWith(LOSSY);
   const way = WAYS[isLossy ? variant.slice(0, -LOSSY.length) : variant];
-  assert(way !== undefined, `a way to build ${variant}`);
+  assert(way !== undefined, `the variant ${variant} exists`);
   return {
     nodes: ring({ ...options, ...way }),
     network: CONNECTIONS,

@@ -1,4 +1,4 @@
-/** ZeroMQ's slow joiner in other clothes: a barrier that is one short. */
+/** Lesson: ZeroMQ's slow joiner problem leaves a barrier one member short. */
 import {
   RING_STOPPED_FOR_EVER,
   THE_RESIZE_BEGINS,
@@ -9,7 +9,7 @@ import { masterServer } from '../document.ts';
 
 const listens: Beat = {
   when: { kind: 'deliver', node: 'Master', type: 'SUBSCRIBE' },
-  text: 'D’s subscription arrives. From now on D gets the Master’s messages.',
+  text: 'D’s subscription arrives. From now on, D receives the Master’s messages.',
 };
 
 const begins = { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } } as const;
@@ -30,32 +30,32 @@ export const lesson: Lesson = {
     'A member that subscribes too late',
   ],
   theme: 'waiting',
-  question: prose`Three members have stopped, and the Master waits for the fourth. Why does that one
-    not answer?`,
+  question: prose`Three members have stopped, and the Master waits for the fourth. Why does it not
+    reply?`,
   source: masterServer('which “is dependant on all the classes described before”'),
   text: [
-    prose`D is to join the members A, B and C. The Master publishes SYNC 1, which tells all to stop.
-      A, B and C stop, and answer. The Master waits for D’s answer. D is running, and connected, and
-      waits for its first SYNC. But the Master had published that before D subscribed.`,
-    prose`A publisher sends its messages only to those that have subscribed. A subscription is a
-      message, too, and takes some time. What was published before is lost, and neither side gets an
-      error. A common solution is to *sleep* for a while after D has been started. That works until
-      a start takes longer than the sleep.`,
-    prose`The Master has a list of the members that it waits for. So it can wait until each of them
-      has subscribed, and begin then. The repaired ring (see *A member dies*) does it in another
-      way: it sends SYNC 1 again to members that have not answered.`,
+    prose`D is about to join the members A, B and C. The Master publishes SYNC 1, which tells all
+      members to stop. A, B and C stop and reply. The Master waits for D’s reply. D is running and
+      connected, and waits for its first SYNC. But the Master published it before D subscribed.`,
+    prose`A publisher sends messages only to its current subscribers. A subscription is itself a
+      message and takes time to arrive. Anything published earlier is lost, and neither side gets an
+      error. A common workaround is to *sleep* for a while after starting D. That works until D
+      takes longer to start than the sleep lasts.`,
+    prose`The Master knows which members it expects, so it can wait until each has subscribed before
+      it starts. The repaired ring (see *A member crashes*) uses another approach: it resends SYNC 1
+      to members that have not replied.`,
   ],
-  footnote: prose`The document says that the Master depends on “Publisher and Subscriber”, and not
-    for what: that SYNC is published is our reading. Here it takes D 100 to 600 ms to subscribe, and
-    the Master sleeps for 500 ms.`,
-  advice: prose`The Subscriber is blocking, so it can be run in a thread, and will block until it receives
-    data.`,
-  challenge: prose`With *sleep*, let D subscribe in time. When is the last moment for that?`,
+  footnote: prose`The document says that the Master depends on “Publisher and Subscriber”, but not
+    why. We assume that SYNC is published. Here D takes 100 to 600 ms to subscribe, and the Master
+    sleeps for 500 ms.`,
+  advice: prose`The Subscriber is blocking, so it can be run in a thread, and will block until it
+    receives data.`,
+  challenge: prose`In *sleep*, make D subscribe in time. What is the latest moment that works?`,
   goal: {
     variant: 'sleep',
     by: 'hand',
     keeps: ['the-ring-resumes'],
-    why: prose`D had subscribed when the first SYNC was published. A moment later would have been
+    why: prose`D had subscribed by the time the first SYNC was published. Any later would have been
       too late.`,
   },
   seed: 5,
@@ -66,22 +66,25 @@ export const lesson: Lesson = {
     {
       id: 'sleep',
       title: 'sleep',
-      ends: 'stuck for ever',
+      ends: 'stuck forever',
       expect: {
         ...well,
         'ring-stopped-for-ever': sometimes(21),
         'the-ring-resumes': sometimes(21),
       },
       story: [
-        { when: begins, text: 'The Master has slept for half a second. Now it tells all to stop.' },
+        {
+          when: begins,
+          text: 'The Master has slept for half a second. It now tells all members to stop.',
+        },
         listens,
         {
           when: { violated: 'ring-stopped-for-ever' },
-          text: prose`Three members have stopped. The Master waits for D’s answer, D waits for a
+          text: prose`Three members have stopped. The Master waits for D’s reply, D waits for a
             SYNC, and the others wait for the Master.`,
         },
       ],
-      otherwise: 'D had subscribed in time.',
+      otherwise: 'D subscribed in time.',
     },
     {
       id: 'handshake',
@@ -90,7 +93,7 @@ export const lesson: Lesson = {
       expect: well,
       story: [
         listens,
-        { when: begins, text: 'All four have subscribed. Only now does the Master begin.' },
+        { when: begins, text: 'All four have subscribed. Only now does the Master start.' },
         {
           when: { kind: 'fact', node: 'D', type: 'believes', data: { value: 'is at work' } },
           text: 'D works with the others.',

@@ -1,23 +1,23 @@
-/** All four are told to stop: how many answer? */
+/** Question: how many of the four members reply to SYNC 1? */
 import { apart, timeFrom } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { BEGINS, GOES_ON } from '../moments.ts';
 
 export const question: Question = {
-  // Before anything has happened: the time alone would say who comes first.
+  // Stop before anything happens, because the time alone would reveal which event comes first.
   stop: (run) => run.events.find(({ at }) => at > 0) ?? null,
 
   ask: ({ variant }) => ({
     text:
       variant === 'handshake'
-        ? prose`The Master waits until D has subscribed, too, and then tells A, B, C and D to stop.
-            How many will answer?`
-        : prose`D needs 0.1 to 0.6 s to subscribe, and after 0.5 s the Master tells A, B, C and D to
-            stop. How many will answer?`,
+        ? prose`The Master waits until D has also subscribed, and then tells A, B, C and D to stop.
+          How many will reply?`
+        : prose`D takes 0.1 to 0.6 s to subscribe, and the Master tells A, B, C and D to stop after
+          0.5 s. How many will reply?`,
     choices: [
       { text: 'four', because: 'All four are members.' },
-      { text: 'three, and the Master goes on without D', because: 'D has no jobs yet.' },
-      { text: 'three, and the Master waits for D', because: 'It counts to four.' },
+      { text: 'three, and the Master continues without D', because: 'D has no jobs yet.' },
+      { text: 'three, and the Master waits for D', because: 'It expects four replies.' },
     ],
   }),
 
@@ -29,15 +29,15 @@ export const question: Question = {
     const by = apart(stops, listens);
     return {
       right: answers ? 0 : goesOn ? 1 : 2,
-      happened: answers ? 'All four answered.' : 'Three answered, and the Master waits for ever.',
+      happened: answers ? 'All four replied.' : 'Three replied, and the Master waits forever.',
       because: answers
         ? run.variant === 'handshake'
-          ? 'The Master had waited for D’s subscription before it told all to stop.'
-          : `D’s subscription reached the Master ${by} before it told all to stop.`
-        : prose`D’s subscription reached the Master ${by} after it had told all to stop. What was
-            published before that is lost for D, and neither side gets an error.`,
+          ? 'The Master waited for D’s subscription before it told the members to stop.'
+          : `D’s subscription arrived ${by} before the Master told the members to stop.`
+        : prose`D’s subscription arrived ${by} after the Master told the members to stop. D misses
+          everything published earlier, and neither side gets an error.`,
       decides: listens,
-      label: answers ? 'D has subscribed in time' : `too late, by ${by}`,
+      label: answers ? 'D subscribed in time' : `too late by ${by}`,
       shows: answers,
       measure: timeFrom(stops, listens),
     };
@@ -47,10 +47,10 @@ export const question: Question = {
     variant === 'handshake'
       ? null
       : {
-          ask: 'In how many of 100 runs does the Master wait for ever?',
+          ask: 'In how many of 100 runs does the Master wait forever?',
           counts: [2],
-          yes: 'waited for ever',
-          no: 'got all four answers',
-          by: { title: 'When D’s subscription came, from the order to stop', unit: 'ms' },
+          yes: 'waited forever',
+          no: 'got all four replies',
+          by: { title: 'Arrival of D’s subscription, relative to the stop message', unit: 'ms' },
         },
 };

@@ -1,4 +1,7 @@
-/** D is counted as a member and may not listen yet. The variants differ in how long it is given. */
+/**
+ * Scenario: D counts as a member before it has subscribed. The variants differ in how long the
+ * Master waits for it.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import { ring, type RingOptions } from '../../../sim-core/protocols/ring/index.ts';
 import {
@@ -26,7 +29,7 @@ export const scenario: Scenario = {
   solution: { seed: 5, change: soon },
   build: (variant) =>
     build(variant, { ...D_JOINS, listens: { D: within(100, 600) }, resize: within(500, 500) }),
-  /** A is alone, and D joins it, whenever it likes. */
+  /** D joins A and may subscribe at any moment. */
   smallest: (variant) => ({
     ...build(variant, {
       ...D_JOINS,
@@ -38,7 +41,7 @@ export const scenario: Scenario = {
       listens: { D: within(0, 0) },
     }),
     endless: [],
-    // What A does, and when, changes nothing for D.
+    // A's actions and their timing do not affect D.
     prompt: ['Master>A', 'A>Master:RESULT'],
   }),
 };

@@ -1,4 +1,4 @@
-/** Rounds without a number: an answer that is late counts for the next question. */
+/** Lesson: without round numbers, a late reply is counted for the next request. */
 import {
   EXECUTED_TWICE,
   RESUMED_MEETS_UNSYNCHRONISED,
@@ -25,12 +25,11 @@ const well = {
 const halfInstalled: readonly Beat[] = [
   {
     when: { kind: 'lose', node: 'A', type: 'SYNC', data: { phase: 2 } },
-    text: prose`SYNC 2 is lost on its way to A. So A still has the old list, and the others get the
-      new one.`,
+    text: prose`SYNC 2 to A is lost. A keeps the old list, and the others get the new one.`,
   },
   {
     when: { violated: 'two-member-lists-at-work' },
-    text: 'The Master gave up, and told all to go on. Each member does, by the list that it has.',
+    text: 'The Master timed out and told all members to resume. Each resumes with the list that it has.',
   },
 ];
 
@@ -44,55 +43,54 @@ const answerArrives = { kind: 'deliver', node: 'Master', peer: 'A', type: 'SYNC'
 
 export const lesson: Lesson = {
   id: 'ring/stale-ack',
-  title: 'An answer that takes a second',
+  title: 'A reply that takes a second',
   alsoCalled: [
     'epoch',
     'fencing token',
     'generation number',
     'stale acknowledgement',
     'late reply',
-    'An old answer counts for a new question',
+    'An old reply counts for a new request',
   ],
   theme: 'membership',
-  question: prose`The Master got no answer in time, and asks again. Now an answer comes. To which
-    question is it?`,
+  question: prose`The Master times out and sends its request again. Now a reply arrives. Which
+    request does it belong to?`,
   source: masterServer('Protocol UML Diagram'),
   text: [
-    prose`To change the list of members, the Master sends SYNC 1 (stop), and waits until all have
-      answered. So that it does not wait for ever, it could give up after a second, tell all members
-      to go on, and begin again a little later. But a late answer may still be on its way. It says
-      that A has stopped after job 9, for example. That was true when A sent it. Since then A was
-      told to go on, and has done more jobs.`,
-    prose`A SYNC message has a name and a phase, and nothing that tells one round from the next. So
-      the old answer counts for the new question: the Master believes that A has stopped after job
-      9, and gives later jobs to others. Those that A has already done are run again. A Master that
-      only counts answers makes another mistake: if one answer arrives twice, it goes on while a
-      member is still at work.`,
-    prose`The usual solution is a number for each round, an *epoch*, in every message, both ways.
-      But that is not enough. If SYNC 2, with the new list, does not reach A, and the Master gives
-      up and tells all to go on, members work by two lists. So a member must not use the new list
-      before it is told to go on, and it must ignore a SYNC with an old number.`,
+    prose`To change the member list, the Master sends SYNC 1 (stop) and waits for all replies. To
+      avoid waiting forever, it could time out after a second, tell all members to resume, and retry
+      a little later. But a late reply may still be in flight. It might say that A stopped after job
+      9, which was true when A sent it. Since then, A has resumed and run more jobs.`,
+    prose`A SYNC message has a name and a phase, but nothing that identifies its round. The old
+      reply is therefore counted for the new request. The Master believes that A stopped after job 9
+      and reassigns the later jobs, so those that A has already completed run again. A Master that
+      only counts replies has another bug: if one reply is duplicated, it proceeds while a member is
+      still working.`,
+    prose`The standard fix is a round number, or *epoch*, in every request and reply. But that is
+      not enough. If SYNC 2, with the new list, does not reach A, and the Master times out and
+      resumes everyone, members use two different lists. So a member must not use the new list until
+      it is told to resume, and it must ignore a SYNC with an old epoch.`,
     prose`The variant *an epoch, over two rounds* shows the fix. D joins and leaves again, and A’s
-      answer from round 1 arrives in round 2. Only its epoch tells the Master to ignore it. In *an
-      epoch, and its rules* the Master repeats its question and needs just one round, so no answer
-      from an old round exists there.`,
+      reply from round 1 arrives in round 2. Only the epoch tells the Master to ignore it. In *an
+      epoch, and its rules*, the Master resends its request and needs just one round, so there is no
+      reply from an earlier round.`,
   ],
-  footnote: prose`Over one connection, answers arrive in order. But if the author’s client gets no
-    answer, it closes its connection, and sends again over a new one. So here each answer may take
-    any time. In one case of three, A’s answer comes about a second late, and in one of three it
-    comes twice. Where the Master can give up, one SYNC 2 in four is lost on its way to A. In
-    *an epoch, over two rounds* a script delays A’s first answer in every run instead. With
-    all four members, the repaired ring was checked with many seeds; with two, in all its states.`,
-  advice: prose`If that fails, then it will reset its connection to the server and poll again up to a set
-    number of times.`,
-  challenge: prose`With *a time-out, no number*, find a run in which members work by two lists.
+  footnote: prose`On one connection, replies arrive in order. But when the author’s client gets no
+    reply, it closes its connection and resends on a new one, so here each reply may take any amount
+    of time. One in three of A’s replies is about a second late, and one in three is duplicated. In
+    the variants where the Master can time out, one in four SYNC 2 messages to A is lost. In *an
+    epoch, over two rounds*, a script instead delays A’s first reply in every run. The repaired ring
+    was sampled over many seeds with all four members, and model-checked with two.`,
+  advice: prose`If that fails, then it will reset its connection to the server and poll again up to
+    a set number of times.`,
+  challenge: prose`In *a timeout, no epoch*, find a run in which members use two different lists.
     Which message was lost?`,
   goal: {
     variant: 'no-number',
     by: 'seed',
     shows: [{ violated: 'two-member-lists-at-work' }],
-    why: prose`SYNC 2 did not reach A. Then the Master gave up, and told all to go on, and that did
-      reach A. So each member went on by the list that it had.`,
+    why: prose`SYNC 2 did not reach A. The Master then timed out and told all members to resume, and
+      that message did reach A. Each member resumed with the list that it had.`,
   },
   seed: 127,
   parameters: [],
@@ -109,9 +107,9 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'no-number',
-      title: 'a time-out, no number',
+      title: 'a timeout, no epoch',
       ends: 'jobs are run twice',
-      // Whether a round is given up while one still catches up is not asked: it is, once in 1,000.
+      // Not checked: in 1 of 1,000 runs, a round is aborted while a member is still catching up.
       expect: {
         'stopped-before-phase-2': sometimes(10),
         'sync_to-below-done': sometimes(10),
@@ -123,35 +121,35 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'send', node: 'A', type: 'SYNC', data: { phase: 1 } },
-          text: 'A has stopped, and says how far it is.',
+          text: 'A has stopped and reports its progress.',
         },
         {
           when: { kind: 'step', node: 'Master', enters: 'givingUp' },
-          text: prose`After a second, an answer is still missing. The Master gives up, tells all to
-            go on, and will soon begin again.`,
+          text: prose`After a second, a reply is still missing. The Master aborts the round, tells
+            all members to resume, and will retry soon.`,
         },
         {
           when: { violated: 'stopped-before-phase-2' },
-          text: prose`The old answer has arrived, and the Master counts it for its new question. It
-            believes that all have stopped, but A is at work.`,
+          text: prose`The old reply arrives, and the Master counts it for its new request. It
+            believes that all members have stopped, but A is working.`,
         },
         {
           when: { violated: 'sync_to-below-done' },
-          text: 'The new list is for jobs that A has already done since its old answer.',
+          text: 'The new list covers jobs that A has completed since its old reply.',
         },
         ...halfInstalled,
         {
           when: { violated: 'executed-twice' },
-          text: 'A job has been run twice, by two members. Neither could know of the other one.',
+          text: 'Two members have run the same job. Neither could know about the other.',
         },
       ],
-      otherwise: prose`No old answer came at the wrong moment this time, and no member kept an old
-        list.`,
+      otherwise: prose`No old reply arrived at the wrong moment in this run, and no member kept an
+        old list.`,
     },
     {
       id: 'any-answer',
-      title: 'counts any answer',
-      ends: 'goes on too early',
+      title: 'counts any reply',
+      ends: 'proceeds too early',
       expect: {
         ...well,
         'stopped-before-phase-2': sometimes(12),
@@ -161,25 +159,25 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'duplicate', node: 'Master', type: 'SYNC' },
-          text: 'An answer from A arrives twice.',
+          text: 'A reply from A is duplicated.',
         },
         {
           when: { violated: 'stopped-before-phase-2' },
-          text: prose`The Master has counted four answers, and believes that all have stopped. But
-            two of them are from A.`,
+          text: prose`The Master has counted four replies and believes that all members have
+            stopped. But two of the replies are from A.`,
         },
         {
           when: { violated: 'resumed-meets-unsynchronised' },
-          text: prose`The same happens in the next phase: the Master tells all to go on before a
-            member has caught up.`,
+          text: prose`The same happens in the next phase: the Master tells all members to resume
+            before one has caught up.`,
         },
       ],
-      otherwise: 'That did no harm this time.',
+      otherwise: 'That was harmless in this run.',
     },
     {
       id: 'number-alone',
       title: 'an epoch, and nothing else',
-      ends: 'members work by two lists',
+      ends: 'two member lists in use',
       expect: {
         ...well,
         'two-member-lists-at-work': sometimes(24),
@@ -189,7 +187,7 @@ export const lesson: Lesson = {
         ...halfInstalled,
         {
           when: { violated: 'executed-twice' },
-          text: 'By A’s list this job belongs to A, and by D’s list to D. Both have run it.',
+          text: 'A’s list assigns this job to A, and D’s list assigns it to D. Both have run it.',
         },
       ],
       otherwise: 'A got the new list in time.',
@@ -198,26 +196,26 @@ export const lesson: Lesson = {
     {
       id: 'two-rounds',
       title: 'an epoch, over two rounds',
-      ends: 'the old answer is ignored',
+      ends: 'the old reply is ignored',
       expect: well,
       story: [
         {
           when: { kind: 'send', node: 'A', type: 'SYNC', data: { phase: 1, epoch: 1 } },
-          text: prose`A has stopped for round 1, in which D joins. This answer takes more than a
-            second, so the Master asks again, and A answers again.`,
+          text: prose`A has stopped for round 1, in which D joins. This reply takes more than a
+            second, so the Master resends its request and A replies again.`,
         },
         {
           when: secondRound,
-          text: 'D leaves again, so the Master begins round 2. Its SYNC 1 to A is delayed.',
+          text: 'D leaves again, so the Master starts round 2. Its SYNC 1 to A is delayed.',
         },
         {
           when: { ...answerArrives, data: { phase: 1, epoch: 1 }, after: secondRound },
-          text: prose`A’s old answer arrives, and says that A has stopped. It has epoch 1, so the
+          text: prose`A’s old reply arrives and says that A has stopped. It has epoch 1, so the
             Master does not count it for round 2.`,
         },
         {
           when: { ...answerArrives, data: { phase: 1, epoch: 2 } },
-          text: 'This answer has epoch 2: A has now stopped for this round.',
+          text: 'This reply has epoch 2, so A has now stopped for this round.',
         },
       ],
     },
@@ -229,16 +227,16 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 } },
-          text: 'Each SYNC has the number of its round, and so has each answer.',
+          text: 'Every SYNC and every reply carries its round number.',
         },
         {
           when: { kind: 'send', node: 'Master', type: 'SYNC', data: { phase: 1 }, nth: 5 },
-          text: prose`Members that have not answered are asked again, in the same round. An answer
-            that arrives twice counts once.`,
+          text: prose`The Master resends to members that have not replied, in the same round. A
+            duplicated reply counts once.`,
         },
         {
           when: { kind: 'fact', node: 'D', type: 'believes', data: { value: 'is at work' } },
-          text: 'All members have the new list, and go on.',
+          text: 'All members have the new list and resume.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** An answer that takes its time: what does the Master do with it? */
+/** Question: the Master's handling of a reply that may be late. */
 import { apart, saidIn, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { syncToA } from '../four-members.ts';
@@ -6,72 +6,72 @@ import { syncToA } from '../four-members.ts';
 const answer = { kind: 'send', node: 'A', type: 'SYNC', data: { phase: 1 } } as const;
 
 export const question: Question = {
-  // In the others the Master does not give up: an answer that is late is in time.
+  // In the other variants the Master never times out, so no reply is too late.
   variants: ['no-number', 'number-alone'],
   stop: answer,
 
   ask: () => ({
-    text: prose`The Master waits for A’s answer for one second, then gives up, and asks again later.
-      What will it do with the answer that A sends now?`,
+    text: prose`The Master waits one second for A’s reply, then times out and retries later. What
+      will it do with the reply that A sends now?`,
     choices: [
-      { text: 'count it for this question', because: 'It is the answer to it.' },
-      { text: 'count it for a later question', because: 'By then it waits for another answer.' },
-      { text: 'ignore it', because: 'By then it has given up.' },
+      { text: 'count it for this request', because: 'It is the reply to this request.' },
+      { text: 'count it for a later request', because: 'By then it expects another reply.' },
+      { text: 'ignore it', because: 'By then it has timed out.' },
     ],
   }),
 
   tell(run) {
-    const { asked, arrives, fate } = answerIn(run);
+    const { asked, arrives, outcome } = answerIn(run);
     const late = apart(asked, arrives);
     const base = { decides: arrives, shows: arrives, measure: timeFrom(asked, arrives) };
-    if (fate === 'in time') {
+    if (outcome === 'in time') {
       return {
         ...base,
         right: 0,
         label: `after ${late}: in time`,
-        happened: 'The Master counted it for this question.',
-        because: `It came ${late} after the question, and the Master was still waiting for it.`,
+        happened: 'The Master counted it for this request.',
+        because: `It arrived ${late} after the request, while the Master was still waiting for it.`,
       };
     }
-    if (fate === 'taken for another') {
+    if (outcome === 'taken for another') {
       return {
         ...base,
         right: 1,
-        label: 'counts for the new question',
-        happened: 'The Master counted it for its next question.',
-        because: prose`It came ${late} after the question, when the Master had given up and asked
-          again. No number says which question it answers, and A is at work by now.`,
+        label: 'counts for the new request',
+        happened: 'The Master counted it for its next request.',
+        because: prose`It arrived ${late} after the request, when the Master had timed out and
+          retried. Nothing identifies the request that it belongs to, and A has resumed by now.`,
       };
     }
     return {
       ...base,
       right: 2,
-      label: 'comes too late',
+      label: 'arrives too late',
       happened: 'The Master ignored it.',
-      because: BECAUSE_IGNORED[fate] ?? '',
+      because: BECAUSE_IGNORED[outcome] ?? '',
     };
   },
 
   often: (variant) =>
     variant === 'no-number'
       ? {
-          ask: 'In how many of 100 runs does A’s answer count for the wrong question?',
+          ask: 'In how many of 100 runs does A’s reply count for the wrong request?',
           counts: [1],
-          yes: 'took it for the answer to a later question',
+          yes: 'counted it for a later request',
           no: 'did not mix them up',
-          by: { title: 'When A’s answer came, from the question', unit: 'ms' },
+          by: { title: 'Arrival of A’s reply, relative to the request', unit: 'ms' },
         }
       : null,
 };
 
 const BECAUSE_IGNORED: Readonly<Record<string, string>> = {
-  'not awaited': 'When it came, the Master was not waiting for such an answer.',
-  'newer there': 'When it came, the Master already had a newer answer from A.',
-  'another number': prose`When it came, the Master had asked again. But each round has a number, and
-    this answer has the old one.`,
+  'not awaited': 'When it arrived, the Master was not waiting for such a reply.',
+  'newer there': 'When it arrived, the Master already had a newer reply from A.',
+  'another number': prose`When it arrived, the Master had retried. But each round has an epoch, and
+    this reply has the old one.`,
 };
 
-/** A’s first answer, and what the Master was waiting for when it came. */
+/** Finds A’s first reply and classifies it by what the Master was waiting for when it arrived. */
 function answerIn(run: Played) {
   const sent = run.first(answer);
   const asked = run.first(syncToA(1));
@@ -85,7 +85,7 @@ function answerIn(run: Played) {
   const hasNewer = heard.some((event) => until(event) && event.cause > (sent?.index ?? 0));
   const gaveUp = run.all(syncToA(3)).some(until);
   const hasOldNumber = saidIn(current, 'epoch') !== saidIn(sent, 'epoch');
-  const fate =
+  const outcome =
     saidIn(current, 'phase') !== '1'
       ? 'not awaited'
       : hasNewer
@@ -95,5 +95,5 @@ function answerIn(run: Played) {
           : hasOldNumber
             ? 'another number'
             : 'taken for another';
-  return { asked, arrives: arrives ?? null, fate };
+  return { asked, arrives: arrives ?? null, outcome };
 }

@@ -1,6 +1,6 @@
 /**
- * What A answers may come late, or twice. The variants differ in how the Master tells an answer of
- * this round from an old one.
+ * Scenario: A's replies may be delayed or duplicated. The variants differ in how the Master
+ * distinguishes a current reply from a stale one.
  */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -35,13 +35,13 @@ const WAYS: Readonly<Record<string, Partial<RingOptions>>> = {
   epoch: { repairs: {} },
 };
 
-/** SYNC 2 may be lost on its way to A. A Master that never gives up would wait for ever then. */
+/** SYNC 2 to A may be lost. A Master without a timeout would then wait forever. */
 const WALL: readonly ScriptedFault[] = [
   when(syncToA(2), oneWay([MASTER], ['A']), { chance: ratio(1, 4) }),
   when({ kind: 'partition' }, heal(), { after: ms(20) }),
 ];
 
-/** Each answer takes a way of its own: an old one may come after a new one, and one twice. */
+/** Replies travel independently, so they can be reordered and duplicated. */
 const ANSWERS: Network = {
   links: 'unordered',
   rules: [
@@ -58,8 +58,8 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: prose`It rests on time: only A’s answers come twice, and every other message
-    arrives within 10 ms.`,
+  whyNoSmallest: prose`It depends on timing: only A’s replies are duplicated, and every other
+    message arrives within 10 ms.`,
 };
 
 function build(variant: string): Built {
@@ -88,8 +88,8 @@ function oneResize(way: Partial<RingOptions>): Pick<Built, 'nodes' | 'network' |
 }
 
 /**
- * The Master gives up once, at any moment, and A's connection may break with SYNC 2. Over
- * connections an answer comes late, but not twice: the mistake of `any-answer` would not show.
+ * The Master times out once, at any moment, and a connection reset may drop SYNC 2 to A.
+ * Connections delay replies but never duplicate them, so the bug in `any-answer` would not appear.
  */
 function smallest(variant: string): Smallest | null {
   if (variant === 'any-answer') return null;

@@ -1,4 +1,6 @@
-/** The fixed variant must need its epochs: without them its claims fail. */
+/**
+ * Epoch test. The fixed variant must depend on its epochs, so that its claims fail without them.
+ */
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../../../sim-core/kernel/event.ts';
 import { looksLike, type Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -7,7 +9,7 @@ import { scenario } from './scenario.ts';
 
 const FROM_A = { kind: 'deliver', node: 'Master', peer: 'A', type: 'SYNC' } as const;
 
-it.each([1, 2, 127])('ignores an answer of round 1 in round 2 while A works, seed %i', (seed) => {
+it.each([1, 2, 127])('ignores a reply from round 1 in round 2 while A works, seed %i', (seed) => {
   const events: TraceEvent[] = [];
   const spec = { scenario: 'ring/stale-ack', variant: 'two-rounds', seed };
   const { verdicts } = run(

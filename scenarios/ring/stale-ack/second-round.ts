@@ -1,6 +1,6 @@
 /**
- * The variant `two-rounds`: D joins and leaves again, and an answer of round 1 arrives in round 2.
- * Answers have no serial numbers here, so only the epoch tells the Master that the answer is old.
+ * The variant `two-rounds`: D joins and leaves again, and a reply from round 1 arrives in round 2.
+ * Replies have no serial numbers here, so only the epoch shows that the reply is stale.
  */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -16,7 +16,7 @@ import type { Built, Smallest } from '../../../sim-core/run/scenario.ts';
 import { inStates, within } from '../../vocabulary.ts';
 import { D_JOINS, D_JOINS_A, NO_SUSPICION, syncToA } from '../four-members.ts';
 
-/** Enough to keep A at work until its old answer arrives. */
+/** Enough jobs to keep A working until its old reply arrives. */
 export const SECOND_ROUND_JOBS = 48;
 
 const DATAGRAMS: Network = {
@@ -36,10 +36,10 @@ const SECOND_ROUND: Pattern = { kind: 'step', node: MASTER, enters: 'stopping', 
 const TO_A = { from: MASTER, to: 'A' } as const;
 
 const SCRIPT: readonly ScriptedFault[] = [
-  // A's first answer is slow. The Master asks again, so round 1 ends without it.
+  // A's first reply is slow. The Master resends its request, so round 1 ends without that reply.
   when(syncToA(1), { type: 'weather', rules: [SLOW_ANSWER] }),
   when(FIRST_ANSWER, { type: 'weather', rules: [] }),
-  // SYNC 1 of round 2 is slow, so A has not stopped when its old answer arrives.
+  // SYNC 1 of round 2 is slow, so A has not stopped when its old reply arrives.
   when(SECOND_ROUND, { type: 'clog', ...TO_A }),
   when({ kind: 'clog' }, { type: 'unclog', ...TO_A }, { after: ms(1000) }),
 ];
@@ -51,9 +51,9 @@ export function secondRound(): Pick<Built, 'nodes' | 'network' | 'script'> {
   return { nodes, network: DATAGRAMS, script: SCRIPT };
 }
 
-/** The Master repeats one SYNC, and messages between it and A arrive in any order. */
+/** The Master resends one SYNC, and messages between the Master and A arrive in any order. */
 export function smallestSecondRound(built: Built): Smallest {
-  // After D has joined, job 1 belongs to D and job 2 to A, so A can be at work in round 2.
+  // After D has joined, job 1 belongs to D and job 2 to A, so A can be working in round 2.
   const clock = { ...TWELVE_HOURS, places: { A: 12, D: 6 } };
   return inStates(built, {
     nodes: ring(resizeTwice({ ...D_JOINS_A, clock })),

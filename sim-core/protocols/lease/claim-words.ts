@@ -1,4 +1,4 @@
-/** The words of the claims about leases; judged in `claims.ts`. */
+/** Descriptions of the lease claims, which `claims.ts` checks. */
 import type { ClaimWords } from '../../checkers/claim.ts';
 
 const REDIS = 'Redis documentation: Distributed Locks with Redis';
@@ -6,14 +6,14 @@ const REDIS = 'Redis documentation: Distributed Locks with Redis';
 export const DEAD_OWNER_BLOCKS: ClaimWords = {
   name: 'dead-owner-blocks',
   kind: 'never',
-  sentence: 'A process waits for a lock whose owner is dead.',
+  sentence: 'A process waits for a lock whose owner has crashed.',
   source: REDIS,
 };
 
 export const OLDER_TOKEN_AFTER_NEWER: ClaimWords = {
   name: 'older-token-after-newer',
   kind: 'never',
-  sentence: 'A process writes after one that got the lock later has written.',
+  sentence: 'A process writes after a later lock holder has written.',
   source: `${REDIS}: “your code should verify the lock is still valid”`,
 };
 
@@ -21,14 +21,14 @@ export const UPDATE_LOST: ClaimWords = {
   name: 'update-lost',
   kind: 'never',
   conflict: { is: 'silent', when: 'violated' },
-  sentence: 'A process writes over an update that it has not read.',
+  sentence: 'A process overwrites an update that it has not read.',
   source: REDIS,
 };
 
 export const TOKEN_GROWS: ClaimWords = {
   name: 'token-grows',
   kind: 'always',
-  sentence: 'A process that gets the lock later has a higher number.',
+  sentence: 'A process that gets the lock later has a higher fencing token.',
   source: REDIS,
 };
 

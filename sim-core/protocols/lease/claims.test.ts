@@ -1,4 +1,4 @@
-/** Processes with a lock in Redis, told by hand: which of them got it later? */
+/** Lease claims on hand-written traces. The order of Redis's grants determines the later owner. */
 import { describe, expect, it } from 'vitest';
 import { states } from '../../testing/posted.ts';
 import { event, judged } from '../../testing/told.ts';
@@ -16,20 +16,20 @@ const writes = (process) =>
     data: { store: 'storage', key: 'file', value: '1', version: 2 },
   });
 
-describe('the number of a lock’s owner', () => {
-  it('is lower than that of a later one, or that is wrong', () => {
+describe('a lock owner’s fencing token', () => {
+  it('must be lower than that of a later owner', () => {
     const given = [gives('A'), learns('A'), gives('B'), learns('B')];
     const right = [...given, has('A', 1), has('B', 2)];
     expect(judged(tokenGrows(), right)).toMatchObject({ outcome: 'holds', premises: 1 });
     expect(judged(tokenGrows(), [...given, has('B', 1), has('A', 2)])).toMatchObject({
       outcome: 'violated',
-      sentence: 'B got the lock after A, and has the lower number.',
+      sentence: 'B got the lock after A, but has the lower token.',
     });
   });
 
-  it('is wrong if two owners have the same one, whichever states it first', () => {
+  it('must differ between two owners, whichever reports it first', () => {
     const given = [gives('A'), learns('A'), gives('B'), learns('B')];
-    const sentence = 'B got the lock after A, and has the same number.';
+    const sentence = 'B got the lock after A, but has the same token.';
     for (const order of [
       ['A', 'B'],
       ['B', 'A'],
@@ -39,14 +39,14 @@ describe('the number of a lock’s owner', () => {
     }
   });
 
-  it('is right though its owner stood still, and learns of it after the next one', () => {
+  it('is valid if its paused owner learns of it after the next owner', () => {
     const late = [gives('A'), gives('B'), learns('B'), has('B', 2), learns('A'), has('A', 1)];
     expect(judged(tokenGrows(), late)).toMatchObject({ outcome: 'holds', premises: 1 });
   });
 });
 
 describe('a write', () => {
-  it('is too late after one of a later owner, in the order in which Redis gave the lock', () => {
+  it('is stale after a later owner’s write, by the order of Redis’s grants', () => {
     const both = [gives('A'), gives('B'), learns('B'), learns('A')];
     const claim = olderTokenAfterNewer();
     expect(judged(claim, [...both, writes('A'), writes('B')]).outcome).toBe('holds');

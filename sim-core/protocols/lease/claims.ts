@@ -1,4 +1,4 @@
-/** Claims about leases: what holders and the storage state. */
+/** Lease claims. They read the facts that the lock holders and the storage report. */
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
 import { byKey, type Keepable } from '../../checkers/kept.ts';
@@ -16,7 +16,7 @@ import {
   UPDATE_LOST,
 } from './claim-words.ts';
 
-/** What a dead process had stays taken: Redis does not know of its death. */
+/** A crashed process keeps its lock, because Redis does not know about the crash. */
 export function deadOwnerBlocks(): Claim {
   return leftWaiting(DEAD_OWNER_BLOCKS, { onCrash: 'kept' });
 }
@@ -26,8 +26,8 @@ export function updateLost(): Claim {
 }
 
 /**
- * When each process got the lock: when Redis gave it. It may learn of that later than the next
- * owner, if it stood still or its answer was late.
+ * Tracks when Redis granted the lock to each process. A process may learn of its grant after the
+ * next owner does, if it was paused or its reply was delayed.
  */
 class Grants {
   private readonly given = new Map<string, TraceEvent>();
@@ -41,7 +41,7 @@ class Grants {
     if (stated(event, 'holds')) this.got.set(event.node, this.given.get(event.node) ?? event);
   }
 
-  /** Only in which order grants came: among each other, and beside those at these events. */
+  /** Returns only the relative order of the grants and the given events. */
   keptWith(events: readonly number[]): Keepable {
     const grants = [...this.given.values(), ...this.got.values()].map(({ index }) => index);
     const all = inOrder([-1, ...grants, ...events]);
@@ -58,13 +58,13 @@ class Grants {
   }
 }
 
-/** The process whose request a write was. */
+/** Returns the process that requested a write. */
 function writerOf({ request }: TraceEvent): string {
   return request.slice(0, request.lastIndexOf('#'));
 }
 
 export function olderTokenAfterNewer(): Claim {
-  return firstBreach(OLDER_TOKEN_AFTER_NEWER, 'The latest owner of the lock wrote', () => {
+  return firstBreach(OLDER_TOKEN_AFTER_NEWER, 'The latest lock owner wrote', () => {
     const grants = new Grants();
     let newest: {
       readonly writer: string;
@@ -92,7 +92,7 @@ export function olderTokenAfterNewer(): Claim {
 }
 
 export function tokenGrows(): Claim {
-  return firstBreach(TOKEN_GROWS, 'An owner had a higher number than the one before', () => {
+  return firstBreach(TOKEN_GROWS, 'An owner had a higher token than its predecessor', () => {
     const grants = new Grants();
     const numbers: { readonly who: string; readonly got: number; readonly number: number }[] = [];
     return {
@@ -115,7 +115,7 @@ export function tokenGrows(): Claim {
         const [earlier, later] =
           wrong.got < mine.got ? [wrong.who, mine.who] : [mine.who, wrong.who];
         const which = wrong.number === number ? 'same' : 'lower';
-        const sentence = `${later} got the lock after ${earlier}, and has the ${which} number.`;
+        const sentence = `${later} got the lock after ${earlier}, but has the ${which} token.`;
         return violated(
           sentence,
           [mine.got, wrong.got, event.index].toSorted((a, b) => a - b),
@@ -127,7 +127,7 @@ export function tokenGrows(): Claim {
 
 export function anUpdateIsWritten(): Claim {
   const shown = atEach(['committed'], (event) => {
-    // The lock in Redis is a key that is written, too.
+    // Ignore writes to the lock key in Redis.
     if (stated(event, 'committed')?.store !== 'storage') return null;
     return holds(`${writerOf(event)}’s update was written.`, 1, [event.index]);
   });

@@ -1,7 +1,7 @@
 /**
- * A lock for processes that share no memory: a key in Redis that lasts for a while, and a resource
- * that may look whose turn it is. FlowKit has none of it; its decision record only says that “Redis
- * will mediate”.
+ * Leases: locks for processes that share no memory. A lease is an expiring Redis key, and the
+ * storage that it guards may check fencing tokens. FlowKit has none of this. Its decision record
+ * says only that “Redis will mediate”.
  */
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -19,14 +19,14 @@ export interface HolderOptions extends Holding {
   readonly storage: NodeId;
 }
 
-/** A process that takes the lock, and changes the file. */
+/** A process that acquires the lock and updates the file. */
 export function leaseHolder(
   name: NodeId,
   { redis, storage, ...holding }: HolderOptions,
   pace: HoldingPace,
 ): NodeSpec {
   const { lease } = holding;
-  assert(lease === null || lease > 0, `the lock of ${name} lasts for a while`);
+  assert(lease === null || lease > 0, `the lease of ${name} has a positive duration`);
   const machine = storageClientChart;
   return defineNode(name, 'clients', [
     holder(name, holding, pace),
@@ -35,7 +35,7 @@ export function leaseHolder(
   ]);
 }
 
-/** @param checks what it looks at the lock's number for */
+/** @param checks the operations for which the storage checks the fencing token */
 export function storageServer(name: NodeId, checks: Checks): NodeSpec {
   return defineNode(name, 'storage', [
     definePart({

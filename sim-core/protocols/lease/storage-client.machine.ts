@@ -1,4 +1,4 @@
-/** What a process uses to reach the storage: it sends a request, and hands the answer on. */
+/** Storage client. Sends a process's request and passes the reply back to its program. */
 import type { Json } from '../../base/json.ts';
 import { address, type NodeId } from '../../base/names.ts';
 import { call, chartOf, send } from '../../kernel/chart.ts';
@@ -41,7 +41,7 @@ function result(_client: Client, { value = null, version = 0, error = '' }: Repl
   return { part: 'program', type: 'result', payload: { value, version, error } };
 }
 
-/** @param about the operation that it is part of */
+/** @param about the id of the operation that the read belongs to */
 export function readFile(number: number, about: string): PartCall {
   return { part: 'storage', type: 'ask', payload: { what: 'read', number, about } };
 }

@@ -1,6 +1,6 @@
 /**
- * A resource that several processes write: a file, with its version. It may look at the number that
- * each request bears, and refuse one that is lower than another it has seen: a *fencing token*.
+ * Storage server: a versioned file that several processes write. It can check the *fencing token*
+ * of each request and reject a token that is lower than one it has seen.
  */
 import type { Json } from '../../base/json.ts';
 import type { Address } from '../../base/names.ts';
@@ -13,13 +13,13 @@ export type Checks = 'nothing' | 'writes' | 'reads and writes';
 export type Storage = {
   readonly value: Json;
   readonly version: number;
-  /** The highest number that it has seen, in what it looks at. */
+  /** The highest token seen in the operations that are checked. */
   readonly highest: number;
   readonly checks: Checks;
 };
 
 interface Asked {
-  /** The number of the sender's lock. Left out: it has none. */
+  /** The sender's fencing token, if it has one. */
   readonly lock?: number;
   readonly replyTo: Address;
 }
@@ -57,7 +57,7 @@ function isOldWrite({ checks, highest }: Storage, { lock = 0 }: WriteRequest): b
   return checks !== 'nothing' && lock < highest;
 }
 
-/** Where only writes are looked at, a newer reader does not keep an older writer out. */
+/** If only writes are checked, a newer reader does not fence off an older writer. */
 function noteRead({ checks, highest }: Storage, { lock = 0 }: ReadRequest): Partial<Storage> {
   return checks === 'reads and writes' ? { highest: Math.max(highest, lock) } : {};
 }

@@ -1,8 +1,8 @@
-/** How a thread calls a lock of its process. */
+/** Lock calls, made by a thread to a lock in the same process. */
 import type { PartCall } from '../../kernel/effects.ts';
 import type { AcquireCall, ReleaseCall } from './messages.ts';
 
-/** Answered with a `result`; until then the thread does nothing else. */
+/** Blocks the thread until the lock returns a `result`. */
 export function acquire(
   name: string,
   type: AcquireCall['type'] = 'acquire',

@@ -1,11 +1,11 @@
-/** What becomes of a lock with each call, by the rules of its kind. */
+/** Lock transitions: the effect of each call under the rules of a lock type. */
 import type { PartCall } from '../../kernel/effects.ts';
 import { given, held, type Asked, type Lock, type LockRules } from './lock.ts';
 import { FOR_EVER, result, type AcquireCall, type ReleaseCall, type TimeOut } from './messages.ts';
 
-/** Those of which a chart makes its guards and updates. */
+/** Creates the guards and updates of the lock's state machine. */
 export function changing(rules: LockRules) {
-  /** Those who may go on are woken. */
+  /** Wakes the waiters that may proceed. */
   const notify = (lock: Lock): Lock => {
     const notified = rules.notified(lock);
     const waiting = lock.waiting.map((one) => {
@@ -59,7 +59,7 @@ export function askedIn({ from, type }: AcquireCall): Asked {
   return { thread: from, call: type };
 }
 
-/** The first that was notified and has not looked again. */
+/** Returns the first waiter that was notified and has not yet retried. */
 export function wokenIn({ waiting }: Lock): Asked {
   return waiting.find(({ woken }) => woken) ?? { thread: '', call: 'acquire' };
 }

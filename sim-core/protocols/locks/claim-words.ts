@@ -1,4 +1,4 @@
-/** The words of the claims about threads and their locks; judged in `claims.ts`. */
+/** Descriptions of the thread and lock claims, which `claims.ts` checks. */
 import type { ClaimWords } from '../../checkers/claim.ts';
 
 const PYTHON = 'Python documentation: threading';
@@ -7,7 +7,7 @@ const RWLOCK = 'RWLock, majid.info (2004)';
 export const WAITS_FOR_ITSELF: ClaimWords = {
   name: 'waits-for-itself',
   kind: 'never',
-  sentence: 'A thread waits for a lock that it holds itself.',
+  sentence: 'A thread waits for a lock that it already holds.',
   source: `${PYTHON}, Lock objects`,
 };
 
@@ -42,28 +42,28 @@ export const HALF_A_FILE: ClaimWords = {
 export const WRITER_STARVES: ClaimWords = {
   name: 'writer-starves',
   kind: 'never',
-  sentence: 'More than twice, a thread that asked later than a writer gets the lock before it.',
+  sentence: 'A waiting writer is overtaken by later requests more than twice.',
   source: 'Courtois, Heymans and Parnas, Concurrent Control with “Readers” and “Writers” (1971)',
 };
 
 export const READER_STARVES: ClaimWords = {
   name: 'reader-starves',
   kind: 'never',
-  sentence: 'More than twice, a writer that asked later than a reader gets the lock before it.',
+  sentence: 'A waiting reader is overtaken by later writers more than twice.',
   source: RWLOCK,
 };
 
 export const WRITER_ALONE: ClaimWords = {
   name: 'writer-alone',
   kind: 'always',
-  sentence: 'While a thread writes, no other reads or writes.',
+  sentence: 'While a thread writes, no other thread reads or writes.',
   source: RWLOCK,
 };
 
 export const UPDATE_LOST: ClaimWords = {
   name: 'update-lost',
   kind: 'never',
-  sentence: 'A thread writes over an update that it has not read.',
+  sentence: 'A thread overwrites an update that it has not read.',
   source: `${RWLOCK}: promote`,
   conflict: { is: 'silent', when: 'violated' },
 };
@@ -71,6 +71,6 @@ export const UPDATE_LOST: ClaimWords = {
 export const DEADLOCK: ClaimWords = {
   name: 'deadlock',
   kind: 'never',
-  sentence: 'Threads wait for each other in a circle.',
+  sentence: 'Threads wait for each other in a cycle.',
   source: 'Coffman, Elphick and Shoshani, System Deadlocks (1971)',
 };

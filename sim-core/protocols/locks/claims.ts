@@ -1,4 +1,4 @@
-/** Claims about threads and their locks. They read facts and operations alone. */
+/** Thread and lock claims. They read only facts and operations. */
 import { count } from '../../base/numbers-in-words.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
@@ -45,7 +45,7 @@ export function updateLost(): Claim {
   return lostUpdate(UPDATE_LOST);
 }
 
-/** So often a request may be overtaken, unless a lesson says otherwise. */
+/** Default limit on how many times a request may be overtaken. */
 const MOST = 2;
 
 export function writerStarves(most = MOST): Claim {
@@ -70,7 +70,7 @@ export function everyThreadEnds(): Claim {
     memory: { looksAt: ['begin', 'end'] },
     monitor() {
       const open = new Map<string, number>();
-      /** By process: where it died. Its threads have died with it. */
+      /** Index of the crash event, by process. A crash ends all threads of the process. */
       const deaths = new Map<string, number>();
       let done = 0;
       return {
@@ -85,12 +85,12 @@ export function everyThreadEnds(): Claim {
         kept: () => asData(keysOf(open)),
         verdict(run) {
           const [[thread = '', begun = -1] = []] = open;
-          if (done + open.size === 0) return holds('No thread had begun.', 0);
+          if (done + open.size === 0) return holds('No thread started.', 0);
           if (open.size === 0) return holds(`${count(done, 'turn')}, all finished.`, done);
           const [node = '', name = thread] = thread.split('/');
           const death = deaths.get(node);
           const witness = [begun, ...(death === undefined ? [] : [death])];
-          const why = death === undefined ? '' : ': its process died';
+          const why = death === undefined ? '' : ': its process crashed';
           const premises = done + open.size;
           return notYet(`${name} never finished its turn${why}.`, run, { witness, premises });
         },
@@ -99,7 +99,9 @@ export function everyThreadEnds(): Claim {
   };
 }
 
-/** A reader is given both lines of a file, which its writers make the same. */
+/**
+ * Detects torn reads. Writers write the same value to both lines, so a reader's lines must match.
+ */
 export function halfAFile(): Claim {
   return firstBreach(HALF_A_FILE, 'A reader got both lines from one writer', () => {
     const history = gatherHistory();

@@ -1,6 +1,6 @@
 /**
- * Locks inside a process: Python's `Lock` and `RLock`, the class `RWLock`, and three locks that
- * mend what is wrong with it. The threads of one node share them.
+ * In-process locks: Python's `Lock` and `RLock`, the class `RWLock`, and three locks that fix its
+ * problems. The threads of one node share them.
  */
 import type { Range } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
@@ -30,12 +30,12 @@ const KINDS = {
 
 export type LockKind = keyof typeof KINDS;
 
-/** Until a thread that was notified runs, in microseconds. */
+/** Delay until a notified thread runs, in microseconds. */
 const WAKES: Range = { low: 5, high: 50 };
 
-/** A lock as a part of a node: what it is called, and of which kind it is. */
+/** Creates a lock of the given kind as a part of a node. */
 export function lock(name: string, kind: LockKind): Part {
-  // Each kind has fields of its own, and no other code looks into them.
+  // Each kind has its own fields, which no other code reads.
   const rules = KINDS[kind] as unknown as LockRules;
   return definePart({
     name,
@@ -46,19 +46,19 @@ export function lock(name: string, kind: LockKind): Part {
   });
 }
 
-/** Of the thread that has just begun to wait. */
+/** Returns the timeout of the thread that has just started to wait. */
 function patienceIn({ waiting }: Lock): Range {
   const timeout = waiting.at(-1)?.timeout ?? 0;
   return { low: timeout, high: timeout };
 }
 
-/** What threads share, place by place, and what it holds at first. */
+/** Creates shared memory with the given initial value for each location. */
 export function memory(name: string, first: Readonly<Record<string, Json>>): Part {
   const machine = memoryChart(first);
   return definePart({ name, machine, timers: {}, durable: [], thread: name });
 }
 
-/** A process, with its threads and what they share. */
+/** Creates a process from its threads and the parts that they share. */
 export function process(name: string, parts: readonly Part[]): NodeSpec {
   return defineNode(name, 'processes', parts);
 }

@@ -1,4 +1,7 @@
-/** Calls answered as the real classes answer them, and the checkers see who is stuck. */
+/**
+ * Known-answer tests. Calls return what the real classes return, and the checkers find the stuck
+ * threads.
+ */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { acquire, release } from './index.ts';
@@ -58,7 +61,7 @@ describe('threading', () => {
     expect(reached.map((at, place) => threadWords(steps[place][0], at))).toEqual(answers);
   });
 
-  /** `A acquire 50ms`, `A try`, `A release`. */
+  /** Parses `A acquire 50ms`, `A try` or `A release`. */
   function stepIn(said) {
     const [thread, call, time] = said.split(' ');
     if (call === 'release') return { thread, asked: release('it') };

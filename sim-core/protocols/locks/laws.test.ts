@@ -1,4 +1,4 @@
-/** What every lock promises to threads that use it rightly, and where the kinds differ. */
+/** Lock properties: the guarantees of every lock under correct use, and how the kinds differ. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { acquire, release } from './index.ts';
@@ -9,14 +9,14 @@ const write = (thread) => ({ thread, asked: acquire('it', 'acquire_write') });
 const promote = (thread) => ({ thread, asked: acquire('it', 'promote') });
 const done = (thread) => ({ thread, asked: release('it') });
 
-/** Who has the lock, and who waits, after the last step. */
+/** Returns the holders and the waiters after the last step. */
 function after(kind, ...steps) {
   const { lock } = reachedBy(kind, steps).at(-1);
   const names = (threads) => threads.map(({ thread }) => thread).join(' ');
   return `${names(lock.holders)} | ${names(lock.waiting)}`;
 }
 
-describe('a reader that comes after a waiting writer', () => {
+describe('a reader that arrives after a waiting writer', () => {
   const story = [read('R1'), write('W'), read('R2')];
   it.each([
     ['RWLock', 'R1 | W R2'],
@@ -25,7 +25,7 @@ describe('a reader that comes after a waiting writer', () => {
   ])('%s', (kind, answer) => expect(after(kind, ...story)).toBe(answer));
 });
 
-describe('who is next after a writer, when a reader asked first', () => {
+describe('the next holder after a writer, when a reader was waiting first', () => {
   const story = [write('W1'), read('R1'), write('W2'), read('R2'), done('W1')];
   it.each([
     ['RWLock', 'W2 | R1 R2'],
@@ -34,7 +34,7 @@ describe('who is next after a writer, when a reader asked first', () => {
   ])('%s', (kind, answer) => expect(after(kind, ...story)).toBe(answer));
 });
 
-describe('a read inside a read, while a writer waits', () => {
+describe('a nested read while a writer waits', () => {
   const story = [read('R'), write('W'), read('R')];
   it.each([
     ['RWLock', 'R | W R'],
@@ -44,7 +44,7 @@ describe('a read inside a read, while a writer waits', () => {
   ])('%s', (kind, answer) => expect(after(kind, ...story)).toBe(answer));
 });
 
-it('promotes one reader before all writers, and refuses a second', () => {
+it('promotes one reader ahead of all writers and rejects a second', () => {
   const story = [read('A'), read('B'), write('W'), promote('A')];
   expect(after('one upgrader', ...story)).toBe('A B | W A');
   const refused = reachedBy('one upgrader', [...story, promote('B')]).at(-1);
@@ -52,14 +52,14 @@ it('promotes one reader before all writers, and refuses a second', () => {
   expect(after('one upgrader', ...story, promote('B'), done('B'))).toBe('A | W');
 });
 
-describe('whatever threads ask for', () => {
+describe('for any sequence of requests', () => {
   const THREADS = ['A', 'B', 'C', 'D'];
   const anyTurns = fc.array(
     fc.record({ thread: fc.constantFrom(...THREADS), reads: fc.boolean() }),
     { maxLength: 24 },
   );
 
-  /** Each thread acquires the lock, releases it, acquires it ...; one that waits does nothing. */
+  /** Each thread alternately acquires and releases the lock. A waiting thread skips its turn. */
   function played(kind, turns) {
     const steps = [];
     for (const { thread, reads } of turns) {
@@ -80,7 +80,7 @@ describe('whatever threads ask for', () => {
             const writers = lock.holders.filter(({ mode }) => mode === 'exclusive');
             expect(writers.length === 0 || lock.holders.length === 1).toBe(true);
             expect(lock.waiting.length === 0 || lock.holders.length > 0).toBe(true);
-            // Used rightly, none of them ever waits in a circle.
+            // With correct use, waiters never form a cycle.
             for (const { thread } of lock.waiting) expect(waits.cycleThrough(thread)).toBeNull();
           }
         }),

@@ -1,14 +1,14 @@
 /**
- * A lock that the threads of a process share. Its calls are no messages: they take no time, unless
- * the thread has to wait.
+ * Lock state machine, shared by the threads of a process. Calls are not messages, and take no time
+ * unless the thread has to wait.
  *
- *           acquire [may go on] / tell the thread
- *           acquire [may not]   / wait          release / notify those who may go on
+ *           acquire [available] / reply to the thread
+ *           acquire [otherwise] / wait          release / notify eligible waiters
  *   quiet ------------------------------------------------> waking
  *     ^                                                        | wakes: the first of them runs
- *     +----- [may go on] has it, [may not] waits again --------+
+ *     +----- [available] acquire, [otherwise] wait --- --------+
  *
- * Between being notified and running a little time passes. Another thread may take the lock then.
+ * A notified thread runs after a short delay, during which another thread may take the lock.
  */
 import type { AnyStateMachine } from 'xstate';
 import { call, chartOf, clearTimer, fact, setTimer, update, when } from '../../kernel/chart.ts';
@@ -20,7 +20,7 @@ import { stating } from './stating.ts';
 
 const { createMachine } = chartOf<Lock, AcquireCall | ReleaseCall | TimeOut>()('wakes');
 
-/** @param resource what the lock is called in facts */
+/** @param resource the lock's name in facts */
 export function lockChart(rules: LockRules, resource: string): AnyStateMachine {
   const after = changing(rules);
   const says = stating(rules, resource);
@@ -59,7 +59,7 @@ export function lockChart(rules: LockRules, resource: string): AnyStateMachine {
     states: {
       quiet: { always: { guard: when(isSomeWoken), target: 'waking' } },
       waking: {
-        // Its time was over before it ran.
+        // The notified thread timed out before it ran.
         always: { guard: when(isNoneWoken), target: 'quiet' },
         after: {
           wakes: [
@@ -81,7 +81,7 @@ export function lockChart(rules: LockRules, resource: string): AnyStateMachine {
   });
 }
 
-/** Python's own checks of the arguments. */
+/** Python's argument validation. */
 function isWrong(_lock: Lock, { blocking = true, timeout = FOR_EVER }: AcquireCall): boolean {
   return blocking ? timeout < 0 && timeout !== FOR_EVER : timeout !== FOR_EVER;
 }
@@ -121,7 +121,7 @@ function wokenTimeOut(lock: Lock): KeyedTimer {
   return { name: 'timeout', key: wokenIn(lock).thread };
 }
 
-/** Another thread was faster: it goes to the end of those who wait to be notified. */
+/** Another thread took the lock first, so the woken waiter moves to the back of the queue. */
 function waitAgain({ waiting }: Lock): Partial<Lock> {
   const woken = waiting.find((one) => one.woken);
   if (!woken) return {};

@@ -1,17 +1,17 @@
 /**
- * What all locks have in common: threads that have it, threads that wait for it in order, and rules
- * of its own about who may go on.
+ * Lock state shared by all lock types: the holders, an ordered queue of waiters, and the rules that
+ * decide who may proceed.
  */
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
 import { modeOf, type AcquireCall, type Mode } from './messages.ts';
 
 export type Lock<Fields = LockFields> = {
-  /** What the original's object holds: `locked`, or `owner` and `count`. */
+  /** Fields of the original Python object: `locked`, or `owner` and `count`. */
   readonly fields: Fields;
-  /** Who has it, as the threads themselves see it. Most locks do not know that. */
+  /** The holders, as the threads themselves see it. Most real locks do not track this. */
   readonly holders: readonly Holder[];
-  /** In the order in which they began to wait. */
+  /** Waiters in the order in which they started to wait. */
   readonly waiting: readonly Waiter[];
 };
 
@@ -20,43 +20,43 @@ type LockFields = { readonly [field: string]: Json };
 export type Holder = {
   readonly thread: string;
   readonly mode: Mode;
-  /** How often it has acquired it, and not yet released it. */
+  /** Number of acquisitions that the thread has not yet released. */
   readonly times: number;
 };
 
 export type Asked = {
   readonly thread: string;
   readonly call: AcquireCall['type'];
-  /** It does not ask for the first time: it waits, and looks again. */
+  /** True if the thread is already waiting and is checking the lock again. */
   readonly waits?: boolean;
 };
 
 export type Waiter = Asked & {
   readonly timeout: Micros;
-  /** It was notified, and looks again as soon as it runs. */
+  /** True if the thread was notified and will retry as soon as it runs. */
   readonly woken: boolean;
 };
 
-/** How a lock decides. Pure, and about its fields; the chart has the time and the threads. */
+/** Pure rules of a lock type, defined on its fields. The state machine handles time and threads. */
 export interface LockRules<Fields = LockFields> {
-  /** A lock that no thread has. */
+  /** Fields of a free lock. */
   readonly free: Fields;
-  /** Whether the thread may have it now. */
+  /** True if the thread may acquire the lock now. */
   mayGoOn(lock: Lock<Fields>, asked: Asked): boolean;
-  /** Its fields once the thread has it. */
+  /** Returns the fields after the thread acquires the lock. */
   acquire(fields: Fields, asked: Asked): Fields;
-  /** When the thread begins to wait, and when that is over, whether it has the lock or not. */
+  /** Called when the thread starts and stops waiting, whether or not it got the lock. */
   readonly wait?: (fields: Fields, asked: Asked) => Fields;
   readonly wake?: (fields: Fields, asked: Asked) => Fields;
-  /** Why this thread may not release it, as the exception says; '' if it may. */
+  /** Returns the exception text if this thread may not release the lock, or '' if it may. */
   readonly refuses?: (fields: Fields, thread: string) => string;
   release(fields: Fields): Fields;
   readonly demote?: (fields: Fields) => Fields;
-  /** Which of those that wait are notified when it has changed. */
+  /** Returns the waiters to notify after the lock changes. */
   notified(lock: Lock<Fields>): readonly Waiter[];
-  /** `promote` does not give the read lock up while it waits, and is refused to a second thread. */
+  /** `promote` keeps the read lock while it waits, and a second promotion is rejected. */
   readonly promotesOne?: true;
-  /** Whose requests go before one of this mode. Left out: none does. */
+  /** Requests that have priority over a request in this mode. Defaults to none. */
   readonly yields?: { readonly [mode in Mode]?: 'writers' | 'earlier requests' };
 }
 
@@ -64,18 +64,18 @@ export function holderOf({ holders }: Pick<Lock, 'holders'>, thread: string): Ho
   return holders.find((holder) => holder.thread === thread);
 }
 
-/** The thread has the lock, once more if it had it. */
+/** Returns the holders after an acquisition. An existing holder's count increases. */
 export function held({ holders }: Pick<Lock, 'holders'>, asked: Asked): readonly Holder[] {
   const { thread, call } = asked;
   const before = holderOf({ holders }, thread);
   const others = holders.filter((holder) => holder !== before);
   const mode = before?.mode === 'exclusive' ? 'exclusive' : modeOf(call);
-  // A reader that is promoted has one lock, and not two.
+  // A promoted reader holds one lock, not two.
   const times = call === 'promote' ? 1 : (before?.times ?? 0) + 1;
   return [...others, { thread, mode, times }];
 }
 
-/** The thread gives back one of those that it has. One that has none takes it from no other. */
+/** Returns the holders after one release. A release by a non-holder changes nothing. */
 export function given({ holders }: Pick<Lock, 'holders'>, thread: string): readonly Holder[] {
   return holders.flatMap((holder) => {
     if (holder.thread !== thread) return [holder];

@@ -1,6 +1,6 @@
 /**
- * What the threads of a process have in common: a file, a counter. Each place is read or written at
- * once; several places take several calls, and anything may happen in between.
+ * Shared memory of a process, such as a file or a counter. Access to one location is atomic.
+ * Accessing several locations takes several calls, which other threads can interleave with.
  */
 import type { Json } from '../../base/json.ts';
 import { call, chartOf, update, when } from '../../kernel/chart.ts';
@@ -23,7 +23,7 @@ interface WriteCall extends Omit<ReadCall, 'type'> {
   readonly value: Json;
 }
 
-/** What a place holds, after the call. */
+/** Contents of a location after the call. */
 export interface Loaded {
   readonly type: 'result';
   readonly value: Json;
@@ -51,7 +51,9 @@ export function memoryChart(first: Readonly<Record<string, Json>>) {
   });
 }
 
-/** Where a writer writes the same everywhere, one who reads now sees that it has not finished. */
+/**
+ * True if the locations differ. Writers write one value everywhere, so a write is then incomplete.
+ */
 function isMixed({ places }: Memory): boolean {
   return new Set(Object.values(places).map(({ value }) => value)).size > 1;
 }

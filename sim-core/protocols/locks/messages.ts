@@ -1,50 +1,50 @@
 /**
- * What a thread asks of a lock, and what it is told. The names are those of Python's `threading`,
- * and of the class RWLock (2004) that the Python community passes on.
+ * Lock calls and results. The names come from Python's `threading` and from the class RWLock
+ * (2004), which is widely copied in the Python community.
  */
 import type { Micros } from '../../base/time.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 
-/** A call that may wait. Answered with a result, once the thread has the lock or gives up. */
+/** A call that may block. It returns a result when the thread gets the lock or gives up. */
 export interface AcquireCall {
   readonly type: 'acquire' | 'acquire_read' | 'acquire_write' | 'promote';
-  /** The part that calls: a thread. */
+  /** Name of the calling thread's part. */
   readonly from: string;
-  /** Usual: yes. */
+  /** Defaults to true. */
   readonly blocking?: boolean;
-  /** In microseconds. Usual: −1, for ever. */
+  /** In microseconds. Defaults to −1, which waits forever. */
   readonly timeout?: Micros;
 }
 
-/** A call that never waits. */
+/** A call that never blocks. */
 export interface ReleaseCall {
   readonly type: 'release' | 'demote';
   readonly from: string;
 }
 
-/** What a call returns, or raises. */
+/** The return value or exception of a call. */
 export interface Result {
   readonly type: 'result';
-  /** Whether the thread has what it asked for. */
+  /** True if the call succeeded. */
   readonly acquired: boolean;
   /** `RuntimeError: release unlocked lock`; '' if nothing was raised. */
   readonly error: string;
 }
 
-/** As long as a thread would wait has passed; `key` is its name. */
+/** A thread's timeout has expired. `key` is the thread's name. */
 export interface TimeOut {
   readonly type: 'timeout';
   readonly key: string;
 }
 
-/** Of a `timeout`: no end. */
+/** The `timeout` value that waits forever. */
 export const FOR_EVER = -1;
 
 export function result(thread: string, acquired: boolean, error = ''): PartCall {
   return { part: thread, type: 'result', payload: { acquired, error } };
 }
 
-/** Two threads or more may share a lock that is acquired for reading. */
+/** Several threads may share a lock that is acquired for reading. */
 export type Mode = 'shared' | 'exclusive';
 
 export function modeOf(call: AcquireCall['type']): Mode {

@@ -1,10 +1,10 @@
 /**
- * `threading.Lock` and `threading.RLock` of CPython. Which of several waiters is next is not
- * promised; here it is the one that has waited longest, unless another thread is faster.
+ * CPython's `threading.Lock` and `threading.RLock`. Python does not specify which waiter is next.
+ * Here it is the longest waiter, unless another thread takes the lock first.
  */
 import type { LockRules } from './lock.ts';
 
-/** It has no owner: every thread may release it, and one that takes it twice waits for itself. */
+/** Has no owner. Any thread may release it, and a thread that acquires it twice deadlocks. */
 export const LOCK: LockRules<{ readonly locked: boolean }> = {
   free: { locked: false },
   mayGoOn: ({ fields }) => !fields.locked,
@@ -14,7 +14,7 @@ export const LOCK: LockRules<{ readonly locked: boolean }> = {
   notified: ({ waiting }) => waiting.slice(0, 1),
 };
 
-/** It knows its owner, and is free when that has released it as often as it acquired it. */
+/** Tracks its owner, and is free once the owner has released it as many times as it acquired it. */
 export const RLOCK: LockRules<{ readonly owner: string | null; readonly count: number }> = {
   free: { owner: null, count: 0 },
   mayGoOn: ({ fields: { owner } }, { thread }) => owner === null || owner === thread,

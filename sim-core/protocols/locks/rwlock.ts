@@ -1,9 +1,9 @@
 /**
- * RWLock: many readers or one writer. `rwlock` is the number of readers, or −1 for a writer; it
- * does not know who they are. A writer that waits keeps new readers out.
+ * RWLock: many readers or one writer. `rwlock` is the number of readers, or −1 for a writer. The
+ * lock does not track which threads hold it. A waiting writer blocks new readers.
  *
- * The class was published in 2004 on majid.info, and is in many projects today. The other locks of
- * this file differ from it in who goes first.
+ * The class was published in 2004 on majid.info and appears in many projects. The other locks in
+ * this file differ from it only in priority.
  */
 import { holderOf, type Asked, type Lock, type LockRules, type Waiter } from './lock.ts';
 import { modeOf } from './messages.ts';
@@ -17,7 +17,7 @@ export const RWLOCK: LockRules<RWLock> = {
   acquire: ({ rwlock, writers_waiting }, asked) => {
     return { rwlock: isRead(asked) ? rwlock + 1 : -1, writers_waiting };
   },
-  // `promote` gives its read lock up first, and then waits like any writer.
+  // `promote` releases its read lock first and then waits like any writer.
   wait: ({ rwlock, writers_waiting }, asked) =>
     isRead(asked)
       ? { rwlock, writers_waiting }
@@ -36,7 +36,7 @@ export const RWLOCK: LockRules<RWLock> = {
   yields: { shared: 'writers' },
 };
 
-/** A writer waits until there is no reader: the first of the two problems of Courtois et al. */
+/** A writer waits until there are no readers. This is problem 1 of Courtois et al. */
 export const READERS_FIRST: LockRules<RWLock> = {
   ...RWLOCK,
   mayGoOn: (lock, asked) => (isRead(asked) ? lock.fields.rwlock >= 0 : RWLOCK.mayGoOn(lock, asked)),
@@ -48,7 +48,7 @@ export const READERS_FIRST: LockRules<RWLock> = {
   yields: {},
 };
 
-/** One queue for all: those at its head who can share the lock enter together. */
+/** One FIFO queue. Consecutive readers at its head enter together. */
 export const FAIR: LockRules<RWLock> = {
   ...RWLOCK,
   mayGoOn: (lock, asked) => isNext(lock, asked) && RWLOCK.mayGoOn(alone(lock), asked),
@@ -61,7 +61,7 @@ export const FAIR: LockRules<RWLock> = {
   yields: { shared: 'earlier requests', exclusive: 'earlier requests' },
 };
 
-/** Reads may be nested: a thread that reads already passes a writer that waits. */
+/** Allows nested reads: a thread that is already reading overtakes a waiting writer. */
 export const REENTRANT_READS: LockRules<RWLock> = {
   ...RWLOCK,
   mayGoOn: (lock, asked) =>
@@ -70,8 +70,8 @@ export const REENTRANT_READS: LockRules<RWLock> = {
 };
 
 /**
- * One reader at a time may wait to be promoted. It keeps its read lock and goes before all writers,
- * so that what it has read still stands when it writes. A second one is refused.
+ * Allows one pending promotion and rejects a second. The reader keeps its read lock and goes ahead
+ * of all writers, so the value that it read is still current when it writes.
  */
 export const ONE_UPGRADER: LockRules<RWLock> = {
   ...RWLOCK,
@@ -105,19 +105,21 @@ function isWriter(asked: Waiter): boolean {
   return !isRead(asked);
 }
 
-/** The read lock that a thread gives up to be promoted; once it waits, it has done so. */
+/** Returns the number of read locks that a promotion still has to release: 0 once it is waiting. */
 function givenUp({ call, waits }: Asked): number {
   return call === 'promote' && !waits ? 1 : 0;
 }
 
-/** Whether no earlier request is in the way of this one. */
+/** True if no earlier request blocks this one. */
 function isNext({ waiting }: Lock<RWLock>, asked: Asked): boolean {
   const place = waiting.findIndex(({ thread }) => thread === asked.thread);
   const earlier = place < 0 ? waiting : waiting.slice(0, place);
   return isRead(asked) ? !earlier.some(isWriter) : earlier.length === 0;
 }
 
-/** As if it were the only one that waits: its place in the queue has been looked at. */
+/**
+ * Returns the lock without waiting writers, for a request whose queue position was already checked.
+ */
 function alone(lock: Lock<RWLock>): Lock<RWLock> {
   return { ...lock, fields: { ...lock.fields, writers_waiting: 0 } };
 }

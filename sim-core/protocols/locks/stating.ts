@@ -1,13 +1,13 @@
-/** What a lock says about those that have it and those that wait. */
+/** Lock facts, which report the holders and waiters of a lock. */
 import type { Fact } from '../../kernel/facts.ts';
 import { askedIn, wokenIn } from './changing.ts';
 import { holderOf, type Asked, type Lock, type LockRules } from './lock.ts';
 import { modeOf, type AcquireCall, type ReleaseCall, type TimeOut } from './messages.ts';
 
-/** @param resource what the lock is called */
+/** @param resource the lock's name */
 export function stating(rules: LockRules, resource: string) {
   const share = ({ thread, call }: Asked) => ({ resource, by: thread, mode: modeOf(call) });
-  /** A thread that has it already has it no more than before. */
+  /** Acquiring a lock that the thread already holds reports no new fact. */
   const holds = (lock: Lock, asked: Asked): readonly Fact[] => {
     const mine = holderOf(lock, asked.thread);
     const isNew = mine === undefined || (mine.mode === 'shared' && modeOf(asked.call) !== 'shared');

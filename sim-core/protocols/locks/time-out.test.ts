@@ -1,4 +1,4 @@
-/** A thread whose time is over just when it has been notified, and has not run yet. */
+/** Timeout race: a thread times out after it was notified but before it runs. */
 import { expect, it } from 'vitest';
 import { readState, standardStepper } from '../../kernel/stepper.ts';
 import { lockChart } from './lock.machine.ts';
@@ -7,8 +7,8 @@ import { LOCK } from './python.ts';
 const START = { self: { node: 'process', part: 'lock' }, key: '', opened: {} };
 
 it.each([
-  ['the next one does', ['A', 'B', 'C'], ['A true', 'A true', 'B false', 'C true']],
-  ['it stays free', ['A', 'B'], ['A true', 'A true', 'B false']],
+  ['the next waiter gets it', ['A', 'B', 'C'], ['A true', 'A true', 'B false', 'C true']],
+  ['the lock stays free', ['A', 'B'], ['A true', 'A true', 'B false']],
 ])('does not get the lock: %s', (_, threads, answers) => {
   const [stepper, chart] = [standardStepper(), lockChart(LOCK, 'lock')];
   let { state } = stepper.start(chart, START);

@@ -1,7 +1,7 @@
 /**
- * The client library (redis-py) in a process. Each part that calls has a connection of its own, so
- * none waits for another one's answer. If the server cannot be reached, the call fails at once; if
- * the connection breaks while it waits, it fails as well, and may have been carried out.
+ * Redis client library (redis-py). Each calling part has its own connection, so no part waits for
+ * another's reply. A call fails immediately if the server is unreachable. It also fails if the
+ * connection breaks while it waits, in which case the command may have been executed.
  */
 import type { Json } from '../../base/json.ts';
 import { address, type NodeId } from '../../base/names.ts';
@@ -12,14 +12,16 @@ import type { CommandCall, LinkChange, Replied } from './messages.ts';
 
 export type Client = {
   readonly self: string;
-  /** Where it connects: the first, and after a failure the next one. */
+  /**
+   * Servers to connect to. The client starts with the first and moves to the next after a failure.
+   */
   readonly servers: readonly NodeId[];
   readonly place: number;
-  /** Those that cannot be reached now. */
+  /** Servers that are currently unreachable. */
   readonly down: readonly NodeId[];
-  /** How many commands it has sent, in all lives of its process. */
+  /** Number of commands sent, across all restarts of the process. */
   readonly sent: number;
-  /** By request: the part that waits for the answer. */
+  /** The part that waits for the reply, by request id. */
   readonly pending: { readonly [request: string]: string };
 };
 
@@ -42,7 +44,7 @@ export const clientChart = createMachine({
   },
 });
 
-/** Requests of an earlier life must not share a name with those of this one. */
+/** Request ids must not be reused after a restart. */
 const LIVES = 100_000;
 
 function initialClient({ self, opened, lives = 0 }: PartInput): Client {
@@ -114,7 +116,7 @@ function regain({ down }: Client, { peer }: LinkChange): Partial<Client> {
   return { down: down.filter((one) => one !== peer) };
 }
 
-/** The next call goes to the next server, if there is one. */
+/** Sends the next call to the next server, if there is one. */
 function tryNext({ servers, place }: Client): Partial<Client> {
   return { place: (place + 1) % servers.length };
 }

@@ -1,7 +1,4 @@
-/**
- * Commands of Redis 7 under their own names, as far as the lessons need them. A command is one
- * step: nothing comes between what it reads and what it writes.
- */
+/** Redis 7 commands, limited to those that the lessons need. Each command is atomic. */
 import type { Json } from '../../base/json.ts';
 
 export type Command =
@@ -10,9 +7,9 @@ export type Command =
       readonly type: 'SET';
       readonly key: string;
       readonly value: string;
-      /** Only if there is no such key. */
+      /** Sets the key only if it does not exist. */
       readonly NX?: true;
-      /** It is gone after so many milliseconds. */
+      /** Time to live in milliseconds. */
       readonly PX?: number;
     }
   | { readonly type: 'SETNX'; readonly key: string; readonly value: string }
@@ -27,7 +24,7 @@ export type Command =
   | { readonly type: 'HLEN' | 'HKEYS' | 'HGETALL'; readonly key: string }
   | { readonly type: 'HMGET'; readonly key: string; readonly fields: readonly string[] }
   | {
-      /** A script, by the name that it was loaded under. */
+      /** Runs a script, identified by the name that it was loaded under. */
       readonly type: 'EVAL';
       readonly script: string;
       readonly keys: readonly string[];
@@ -37,14 +34,14 @@ export type Command =
 
 export type CommandName = Command['type'];
 
-/** An error begins with its code, as in Redis: `WRONGTYPE`, `ERR`. */
+/** As in Redis, an error starts with its code, such as `WRONGTYPE` or `ERR`. */
 export type Reply = Exclude<Json, object> | readonly Json[] | { readonly error: string };
 
 export function isError(reply: Reply): reply is { readonly error: string } {
   return typeof reply === 'object' && reply !== null && 'error' in reply;
 }
 
-/** Commands that may change something: a copy takes them from its master alone. */
+/** Commands that may modify data. A replica accepts them only from its master. */
 const WRITES: ReadonlySet<string> = new Set<CommandName>([
   ...(['SET', 'SETNX', 'DEL', 'INCR', 'PEXPIRE', 'HSET', 'HDEL', 'EVAL', 'FLUSHDB'] as const),
 ]);

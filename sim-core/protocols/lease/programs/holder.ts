@@ -1,10 +1,10 @@
 /**
- * A process that adds one to a number in a file, while it has a lock in Redis. It looks at no
- * clock: whether its lease is over while it works, it does not know.
+ * Lease holder: a process that increments a number in a file while it holds a Redis lock. It never
+ * reads a clock, so it does not know if its lease expires while it works.
  *
  *   resting --> taking --> (numbering) --> reading --> thinking --> writing --> releasing
- *                ^  | refused                  | refused            | refused
- *                +--+ again later              +--------------------+--> turned away
+ *                ^  | rejected                 | rejected           | rejected
+ *                +--+ retry later              +--------------------+--> turned away
  */
 import type { Range } from '../../../base/integers.ts';
 import type { Fact } from '../../../kernel/facts.ts';
@@ -14,19 +14,19 @@ import { redis } from '../../redis/index.ts';
 import { readFile, writeFile } from '../storage-client.machine.ts';
 
 export interface Holding {
-  /** In milliseconds; null: the lock stays until it is removed. */
+  /** Lease duration in milliseconds, or null if the lock never expires. */
   readonly lease: number | null;
-  /** Where its number comes from: none, a second command, or the script that takes the lock. */
+  /** Source of the fencing token: none, a second command, or the script that acquires the lock. */
   readonly numbered: 'no' | 'in a second command' | 'with the lock';
   readonly turns: number;
 }
 
-/** Before each turn; before it asks again; from reading to writing; before a second command. */
+/** Delays before each turn, before a retry, between read and write, and before a second command. */
 export type HoldingPace = Readonly<Record<'rest' | 'again' | 'work' | 'moment', Range>>;
 
 type Memory = {
   readonly turn: number;
-  /** The lock's. */
+  /** The fencing token. */
   readonly number: number;
   readonly count: number;
 };
@@ -50,7 +50,7 @@ export function holder(name: string, holding: Holding, timers: HoldingPace): Par
 
 type States = Readonly<Record<string, ProgramState<Memory, Result>>>;
 
-/** How it gets the lock and its number, and gives the lock back. */
+/** States that acquire the lock and its token, and release the lock. */
 function withLock(name: string, { lease, numbered, turns }: Holding): States {
   const isNumbered = numbered === 'with the lock';
   const PX = lease === null ? {} : { PX: lease };
@@ -98,7 +98,7 @@ function withLock(name: string, { lease, numbered, turns }: Holding): States {
   };
 }
 
-/** What it does with the file, while it takes the lock to be its own. */
+/** States that read and write the file while the process believes that it holds the lock. */
 function withFile(name: string): States {
   return {
     reading: asks<Memory, Result>(

@@ -1,9 +1,9 @@
 /**
- * A thread that needs two locks at a time: it moves something from one account to another. It
- * acquires the first, then the second, and gives both back.
+ * Transfer thread, which needs two locks to move money between accounts. It acquires the first,
+ * then the second, and releases both.
  *
  *   resting --> first (blocked) --> holding one --> second (blocked) --> working --> giving back
- *                  ^                                   | refused [does not block]
+ *                  ^                                   | taken [non-blocking]
  *                  +--- backing off <--- letting go <--+
  */
 import type { Range } from '../../../base/integers.ts';
@@ -13,14 +13,16 @@ import { acquire, release } from '../calls.ts';
 import { blocksFor, thread, type Told } from './thread.ts';
 
 export interface Both {
-  /** In the order in which it acquires them. */
+  /** Locks in acquisition order. */
   readonly locks: readonly [string, string];
-  /** Whether it waits for the second one, or lets go of the first and tries again later. */
+  /**
+   * If the second lock is taken, the thread either waits or releases the first and retries later.
+   */
   readonly onTaken: 'waits' | 'lets go';
   readonly turns: number;
 }
 
-/** Before each turn; between the two locks; with both; before it tries again. */
+/** Delays before each turn, between the two locks, while holding both, and before a retry. */
 export type BothPace = Readonly<Record<'rest' | 'between' | 'work' | 'again', Range>>;
 
 type Memory = { readonly turn: number };

@@ -1,6 +1,6 @@
 /**
- * A function that holds a lock calls another one that acquires it, too. The decision record's
- * example:
+ * Nested locking: a function that holds a lock calls another that also acquires it. The example
+ * comes from the decision record:
  *
  *     with lock:
  *         print("Got the lock once.")
@@ -15,12 +15,12 @@ import { blocksFor, thread } from './thread.ts';
 
 export interface Nesting {
   readonly lock: string;
-  /** How often it acquires the lock, and how often it releases it. */
+  /** Number of times the thread acquires and releases the lock. */
   readonly acquires: 1 | 2;
   readonly releases: 1 | 2;
 }
 
-/** Before it begins; while it works. */
+/** Delays before the thread starts and while it works. */
 export type NestingPace = Readonly<Record<'rest' | 'work', Range>>;
 
 export function nested(

@@ -1,6 +1,6 @@
 /**
- * Threads that read a file of two lines, and threads that write one. Neither can be done in one
- * step, so a reader may see one line of the old file and one of the new.
+ * Reader and writer threads for a two-line file. Neither operation is atomic, so a reader may see
+ * one line of the old file and one of the new.
  */
 import type { Range } from '../../../base/integers.ts';
 import type { Json } from '../../../base/json.ts';
@@ -11,13 +11,13 @@ import { acquire, release } from '../calls.ts';
 import { blocksFor, read, thread, write, type Told } from './thread.ts';
 
 export interface Sharing {
-  /** The lock; null: none of them takes one. */
+  /** Name of the lock, or null if the threads take no lock. */
   readonly lock: string | null;
   readonly file: string;
   readonly turns: number;
 }
 
-/** Before each turn, and between the two lines. */
+/** Delays before each turn and between the two lines. */
 export type SharingPace = Readonly<Record<'rest' | 'line', Range>>;
 
 type Memory = { readonly turn: number; readonly first: Json; readonly second: Json };
@@ -49,7 +49,7 @@ export function reader(name: string, sharing: Sharing, timers: SharingPace): Par
   });
 }
 
-/** What it writes is a word of its own, the same in both lines: `W2`, in its second turn. */
+/** Writes a unique value to both lines, such as `W.2` in the second turn of W. */
 export function writer(name: string, sharing: Sharing, timers: SharingPace): Part {
   const { states, leaves } = turn('write', 'writing', sharing, () => ({ outcome: 'ok' }));
   const { file } = sharing;
@@ -69,11 +69,11 @@ export function writer(name: string, sharing: Sharing, timers: SharingPace): Par
 
 interface Turn {
   readonly states: Readonly<Record<string, ProgramState<Memory, Told>>>;
-  /** Where it goes when it has read or written all. */
+  /** Transitions to take after the last line is read or written. */
   readonly leaves: readonly Path<Memory, Told>[];
 }
 
-/** It rests, gets the lock, does something, and gives the lock back. */
+/** Creates the states of one turn: rest, acquire the lock, read or write, and release the lock. */
 function turn(
   what: 'read' | 'write',
   first: string,
@@ -100,7 +100,7 @@ function turn(
   };
 }
 
-/** Both lines: `W.1 W.1`, or what was torn apart. */
+/** Returns both lines, such as `W.1 W.1`. They differ after a torn read. */
 function readWords({ first, second }: Memory): End {
   return { outcome: 'ok', value: `${String(first)} ${String(second)}` };
 }

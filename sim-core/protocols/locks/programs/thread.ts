@@ -1,4 +1,4 @@
-/** A thread of a process: a program that has a lane of its own, and blocks where it waits. */
+/** Thread: a program that has its own lane and is shown as blocked while it waits. */
 import type { Json } from '../../../base/json.ts';
 import type { Part } from '../../../kernel/part.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
@@ -6,14 +6,14 @@ import { asks, programPart, type Program, type Target } from '../../program/inde
 import type { Loaded } from '../memory.machine.ts';
 import type { Result } from '../messages.ts';
 
-/** What a lock returns, and what memory holds. */
+/** Result of a call to a lock or to shared memory. */
 export type Told = Result & Loaded;
 
 export function thread<Memory extends object>(name: string, program: Program<Memory, Told>): Part {
   return { ...programPart(program), name, thread: name };
 }
 
-/** A call that returns when the thread has the lock. Until then it does nothing else. */
+/** A call that blocks the thread until it gets the lock. */
 export function blocksFor<Memory>(call: PartCall, ...ways: readonly Target<Memory, Told>[]) {
   return { ...asks(() => call, ...ways), blocks: true } as const;
 }

@@ -1,9 +1,9 @@
 /**
- * A thread that reads a counter, works something out, and adds one to it. It has a read lock, and
- * needs to write.
+ * Upgrading thread. It reads a counter under a read lock, computes, and then needs the write lock
+ * to add one.
  *
  *   promotes         reading --> thinking --> promoting (blocked) --> writing --> leaving
- *                       ^                        | refused
+ *                       ^                        | rejected
  *                       +------- letting go <----+
  *   releases first   reading --> thinking --> letting go --> acquiring to write --> writing
  */
@@ -17,11 +17,11 @@ import { blocksFor, read, thread, write, type Told } from './thread.ts';
 export interface Upgrading {
   readonly lock: string;
   readonly counter: string;
-  /** Whether it keeps its read lock until it may write, or gives it back and asks anew. */
+  /** The thread either promotes its read lock, or releases it and then requests the write lock. */
   readonly by: 'promote' | 'release';
 }
 
-/** Before it begins; while it works out what to write, and writes it; before it tries again. */
+/** Delays before the thread starts, while it computes, while it writes, and before a retry. */
 export type UpgradingPace = Readonly<Record<'rest' | 'think' | 'change' | 'again', Range>>;
 
 type Memory = { readonly count: number };

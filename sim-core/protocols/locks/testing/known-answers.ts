@@ -1,6 +1,6 @@
 /**
- * What the real classes were seen to do: CPython 3.11.7, one call after the other, each once all
- * threads were at rest.
+ * Observed behaviour of the real classes on CPython 3.11.7. Calls were made one at a time, each
+ * after all threads had settled.
  */
 
 export interface Sequence {
@@ -8,7 +8,7 @@ export interface Sequence {
   readonly steps: readonly (readonly string[])[];
 }
 
-/** A name, and below it a line for each call, in columns. */
+/** Parses a table in which each sequence has a name followed by one line of columns per call. */
 export function sequencesIn(table: string): readonly Sequence[] {
   return table
     .split(/\n(?= {2}\S)/)
@@ -20,8 +20,8 @@ export function sequencesIn(table: string): readonly Sequence[] {
 }
 
 /**
- * Of `RWLock`: the call; `rwlock` and `writers_waiting`; what the threads do. *Stuck*: no call that
- * a correct program could still make frees those who wait.
+ * `RWLock` results. The columns are the call, `rwlock` and `writers_waiting`, and the state of the
+ * threads. *Stuck* means that no call that a correct program could still make frees the waiters.
  */
 export const RWLOCK_ANSWERS = `
   two readers share
@@ -116,7 +116,7 @@ export const RWLOCK_ANSWERS = `
     P read       1 0  reading P
     P read       2 0  reading P 2 times
     P promote    1 1  reading P; waiting P; stuck
-  promote without a read lock: waits for ever
+  promote without a read lock: waits forever
     X promote   -1 1  waiting X; stuck
   demote lets readers in
     W write     -1 0  writing W
@@ -154,8 +154,8 @@ export const RWLOCK_ANSWERS = `
 `;
 
 /**
- * Of `Lock` and `RLock`: the call, where `try` does not block; whether it is locked, and by which
- * thread how often; what the call returns or raises.
+ * `Lock` and `RLock` results. The columns are the call (`try` is non-blocking), the lock's state or
+ * its owner and count, and the return value or exception.
  */
 export const PYTHON_ANSWERS = `
   Lock: nested acquire waits for itself
@@ -165,7 +165,7 @@ export const PYTHON_ANSWERS = `
     A acquire       locked  true
     A acquire       locked  waits
     B release       locked  ok, then A
-  Lock: try and time-out
+  Lock: try and timeout
     A acquire       locked  true
     B try           locked  false
     B acquire 50ms  locked  false

@@ -1,4 +1,6 @@
-/** Threads of one process that call a lock, one after the other, and what came of it. */
+/**
+ * Lock test harness. Threads of one process call a lock in sequence, and the results are recorded.
+ */
 import { WaitFor } from '../../../checkers/waiting/wait-for.ts';
 import type { TraceEvent } from '../../../kernel/event.ts';
 import { defineNode } from '../../../kernel/part.ts';
@@ -7,7 +9,7 @@ import { acting, playNodes } from '../../zeromq/testing/puppet.ts';
 import { lock, type LockKind } from '../index.ts';
 import type { Lock } from '../lock.ts';
 
-/** What a thread asks of the lock, which is called `it`. */
+/** A thread's call to the lock, which is named `it`. */
 export interface Step {
   readonly thread: string;
   readonly asked: PartCall;
@@ -15,7 +17,7 @@ export interface Step {
 
 export interface Reached {
   readonly lock: Lock;
-  /** What calls returned in this step, by thread. */
+  /** Results returned in this step, by thread. */
   readonly results: readonly (readonly [thread: string, result: Told])[];
   readonly waits: WaitFor;
 }
@@ -25,10 +27,10 @@ interface Told {
   readonly error: string;
 }
 
-/** Between two steps, in milliseconds: all threads are at rest again, and no time-out is left. */
+/** Milliseconds between steps: long enough for all threads to settle and all timeouts to fire. */
 const APART = 100;
 
-/** After each step. */
+/** Runs the steps and returns a snapshot after each. */
 export function reachedBy(kind: LockKind, steps: readonly Step[]): readonly Reached[] {
   const names = [...new Set(steps.map(({ thread }) => thread))];
   const threads = names.map((name) => {
