@@ -13,7 +13,17 @@ export const FAMILY: Family = {
   guide: {
     words: {
       of: [],
-      states: { having: 'holds it' },
+      states: {
+        having: 'holds it',
+        looking: 'reading',
+        resting: 'waiting',
+        elsewhere: 'waiting',
+        asking: 'calling',
+        closingForAnother: 'closing to reopen',
+        parted: 'left the ring',
+      },
+      timers: { again: 'retry', rest: 'wait' },
+      messages: { migrant: 'transfer' },
       says: {
         get_stream: 'get_stream {alias} from {offset}',
         remove_if: 'remove_if {alias}={comparand}',
@@ -25,6 +35,10 @@ export const FAMILY: Family = {
     },
     keeps: [{ shape: 'entries', part: 'store', ring: 'ring', title: 'Store' }],
     claims: {
+      'store-is-linearizable': 'the store is linearizable',
+      'one-successful-put-per-alias': 'only one put of a key succeeds',
+      'conflict-refused': 'a conflicting call is rejected',
+      'every-change-arrives': 'every change is read',
       'sessions-are-kept': 'each client reads its own writes, in order',
       'exactly-once': 'each call is executed exactly once',
       'overwrites-only-what-it-saw': 'a swap replaces only the value it expected',
@@ -51,7 +65,7 @@ export const FAMILY: Family = {
       'never-two-successful-puts': 'no put succeeds while the entry exists',
     },
     happened: {
-      'silent-conflict': 'A conflict went unreported',
+      'silent-conflict': 'A silent conflict occurred',
       overtaken: 'An older write overtook a newer one',
       'update-lost': 'An update was lost',
       'lost-silently': 'An update was lost silently',
@@ -80,7 +94,7 @@ export const FAMILY: Family = {
       'store-is-linearizable': 'The store is not linearizable',
     },
     didNotHappen: {
-      'silent-conflict': 'No conflict went unreported',
+      'silent-conflict': 'No silent conflict occurred',
       overtaken: 'No older write overtook a newer one',
       'update-lost': 'No update was lost',
       'lost-silently': 'No update was lost silently',

@@ -333,7 +333,7 @@ describe('a claim', () => {
     const asked = [calls('A#1', 'get', 'car'), ends('A#1', '?')];
     expect(judged(linearizable(), asked)).toMatchObject({
       outcome: 'holds',
-      sentence: 'No call was answered: there is nothing to explain.',
+      sentence: 'No call got a response, so there is nothing to check.',
     });
   });
 

@@ -21,5 +21,5 @@ export const ANSWERED_IN_THE_END: ClaimWords = {
   name: 'answered-in-the-end',
   kind: 'eventually',
   sentence: 'Every client later reads its entry and gets a reply.',
-  source: 'ensures that the other claims do not hold vacuously',
+  source: 'so that no claim holds because nothing happened',
 };

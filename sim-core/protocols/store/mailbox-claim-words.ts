@@ -13,5 +13,5 @@ export const EVERY_LETTER_IS_POSTED: ClaimWords = {
   name: 'every-letter-is-posted',
   kind: 'eventually',
   sentence: 'Every sender gets confirmation that its letter is in the mailbox.',
-  source: 'ensures that the other claims do not hold vacuously',
+  source: 'so that no claim holds because nothing happened',
 };

@@ -23,7 +23,7 @@ export const EVERYBODY_LOOKS: ClaimWords = {
   name: 'everybody-looks',
   kind: 'eventually',
   sentence: 'Every client has all its writes acknowledged and then reads the entry.',
-  source: 'ensures that the other claims do not hold vacuously',
+  source: 'so that no claim holds because nothing happened',
 };
 
 /** Time from the first write to the last reply. */

@@ -1,4 +1,4 @@
-/** Cases that stories and random lives seldom reach. `car` is at 63 993, and N1 has it. */
+/** Tests cases that stories and random runs rarely reach. `car` has id 63,993, and N1 owns it. */
 import { describe, expect, it } from 'vitest';
 import { answersDue, dropAnswers } from './replicas.ts';
 import { initialShard, place, type Held, type Shard } from './shard.ts';
@@ -15,7 +15,7 @@ const placed = {
   successors,
 } as const;
 
-/** One of three nodes that have `car`, in this version. */
+/** Creates one of three nodes that hold `car`, at the given version. */
 function shard(version: number, more: Partial<Shard>): Shard {
   const input = { peers: [], restored: null, key: '', opened: {} };
   const self = { node: 'N1', part: 'store' };
@@ -28,27 +28,27 @@ function shard(version: number, more: Partial<Shard>): Shard {
   return { ...initial, owns, successors, entries, versions: { car: version }, ...more };
 }
 
-describe('an answer that waits', () => {
+describe('a held reply', () => {
   const answer = { error: null, content: null };
   const held: Held[] = [{ to: 'A', request: 'A#1', alias: 'car', version: 2, answer }];
 
   it.each([
     ['a follower lacks the entry', { N2: { car: 2 }, N3: { car: 1 } }, 0],
-    ['all have it', { N2: { car: 2 }, N3: { car: 2 } }, 1],
-  ])('is given or not: %s', (_, replicated, answers) => {
+    ['all followers have it', { N2: { car: 2 }, N3: { car: 2 } }, 1],
+  ])('is sent only once the entry is replicated: %s', (_, replicated, answers) => {
     expect(answersDue(shard(2, { held, replicated }))).toHaveLength(answers);
   });
 
-  it('is kept while the node looks for a neighbour, but not if another one has the entry', () => {
+  it('is kept while the node seeks a neighbour, and dropped if the owner changes', () => {
     expect(dropAnswers(shard(2, { held, owns: null })).held).toEqual(held);
     expect(dropAnswers(shard(2, { held, owns: { after: 10_000, upto: 50_000 } })).held).toEqual([]);
   });
 });
 
 it.each([
-  ['an older replica is forgotten', 1, 'coupe'],
-  ['a newer one is the entry from now on', 3, 'sedan'],
-])('when a node comes to own what it has: %s', (_, version, content) => {
+  ['an older replica is discarded', 1, 'coupe'],
+  ['a newer replica becomes the entry', 3, 'sedan'],
+])('when a node takes over an entry: %s', (_, version, content) => {
   const copies = { car: { content: 'sedan', version, of: 'N4' } };
   const { entries, copies: left } = place(shard(2, { owns: null, copies }), placed);
   expect(entries?.['car']?.content).toBe(content);

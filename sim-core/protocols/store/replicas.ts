@@ -1,8 +1,8 @@
 /**
- * Replicas: an entry is on its own node and on those that follow it, up to four in all. "The call
- * will not successfully return until the data has been stored and fully replicated": the node
- * carries a call out at once, and holds back every answer that tells of a version which one of its
- * followers has not got.
+ * Replication. An entry is stored on its owner and the owner's successors, on up to four nodes.
+ * "The call will not successfully return until the data has been stored and fully replicated". The
+ * owner executes a call immediately, and holds back any reply that reveals a version that one of
+ * its followers does not have yet.
  */
 import { idOf, isOn } from '../../base/circle.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
@@ -13,20 +13,20 @@ import type { Answerable, StoreRequest } from './messages.ts';
 import { changes, rowOf, versionOf, without } from './rules.ts';
 import { isOwn, replicaOf, toStore, type Copy, type Held, type Shard } from './shard.ts';
 
-// The node whose entries they are.
+// Rules of the owner.
 
 export function followersOf({ successors, replication }: Shard): NodeId[] {
   return successors.slice(0, replication - 1).map(({ node }) => node);
 }
 
-/** A call that changes an entry is not answered at once, nor is one that finds such a change. */
+/** True if the reply must wait: the call changes the entry, or sees an unreplicated change. */
 export function mustWait(shard: Shard, request: StoreRequest): boolean {
   if (followersOf(shard).length === 0) return false;
   const isChanging = shard.held.some(({ alias }) => alias === request.alias);
   return isChanging || changes(shard, request);
 }
 
-/** The entry as the current call has left it, or that it is gone. */
+/** Sends the entry's current state, or its removal, to the followers that lack it. */
 export function replicate(shard: Shard, { alias }: StoreRequest): readonly Outgoing[] {
   const due = followersOf(shard).filter((node) => !has(shard, node, alias));
   const change = { entries: replicasOf(shard, [alias]), all: false, range: null };
@@ -34,8 +34,8 @@ export function replicate(shard: Shard, { alias }: StoreRequest): readonly Outgo
 }
 
 /**
- * At the end of a check: all that it has, for followers that lack something or know it by another
- * range. A node that is no longer a follower need not keep anything.
+ * Runs at the end of a check. Sends all entries to followers that lack one or know an outdated
+ * range, and tells former followers to drop their replicas.
  */
 export function replicateAll(shard: Shard): readonly Outgoing[] {
   const own = Object.keys(shard.versions).filter((alias) => isOwn(shard, alias));
@@ -61,7 +61,7 @@ function formerFollowers(shard: Shard): NodeId[] {
   return told.filter((node) => !followers.includes(node));
 }
 
-/** A node that is no follower, and has nothing any more, need not be told again. */
+/** Records what a follower has. A former follower with no replicas left is forgotten. */
 export function confirm(
   shard: Shard,
   { from, versions, all }: Answerable<Replicated>,
@@ -73,8 +73,8 @@ export function confirm(
 }
 
 /**
- * What is moved here may be another entry than the followers know, though its version is the same.
- * And the node that it comes from still has a replica.
+ * Forgets the followers' versions of a migrated entry, which may differ from theirs despite an
+ * equal version. The node that sent it still has a replica.
  */
 export function forgetVersions(shard: Shard, { from, alias }: Answerable<Migrant>): Partial<Shard> {
   if (shard.replication === 1) return {};
@@ -91,7 +91,7 @@ function replicasOf(shard: Shard, aliases: readonly string[]): Replicate['entrie
   return Object.fromEntries(aliases.map((alias) => [alias, replicaOf(shard, alias)]));
 }
 
-// Answers that wait.
+// Holds back the current reply.
 
 export function hold(
   shard: Shard,
@@ -107,7 +107,7 @@ export function hold(
   };
 }
 
-/** Those that tell of nothing that a follower has not got. */
+/** Returns the held replies whose version every follower has. */
 export function answersDue(shard: Shard): readonly Outgoing[] {
   return shard.held
     .filter((held) => isDue(shard, held))
@@ -115,7 +115,7 @@ export function answersDue(shard: Shard): readonly Outgoing[] {
 }
 
 /**
- * It cannot answer for entries that are another node's now: whether the call was done is unknown.
+ * Drops sent replies, and those for entries that another node now owns. Their outcome is unknown.
  */
 export function dropAnswers(shard: Shard): Partial<Shard> {
   const isMine = (alias: string) => shard.owns === null || isOwn(shard, alias);
@@ -127,9 +127,9 @@ function isDue(shard: Shard, { alias, version }: Held): boolean {
   return isOwn(shard, alias) && there.every((versions) => version <= versionOf(versions, alias));
 }
 
-// The node that keeps them.
+// Rules of a follower.
 
-/** "Replicas are always overwritten in favour of the original", unless that comes too late. */
+/** "Replicas are always overwritten in favour of the original", unless the message is outdated. */
 export function keep(shard: Shard, { from, entries, all }: Answerable<Replicate>): Partial<Shard> {
   const others = Object.entries(shard.copies).filter(([, { of }]) => !(all && of === from));
   const kept = Object.fromEntries(others);
@@ -141,8 +141,8 @@ export function keep(shard: Shard, { from, entries, all }: Answerable<Replicate>
 }
 
 /**
- * An owner that does not know what there is in its range, or only what there was, has taken over
- * from one that is dead, and had no replica of its own yet.
+ * Sends newer entries back to an owner that lacks them. Such an owner took over from a crashed node
+ * before it had its own replica.
  */
 export function returnNewer(
   { copies }: Shard,
@@ -156,7 +156,9 @@ export function returnNewer(
     .map(([alias, { content, version }]) => toStore(from, 'migrant', { alias, content, version }));
 }
 
-/** Of what it takes for its own it confirms nothing: the sender has yet to hear of that. */
+/**
+ * Does not confirm entries that this node considers its own. The sender has not heard of that yet.
+ */
 export function confirmKept(shard: Shard, { entries, all }: Replicate): ReplyEffect {
   const kept = Object.entries(entries).filter(([alias]) => !isOwn(shard, alias));
   const versions: Versions = Object.fromEntries(
@@ -165,14 +167,14 @@ export function confirmKept(shard: Shard, { entries, all }: Replicate): ReplyEff
   return { type: 'replicated', payload: { versions, all } };
 }
 
-// Reading them. Since 1.2 "read queries are automatically load-balanced".
+// Reads from replicas. Since 1.2 "read queries are automatically load-balanced".
 
-/** "Replicas become readable after restabilisation": once the owner has sent them again. */
+/** "Replicas become readable after restabilisation", that is, once the owner has resent them. */
 export function hasReplica(shard: Shard, request: StoreRequest): boolean {
   return hasAnyReplica(shard, request) && rowOf(shard.copies, request.alias)?.old !== true;
 }
 
-/** The mistake: what was on the disk when the node came back counts like any other. */
+/** The deliberate bug: a replica restored from disk after a restart counts as current. */
 export function hasAnyReplica(shard: Shard, { alias }: StoreRequest): boolean {
   return !isOwn(shard, alias) && replicaFor(shard, alias) !== null;
 }

@@ -1,4 +1,4 @@
-/** The claims about calls without an answer, held and violated, on histories made by hand. */
+/** Tests the claims about lost replies, holding and violated, on handwritten histories. */
 import { describe, expect, it } from 'vitest';
 import { delivers, sends } from '../../testing/posted.ts';
 import { judged, type Said } from '../../testing/told.ts';
@@ -13,7 +13,7 @@ import { believes, calls, commits, ends, notices, states } from './testing/told.
 
 const EXISTS = '!alias_already_exists';
 
-/** A call that the store carries out, and of which it says so. */
+/** A call that the store executes, with the store's facts about it. */
 function carriesOut(request: string, type: string, content: string, version: number): Said[] {
   const executed = states('server', 'executed', request, { request });
   const written = version > 0 ? [commits(request, `car=${content}`, version)] : [];
@@ -22,66 +22,65 @@ function carriesOut(request: string, type: string, content: string, version: num
 
 const putUnanswered = [...carriesOut('A#1', 'put', 'roadster', 1), ends('A#1', '?')]; // 0 to 3
 
-describe('a client is refused by its own put', () => {
-  it('when it asks again for what it has', () => {
+describe('a client is rejected by its own put', () => {
+  it('when it retries a put that succeeded', () => {
     const again = [...carriesOut('A#2', 'put', 'roadster', 0), ends('A#2', EXISTS)];
     expect(judged(refusedByOwnPut(), [...putUnanswered, ...again])).toEqual({
       outcome: 'violated',
-      sentence: "A's put of car was refused: A itself had put it there.",
+      sentence: "A's put of car was rejected because of its own earlier put.",
       witness: [2, 6],
       premises: 1,
     });
   });
 
-  it('not when it asks for what another has', () => {
+  it('but not when another client owns the entry', () => {
     const late = [...carriesOut('B#1', 'put', 'sedan', 0), ends('B#1', EXISTS)];
     const verdict = judged(refusedByOwnPut(), [...putUnanswered, ...late]);
     expect(verdict).toMatchObject({ outcome: 'holds', premises: 1 });
   });
 
-  it('not when another has put it there since, whatever the answer takes', () => {
+  it('but not when another client has put it since, however late the reply', () => {
     const story = [
       ...putUnanswered,
       commits('B#1', 'car=', 2),
       commits('B#2', 'car=sedan', 3),
       ...carriesOut('A#2', 'put', 'roadster', 0),
       commits('B#3', 'car=', 4),
-      commits('A#9', 'car=coupe', 5), // The refusal is still on its way.
+      commits('A#9', 'car=coupe', 5), // The rejection is still in flight.
       ends('A#2', EXISTS),
     ];
     expect(judged(refusedByOwnPut(), story).outcome).toBe('holds');
   });
 });
 
-describe('a client knows in the end', () => {
+describe('a client concludes', () => {
   it.each([
-    ['that it has the car', believes('A', 'car', 'roadster'), 'holds'],
-    ['that another has it', notices('B', 'car', null), 'holds'],
-    ['or thinks that another has its own', notices('A', 'car', null), 'violated'],
-    ['or thinks to have what is another’s', believes('B', 'car', 'sedan'), 'violated'],
+    ['correctly that it has the car', believes('A', 'car', 'roadster'), 'holds'],
+    ['correctly that another client has it', notices('B', 'car', null), 'holds'],
+    ['wrongly that another client has it', notices('A', 'car', null), 'violated'],
+    ['wrongly that it has the car', believes('B', 'car', 'sedan'), 'violated'],
   ])('%s', (_, conclusion, outcome) => {
     expect(judged(clientKnowsInTheEnd(), [...putUnanswered, conclusion]).outcome).toBe(outcome);
   });
 
-  it('and is shown what it does not know', () => {
+  it('wrongly, and the witness shows the write that it missed', () => {
     const story = [...putUnanswered, notices('A', 'car', null)];
     expect(judged(clientKnowsInTheEnd(), story)).toMatchObject({
-      sentence: 'A takes car to be another’s, and it is its own.',
+      sentence: 'A thinks that car is another’s, but it is its own.',
       witness: [2, 4],
     });
   });
 });
 
-describe('a retry undoes another’s work', () => {
+describe('a retry undoes another client’s write', () => {
   const first = [...carriesOut('A#1', 'update', 'roadster', 1), ends('A#1', '?')];
   const between = commits('B#1', 'car=sedan', 2);
   const again = carriesOut('A#2', 'update', 'roadster', 3);
 
-  it('when the first try had been carried out', () => {
+  it('when the first attempt was executed', () => {
     expect(judged(retryUndoesAnother(), [...first, between, ...again])).toEqual({
       outcome: 'violated',
-      sentence:
-        "A's update of car was carried out twice; the second time it undid what B had written.",
+      sentence: "A's update of car was executed twice. The second time it undid B's write.",
       witness: [2, 4, 7],
       premises: 1,
     });
@@ -90,28 +89,36 @@ describe('a retry undoes another’s work', () => {
   it.each<[string, Said[], number]>([
     ['there was no write in between', [...first, ...again], 1],
     [
-      'the first try was lost',
+      'the first attempt was lost',
       [calls('A#1', 'update', 'car', { content: 'roadster' }), ends('A#1', '?'), between, ...again],
       1,
     ],
-    ['the first try was answered', [...first.slice(0, 3), ends('A#1'), between, ...again], 0],
-    ['it is another content', [...first, between, ...carriesOut('A#2', 'update', 'coupe', 3)], 0],
-  ])('not when %s', (_, story, premises) => {
+    ['the first attempt got a reply', [...first.slice(0, 3), ends('A#1'), between, ...again], 0],
+    [
+      'the content is different',
+      [...first, between, ...carriesOut('A#2', 'update', 'coupe', 3)],
+      0,
+    ],
+  ])('but not when %s', (_, story, premises) => {
     const verdict = judged(retryUndoesAnother(), story);
     expect(verdict).toMatchObject({ outcome: 'holds', premises });
   });
 });
 
-describe('no answer', () => {
+describe('a missing reply', () => {
   const asked = [calls('A#1', 'put', 'car'), sends('A', 'server', 'A#1'), delivers(1, 'server')];
   const answered = [sends('server', 'A', 'A#1'), delivers(3, 'A')];
 
   it.each<[string, Said[], object]>([
-    ['is unknown', [...asked, ends('A#1', '?')], { outcome: 'holds', premises: 1 }],
-    ['is no failure', [...asked, ends('A#1', EXISTS)], { outcome: 'violated', witness: [3] }],
-    ['is no success', [...asked, ends('A#1')], { outcome: 'violated', witness: [3] }],
+    ['may count as unknown', [...asked, ends('A#1', '?')], { outcome: 'holds', premises: 1 }],
     [
-      'is no answer',
+      'must not count as a failure',
+      [...asked, ends('A#1', EXISTS)],
+      { outcome: 'violated', witness: [3] },
+    ],
+    ['must not count as a success', [...asked, ends('A#1')], { outcome: 'violated', witness: [3] }],
+    [
+      'is not the same as an error reply',
       [...asked, ...answered, ends('A#1', EXISTS)],
       { outcome: 'holds', premises: 0 },
     ],
@@ -119,13 +126,13 @@ describe('no answer', () => {
     expect(judged(noReplyIsNoFailure(), story)).toMatchObject(verdict);
   });
 
-  it('is not what all clients wait for', () => {
+  it('does not satisfy everybody-is-answered', () => {
     const story = [...asked, ends('A#1', '?')];
     expect(judged(everybodyIsAnswered(['A']), story).outcome).toBe('violated');
     const again = [...story, calls('A#2', 'put', 'car'), ends('A#2', EXISTS)];
     expect(judged(everybodyIsAnswered(['A']), again)).toMatchObject({
       outcome: 'holds',
-      sentence: 'Every client was answered: 2 calls.',
+      sentence: 'Every client got a reply (2 calls).',
     });
   });
 });

@@ -1,4 +1,4 @@
-/** Claims about calls whose answer never came: what they did, and what their client concludes. */
+/** Claims about calls that got no reply: their effects, and their clients' conclusions. */
 import {
   holds,
   violated,
@@ -22,7 +22,7 @@ import {
   TOLD_EXISTS_BY_OWN_PUT,
 } from './reply-claim-words.ts';
 
-/** Also for the same mishap with a lock or a seat. */
+/** Also used for the same mistake with a lock or a seat. */
 export function refusedByOwnPut(words: ClaimWords = TOLD_EXISTS_BY_OWN_PUT): Claim {
   return {
     ...words,
@@ -30,7 +30,7 @@ export function refusedByOwnPut(words: ClaimWords = TOLD_EXISTS_BY_OWN_PUT): Cla
     monitor() {
       const authors = new Authors();
       const history = gatherHistory();
-      /** By request: the last write of the entry when it was carried out. */
+      /** The entry's last write at the time each request was executed. */
       const found = new Map<string, LastWrite | undefined>();
       let refusals = 0;
       let broken: Judgement | null = null;
@@ -48,7 +48,7 @@ export function refusedByOwnPut(words: ClaimWords = TOLD_EXISTS_BY_OWN_PUT): Cla
           const { node, key, request } = put;
           const own = found.get(request);
           if (own?.by !== node) return;
-          const sentence = `${node}'s put of ${key} was refused: ${node} itself had put it there.`;
+          const sentence = `${node}'s put of ${key} was rejected because of its own earlier put.`;
           broken ??= violated(sentence, [own.event, event.index]);
         },
         kept: () => {
@@ -57,15 +57,17 @@ export function refusedByOwnPut(words: ClaimWords = TOLD_EXISTS_BY_OWN_PUT): Cla
         },
         verdict() {
           if (broken) return { ...broken, premises: refusals };
-          const sentence = `${count(refusals, 'put')} refused, none because of the client’s own.`;
-          return holds(refusals === 0 ? 'No put was refused.' : sentence, refusals);
+          const sentence = `${count(refusals, 'put')} rejected, none by the client’s own put.`;
+          return holds(refusals === 0 ? 'No put was rejected.' : sentence, refusals);
         },
       };
     },
   };
 }
 
-/** What it *believes* it takes to hold its own content; of what it *noticed*, that it does not. */
+/**
+ * A *believes* fact means that the client thinks the entry is its own. *noticed* means it is not.
+ */
 export function clientKnowsInTheEnd(): Claim {
   return {
     ...CLIENT_KNOWS_IN_THE_END,
@@ -85,13 +87,13 @@ export function clientKnowsInTheEnd(): Claim {
           const isOwn = author?.by === event.node;
           if (isOwn === (believes !== null)) return;
           const [thinks, is] = believes ? ['its own', 'another’s'] : ['another’s', 'its own'];
-          const sentence = `${event.node} takes ${about} to be ${thinks}, and it is ${is}.`;
+          const sentence = `${event.node} thinks that ${about} is ${thinks}, but it is ${is}.`;
           broken ??= violated(sentence, inOrder([...(author ? [author.event] : []), event.index]));
         },
         kept: () => keptUntil(broken, authors),
         verdict() {
           if (broken) return { ...broken, premises: conclusions };
-          const sentence = `${count(conclusions, 'client')} drew a conclusion, and a right one.`;
+          const sentence = `${count(conclusions, 'client')} drew a correct conclusion.`;
           return holds(conclusions === 0 ? 'No client concluded anything.' : sentence, conclusions);
         },
       };
@@ -99,7 +101,7 @@ export function clientKnowsInTheEnd(): Claim {
   };
 }
 
-/** Sent again: the same call, with the same content, after one that ended without an answer. */
+/** A retry is the same call with the same content, after a call that got no reply. */
 export function retryUndoesAnother(): Claim {
   return {
     ...RETRY_UNDOES_ANOTHER,
@@ -123,23 +125,23 @@ export function retryUndoesAnother(): Claim {
           retries++;
           const before = writes.get(first.request);
           if (!before || !replaced || replaced.by === by) return;
-          const twice = `${by}'s ${first.name} of ${first.key} was carried out twice`;
-          const sentence = `${twice}; the second time it undid what ${replaced.by} had written.`;
+          const twice = `${by}'s ${first.name} of ${first.key} was executed twice`;
+          const sentence = `${twice}. The second time it undid ${replaced.by}'s write.`;
           broken ??= violated(sentence, [before.event, replaced.event, index]);
         },
         kept: () =>
           keptUntil(broken, [authors, history.keptWhole('those of its node'), keysOf(writes)]),
         verdict() {
           if (broken) return { ...broken, premises: retries };
-          const sentence = `${count(retries, 'call')} sent again, and no other write undone.`;
-          return holds(retries === 0 ? 'No write was sent again.' : sentence, retries);
+          const sentence = `${count(retries, 'call')} retried, and no other write undone.`;
+          return holds(retries === 0 ? 'No write was retried.' : sentence, retries);
         },
       };
     },
   };
 }
 
-/** The call of which this request is a retry, if it is one. */
+/** Returns the call that this request retries, if any. */
 function firstOf(
   operations: readonly HistoryOperation[],
   request: string,
@@ -175,23 +177,23 @@ export function noReplyIsNoFailure(): Claim {
           const { node, name, key, outcome } = record.operation;
           if (outcome === 'info') return;
           const call = `${node}'s ${name} of ${key}`;
-          const sentence = `${call} counts as ${outcome}, and was never answered.`;
+          const sentence = `${call} counts as ${outcome} but never got a reply.`;
           broken ??= violated(sentence, [event.index]);
         },
         verdict() {
           if (broken) return { ...broken, premises: silences };
-          const sentence = `${count(silences, 'call')} without an answer, each of unknown outcome.`;
-          return holds(silences === 0 ? 'Every call was answered.' : sentence, silences);
+          const sentence = `${count(silences, 'call')} without a reply, each marked unknown.`;
+          return holds(silences === 0 ? 'Every call got a reply.' : sentence, silences);
         },
       };
     },
   };
 }
 
-/** The same without causes: an answer is known by its request. */
+/** The same check without causal links. It matches replies by request id. */
 function silencesByRequest(): Monitor {
   const history = gatherHistory();
-  /** By client and request: whether a message about it has come back. */
+  /** True for each client and request that has had a reply. */
   const answered = new Map<string, boolean>();
   let broken: Judgement | null = null;
   return {
@@ -202,14 +204,14 @@ function silencesByRequest(): Monitor {
       const ended = history.see(event);
       if (!ended?.request || ended.outcome === 'info') return;
       if (answered.get(`${ended.node} ${ended.request}`)) return;
-      broken ??= violated('A call that was never answered has an outcome.', []);
+      broken ??= violated('A call that never got a reply has an outcome.', []);
     },
     kept: () => keptUntil(broken, [history, answered]),
-    verdict: () => broken ?? holds('No call has an outcome without an answer.', answered.size),
+    verdict: () => broken ?? holds('No call has an outcome without a reply.', answered.size),
   };
 }
 
-/** @param clients the nodes that are to have an answer to a write */
+/** @param clients the nodes that must get a reply to a write */
 export function everybodyIsAnswered(clients: readonly string[]): Claim {
   return eachEventually(EVERYBODY_HEARS, clients, () => {
     let calls = 0;
@@ -218,8 +220,8 @@ export function everybodyIsAnswered(clients: readonly string[]): Claim {
         calls++;
         return outcome !== 'info';
       },
-      fine: () => `Every client was answered: ${count(calls, 'call')}.`,
-      otherwise: (who) => `${who} never had an answer.`,
+      fine: () => `Every client got a reply (${count(calls, 'call')}).`,
+      otherwise: (who) => `${who} never got a reply.`,
     };
   });
 }

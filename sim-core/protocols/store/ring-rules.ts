@@ -1,7 +1,7 @@
 /**
- * What a node knows of the ring. `join`, `stabilize`, `notify` and `check_predecessor` are the
- * procedures of Chord (Stoica et al., 2001, Figure 6), under the conditions of the wrpme manual,
- * "Distribution". One that asks and goes on with the answer is in two halves here.
+ * Ring membership rules. `join`, `stabilize`, `notify` and `check_predecessor` are Chord's
+ * procedures (Stoica et al., 2001, Figure 6), with the conditions from the wrpme manual,
+ * "Distribution". A procedure that waits for a reply is split into two rules.
  */
 import { clockwise, isBetween, isOn, nextId, type Arc, type Peer } from '../../base/circle.ts';
 import { canonical } from '../../base/json.ts';
@@ -21,38 +21,38 @@ import type { Answerable, Reply } from './messages.ts';
 export type Ring = {
   readonly self: NodeId;
   readonly id: number;
-  /** Null while it looks for one, and where there is no other node. */
+  /** Null while the node looks for one, and when it is the only node. */
   readonly predecessor: Peer | null;
-  /** The nearest first: a node that loses the first goes on with the next. */
+  /** Nearest first. A node that loses the first continues with the next. */
   readonly successors: readonly Peer[];
-  /** Peers that fell silent. It goes on asking for them, and so two rings find each other again. */
+  /** Peers that stopped responding. The node keeps probing them, so that split rings can merge. */
   readonly lost: readonly Peer[];
-  /** Peers that have spoken since the last check: they need not be asked. */
+  /** Peers heard from since the last check. They need no probe. */
   readonly heard: readonly NodeId[];
-  /** Neighbours that were asked at the last check, and have not answered. */
+  /** Neighbours that were probed at the last check and have not replied. */
   readonly silent: readonly NodeId[];
-  /** Checks in a row at which everything was as before. */
+  /** Number of consecutive checks without a change. */
   readonly calm: number;
-  /** It has died, and was started again. */
+  /** True if the node has restarted after a crash. */
   readonly isBack: boolean;
-  /** Nodes that it may ask to let it in; the first is next. */
+  /** Nodes that this node can join through. The first is tried next. */
   readonly contacts: readonly NodeId[];
 };
 
 export interface RingOptions {
   readonly id: number;
-  /** The nodes that are a ring when the run begins. */
+  /** The nodes that form the ring at the start of the run. */
   readonly founders: readonly Peer[];
-  /** Of a newcomer: the one node that it knows. Null for a founder. */
+  /** The only node that a new node knows. Null for a founder. */
   readonly contact: NodeId | null;
 }
 
-/** Successors that a node remembers: as many as an entry can have replicas. */
+/** Length of the successor list, equal to the maximum number of replicas. */
 const REMEMBERED = 3;
 
 /**
- * One of the founders knows its place. A newcomer knows a contact. A founder that comes back after
- * a crash has to join like a newcomer; it remembers the others.
+ * A founder starts with its neighbours, and a new node with a contact. A founder that restarts
+ * after a crash has to join like a new node, using the other founders as contacts.
  */
 export function initialRing(
   { id, founders, contact }: RingOptions,
@@ -76,9 +76,9 @@ export function initialRing(
   };
 }
 
-// Looking up: `find_successor`.
+// Lookup: `find_successor`.
 
-/** Whether it knows the successor of an id: itself, or the next one. */
+/** True if the id's successor is this node or the next one. */
 export function knowsSuccessor(ring: Ring, { id }: FindSuccessor): boolean {
   const [next] = ring.successors;
   return next === undefined || isMine(ring, id) || isOn({ after: ring.id, upto: next.id }, id);
@@ -92,7 +92,7 @@ export function successorOf(ring: Ring, { id }: FindSuccessor): ReplyEffect {
   return { type: 'successor', payload: { successors: found } };
 }
 
-/** To the closest preceding node that it knows: nearer each time, so no question goes round. */
+/** Forwards a lookup to the closest preceding node. Each hop gets closer, so no lookup loops. */
 export function passOn(ring: Ring, { id, request, replyTo }: Answerable<FindSuccessor>): Forward {
   const closest = ring.successors.findLast((peer) => isBetween(peer.id, ring.id, id));
   return { ...toRing(closest?.node ?? '', 'find_successor', id), request, replyTo };
@@ -109,7 +109,9 @@ export function unstable(): ReplyEffect {
 
 // Joining: `join`.
 
-/** It was started before. A founder that knows no other node is a ring by itself. */
+/**
+ * True if the node has restarted and must rejoin. A founder without contacts forms its own ring.
+ */
 export function mustReturn({ isBack, contacts }: Ring): boolean {
   return isBack && contacts.length > 0;
 }
@@ -123,8 +125,8 @@ export function isContact({ contacts }: Ring, { peer }: LinkChange): boolean {
 }
 
 /**
- * A contact that has not answered is dropped, but for the last. One without a place may have one
- * later.
+ * Moves to the next contact. A silent contact is dropped, unless it is the last. A contact that is
+ * not in the ring yet is kept, because it may join later.
  */
 export function askAnother({ contacts, heard }: Ring): Partial<Ring> {
   const [first = '', ...others] = contacts;
@@ -137,8 +139,9 @@ export function isLastContact({ contacts, heard }: Ring): boolean {
 }
 
 /**
- * The contact has no place, either. If the contact has passed the question on, there is a ring.
- * Else all of it may have come back at once: the first by name begins, and the others wait for it.
+ * Handles a reply from a node that is not in the ring either. If the contact forwarded the lookup,
+ * a ring exists. Otherwise all nodes may have restarted at once. The first by name then starts the
+ * ring, and the others wait for it.
  */
 export function mustWait({ self, contacts }: Ring, { from }: Answerable<Reply>): boolean {
   return from !== contacts[0] || compareNames(from, self) < 0;
@@ -150,7 +153,7 @@ export function isTaken({ self, id }: Ring, heard: Successor | Neighbours): bool
   return [...before, ...heard.successors].some((peer) => peer.id === id && peer.node !== self);
 }
 
-/** A ring that has not noticed that this node was down still names it first. */
+/** A ring that has not noticed this node's crash still lists it as the first successor. */
 export function join({ self }: Ring, { successors }: Successor): Partial<Ring> {
   return { successors: successors.filter(({ node }) => node !== self), lost: [] };
 }
@@ -159,15 +162,15 @@ export function notifySuccessor({ id, successors }: Ring): readonly Outgoing[] {
   return successors.slice(0, 1).map(({ node }) => toRing(node, 'notify', id));
 }
 
-/** Unless it has spoken by itself: a predecessor notifies, too. */
+/** Probes the predecessor, unless it has been heard from. A predecessor also sends `notify`. */
 export function checkPredecessor({ id, predecessor, heard }: Ring): readonly Outgoing[] {
   if (predecessor === null || heard.includes(predecessor.node)) return [];
   return [toRing(predecessor.node, 'check_predecessor', id)];
 }
 
 /**
- * The successor's old predecessor is the newcomer's; of a node that was alone, it is that node. One
- * that has lost its own cannot say.
+ * The new node inherits its successor's old predecessor, or the successor itself if that was alone.
+ * A successor that has lost its predecessor cannot provide one.
  */
 export function findsPredecessor({ self }: Ring, { predecessor, successors }: Neighbours): boolean {
   return predecessor === null ? successors.length === 0 : predecessor.node !== self;
@@ -182,9 +185,9 @@ export function takePlace(
   return { predecessor: predecessor ?? next ?? null, successors: remembered(ring, list) };
 }
 
-// Stabilising: once every interval, `stabilize` and `check_predecessor`.
+// Stabilisation: `stabilize` and `check_predecessor`, once per interval.
 
-/** Those that fell silent are asked as well: when a wall falls, two rings become one again. */
+/** Probes the lost peers, so that two rings merge when a partition heals. */
 export function checkLost({ id, lost }: Ring): readonly Outgoing[] {
   return lost.map(({ node }) => toRing(node, 'check_predecessor', id));
 }
@@ -199,7 +202,7 @@ export function isAnySilent({ silent }: Ring): boolean {
   return silent.length > 0;
 }
 
-/** A neighbour that has not answered by the next check is taken for dead. */
+/** Treats a neighbour that has not replied by the next check as crashed. */
 export function lose({ predecessor, successors, silent, lost }: Ring): Partial<Ring> {
   const isGone = ({ node }: Peer) => silent.includes(node);
   const before = predecessor !== null && !isGone(predecessor) ? predecessor : null;
@@ -215,7 +218,7 @@ export function lose({ predecessor, successors, silent, lost }: Ring): Partial<R
   };
 }
 
-/** It has a predecessor, or needs none. */
+/** True if the node has a predecessor or needs none. */
 export function isInPlace({ predecessor, successors }: Ring): boolean {
   return predecessor !== null || successors.length === 0;
 }
@@ -224,7 +227,9 @@ export function neighbours({ predecessor, successors }: Ring): ReplyEffect {
   return { type: 'neighbours', payload: { predecessor, successors } };
 }
 
-/** `notify(n')`: n' is a better predecessor if there is none, or if it stands behind that one. */
+/**
+ * `notify(n')`: n' is a better predecessor if there is none, or if it comes after the current one.
+ */
 export function isBetterPredecessor({ id, predecessor }: Ring, other: Notify): boolean {
   return predecessor === null || isBetween(other.id, predecessor.id, id);
 }
@@ -235,7 +240,7 @@ export function notify(ring: Ring, { from, id }: Answerable<Notify>): Partial<Ri
   return { predecessor: peer, successors, calm: 0, ...hearing(ring, from) };
 }
 
-/** A node that takes this one for its predecessor may be a better successor. */
+/** A node that considers this node its predecessor may be a better successor. */
 export function isBetterSuccessor(
   { id, successors }: Ring,
   other: { readonly id: number },
@@ -253,7 +258,7 @@ export function follow(ring: Ring, { from, id }: Answerable<CheckPredecessor>): 
   };
 }
 
-/** `stabilize`, second half: another node stands between this one and its successor. */
+/** Second half of `stabilize`. True if another node lies between this node and its successor. */
 export function bringsCloser(ring: Ring, heard: Answerable<Neighbours>): boolean {
   return closer(ring, heard) !== undefined;
 }
@@ -265,17 +270,17 @@ export function stabilize(ring: Ring, heard: Answerable<Neighbours>): Partial<Ri
   return { ...known, successors: remembered(known, successors), calm: 0 };
 }
 
-/** The successor's predecessor, or one that was lost and answers again. */
+/** Returns a closer successor: the successor's predecessor, or a lost peer that replies again. */
 function closer(ring: Ring, { from, predecessor }: Answerable<Neighbours>): Peer | undefined {
   const { lost, successors } = ring;
   const back = lost.find(({ node }) => node === from);
-  // What others say of a lost node does not bring it back: it has to speak for itself.
+  // A lost peer is only restored by its own message, never by another node's report.
   const isNamed = successors[0]?.node === from && predecessor && !lost.some(isSame(predecessor));
   const found = [...(back ? [back] : []), ...(isNamed ? [predecessor] : [])];
   return found.find((peer) => isBetterSuccessor(ring, peer));
 }
 
-/** Nothing new, but it lives. */
+/** Records that the sender is alive. */
 export function notice(
   ring: Ring,
   { from }: Answerable<Notify | CheckPredecessor | Neighbours | Reply>,
@@ -283,7 +288,7 @@ export function notice(
   return hearing(ring, from);
 }
 
-/** Its successor is the same, but not the nodes after that one: replicas belong there, too. */
+/** True if the nodes after the successor have changed. They also hold replicas. */
 export function namesOthers(ring: Ring, heard: Answerable<Neighbours>): boolean {
   return canonical(following(ring, heard)) !== canonical(ring.successors);
 }
@@ -306,7 +311,7 @@ function hearing({ heard, silent, lost }: Ring, from: NodeId) {
   };
 }
 
-/** Each once, none that is lost, and never itself. */
+/** Removes duplicates, lost peers and the node itself from a successor list. */
 function remembered({ self, lost }: Pick<Ring, 'self' | 'lost'>, successors: readonly Peer[]) {
   return successors
     .filter((peer, i) => i === successors.findIndex(isSame(peer)))
@@ -318,7 +323,7 @@ function isSame({ node }: Peer) {
   return (other: Peer): boolean => other.node === node;
 }
 
-// What the store of this node is told.
+// Calls to this node's store.
 
 export function placed({ id, predecessor, successors }: Ring): PartCall {
   const isAlone = predecessor === null && successors.length === 0;
@@ -347,8 +352,8 @@ export function pull({ id, predecessor, successors: [next] }: Ring): PartCall {
 }
 
 /**
- * Before other nodes know of it: its successor has nothing from behind itself up to its
- * predecessor, so that what it has of this range is what will be the newcomer's.
+ * Copies the range before other nodes know about this node. The successor holds nothing between
+ * itself and its own predecessor, so its entries in this range are exactly the new node's.
  */
 export function copy({ id, successors: [next] }: Ring): PartCall {
   const range = { after: next?.id ?? id, upto: id };

@@ -1,7 +1,7 @@
 /**
- * The place of a `wrpmed` in its hive: its predecessor and its successors. Chord's procedures,
- * under the manual's conditions; `ring-rules.ts` says what, and the node's `store` keeps the
- * entries.
+ * Ring membership state machine. It tracks a `wrpmed` node's predecessor and successors with
+ * Chord's procedures, under the manual's conditions. The rules are in `ring-rules.ts`, and the
+ * node's `store` part holds the entries.
  *
  *           join             successor             neighbours             migrated
  *   waiting ----> joining -----------> stabilizing -----------> migrating ---------> stable
@@ -10,13 +10,13 @@
  *      |                                                  there is a better one      v   | in place
  *      +--> stable    a founder                                                    unstable
  *
- * With `copiesFirst` there is a state `copying` between `joining` and `stabilizing`: the newcomer
- * has its entries before other nodes know of it.
+ * With `copiesFirst`, a `copying` state comes between `joining` and `stabilizing`. The new node
+ * then has its entries before other nodes know about it.
  *
- * A node that is stopped is `parted` as well, from any state, and tells no other.
+ * A stopped node also moves to `parted`, from any state, and notifies no other node.
  *
- * Every check asks the two neighbours, and one that has not answered by the next check is lost. The
- * less changes, the longer a node waits between checks.
+ * Every check probes both neighbours. A neighbour that has not replied by the next check is lost.
+ * The interval between checks grows while nothing changes.
  */
 import {
   call,
@@ -41,9 +41,9 @@ import type { Answerable, Reply } from './messages.ts';
 import * as rules from './ring-rules.ts';
 
 export interface RingSettings extends rules.RingOptions {
-  /** A newcomer has its entries before it announces itself (quasardb 2). */
+  /** True if a new node fetches its entries before it announces itself (quasardb 2). */
   readonly copiesFirst: boolean;
-  /** It is going to be stopped. */
+  /** True if the node will be stopped during the run. */
   readonly leaves: boolean;
 }
 
@@ -81,7 +81,7 @@ export function ringChart(settings: RingSettings) {
     context: ({ input }) => rules.initialRing(settings, input),
     initial: 'waiting',
     entry: settings.leaves ? setTimer(() => LEAVE) : [],
-    // "Removing" a node is stopping its daemon. It tells no other node.
+    // "Removing" a node means stopping its daemon. No other node is notified.
     on: { leave: '.parted' },
     states: {
       waiting: isNewcomer ? newcomer : founder,
@@ -96,7 +96,7 @@ export function ringChart(settings: RingSettings) {
   });
 }
 
-/** Until the daemon is started. */
+/** Waits until the daemon is started. */
 const newcomer = ring.createStateConfig({
   entry: setTimer(() => JOIN),
   exit: clearTimer(() => JOIN),
@@ -112,7 +112,7 @@ const founder = ring.createStateConfig({
 });
 
 function joining({ copiesFirst, contact }: RingSettings) {
-  // A founder that finds no other node is the first of the ring again, and the others will find it.
+  // A founder that finds no other node starts the ring again, and the others will find it.
   const alone = {
     guard: when(rules.isLastContact),
     target: 'stable',
@@ -127,7 +127,7 @@ function joining({ copiesFirst, contact }: RingSettings) {
         ...(contact === null ? [alone] : []),
         { ...again, actions: update(rules.askAnother) },
       ],
-      // A node that was just started may have no connection yet: then its first question is lost.
+      // A node that has just started may have no connection yet, so its first lookup was lost.
       'link.up': { guard: when(rules.isContact), ...again },
       successor: [
         { guard: when(rules.isTaken), target: 'parted' },
@@ -155,7 +155,7 @@ const stabilizing = ring.createStateConfig({
   on: {
     search: 'joining',
     neighbours: [
-      // Another node with the same id was quicker.
+      // Another node with the same id joined first.
       { guard: when(rules.isTaken), target: 'parted' },
       {
         guard: when(rules.bringsCloser),
@@ -169,14 +169,14 @@ const stabilizing = ring.createStateConfig({
         actions: update(rules.takePlace),
       },
     ],
-    // The ring had not noticed that this node was down: its old predecessor still comes to it.
+    // The ring did not notice this node's crash, so its old predecessor still notifies it.
     notify: { target: 'migrating', actions: [reply(rules.neighbours), update(rules.notify)] },
     check_predecessor: { actions: reply(rules.neighbours) },
     find_successor: { actions: reply(rules.unstable) },
   },
 });
 
-/** A node in the ring answers its neighbours, and takes better ones when they come. */
+/** Transitions of a ring member. It replies to its neighbours and adopts closer ones. */
 function inRing<const News extends string>(news: News) {
   const changed = [placed, awaitCheck];
   return {
@@ -212,7 +212,7 @@ function inRing<const News extends string>(news: News) {
   } as const;
 }
 
-/** A node that has lost a neighbour goes on with the next. */
+/** A node that loses a neighbour continues with the next. */
 const loses = {
   guard: when(rules.isAnySilent),
   target: 'unstable',

@@ -1,6 +1,6 @@
 /**
- * What the store does, call by call, in the order of `OPERATIONS`.
- * Each rule is atomic: one input, one answer.
+ * The store's operations, in the order of `OPERATIONS`. Each rule is atomic: one input produces one
+ * reply.
  */
 import { assert, unreachable } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
@@ -9,32 +9,28 @@ import type { Fact } from '../../kernel/facts.ts';
 import type { Answerable, Reply, StoreError, StoreRequest } from './messages.ts';
 import { getStream, openStream, type StreamOpened } from './streaming.ts';
 
-/**
- * An entry. Its version counts the writes to its alias; the product has no such number, ours does.
- */
+/** An entry. Its version counts the writes to its alias. The product has no such number. */
 export type Entry = { readonly content: string; readonly version: number };
 
-/** What the entries hold at first, by alias. */
+/** Initial values by alias. */
 export type Contents = Readonly<Record<string, string>>;
 
 export type Server = {
-  /** The node that this is: the store of its facts. */
+  /** This node's name, used as the `store` of its facts. */
   readonly self: string;
   /** By alias. */
   readonly entries: { readonly [alias: string]: Entry };
-  /** The last version of every alias that was ever written, removed ones included. */
+  /** The last version of every alias ever written, including removed ones. */
   readonly versions: { readonly [alias: string]: number };
-  /** To the current call; it goes out when the disk has the entries. */
+  /** The reply to the current call. It is sent once the entries are on disk. */
   readonly answer: Answer | null;
-  /** Where memory is short: entries that are in it, the one that was used last at the end. */
+  /** With limited memory, the entries in memory. The most recently used is last. */
   readonly resident?: readonly string[];
-  /** Where entries expire: how long the last one that is to was given. */
+  /** With expiry, the lifetime given by the most recent expiring put. */
   readonly lasts?: Micros;
 };
 
-/**
- * What a call does: the answer, and the entry's new content (null removes it, undefined keeps it).
- */
+/** A call's effect: its reply, and the new content (null removes the entry, undefined keeps it). */
 export interface Done {
   readonly error?: StoreError;
   readonly returns?: string;
@@ -42,7 +38,7 @@ export interface Done {
   readonly opens?: StreamOpened;
 }
 
-/** One switch for all calls: what each does to an entry that is there, or is not. */
+/** Computes the effect of any call on an existing or missing entry. */
 function carryOut(entry: Entry | undefined, request: StoreRequest): Done {
   switch (request.type) {
     case 'put':
@@ -73,8 +69,9 @@ function carryOut(entry: Entry | undefined, request: StoreRequest): Done {
 const missing: Done = { error: 'alias_not_found' };
 
 /**
- * Always returns the original content, matched or not (the manual of 2012; later ones differ). The
- * manual names the error for a mismatch since 2016; in 2012 the content that came back said it.
+ * Always returns the original content, whether or not it matches (as in the 2012 manual; later ones
+ * differ). The manual has named the mismatch error since 2016. In 2012 a client detected a mismatch
+ * from the returned content.
  */
 function compareAndSwap(
   entry: Entry,
@@ -85,18 +82,18 @@ function compareAndSwap(
   return matches ? { ...original, becomes: content } : { ...original, error: 'unmatched_content' };
 }
 
-/** Since 1.0.0: one atomic step, so no other call changes the entry in between. */
+/** Since 1.0.0. It is one atomic step, so no other call can change the entry in between. */
 function removeIf(entry: Entry, comparand: string): Done {
   return entry.content === comparand ? { becomes: null } : { error: 'unmatched_content' };
 }
 
-// The server's chart takes every call with these three.
+// The server's state machine handles every call with the next three rules.
 
-/** States what the call does, before it is applied. */
+/** Returns the facts about a call, before it is applied. */
 export function stated(server: Server, request: Answerable<StoreRequest>): readonly Fact[] {
   const { becomes, returns, opens, error } = outcome(server, request);
   const key = request.alias;
-  // A client that is told that there is no entry has read that, too.
+  // A "not found" reply also counts as a read.
   const isRead = (returns ?? opens) !== undefined || error === 'alias_not_found';
   const read: Fact[] = isRead
     ? [{ fact: 'read', key, version: versionOf(server.versions, key) }]
@@ -108,7 +105,7 @@ export function stated(server: Server, request: Answerable<StoreRequest>): reado
   return [executed, ...read, { fact: 'committed', store: server.self, key, version, value }];
 }
 
-/** Changes the entry, and keeps what is to be answered of it as it was. */
+/** Applies a call to its entry and stores the reply, computed from the previous content. */
 export function apply(server: Server, request: Answerable<StoreRequest>): Partial<Server> {
   const { becomes, error, returns, opens } = outcome(server, request);
   const opened = opens ? { opened: opens } : {};
@@ -125,28 +122,28 @@ export function apply(server: Server, request: Answerable<StoreRequest>): Partia
 }
 
 export function answer(server: Server): { type: 'reply'; payload: Answer } {
-  assert(server.answer !== null, 'a call is answered once it is carried out');
+  assert(server.answer !== null, 'a call must be executed before its reply is sent');
   return { type: 'reply', payload: server.answer };
 }
 
 type Answer = Omit<Reply, 'type'>;
 
-/** Whether a call leaves its entry another one, or removes it. */
+/** True if the call writes or removes its entry. */
 export function changes(server: Server, request: StoreRequest): boolean {
   return outcome(server, request).becomes !== undefined;
 }
 
-/** What a call would do, now. */
+/** Computes the effect that a call would have now. */
 export function outcome({ entries }: Server, request: StoreRequest): Done {
   return carryOut(rowOf(entries, request.alias), request);
 }
 
-/** None: it was never written. */
+/** Returns 0 for an alias that was never written. */
 export function versionOf(versions: Server['versions'], alias: string): number {
   return rowOf(versions, alias) ?? 0;
 }
 
-/** An alias may be called like something that every object has. */
+/** Looks up own properties only, because an alias may be named like `constructor`. */
 export function rowOf<Row>(
   table: { readonly [alias: string]: Row },
   alias: string,
@@ -154,7 +151,7 @@ export function rowOf<Row>(
   return Object.hasOwn(table, alias) ? table[alias] : undefined;
 }
 
-/** A table without some of its rows. */
+/** Returns a copy of the table without the given rows. */
 export function without<Row>(
   table: { readonly [name: string]: Row },
   names: readonly string[],

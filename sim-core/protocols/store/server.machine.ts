@@ -1,14 +1,14 @@
 /**
- * The daemon, `wrpmed`: one server that owns every entry. It takes a call, carries it out and
- * answers; it is never anything but ready.
+ * The `wrpmed` daemon, a server that owns every entry. It receives a call, executes it and replies,
+ * and is always ready for the next.
  *
  *            any call
- *   serving ----------> serving      state what it does, write, answer
+ *   serving ----------> serving      record facts, write, reply
  *
- * A call is one step, so it is atomic: no client sees it half done. The answer goes out when the
- * disk has the entries: "once the server replies, the request has been fully carried on" (manual,
- * "Concurrency", Guarantees). `durability.ts` has daemons that answer earlier. Meanwhile it serves
- * other calls, but for those that are for the same entry (`entriesOf`).
+ * A call is one step and therefore atomic, so no client sees it half done. The reply is sent once
+ * the entries are on disk: "once the server replies, the request has been fully carried on"
+ * (manual, "Concurrency", Guarantees). `durability.ts` describes daemons that reply earlier. While
+ * it waits for the disk, the daemon serves calls for other entries (`entriesOf`).
  */
 import { chartOf, fact, persist, reply, update, when } from '../../kernel/chart.ts';
 import type { Locks, PartInput } from '../../kernel/part.ts';
@@ -22,7 +22,7 @@ import * as shard from './shard.ts';
 
 const daemon = chartOf<rules.Server, Answerable<StoreRequest>>()();
 
-/** @param hive left out: it is alone, and every entry is its own */
+/** @param hive if omitted, the server is standalone and owns every entry */
 export function serverChart(
   contents: rules.Contents,
   care: durability.Care = {},
@@ -45,15 +45,15 @@ export function serverChart(
           ...Object.entries(hive ? { ...betweenNodes(hive), stopped: 'stopped' } : {}),
         ]),
       },
-      // The node has left its hive: it no longer answers.
+      // The node has left its hive and no longer replies.
       ...(hive ? { stopped: {} } : {}),
     },
   });
 }
 
 /**
- * Every call is carried out in the same way: the rules know what it does. How much care the daemon
- * takes says when it is answered (`durability.ts`).
+ * Transitions shared by all calls. The rules define a call's effect, and the storage options define
+ * when its reply is sent (`durability.ts`).
  */
 function carriedOut(care: durability.Care) {
   const { disk, room = Infinity } = care;
@@ -77,23 +77,23 @@ function carriedOut(care: durability.Care) {
 }
 
 /**
- * What an input locks until the disk has what it wrote. The daemon is "heavily multithreaded" and
- * makes "sure that requests do not conflict with each other" (manual, "Concurrency", Server): many
- * may read an entry at once, or one may write it.
+ * Returns the entries that an input locks until its writes are on disk. The daemon is "heavily
+ * multithreaded" and makes "sure that requests do not conflict with each other" (manual,
+ * "Concurrency", Server). An entry can have many readers or one writer at a time.
  */
 export function entriesOf(input: Input): Locks {
   const { alias, entries, versions } = input;
   if (OF_ALL_ENTRIES.includes(input.type)) return 'all';
   if (typeof alias === 'string') return [alias];
   if (input.type === 'expiry') return [String(input['key'])];
-  // From other nodes: replicas, and what is answered of them.
+  // Replicas from other nodes, and their acknowledgements.
   return Object.keys((entries ?? versions ?? {}) as object);
 }
 
-/** Inputs of a hive's node that name no entry, and may write any. */
+/** Inputs of a hive node that name no entry and may write any. */
 const OF_ALL_ENTRIES: readonly string[] = ['remove_all', 'placed', 'migrate', 'migrated'];
 
-/** What the disk has; at the very first start, and if it never had anything, what is loaded. */
+/** Restores from disk, or loads `contents` on the first start or if the disk is empty. */
 function initialServer(contents: rules.Contents, { self, restored }: PartInput): rules.Server {
   const disk = (restored ?? {}) as Partial<Pick<rules.Server, 'entries' | 'versions'>>;
   const loaded = Object.entries(contents).map(

@@ -1,6 +1,6 @@
 /**
- * The entries of one node of a hive: which are its own, by its place on the ring. How entries move
- * between nodes is in `migration.ts`, how they are copied in `replicas.ts`.
+ * A shard: the entries that one hive node owns, according to its ring position. Migration is in
+ * `migration.ts`, and replication is in `replicas.ts`.
  */
 import { clockwise, idOf, isOn, type Arc, type Peer } from '../../base/circle.ts';
 import { address, type NodeId } from '../../base/names.ts';
@@ -11,41 +11,43 @@ import type { Answerable, StoreError, StoreRequest } from './messages.ts';
 import { rowOf, versionOf, without, type Server } from './rules.ts';
 
 export type Shard = Server & {
-  /** How many nodes have an entry, its own included: 1 to 4. */
+  /** Number of copies of each entry, including the owner's: 1 to 4. */
   readonly replication: number;
-  /** The ids whose entries are its own. Null while its node joins, or looks for a neighbour. */
+  /** The range of ids that the node owns. Null while it joins or looks for a neighbour. */
   readonly owns: Arc | null;
   readonly predecessor: Peer | null;
-  /** The nearest first. */
+  /** Nearest first. */
   readonly successors: readonly Peer[];
-  /** What it has asked for: neighbours that may still have entries of this range. */
+  /** The pending pull: a range, and the neighbours that may still have entries in it. */
   readonly pulls: Pulling | null;
-  /** Newcomers that asked for theirs too early: it has yet to get its own. */
+  /** Migration requests that are postponed until this node has its own entries. */
   readonly putOff: readonly Answerable<Migrate>[];
-  /** By node: aliases that are on their way there, one by one; the first has been sent. */
+  /** Aliases being sent to each node, one by one. The first is in flight. */
   readonly leaving: { readonly [node: NodeId]: Leaving };
-  /** Replicas that it keeps for others, by alias; without content, of one that was removed. */
+  /** Replicas held for other nodes, by alias. A removed entry has null content. */
   readonly copies: Copies;
-  /** By node: the versions of its own entries that are there as replicas. */
+  /** The versions of this node's entries that each other node has as replicas. */
   readonly replicated: { readonly [node: NodeId]: Versions };
-  /** Its range is another one than its followers know of. */
+  /** True if the node's range has changed since its followers were last updated. */
   readonly moved: boolean;
-  /** Answers that go out once every follower has the entry. */
+  /** Replies that are held back until every follower has the entry. */
   readonly held: readonly Held[];
-  /** Where writes are by majority; null where they are not. */
+  /** State of majority writes, or null if they are off. */
   readonly voting: Voting | null;
-  /** Calls of `remove_all` that other nodes have yet to carry out. */
+  /** `remove_all` calls that other nodes have yet to execute. */
   readonly removals: readonly Removal[];
-  /** Nodes to which its connection is broken. */
+  /** Nodes whose connection to this node is broken. */
   readonly unreachable: readonly NodeId[];
 };
 
 export type Pulling = Omit<Pull, 'type'>;
 
-/** What is given is forgotten once it has arrived; a node that has not joined yet gets copies. */
+/**
+ * If `given`, entries are deleted once they arrive. A node that has not joined only gets copies.
+ */
 export type Leaving = { readonly aliases: readonly string[]; readonly given: boolean };
 
-/** `old`: it has not been confirmed since the node came back or gave the entry away. */
+/** `old` marks a replica not confirmed since the node restarted or handed the entry over. */
 export type Copy = Replica & { readonly of: NodeId; readonly old?: true };
 
 type Copies = { readonly [alias: string]: Copy };
@@ -59,20 +61,20 @@ export type Held = {
 };
 
 export type Removal = {
-  /** Nodes that have done it, and those that cannot be reached. */
+  /** Nodes that have executed the call or are unreachable. */
   readonly done: readonly NodeId[];
-  /** Where it is now; null: no node is left. */
+  /** The node that the call was forwarded to, or null if none is left. */
   readonly at: NodeId | null;
-  /** Who waits for the answer: the node before it, or the client. */
+  /** The previous node or the client, which waits for the reply. */
   readonly replyTo: string;
   readonly request: string;
   readonly isFirst: boolean;
 };
 
 export type Voting = {
-  /** Its own writes that have yet to be chosen: one for an entry at a time. */
+  /** This node's writes that are not chosen yet, at most one per entry. */
   readonly proposed: readonly Proposal[];
-  /** By alias: the last version that it has accepted, and its proposer. */
+  /** The last accepted version of each alias, and its proposer. */
   readonly accepted: {
     readonly [alias: string]: { readonly version: number; readonly of: NodeId };
   };
@@ -81,7 +83,7 @@ export type Voting = {
 export type Proposal = {
   readonly call: Answerable<StoreRequest>;
   readonly version: number;
-  /** Nodes that have accepted it, besides its own. */
+  /** The other nodes that have accepted the proposal. */
   readonly by: readonly NodeId[];
 };
 
@@ -89,15 +91,17 @@ export const NO_VOTES: Voting = { proposed: [], accepted: {} };
 
 export interface ShardOptions {
   readonly replication: number;
-  /** Writes need more than half of the hive. */
+  /** True if writes need a majority of the hive. */
   readonly byMajority: boolean;
-  /** The nodes that are a ring when the run begins. Entries and replicas are in place by then. */
+  /**
+   * The nodes that form the initial ring. Their entries and replicas are in place from the start.
+   */
   readonly founders: readonly Peer[];
 }
 
 /**
- * After a crash it has what its disk has, and has yet to hear where it belongs.
- * @param contents what all entries of the hive hold when the run begins, by alias
+ * After a crash the shard has the contents of its disk and does not know its range yet.
+ * @param contents initial values of all entries in the hive, by alias
  */
 export function initialShard(
   { replication, founders, byMajority }: ShardOptions,
@@ -140,8 +144,8 @@ export function initialShard(
 }
 
 /**
- * What has never been written since the run began is as it was then. What its followers have by now
- * it cannot know, nor how the entries have changed that it has replicas of.
+ * Data that was never written keeps its initial value. The node cannot know what its followers have
+ * now, or whether its replicas are still current.
  */
 function afterCrash(initial: Shard, disk: Partial<Shard>): Partial<Shard> {
   const copies = Object.entries(disk.copies ?? initial.copies).map(
@@ -156,12 +160,12 @@ export function isOwn({ owns }: Pick<Shard, 'owns'>, alias: string): boolean {
   return owns !== null && isOn(owns, idOf(alias));
 }
 
-/** Whether this node does not carry a call out. */
+/** True if this node does not execute the call. */
 export function isRefused(shard: Shard, request: StoreRequest): boolean {
   return refusal(shard, request) !== null;
 }
 
-/** It takes calls, but some of its entries are still with others. */
+/** True if some of the node's entries are still on other nodes. */
 export function isIncomplete({ pulls }: Shard): boolean {
   return pulls !== null;
 }
@@ -187,7 +191,7 @@ function refusing(error: StoreError | null): ReplyEffect {
   return { type: 'reply', payload: { error, content: null } };
 }
 
-/** The neighbours are others now. Replicas of what has become its own are now the originals. */
+/** Applies a change of neighbours. Replicas in the node's new range become the originals. */
 export function place(shard: Shard, placed: Placed): Partial<Shard> {
   const { owns, predecessor, successors } = placed;
   const hadAnother = shard.predecessor !== null && shard.predecessor.node !== predecessor?.node;
@@ -211,7 +215,7 @@ function takeOver(shard: Shard, aliases: readonly string[]) {
   return { entries, versions, copies: without(shard.copies, aliases) };
 }
 
-/** The entry becomes this; without content it is removed, and its version goes on counting. */
+/** Sets an entry. Null content removes it, but keeps its version. */
 export function write(
   { entries, versions }: Pick<Shard, 'entries' | 'versions'>,
   { alias, content, version }: Replica & { readonly alias: string },
@@ -223,7 +227,7 @@ export function write(
   };
 }
 
-/** What another node is to get. */
+/** Returns an entry in the form that is sent to other nodes. */
 export function replicaOf(shard: Shard, alias: string): Replica {
   return {
     content: rowOf(shard.entries, alias)?.content ?? null,
@@ -231,12 +235,12 @@ export function replicaOf(shard: Shard, alias: string): Replica {
   };
 }
 
-/** Perhaps all is there now that nothing more comes from some. */
+/** True if the change of neighbours leaves no node to pull from. */
 export function endsPull(shard: Shard, placed: Placed): boolean {
   return shard.pulls !== null && pullsAmong(shard, placed) === null;
 }
 
-/** A node that is no neighbour any more is taken for dead. */
+/** Drops holders that are no longer neighbours, treating them as crashed. */
 function pullsAmong(shard: Shard, { predecessor, successors }: Placed): Pulling | null {
   const around = [predecessor, ...successors].map((peer) => peer?.node);
   const gone = (shard.pulls?.holders ?? []).filter((node) => !around.includes(node));
@@ -248,7 +252,7 @@ export function pullsWithout({ pulls }: Shard, gone: readonly NodeId[]): Pulling
   return pulls === null || holders.length === 0 ? null : { ...pulls, holders };
 }
 
-/** What was proposed for an entry is over: another write was chosen. */
+/** Drops the proposals for an entry, because another write was chosen. */
 export function proposalsWithout({ voting }: Shard, alias: string): Voting | null {
   return (
     voting && { ...voting, proposed: voting.proposed.filter(({ call }) => call.alias !== alias) }

@@ -1,6 +1,6 @@
 /**
- * Claims about streams. What a client has put together it states as a belief; versions come from
- * the server's facts.
+ * Claims about streams. A client records the value it assembled as a belief. Versions come from the
+ * server's facts.
  */
 import type { Json } from '../../base/json.ts';
 import { count } from '../../base/numbers-in-words.ts';
@@ -26,7 +26,7 @@ import {
   STREAM_ENDS,
 } from './stream-claim-words.ts';
 
-/** @param contents what the entries held before the first call */
+/** @param contents initial values of the entries */
 export function mixedContentAccepted(contents: Readonly<Record<string, string>>): Claim {
   return {
     ...MIXED_CONTENT_ACCEPTED,
@@ -50,8 +50,8 @@ export function mixedContentAccepted(contents: Readonly<Record<string, string>>)
         },
         kept: () => keptUntil(broken, byKey(held, inAnyOrder)),
         verdict() {
-          const whole = `${count(taken, 'time')} a client had an entry whole, as it once was.`;
-          return broken ?? holds(taken === 0 ? 'No client had an entry whole.' : whole, taken);
+          const whole = `${count(taken, 'complete read')}, each of a single version.`;
+          return broken ?? holds(taken === 0 ? 'No client read a complete entry.' : whole, taken);
         },
       };
     },
@@ -60,47 +60,47 @@ export function mixedContentAccepted(contents: Readonly<Record<string, string>>)
 
 function neverHeld(event: TraceEvent): Judgement {
   const [about, value] = [fieldOf(event, 'about'), fieldOf(event, 'value').trim()];
-  const sentence = `${event.node} takes “${value}” for ${about}, which never held that.`;
+  const sentence = `${event.node} read “${value}” from ${about}, which never held that value.`;
   return violated(sentence, [event.index]);
 }
 
-/** A stream is told of a change when it has already read something. */
+/** Violated when a stream gets a conflict after it has already read something. */
 export function mixedContentWouldBeSeen(): Claim {
   return aboutStreams(MIXED_CONTENT_WOULD_BE_SEEN, {
     looks({ call, changed }) {
       const far = Number(call.args['offset']);
       if (call.error !== 'conflict' || far === 0) return null;
       const read = `${call.node} had read ${count(far, 'character')} of ${call.key}`;
-      const sentence = `${read} when it changed: what comes next is of another content.`;
+      const sentence = `${read} when it changed, so the rest is from another version.`;
       return violated(sentence, inOrder([changed, call.ended]));
     },
-    fine: ({ pieces }) => holds(`${count(pieces, 'piece')} read, each behind its own.`, pieces),
+    fine: ({ pieces }) => holds(`${count(pieces, 'chunk')} read, none after a change.`, pieces),
   });
 }
 
-/** A piece comes out of the version with which its stream began, or it does not come. */
+/** A chunk comes from the version that its stream opened, or the call fails. */
 export function conflictIsReported(): Claim {
   return aboutStreams(CONFLICT_IS_REPORTED, {
     looks({ call, version }) {
       const token = call.args['token'];
       if (call.outcome !== 'ok' || version === token) return null;
-      const stream = `${call.node} streams version ${String(token)} of ${call.key}`;
-      const sentence = `${stream}, and was given a piece of version ${version}.`;
+      const stream = `${call.node} was streaming version ${String(token)} of ${call.key}`;
+      const sentence = `${stream} and got a chunk of version ${version}.`;
       return violated(sentence, [call.ended]);
     },
     fine({ conflicts }) {
-      const told = `${count(conflicts, 'stream')} told at the next call that an entry had changed.`;
-      return holds(conflicts === 0 ? 'Nothing changed while it was read.' : told, conflicts);
+      const told = `${count(conflicts, 'stream')} got a conflict on the next call after a change.`;
+      return holds(conflicts === 0 ? 'No entry changed while being read.' : told, conflicts);
     },
   });
 }
 
-/** A call for the next piece that has ended. */
+/** A completed `get_stream` call. */
 interface Piece {
   readonly call: HistoryOperation;
-  /** Out of which it came. */
+  /** The version that the chunk was read from. */
   readonly version: number;
-  /** The last write of the entry, or -1. */
+  /** Event index of the entry's last write, or -1. */
   readonly changed: number;
 }
 
@@ -142,7 +142,7 @@ function aboutStreams(words: ClaimWords, { looks, fine }: StreamRules): Claim {
   };
 }
 
-/** In a run in which nothing changed there was nothing to open again. */
+/** Holds vacuously if nothing changed, because no stream had to be reopened. */
 export function reopenCompletes(): Claim {
   return {
     ...REOPEN_COMPLETES,
@@ -154,15 +154,15 @@ export function reopenCompletes(): Claim {
         see(event) {
           if (event.kind === 'begin' && event.type === 'open_stream') opened.push(event.index);
           if (!isFact(event, 'believes')) return;
-          const sentence = `${event.node} came to the end with ${count(opened.length, 'stream')}.`;
+          const sentence = `${event.node} reached the end with ${count(opened.length, 'stream')}.`;
           found ??= holds(sentence, opened.length - 1, [event.index]);
         },
         kept: () => keptUntil(found, Math.min(opened.length, 2)),
         verdict(run) {
           if (found) return found;
           const again = opened.slice(1);
-          if (again.length === 0) return holds('No stream was opened again.', 0);
-          const sentence = 'No stream came to its end.';
+          if (again.length === 0) return holds('No stream was reopened.', 0);
+          const sentence = 'No stream reached its end.';
           return notYet(sentence, run, { witness: again, premises: again.length });
         },
       };

@@ -1,6 +1,6 @@
 /**
- * A client's handle on a stream: `open_stream`, `get_stream`, `set_stream_offset`, `close_stream`.
- * It stands between the program and the client library, and knows how far it has read.
+ * A client's stream handle: `open_stream`, `get_stream`, `set_stream_offset` and `close_stream`. It
+ * sits between the program and the client library, and tracks the read offset.
  *
  *            open_stream               ok                get_stream
  *   closed --------------> opening --------> open <-------------------> reading
@@ -9,14 +9,14 @@
  *     |                                       |                            | alias_not_found
  *     +<-------------- close_stream ----------+----------- conflict <------+
  *
- * "Streaming will no longer be possible": after a conflict a stream can only be closed, and another
- * one opened. Where that one goes on reading is up to the program.
+ * "Streaming will no longer be possible". After a conflict the program can only close the stream
+ * and open a new one. The program chooses the new stream's offset.
  */
 import { call, chartOf, update, when } from '../../kernel/chart.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 import type { StoreResult } from './messages.ts';
 
-/** The manual's `stream_tracker`, less its buffer. */
+/** The manual's `stream_tracker`, without its buffer. */
 export type Tracker = {
   readonly alias: string;
   readonly token: number;
@@ -24,14 +24,14 @@ export type Tracker = {
   readonly entry_size: number;
 };
 
-/** What a program asks of its stream, by a call within the node. */
+/** A program's call to its stream on the same node. */
 export type StreamCall =
   | { readonly type: 'open_stream'; readonly alias: string }
   | { readonly type: 'get_stream' }
   | { readonly type: 'set_stream_offset'; readonly offset: number }
   | { readonly type: 'close_stream' };
 
-/** What it is told: a result, with the tracker as it is then. */
+/** The result that the program gets, with the tracker's current state. */
 export type StreamResult = Omit<StoreResult, 'operation'> &
   Pick<Tracker, 'current_offset' | 'entry_size'> & { readonly operation: StreamCall['type'] };
 
@@ -42,7 +42,7 @@ const stream = chartOf<Tracker, StreamCall | StoreResult>()();
 
 const closed: Tracker = { alias: '', token: 0, current_offset: 0, entry_size: 0 };
 
-/** @param bufferSize the most that one call brings: 1 MiB in the product, unless it is told */
+/** @param bufferSize maximum chunk size. The product's default is 1 MiB. */
 export function streamChart(bufferSize: number) {
   function next({ alias, token, current_offset: offset }: Tracker): PartCall {
     return invoke({ type: 'get_stream', alias, token, offset, buffer_size: bufferSize });
@@ -107,7 +107,7 @@ function open({ alias }: Tracker): PartCall {
   return invoke({ type: 'open_stream', alias });
 }
 
-/** Of the library, which asks the server. */
+/** Calls the client library, which sends the request to the server. */
 function invoke(request: PartCall['payload'] & object): PartCall {
   return { part: 'store', type: 'invoke', payload: { request } };
 }
@@ -116,7 +116,7 @@ function isOk(_tracker: Tracker, { outcome }: StoreResult): boolean {
   return outcome === 'ok';
 }
 
-/** Its entry was changed or removed. An answer that never came is no reason not to ask again. */
+/** True if the entry was changed or removed. After a timeout the stream can still be read. */
 function isOver(_tracker: Tracker, { error }: StoreResult): boolean {
   return error === 'conflict' || error === 'alias_not_found';
 }
@@ -142,7 +142,7 @@ function forget(): Partial<Tracker> {
   return closed;
 }
 
-// What the program is told.
+// The fields of a result that is returned to the program.
 
 type Told = Pick<StoreResult, 'outcome' | 'error' | 'content'> & { readonly operation: string };
 

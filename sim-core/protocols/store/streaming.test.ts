@@ -1,4 +1,4 @@
-/** Streams: what a piece is, and that no stream mixes two contents without saying so. */
+/** Tests stream chunks, and that no stream mixes two versions without reporting a conflict. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
@@ -10,29 +10,29 @@ import { getStream, openStream } from './streaming.ts';
 
 const entry = { content: 'abcdefg', version: 3 };
 
-describe('a piece of a stream', () => {
+describe('a chunk of a stream', () => {
   const piece = (token: number, offset: number) =>
     getStream(entry, { type: 'get_stream', alias: 'film', token, offset, buffer_size: 3 });
 
-  it('is what fits the buffer, or what is left', () => {
+  it('fills the buffer, or is the rest of the entry', () => {
     expect([0, 3, 6].map((offset) => piece(3, offset).returns)).toEqual(['abc', 'def', 'g']);
   });
 
-  it('does not come from beyond the end', () => {
+  it('cannot start beyond the end', () => {
     expect(piece(3, 7)).toEqual({ error: 'out_of_bounds' });
   });
 
-  it('does not come out of another version, wherever it would begin', () => {
+  it('cannot come from another version, at any offset', () => {
     expect([0, 3, 7].map((offset) => piece(2, offset).error)).toEqual(Array(3).fill('conflict'));
   });
 
-  it('has the version with which its stream was opened', () => {
+  it('has the version at which its stream was opened', () => {
     expect(openStream(entry)).toEqual({ opens: { token: 3, entry_size: 7 } });
   });
 });
 
-describe('whatever happens to an entry while it is streamed', () => {
-  it('is never mixed for a player that stops or starts over at a conflict', () => {
+describe('an entry that changes while it is streamed', () => {
+  it('is never mixed by a player that stops or starts over on a conflict', () => {
     fc.assert(
       fc.property(anyShow, fc.constantFrom('stops', 'starts over'), (show, afterConflict) => {
         const { taken, contents, conflicts } = played(show, afterConflict);
@@ -43,7 +43,7 @@ describe('whatever happens to an entry while it is streamed', () => {
     );
   });
 
-  it('can only be a mixture where a player was told of a conflict', () => {
+  it('is only mixed if the player got a conflict', () => {
     const shows = fc.sample(anyShow, 60).map((show) => played(show, 'goes on where it was'));
     const mixed = shows.filter(({ taken, contents }) =>
       taken.some((content) => !contents.includes(content)),
@@ -56,11 +56,11 @@ describe('whatever happens to an entry while it is streamed', () => {
 interface Show {
   readonly seed: number;
   readonly bufferSize: number;
-  /** What the entry holds, one after the other. */
+  /** The entry's successive values. */
   readonly contents: readonly string[];
 }
 
-/** Contents of one length and no letter in common: a mixture is none of them. */
+/** Values have equal length and no common letter, so a mixture equals none of them. */
 const anyShow: fc.Arbitrary<Show> = fc.record({
   seed: fc.nat(),
   bufferSize: fc.integer({ min: 1, max: 6 }),
@@ -71,7 +71,7 @@ const anyShow: fc.Arbitrary<Show> = fc.record({
     ),
 });
 
-/** What a player took for the film in the end, and how often it was told `conflict`. */
+/** Returns the films that the player assembled and the number of conflicts it got. */
 function played({ seed, bufferSize, contents }: Show, afterConflict: AfterConflict) {
   const [film = '', ...cuts] = contents;
   const updates = cuts.map((content) => invoke({ type: 'update', alias: 'film', content }));

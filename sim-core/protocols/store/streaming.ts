@@ -1,15 +1,16 @@
 /**
- * Streaming: a large entry, read piece by piece (manual, "Streaming"; since 0.6.66, and only from
- * the server). It is the exception to the guarantees: "by design, streaming an entry does not lock
- * access to this entry", so it can change between two pieces, and the next call says so.
+ * Streaming reads a large entry in chunks (manual, "Streaming"; since 0.6.66, and only from the
+ * server to the client). It is the exception to the guarantees: "by design, streaming an entry does
+ * not lock access to this entry". The entry can change between two chunks, and the next call then
+ * fails.
  *
- *     open_stream ---> token 1, 33 bytes     the token stands for what the entry holds now
- *     get_stream(token 1, from 0) ---> piece
+ *     open_stream ---> token 1, 33 bytes     the token identifies the current content
+ *     get_stream(token 1, from 0) ---> chunk
  *                  ... another client updates the entry ...
  *     get_stream(token 1, from 11) ---> conflict
  *
- * The manual's stream tracker has a token and an offset, and does not say what the token is. Ours
- * is the entry's version; the server keeps nothing of a stream.
+ * The manual's stream tracker has a token and an offset, but the manual does not explain the token.
+ * Here it is the entry's version, and the server keeps no state for a stream.
  */
 import type { Done, Entry } from './rules.ts';
 
@@ -20,11 +21,11 @@ export type StreamRequest =
       readonly alias: string;
       readonly token: number;
       readonly offset: number;
-      /** The most that it takes. */
+      /** Maximum chunk size. */
       readonly buffer_size: number;
     };
 
-/** What a stream is told when it opens, with the names of the tracker's fields. */
+/** The reply to `open_stream`, with the tracker's field names. */
 export type StreamOpened = { readonly token: number; readonly entry_size: number };
 
 export function openStream({ version, content }: Entry): Done {

@@ -1,6 +1,4 @@
-/**
- * The words of the claims about clients that look, think, and take; judged in `taking-claims.ts`.
- */
+/** Descriptions of the check-then-act claims. The checks are in `taking-claims.ts`. */
 import type { ClaimWords } from '../../checkers/claim.ts';
 
 const MANUAL = 'wrpme manual, Concurrency';
@@ -17,7 +15,7 @@ export const FOOLED: ClaimWords = {
 export const BOOKED_TWICE: ClaimWords = {
   name: 'booked-twice',
   kind: 'never',
-  sentence: 'Two clients are told that they have the seat.',
+  sentence: 'Two clients both get a confirmation for the seat.',
   source: `${MANUAL}, L121: a reservation system has requirements of its own`,
   conflict: { is: 'silent', when: 'violated' },
 };
@@ -25,6 +23,6 @@ export const BOOKED_TWICE: ClaimWords = {
 export const REFUSED_BY_OWN_BOOKING: ClaimWords = {
   name: 'refused-by-own-booking',
   kind: 'never',
-  sentence: 'A client is told that the seat is taken, because of its own booking.',
+  sentence: 'A client’s booking is rejected because of its own earlier booking.',
   source: `${MANUAL}: put fails if the entry already exists`,
 };

@@ -1,4 +1,4 @@
-/** Claims about clients that look at an entry, think, and take it. */
+/** Claims about check-then-act clients, which read an entry, think, and then write it. */
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { mutualExclusion } from '../../checkers/waiting/mutual-exclusion.ts';
 import { count } from '../../base/numbers-in-words.ts';
@@ -6,14 +6,14 @@ import { refusedByOwnPut } from './reply-claims.ts';
 import { BOOKED_TWICE, FOOLED, REFUSED_BY_OWN_BOOKING } from './taking-claim-words.ts';
 import { aboutLosses } from './update-claims.ts';
 
-/** The content is what the client had read. The version, which only the store knows, is not. */
+/** The ABA problem. The content equals what the client read, but the store's version differs. */
 export function fooled(): Claim {
   return aboutLosses(FOOLED, ({ losses, writes }) => {
     const first = losses[0];
-    if (!first) return holds(`${count(writes, 'swap')}, each of what its client had seen.`, writes);
+    if (!first) return holds(`${count(writes, 'swap')}, each on the version read.`, writes);
     const { writer, key, version, witness } = first;
     const changed = `${writer} swapped version ${version - 1} of ${key}`;
-    const sentence = `${changed}, and had looked at an older one with the same content.`;
+    const sentence = `${changed}, but had read an older version with the same value.`;
     return violated(sentence, witness, writes);
   });
 }

@@ -1,4 +1,4 @@
-/** The words of the claims about threads that share a handle. */
+/** Descriptions of the claims about threads that share a handle. */
 import type { ClaimWords } from '../../checkers/claim.ts';
 
 const MANUAL = 'wrpme manual, Concurrency';
@@ -6,8 +6,7 @@ const MANUAL = 'wrpme manual, Concurrency';
 export const INCREMENT_LOST: ClaimWords = {
   name: 'increment-lost',
   kind: 'never',
-  sentence:
-    'Two threads add one to the same number: both are told ok, and the counter goes up by one.',
+  sentence: 'Two threads increment the same number. Both succeed, but the counter goes up by one.',
   source: `${MANUAL}, L122: the problem is operating without realizing that there was a conflict`,
   conflict: { is: 'silent', when: 'violated' },
 };
@@ -15,6 +14,6 @@ export const INCREMENT_LOST: ClaimWords = {
 export const EVERY_THREAD_ADDS_ONE: ClaimWords = {
   name: 'every-thread-adds-one',
   kind: 'eventually',
-  sentence: 'Every thread of every process has an increment answered with ok.',
-  source: 'ensures that the other claims do not hold vacuously',
+  sentence: 'Every thread of every process has an increment acknowledged.',
+  source: 'so that no claim holds because nothing happened',
 };

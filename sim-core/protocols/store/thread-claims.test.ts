@@ -1,4 +1,4 @@
-/** Threads that count together: histories made by hand, and a handle that two of them share. */
+/** Tests the thread claims on handwritten histories, and a handle that two threads share. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { event, judged } from '../../testing/told.ts';
@@ -10,16 +10,16 @@ import { calls, commits, ends } from './testing/told.ts';
 describe('an increment is lost', () => {
   const lost = incrementLost(10);
 
-  it('where the same number is written again', () => {
+  it('when the same number is written again', () => {
     const twice = [commits('A#3', 'counter=11', 2), commits('A#4', 'counter=11', 3)];
     expect(judged(lost, twice)).toMatchObject({
       outcome: 'violated',
-      sentence: '11 was written where the counter held 11.',
+      sentence: '11 was written when the counter held 11.',
       witness: [0, 1],
     });
   });
 
-  it('and not where a crash kept the first from the disk, or only its version', () => {
+  it('but not when a crash lost the first write or its version', () => {
     const crash = event('crash', { node: 'server' });
     const first = commits('A#3', 'counter=11', 2);
     const anew = [first, crash, commits('A#4', 'counter=11', 2)];
@@ -30,14 +30,14 @@ describe('an increment is lost', () => {
     expect(judged(lost, lateWriter)).toMatchObject({ outcome: 'violated', witness: [2, 3] });
   });
 
-  it('and not where each write adds one to the last', () => {
+  it('but not when each write adds one to the previous write', () => {
     const inTurn = [commits('A#3', 'counter=11', 2), commits('B#4', 'counter=12', 3)];
     expect(judged(lost, inTurn)).toMatchObject({ outcome: 'holds', premises: 2 });
     expect(judged(lost, [])).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 });
 
-it('every thread adds one: what is read, or refused, adds nothing', () => {
+it('every-thread-adds-one does not count reads or rejected writes', () => {
   const one = [calls('A#1', 'update', 'counter'), ends('A#1')];
   const others = [
     calls('A#2', 'get', 'counter'),
@@ -52,7 +52,7 @@ it('every thread adds one: what is read, or refused, adds nothing', () => {
 });
 
 describe('threads that share a handle', () => {
-  /** The calls of A's threads: what came back, and to which of them. */
+  /** Lists the results of A's calls and the thread that got each. */
   function told(mutex: boolean): string[] {
     const threads = ['T1', 'T2'];
     const program = { threads, mutex, alias: 'counter', how: 'update', think: 0 } as const;
@@ -70,11 +70,11 @@ describe('threads that share a handle', () => {
     });
   }
 
-  it('may call at the same time, and each gets its own answer', () => {
+  it('can call concurrently, and each gets its own reply', () => {
     expect(told(false)).toEqual(['2 T1 get 10', '2 T2 get 10', '4 T1 update ok', '4 T2 update ok']);
   });
 
-  it('make both calls one after the other if they have a mutex', () => {
+  it('run their read and write in turn if they have a mutex', () => {
     expect(told(true)).toEqual([
       '2 T1 get 10',
       '4 T1 update ok',

@@ -1,4 +1,4 @@
-/** Claims about threads that share a handle, and count together. */
+/** Claims about threads that share a handle and increment one counter. */
 import { count } from '../../base/numbers-in-words.ts';
 import { holds, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
 import { byKey, keptUntil } from '../../checkers/kept.ts';
@@ -7,10 +7,10 @@ import { isFact, valueOf, versionOf } from './claims.ts';
 import { EVERY_THREAD_ADDS_ONE, INCREMENT_LOST } from './thread-claim-words.ts';
 
 /**
- * By what the store states: each write of a counter should hold one more than the write before it.
- * That is the one with the version before: what a crash kept from the disk has a version that comes
- * a second time, and was never there to be counted on.
- * @param first what the counter holds before the first write
+ * Checks in the store's facts that each write is one more than the previous write, meaning the one
+ * with the previous version. A write that a crash lost before it reached the disk does not count,
+ * and its version is used again.
+ * @param first the counter's initial value
  */
 export function incrementLost(first: number): Claim {
   return {
@@ -28,9 +28,9 @@ export function incrementLost(first: number): Claim {
           const value = Number(valueOf(event));
           const version = versionOf(event);
           const last = written.get(version - 1) ?? { value: first, event: -1 };
-          // A torn write may have left the disk the content without its version.
+          // A torn write may have stored the content without its version.
           const torn = written.get(version) ?? last;
-          const sentence = `${value} was written where the counter held ${last.value}.`;
+          const sentence = `${value} was written when the counter held ${last.value}.`;
           const witness = [last.event, event.index].filter((index) => index >= 0);
           const isNext = value === last.value + 1 || value === torn.value + 1;
           if (!isNext) broken ??= violated(sentence, witness);
@@ -52,7 +52,7 @@ interface Written {
   readonly event: number;
 }
 
-/** @param threads how many there are, in all processes: each adds one */
+/** @param threads total number of threads in all processes */
 export function everyThreadAddsOne(threads: number): Claim {
   const shown = () => {
     let added = 0;
@@ -62,5 +62,9 @@ export function everyThreadAddsOne(threads: number): Claim {
     })();
     return { ...look, kept: () => [look.kept(), added] };
   };
-  return eventually(EVERY_THREAD_ADDS_ONE, shown, 'Not every thread had an increment answered.');
+  return eventually(
+    EVERY_THREAD_ADDS_ONE,
+    shown,
+    'Not every thread had an increment acknowledged.',
+  );
 }

@@ -1,6 +1,6 @@
 /**
- * Claims about read-modify-write: which updates were lost, and which clients could notice. Versions
- * come from the server's facts, so no claim has to understand what the clients compute.
+ * Claims about read-modify-write: lost updates, and whether clients can detect them. Versions come
+ * from the server's facts, so the claims do not depend on what the clients compute.
  */
 import {
   holds,
@@ -27,20 +27,20 @@ import {
 import { count } from '../../base/numbers-in-words.ts';
 import { fieldOf, isFact, valueOf, versionOf } from './claims.ts';
 
-/** A write that replaced a version its writer had not read before it asked. */
+/** A write that overwrote a version that its writer had not read. */
 interface Loss {
   readonly writer: string;
   readonly key: string;
   readonly version: number;
-  /** Where the writer read, where the other write was committed, where this one was. */
+  /** Event indexes of the writer's read, the other commit and this commit. */
   readonly witness: readonly number[];
-  /** Whether what it replaced was again what the writer had read, in another version. */
+  /** True if the overwritten value equals the one the writer read, in a later version (ABA). */
   readonly cameBack: boolean;
-  /** Where the writer noticed, if it did. */
+  /** Event index at which the writer noticed the loss, or -1. */
   noticed: number;
 }
 
-/** Never: a write replaces a value its writer has not seen. */
+/** No write overwrites a value that its writer has not read. */
 export function updateLost(): Claim {
   return aboutLosses(UPDATE_LOST, ({ losses, writes }) => {
     const first = losses[0];
@@ -49,7 +49,7 @@ export function updateLost(): Claim {
   });
 }
 
-/** Never: an update is lost, and no client is told. */
+/** No update is lost without a client noticing. */
 export function lostSilently(): Claim {
   return aboutTheEnd(
     aboutLosses(LOST_SILENTLY, ({ losses, writes }) => {
@@ -61,12 +61,12 @@ export function lostSilently(): Claim {
   );
 }
 
-/** Always: a client that overwrites an unseen update gets a value back that it had not read. */
+/** A client that overwrites an unread update gets that value back. */
 export function everyLossIsNoticed(): Claim {
   return aboutTheEnd(
     aboutLosses(EVERY_LOSS_IS_NOTICED, ({ losses }) => {
       const silent = losses.find(({ noticed }) => noticed < 0);
-      if (silent) return violated(`${sentenceOf(silent)} It never saw that.`, silent.witness);
+      if (silent) return violated(`${sentenceOf(silent)} It never noticed.`, silent.witness);
       const seen = losses.map(({ noticed }) => noticed);
       return holds(`${count(losses.length, 'update')} lost, each noticed.`, losses.length, seen);
     }),
@@ -74,17 +74,17 @@ export function everyLossIsNoticed(): Claim {
 }
 
 function sentenceOf({ writer, key, version }: Loss): string {
-  const replaced = `${writer} replaced version ${version - 1} of ${key}`;
-  return `${replaced} and had read version ${version - 2} or an older one.`;
+  const replaced = `${writer} overwrote version ${version - 1} of ${key}`;
+  return `${replaced} but had only read version ${version - 2} or older.`;
 }
 
 export interface LossCounts {
   readonly losses: readonly Loss[];
-  /** Writes that succeeded. */
+  /** Number of successful writes. */
   readonly writes: number;
 }
 
-/** A claim about the writes that replaced what their writers had not seen. */
+/** Creates a claim about writes that overwrote an unread version. */
 export function aboutLosses(words: ClaimWords, verdict: (tally: LossCounts) => Judgement): Claim {
   return {
     ...words,
@@ -103,11 +103,11 @@ export function aboutLosses(words: ClaimWords, verdict: (tally: LossCounts) => J
 class Losses implements LossCounts {
   readonly losses: Loss[] = [];
   writes = 0;
-  /** By client and key: what it has read, and in which request. */
+  /** Each client's reads of each key, with their requests. */
   private readonly seen = new Map<string, { request: string; version: number; event: number }[]>();
-  /** By key: the last commit. */
+  /** The last commit of each key. */
   private readonly commits = new Map<string, { version: number; event: number }>();
-  /** By key and version; what was there at the start is not known. */
+  /** Values by key and version. Initial values are not known. */
   private readonly contents = new Map<string, Json>();
 
   see(event: TraceEvent): void {
@@ -117,7 +117,7 @@ class Losses implements LossCounts {
   }
 
   kept(): Json {
-    // A write rests on the last read of another request than its own.
+    // A write is based on the last read made by a different request.
     const seen = byKey(this.seen, (reads) => {
       const last = reads.at(-1);
       const before = reads.findLast(({ request }) => request !== last?.request);
@@ -164,12 +164,12 @@ class Losses implements LossCounts {
 
 const WRITES = ['update', 'get_update', 'compare_and_swap'];
 
-/** Eventually: every client has a write answered with ok. */
+/** Every client eventually has a write acknowledged. */
 export function everybodyCounts(clients: readonly string[]): Claim {
   return incrementsEnd(EVERYBODY_COUNTS, clients);
 }
 
-/** Eventually: every client's loop ends. */
+/** Every client's retry loop eventually ends. */
 export function casLoopEnds(clients: readonly string[]): Claim {
   return incrementsEnd(CAS_LOOP_ENDS, clients);
 }
@@ -177,12 +177,12 @@ export function casLoopEnds(clients: readonly string[]): Claim {
 function incrementsEnd(words: ClaimWords, clients: readonly string[]): Claim {
   return eachEventually(words, clients, () => ({
     shows: ({ name, outcome }) => WRITES.includes(name) && outcome === 'ok',
-    fine: () => 'Every client got its increment in.',
-    otherwise: (who) => `${who} never got an increment in.`,
+    fine: () => 'Every client wrote its increment.',
+    otherwise: (who) => `${who} never wrote an increment.`,
   }));
 }
 
-/** Those that are refused count as well. */
+/** Counts rejected attempts too. */
 export function attempts(): Measure {
   return howMany(ATTEMPTS, ({ kind, type }) => kind === 'begin' && WRITES.includes(type));
 }

@@ -1,4 +1,4 @@
-/** What is not as it should be when a hive is at rest, in words. */
+/** Convergence check. Lists everything that is wrong with a hive at the end of a run. */
 import type { Trace } from '../../../trace/trace.ts';
 import type { Replica } from '../hive-messages.ts';
 import type { Ring } from '../ring-rules.ts';
@@ -33,7 +33,7 @@ function survivors(trace: Trace): Survivor[] {
   });
 }
 
-/** @param others as one meets them from this node on */
+/** @param others the other nodes, in ring order starting after this one */
 function misplaced({ name, state, ring }: Survivor, others: readonly Survivor[]): string[] {
   const [before, after] = [others.at(-1)?.name, others[0]?.name];
   const isPlaced = ring.predecessor?.node === before && ring.successors[0]?.node === after;
@@ -46,13 +46,14 @@ function misplaced({ name, state, ring }: Survivor, others: readonly Survivor[])
 function mislaid({ name, store }: Survivor): string[] {
   const strays = Object.keys(store.versions).filter((alias) => !isOwn(store, alias));
   return [
-    ...strays.map((alias) => `${name} has ${alias}, which is not its own`),
-    ...(store.held.length === 0 ? [] : [`${name} holds back an answer`]),
+    ...strays.map((alias) => `${name} has ${alias}, which it does not own`),
+    ...(store.held.length === 0 ? [] : [`${name} still holds back a reply`]),
   ];
 }
 
 /**
- * It has what those before it have, as it is now. More only if no other node is there to tell it.
+ * A node must have current replicas of its predecessors' entries. It may have others only if their
+ * owner is no longer there to withdraw them.
  */
 function miscopied({ name, store }: Survivor, others: readonly Survivor[]): string[] {
   const before = others.toReversed().slice(0, store.replication - 1);

@@ -1,6 +1,6 @@
 /**
- * The life of a hive, drawn by luck: founders and newcomers at drawn places, clients that make
- * random calls, deaths and walls. Then the faults end, and it must come to rest.
+ * Random hive runs. Founders and new nodes get random positions, clients make random calls, and
+ * crashes and partitions occur. Then the faults stop, and the hive must converge.
  */
 import { below, type Range } from '../../../base/integers.ts';
 import { keyedLuck } from '../../../base/luck.ts';
@@ -20,11 +20,11 @@ export interface Life {
   readonly faults?: 'one leaves' | 'one death' | 'deaths' | 'walls';
   readonly founders?: number;
   readonly newcomers?: number;
-  /** When they are started. */
+  /** Start time of the new nodes. */
   readonly joins?: Range;
 }
 
-/** One is called like something that every object has. */
+/** `constructor` tests an alias that is also a property of every object. */
 const ALIASES = [
   'bike',
   'boat',
@@ -39,7 +39,7 @@ const ALIASES = [
 ];
 export const CONTENTS = Object.fromEntries(ALIASES.slice(0, 6).map((alias) => [alias, 'first']));
 
-/** Everything happens up to here, and then nothing but checks. */
+/** All faults end by this time, in milliseconds. Only neighbour checks run afterwards. */
 const BUSY = 900;
 const END = 1700;
 
@@ -53,7 +53,7 @@ export function liveOn(life: Life, claims: readonly Claim[]): Built {
   const founders = named('N', life.founders ?? 1 + draw(4));
   const newcomers = named('M', life.newcomers ?? draw(4));
   const all = [...founders, ...newcomers];
-  // Newcomers know N1 alone: where there are any, it is not lost for good.
+  // New nodes only know N1, so N1 must not be lost permanently if there are any.
   const mortals = newcomers.length === 0 ? all : all.slice(1);
   const hive: HiveOptions = {
     founders,
@@ -94,7 +94,7 @@ function busyClient(name: string, nodes: readonly string[], draw: Draw): NodeSpe
   return hiveClient(name, errands(list), { nodes, ...patience });
 }
 
-/** Contents are all different, so that histories tell something. */
+/** Every write has a unique value, so that a read identifies its write. */
 function drawRequest(content: string, draw: Draw): StoreRequest {
   const alias = ALIASES[draw(ALIASES.length)] ?? '';
   const requests: readonly StoreRequest[] = [
@@ -110,7 +110,7 @@ function drawRequest(content: string, draw: Draw): StoreRequest {
   return requests[draw(requests.length)] ?? { type: 'get', alias };
 }
 
-/** A node that leaves tells no other: when it does is in the hive's options. */
+/** Leaving is not a scripted fault. Its time is one of the hive's options. */
 const FAULTS = { 'one leaves': () => [], 'one death': death, deaths, walls };
 
 function leaver(all: readonly string[], draw: Draw): Readonly<Record<string, Range>> {
@@ -122,7 +122,7 @@ function death(all: readonly string[], draw: Draw): readonly ScriptedFault[] {
   return [at(ms(100 + draw(400)), crash(all[draw(all.length)] ?? ''))];
 }
 
-/** A node dies, and is back before the next one does. */
+/** Each crashed node restarts before the next crash. */
 function deaths(all: readonly string[], draw: Draw): readonly ScriptedFault[] {
   return [100, 400, 700].flatMap((moment) => {
     const victim = all[draw(all.length)] ?? '';
@@ -131,7 +131,7 @@ function deaths(all: readonly string[], draw: Draw): readonly ScriptedFault[] {
   });
 }
 
-/** The nodes are in two halves for a while; clients reach all of them. */
+/** Partitions the nodes into two groups for a while. Clients can reach all of them. */
 function walls(all: readonly string[], draw: Draw): readonly ScriptedFault[] {
   return [100, 500].flatMap((moment) => {
     const [some, others] = [0, 1].map(() => new Array<string>());

@@ -1,15 +1,16 @@
 /**
- * Stories about a hive: commands, and after each that lets time pass what happened, and how every
- * node stands. A message takes a millisecond, and a node looks after its neighbours every second.
+ * Data-driven story tests of a hive. Each command that advances time is followed by the events and
+ * the state of every node. A message takes one millisecond, and a node checks its neighbours every
+ * second.
  *
- *     hive N1=10000 N2=30000             the founders, with their places on the ring
- *     holds car=roadster                 what the entries hold when the hive begins
- *     options replication=2              what is not as usual: writes=majority, migration=copy
+ *     hive N1=10000 N2=30000             the founders, with their ring positions
+ *     holds car=roadster                 initial values of the entries
+ *     options replication=2              non-default options: writes=majority, migration=copy
  *     N3=65000 joins by N1               another node is started
  *     A get car by N2                    a client appears, with one call, and knows one node
- *     N2 leaves                          it is stopped for good
+ *     N2 leaves                          the node is stopped permanently
  *
- * `chapters.ts` has `run` and `skip`, and `story-faults.ts` has the faults.
+ * `chapters.ts` defines `run` and `skip`, and `story-faults.ts` defines the faults.
  */
 import type { Range } from '../../../base/integers.ts';
 import { ms } from '../../../base/time.ts';
@@ -19,7 +20,7 @@ import { hiveClient, hiveNode, type HiveOptions } from '../hive.ts';
 import { errands, type Errand } from '../programs/errands.ts';
 import { lineOf, standing } from './hive-telling.ts';
 
-/** A story with what happens in it: the text that its file should have. */
+/** Runs a story and returns the text that its file should contain. */
 export function tellOfHive(story: string): string {
   return tellByRun(story, buildWorld, lineOf, standing);
 }

@@ -1,4 +1,4 @@
-/** How stories tell what happens in a hive: a message a line, in as few words as it needs. */
+/** Formatting for hive stories. Each event is one short line. */
 import type { Json } from '../../../base/json.ts';
 import type { EventKind, TraceEvent } from '../../../kernel/event.ts';
 import { formatEventLine } from '../../../testing/chapters.ts';
@@ -12,7 +12,7 @@ export function lineOf(event: TraceEvent): string[] {
   return words === undefined ? [] : [formatEventLine(event, words)];
 }
 
-/** How each node stands after an event: its place, and what it has. */
+/** Formats each node's ring position and entries after an event. */
 export function standing(trace: Trace, index: number): string[] {
   return trace.nodes.flatMap((node, lane) => {
     if (node.group !== 'servers') return [];
@@ -26,7 +26,7 @@ export function standing(trace: Trace, index: number): string[] {
   });
 }
 
-/** States of nodes that have no place in the ring. */
+/** States of nodes that are not in the ring. */
 const OUT = ['waiting', 'joining', 'parted'];
 
 function placeWords({ self, predecessor, successors }: Ring): string {
@@ -51,8 +51,8 @@ const TOLD: Partial<Readonly<Record<EventKind, Words>>> = {
   lose: (event) => `✕ ${message(event)} lost: ${event.why}`,
   begin: ({ type, data }) => `[ ${type} ${plainWords((data as { args: Json }).args)}`,
   end: ({ type, why, data }) => `] ${type} ${why} ${plainWords(data)}`,
-  partition: () => 'a wall rises',
-  heal: () => 'the walls fall',
+  partition: () => 'partition starts',
+  heal: () => 'partition heals',
   crash: () => '✕ crash',
   restart: () => '↻ restart',
 };
@@ -75,7 +75,7 @@ function namesOf(peers: readonly Peer[]): string {
   return peers.length === 0 ? 'none' : peers.map(({ node }) => node).join(' ');
 }
 
-/** The values that there are. */
+/** Joins the non-null field values. */
 function plainWords(data: Json): string {
   const values = Object.values(data as { readonly [field: string]: Json });
   return values.filter((value) => value !== null).join(' ');

@@ -1,12 +1,12 @@
 /**
- * The store again, as simply as it can be written: a map, and a list of all that was ever in it.
- * Made from the manual, and not from the rules; the protocol is compared with it.
+ * Reference model of the store: a map, plus the history of every entry. It was written from the
+ * manual, independently of the rules, and the protocol is compared with it.
  */
 import type { Reply, StoreRequest } from '../messages.ts';
 
 export interface PlainStore {
   call(request: StoreRequest): Pick<Reply, 'error' | 'content'>;
-  /** "car: roadster, sedan, nothing": what each entry has held, one after the other. */
+  /** The successive values of each entry, such as "car: roadster, sedan, nothing". */
   readonly held: ReadonlyMap<string, readonly (string | null)[]>;
 }
 

@@ -1,12 +1,12 @@
 /**
- * Stories about the store: commands, and after each what happened. Every command has two minutes to
- * itself, so that a time-out still belongs to it; times are told from where its two minutes began.
+ * Data-driven story tests of the store. Each command is followed by its events. Every command gets
+ * a two-minute slot, so that its timeout falls within it. Times are relative to the slot's start.
  *
- *     server car=free             what the entries hold when the daemon starts
+ *     server car=free             initial values of the entries
  *     A put car roadster          a call; several at one moment are joined by `&`
- *     A open_stream film          a call of a stream, whose pieces have six characters
+ *     A open_stream film          a stream call; chunks have six characters
  *
- * `story-faults.ts` has the interventions. Here `delay` counts in seconds.
+ * `story-faults.ts` defines the faults. Here `delay` is in seconds.
  */
 import { seconds } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
@@ -25,7 +25,7 @@ import { playingClient, storeServer } from '../index.ts';
 import { invoke } from '../programs/asking.ts';
 import type { StreamResult } from '../stream.machine.ts';
 
-/** A story with what happens in it: the text that its file should have. */
+/** Runs a story and returns the text that its file should contain. */
 export function tell(story: string): string {
   const chapters = parseChapters(story, () => SLOT);
   const lines = happenings(chapters);
@@ -36,7 +36,9 @@ export function tell(story: string): string {
 
 const SLOT = seconds(120);
 
-/** What the program and the library note for themselves: the messages and the operation say it. */
+/**
+ * Internal lines of the program and the library. The messages and operations already cover them.
+ */
 const NOISE = / program: | store: \w+ store=/;
 
 /** Runs the story and returns the lines of its transcript. */
@@ -60,7 +62,7 @@ function happenings(chapters: readonly Chapter[]): string[] {
     .filter((line) => !NOISE.test(line));
 }
 
-/** The line, in the time of its slot; none if it belongs to another one. */
+/** Returns the line with its time relative to the slot, or nothing if it is in another slot. */
 function within(line: string, { from }: Chapter): string[] {
   const [time = ''] = line.trimStart().split(' ');
   const since = Math.round(Number(time) * 1000) - from;
@@ -94,7 +96,7 @@ function ofStore(type: string, [alias, content, comparand]: readonly string[]): 
   return invoke({ type: type as OperationName, ...Object.fromEntries(fields) } as StoreRequest);
 }
 
-/** Of an open stream there is only one thing to say: where it is to go on. */
+/** The only argument is the alias for `open_stream`, or else the offset. */
 function ofStream(type: string, [word]: readonly string[]): PartCall {
   if (word === undefined) return { part: 'stream', type };
   return {
@@ -104,7 +106,7 @@ function ofStream(type: string, [word]: readonly string[]): PartCall {
   };
 }
 
-/** A client that calls at the given moments, over the real client library. */
+/** Creates a client that makes calls at the given times through the real client library. */
 function scripted(name: string, asked: readonly Asked[]): NodeSpec {
   const calls = asked.filter(({ client }) => client === name);
   const streams = calls.some(({ call }) => call.part === 'stream');
@@ -114,17 +116,17 @@ function scripted(name: string, asked: readonly Asked[]): NodeSpec {
   ]);
 }
 
-/** A stream answers some calls by itself, and no message says so. */
+/** Describes stream results, some of which are local and appear in no message. */
 function describeStreamResult(result: Input): string {
   if (!('current_offset' in result)) return '';
   const { operation, error, current_offset, entry_size } = result as unknown as StreamResult;
   return `${operation}: ${error ?? 'ok'}, at ${current_offset} of ${entry_size}`;
 }
 
-/** A part of a client as the protocol builds it: its library, or its handle on a stream. */
+/** Returns a real client's part by name: its library or its stream handle. */
 function partCalled(wanted: string): Part {
   const film = { alias: '', afterConflict: 'stops', think: 0, show: 0, bufferSize: 6 } as const;
   const part = playingClient('A', 'server', film).parts.find(({ name }) => name === wanted);
-  if (!part) throw new Error(`a client has a part called ${wanted}`);
+  if (!part) throw new Error(`a client has no part named ${wanted}`);
   return part;
 }

@@ -1,17 +1,14 @@
-/** Histories made by hand, event by event, for claims to judge. */
+/** Builders for handwritten histories in claim tests. */
 import type { Json } from '../../../base/json.ts';
 import { askerOf, event, type Said } from '../../../testing/told.ts';
 
-/** A calls `put car roadster`: "A#1" is the name of the request, and names its client. */
+/** Begins a call. The request id, such as "A#1", also names the client. */
 export function calls(request: string, type: string, key: string, args: object = {}): Said {
   const data = { process: 0, key, args: { alias: key, ...args } };
   return event('begin', { node: askerOf(request), type, request, data });
 }
 
-/**
- * The call ends: with a value, or with an error's name after "!", or with "?" if its outcome is
- * unknown.
- */
+/** Ends a call with a value, with "!" and an error name, or with "?" for an unknown outcome. */
 export function ends(request: string, result: string | null = null): Said {
   const how = { node: askerOf(request), request };
   if (result === '?') return event('end', { ...how, why: 'info', data: { error: 'timeout' } });
@@ -24,7 +21,7 @@ export function states(node: string, type: string, request: string, said: object
   return event('fact', { node, type, request, data: { ...said } as Json });
 }
 
-/** The server writes: "car=sedan", or "car=" where it removes. */
+/** A commit on the server: "car=sedan", or "car=" for a removal. */
 export function commits(request: string, entry: string, version: number): Said {
   const [key = '', value = ''] = entry.split('=');
   const said = { store: 'server', key, version, value: value === '' ? null : value };
