@@ -60,7 +60,7 @@ it('does not converge if a server that receives nothing deposes every leader', (
   expect(silent.length).toBeLessThan(RUNS / 4);
   for (const { wrong } of silent) {
     expect(wrong).toMatchObject([{ claim: 'converges', outcome: 'violated' }]);
-    expect(wrong[0]?.sentence).toMatch(/was not answered.*: C waited for an answer to its add/);
+    expect(wrong[0]?.sentence).toMatch(/got no response.*: C waited for a response to its add/);
   }
 });
 
