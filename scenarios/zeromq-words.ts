@@ -1,6 +1,6 @@
 /**
- * What ZeroMQ's sockets say to each other, in plain words: for every family that stands on them. A
- * program's own messages keep their names, and say their last frame.
+ * Display names for ZeroMQ's transport messages, shared by every family that uses its sockets.
+ * Application messages keep their names and show their last frame.
  *
  *     zmtp.ready { connection, marks, ... }               connect
  *     tcp.window { connection, read: 3 }                  room for 3
@@ -9,10 +9,7 @@
  */
 import type { Guide, PlainWords } from '../sim-core/trace/guide.ts';
 
-/**
- * A program's messages are news; what sockets say to each other on their own account is not. Their
- * queues are worth a picture.
- */
+/** Treats the sockets' own messages as background traffic, and shows their queues as a table. */
 export const SOCKETS = {
   keeps: [{ shape: 'sockets', title: 'Sockets' }],
   transport: [
@@ -35,7 +32,7 @@ export const ZEROMQ_WORDS: PlainWords = {
     'tcp.window': 'room',
     'tcp.fin': 'close',
   },
-  // Of a socket that is open a viewer should look at its queues, and not at that.
+  // Hides these states, because a socket's queues are more informative.
   states: { open: '', closed: '' },
   of: ['connection'],
   fields: {

@@ -1,4 +1,4 @@
-/** What this family is, what it teaches, and how its runs are to be read. */
+/** Family definition: title, sources, lessons and display names. */
 import type { Family } from '../../sim-core/run/family.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
 import { LESSONS } from './lessons.ts';
@@ -6,7 +6,7 @@ import { LESSONS } from './lessons.ts';
 export const FAMILY: Family = {
   id: 'pubsub',
   title: 'Publish and subscribe',
-  about: 'One message for all subscribers, over ZeroMQ’s PUB and SUB sockets.',
+  about: 'Broadcasting to all subscribers over ZeroMQ’s PUB and SUB sockets.',
   place: 5,
   documents: ['Summary of My Explorative Work on the RPC Library', 'ZeroMQ guide'],
   lessons: LESSONS,
@@ -17,33 +17,41 @@ export const FAMILY: Family = {
       ...ZEROMQ_WORDS,
       states: {
         ...ZEROMQ_WORDS.states,
-        // The bars above the lanes say that a call waits.
+        // Hidden, because the operation bars above the lanes already show a blocked call.
         receiving: '',
         publishing: '',
         listening: '',
-        sending: 'waits for room',
+        sending: 'blocked: queue full',
         'watching.hearing': '',
-        'watching.missing': 'misses heartbeats',
+        'watching.missing': 'heartbeats missing',
       },
     },
     claims: {
-      'nothing-left-out': 'a subscriber misses nothing after its first message',
+      'nothing-left-out': 'a subscriber has no gaps after its first message',
       'publishing-begins': 'P publishes its messages',
-      'last-is-heard': 'a subscriber gets the last message',
+      'last-is-heard': 'a subscriber receives the last message',
       'all-is-published': 'P publishes all its messages',
     },
     happened: {
       'first-messages-missed': 'A subscriber missed the first messages',
       'slow-reader-has-gaps': 'The slow subscriber missed messages',
       'fast-reader-has-gaps': 'The fast subscriber missed messages',
-      'all-wait-for-the-slowest': 'All had to wait for the slowest',
-      'heartbeat-not-sent': 'A living process was taken for dead',
-      'shutdown-hangs': 'A process did not stop when it was told to',
+      'all-wait-for-the-slowest': 'The slowest subscriber delayed everyone',
+      'heartbeat-not-sent': 'A live process was declared dead',
+      'shutdown-hangs': 'A process did not stop when asked to',
+    },
+    didNotHappen: {
+      'first-messages-missed': 'No subscriber missed the first messages',
+      'slow-reader-has-gaps': 'The slow subscriber missed no messages',
+      'fast-reader-has-gaps': 'The fast subscriber missed no messages',
+      'all-wait-for-the-slowest': 'The slowest subscriber delayed no one',
+      'heartbeat-not-sent': 'No live process was declared dead',
+      'shutdown-hangs': 'No process failed to stop when asked to',
     },
     terms: {
-      PUB: 'A ZeroMQ socket that sends to all who subscribed.',
-      XPUB: 'A PUB socket that is also told who subscribes.',
-      SUB: 'A ZeroMQ socket that receives what it subscribed to.',
+      PUB: 'A ZeroMQ socket that sends each message to all subscribers.',
+      XPUB: 'A PUB socket that also reports subscriptions to its program.',
+      SUB: 'A ZeroMQ socket that receives the topics it has subscribed to.',
     },
   },
 };

@@ -1,4 +1,4 @@
-/** What this family is, what it teaches, and how its runs are to be read. */
+/** Family definition: title, sources, lessons and display names. */
 import type { Family } from '../../sim-core/run/family.ts';
 import { RAFT_SAYS, RAFT_STEPS } from '../raft-words.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
@@ -7,7 +7,7 @@ import { LESSONS } from './lessons.ts';
 export const FAMILY: Family = {
   id: 'rpc',
   title: 'The RPC library',
-  about: 'Requests and answers over ZeroMQ’s sockets, and what happens when no answer comes.',
+  about: 'Requests and replies over ZeroMQ sockets, and what happens when no reply comes.',
   place: 4,
   documents: [
     'Summary of My Explorative Work on the RPC Library',
@@ -18,14 +18,14 @@ export const FAMILY: Family = {
   protocols: ['rpc', 'pirate', 'zeromq', 'raft'],
   guide: {
     transport: SOCKETS.transport,
-    // The first that a run has is shown.
+    // The first table that applies to a run is shown.
     keeps: [
       {
         shape: 'rows',
         part: 'queue',
         field: 'listed',
         title: 'Workers',
-        empty: 'The queue lists no worker: none has said READY to it, or all have a job.',
+        empty: 'The queue lists no workers: either none has sent READY, or all are busy.',
       },
       ...SOCKETS.keeps,
     ],
@@ -33,54 +33,71 @@ export const FAMILY: Family = {
     words: {
       ...ZEROMQ_WORDS,
       says: RAFT_SAYS,
-      // A server that listens and a client that thinks do nothing that matters.
+      // A listening server and a client between calls count as idle.
       states: {
         ...ZEROMQ_WORDS.states,
         ready: '',
         working: '',
         thinking: '',
         listening: '',
-        deaf: 'hears nothing',
+        deaf: 'not receiving',
         polling: '',
       },
-      fields: { ...ZEROMQ_WORDS.fields, body: '', expiry: 'listed until' },
+      fields: { ...ZEROMQ_WORDS.fields, body: '', expiry: 'expires at' },
       moments: ['expiry'],
       reads: { number: 'body.number', result: 'body.result' },
     },
     claims: {
-      'executed-if-acknowledged': 'every request that is answered was carried out',
+      'executed-if-acknowledged': 'every acknowledged request was executed',
       'three-sends-at-most': 'a request is sent at most three times',
       'another-is-served': 'another client is served',
-      'answered-or-given-up': 'every request is answered or given up',
-      'both-ask': 'both services ask',
-      'flowapi-is-answered': 'FlowAPI is answered',
-      'response-after-reconnect': 'a client is answered after it connects again',
-      'some-are-answered': 'some clients are answered',
+      'answered-or-given-up': 'every request gets a reply or is abandoned',
+      'both-ask': 'both services make their calls',
+      'flowapi-is-answered': 'FlowAPI gets a reply',
+      'response-after-reconnect': 'a client gets a reply after it reconnects',
+      'some-are-answered': 'some clients get replies',
     },
     happened: {
-      'waits-for-ever': 'A call was never answered',
-      'late-reply-taken-for-the-new-one': 'A late reply was taken for the new one',
+      'waits-for-ever': 'A call never returned',
+      'late-reply-taken-for-the-new-one': 'A late reply was mistaken for the new one',
       'sent-after-giving-up': 'A request was sent after its client had given up',
-      'executed-twice': 'A request was carried out twice',
-      'never-executed': 'A request was never carried out',
+      'executed-twice': 'A request was executed twice',
+      'never-executed': 'A request was never executed',
       'client-gives-up': 'A client gave up',
-      'done-too-late': 'A request was carried out too late',
+      'done-too-late': 'A request was executed too late',
       'short-requests-wait': 'A short request waited for a long one',
-      'answer-for-another': 'A client got another client’s answer',
-      'job-given-to-a-ghost': 'A job went to a worker that was gone',
+      'answer-for-another': 'A client got another client’s reply',
+      'job-given-to-a-ghost': 'A job went to a dead worker',
       'job-given-to-a-busy-worker': 'A job went to a busy worker',
       'gives-up-again': 'A client gave up twice in a row',
       'stranger-is-served': 'A stranger was served',
-      'refused-in-silence': 'A client was refused and not told',
-      deadlock: 'a deadlock',
+      'refused-in-silence': 'A client was rejected without an error',
+      deadlock: 'A deadlock occurred',
+    },
+    didNotHappen: {
+      'waits-for-ever': 'No call waited forever',
+      'late-reply-taken-for-the-new-one': 'No late reply was mistaken for a new one',
+      'sent-after-giving-up': 'No request was sent after its client had given up',
+      'executed-twice': 'No request was executed twice',
+      'never-executed': 'No request was left unexecuted',
+      'client-gives-up': 'No client gave up',
+      'done-too-late': 'No request was executed too late',
+      'short-requests-wait': 'No short request waited for a long one',
+      'answer-for-another': 'No client got another client’s reply',
+      'job-given-to-a-ghost': 'No job went to a dead worker',
+      'job-given-to-a-busy-worker': 'No job went to a busy worker',
+      'gives-up-again': 'No client gave up twice in a row',
+      'stranger-is-served': 'No stranger was served',
+      'refused-in-silence': 'No client was rejected without an error',
+      deadlock: 'No deadlock occurred',
     },
     terms: {
       REQ: 'A ZeroMQ socket that waits for the reply before it sends the next request.',
-      REP: 'A ZeroMQ socket that takes a request, and has to reply before it takes the next one.',
-      ROUTER: 'A ZeroMQ socket that knows from whom each message is, and can answer in any order.',
-      DEALER: 'A ZeroMQ socket that sends and receives whenever it likes.',
-      FlowAPI: 'The part of FlowKit that takes requests over HTTP.',
-      FlowMachine: 'The part of FlowKit that works queries out.',
+      REP: 'A ZeroMQ socket that must reply to a request before it receives the next one.',
+      ROUTER: 'A ZeroMQ socket that knows the sender of each message, and can reply in any order.',
+      DEALER: 'A ZeroMQ socket that can send and receive in any order.',
+      FlowAPI: 'The FlowKit component that accepts HTTP requests.',
+      FlowMachine: 'The FlowKit component that computes queries.',
     },
   },
 };

@@ -1,6 +1,9 @@
-/** What keeps the orders few: how sockets connect is not the race. */
+/** State space reduction. Connection setup is not part of the races under study. */
 
-/** Greetings and farewells between a client and its server arrive at once. */
+/**
+ * Lists the handshake and close messages between a client and its server, so that they can be
+ * delivered immediately.
+ */
 export function connectAtOnce(client: string, server: string): readonly string[] {
   const types = ['zmtp.ready', 'zmtp.error', 'tcp.fin'];
   const links = [`${client}>${server}`, `${server}>${client}`];

@@ -1,4 +1,4 @@
-/** When does a subscriber stop that is told to? */
+/** Question: how soon does a subscriber stop after it is asked to? */
 import { apart, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
@@ -7,7 +7,7 @@ import { prose, type Question } from '../../vocabulary.ts';
 const AT_ONCE = 1_000;
 
 export const question: Question = {
-  // The last news before B is told.
+  // Pauses at the last message that B receives before the stop request.
   stop: (run) => {
     const told = run.first({ kind: 'begin', node: 'M' });
     const news = run.all({ kind: 'deliver', node: 'B', peer: 'P', type: 'news' });
@@ -15,12 +15,15 @@ export const question: Question = {
   },
 
   ask: () => ({
-    text: prose`B gets news from P, and waits for more. Later M, its monitor, tells it to stop. When
-      will it stop?`,
+    text: prose`B receives messages from P, and waits for more. Later M, its monitor, asks it to
+      stop. When will it stop?`,
     choices: [
       { text: 'at once', because: 'It has nothing else to do.' },
-      { text: 'a moment later', because: 'It looks up now and then.' },
-      { text: 'not before there is more news', because: 'While it waits, it does nothing else.' },
+      { text: 'a moment later', because: 'It checks from time to time.' },
+      {
+        text: 'not until another message arrives',
+        because: 'While it waits, it does nothing else.',
+      },
     ],
   }),
 
@@ -34,25 +37,27 @@ export const question: Question = {
       happened: happenedIn(right, told, stopped),
       because: BECAUSE[run.variant] ?? '',
       decides: told,
-      label: 'B is told to stop',
+      label: 'B is asked to stop',
       shows: stopped,
     };
   },
   next: {
-    ask: 'Why did M take B for dead before that?',
-    answer: 'B was alive, but it sends its heartbeats in the same loop in which it waits for news.',
+    ask: 'Why did M declare B dead earlier?',
+    answer: 'B was alive, but it sends its heartbeats from the same loop that waits for messages.',
   },
 };
 
 const BECAUSE: Readonly<Record<string, string>> = {
-  'main-loop': 'B waits for news in its main loop, and looks at nothing else until some has come.',
-  thread: 'Its main thread heard M, but has to wait for the other one, which is waiting for news.',
-  term: 'It ended the context of its sockets. With that, the waiting for news ended, too.',
-  poll: 'It never waits for news for more than 50 ms, and then sees what else there is.',
+  'main-loop': 'B waits for messages in its main loop, and checks nothing else until one arrives.',
+  thread:
+    'B’s main thread received M’s request, but has to wait for the other thread, which is ' +
+    'blocked in a receive.',
+  term: 'B terminated the context of its sockets, which also ended the blocked receive.',
+  poll: 'B waits for a message for at most 50 ms, and then checks for other work.',
 };
 
 function happenedIn(right: number, told: TraceEvent | null, stopped: TraceEvent | null): string {
-  if (!stopped) return 'B did not stop: no more news came.';
+  if (!stopped) return 'B did not stop, because no more messages arrived.';
   return right === 0 ? 'B stopped at once.' : `B stopped after ${apart(told, stopped)}.`;
 }
 

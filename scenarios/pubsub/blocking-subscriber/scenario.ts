@@ -1,4 +1,7 @@
-/** A subscriber that has more to do; the variants differ in where it blocks, and for how long. */
+/**
+ * Scenario: a subscriber that also has other work. The variants differ in which thread blocks, and
+ * for how long.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import { lastIsHeard } from '../../../sim-core/protocols/pubsub/claims.ts';
 import {
@@ -30,7 +33,7 @@ export const scenario: Scenario = {
     const listening = lookUp(WAYS, variant);
     const handshake = { by: 'subscriptions' } as const;
     const news = parameters['news'] ?? 0;
-    // On a busy day it ends shortly before the last message.
+    // With many messages, M sends the stop request shortly before the last one.
     const shift = ms(Math.max(1000, 100 * news - 120));
     return {
       nodes: [
@@ -52,6 +55,6 @@ export const scenario: Scenario = {
       ]),
     };
   },
-  whyNoSmallest: prose`It rests on time: the subscriber has to end within the half second that its
-    monitor grants it.`,
+  whyNoSmallest: prose`The claim depends on elapsed time: the subscriber must stop within the half
+    second that its monitor allows.`,
 };

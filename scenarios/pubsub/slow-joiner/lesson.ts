@@ -1,4 +1,7 @@
-/** The first messages are gone: a subscriber is there, and the publisher does not know it yet. */
+/**
+ * Slow joiner. The first messages are lost because the subscription has not reached the publisher
+ * yet.
+ */
 import {
   FIRST_MESSAGES_MISSED,
   LAST_IS_HEARD,
@@ -18,14 +21,14 @@ const first = { kind: 'begin', type: 'publish', data: { value: 1 } } as const;
 
 const missed: Beat = {
   when: { violated: 'first-messages-missed' },
-  text: prose`A subscriber has missed the first number. No error says so: P’s calls all returned ok,
-    and the subscriber cannot know what was sent before.`,
+  text: prose`A subscriber has missed the first number. Nothing reports an error: all of P’s calls
+    returned ok, and the subscriber cannot know what was sent earlier.`,
 };
 
 const tooLate: Beat = {
   when: { kind: 'deliver', node: 'P', type: 'zmtp.subscribe', after: first },
-  text: prose`Only now does P learn of this subscriber. What P published before was not kept for
-    it.`,
+  text: prose`The subscription reaches P only now. P did not keep its earlier messages for this
+    subscriber.`,
 };
 
 export const lesson: Lesson = {
@@ -33,39 +36,40 @@ export const lesson: Lesson = {
   title: 'When a subscriber connects',
   alsoCalled: ['The slow joiner', 'late subscriber', 'lost first messages', 'Meerkat pattern'],
   theme: 'notification',
-  question: 'B connects, and P begins to publish: 1, 2, 3 … Which number does B get first?',
+  question: 'B connects, and P starts publishing: 1, 2, 3 … Which number does B receive first?',
   source: {
     document: 'ZeroMQ guide, chapters 1 and 2',
     where: 'Getting the Message Out; Node Coordination',
   },
   text: [
     prose`P publishes the numbers 1 to 10, and A and B want all of them. The library’s Publisher
-      uses a *PUB* socket of ZeroMQ. That sends each message to those that have subscribed, and
-      keeps it for no others. To subscribe takes three messages: B connects, is answered, and names
-      what it wants. What P publishes meanwhile is lost for B, and neither side gets an error.`,
-    prose`So P has to wait before it begins. But for what? To *sleep* for a while works until one
-      process is slower than usual. To wait for *a request from each* looks better, and is the
-      guide’s own example. But the request uses another connection than the subscription. If P was
-      not running yet, each connection is tried again after 100 to 200 ms. If the request comes
-      first, P begins too early. (The guide’s example sleeps as well.)`,
-    prose`What helps is to wait for the subscriptions themselves. P publishes *hello* until each has
-      answered, because only a subscriber can have heard it. Or P *counts subscriptions*: with an
-      *XPUB* socket its program can read them.`,
+      uses a ZeroMQ *PUB* socket, which sends each message to the current subscribers and keeps no
+      copy for later ones. Subscribing takes three messages: B connects, P accepts, and B sends its
+      subscription. B misses everything that P publishes in the meantime, and neither side gets an
+      error.`,
+    prose`So P has to wait before it starts. But for what? A fixed *sleep* works until one process
+      is slower than expected. Waiting for *a request from each* subscriber looks better, and is the
+      guide’s own example. But the request and the subscription use different connections. If P was
+      not running yet, each connection is retried after 100 to 200 ms. If the request arrives first,
+      P starts too early. (The guide’s example also sleeps.)`,
+    prose`The fix is to wait for the subscriptions themselves. P can publish *hello* until each
+      subscriber has replied, because only a subscriber can receive it. Or P *counts subscriptions*,
+      which its program can read from an *XPUB* socket.`,
   ],
-  footnote: prose`An XPUB passes on only the first subscription to a topic, unless \`XPUB_VERBOSE\`
-    is set. Without that, P would count one, and wait for ever. In this model, all that one node
-    sends to another arrives in order. So the request comes first only where a connection had to be
-    tried again.`,
-  advice: prose`If no message may be missed, wait until you know that the subscribers are there, and
-    not just for a while.`,
-  challenge: prose`If P counts subscriptions, A and B miss nothing. Change one thing in that run,
-    but not at P, so that nothing is ever published.`,
+  footnote: prose`An XPUB socket passes on only the first subscription to a topic, unless
+    \`XPUB_VERBOSE\` is set. Without that option, P would count one and wait forever. In this model,
+    all messages from one node to another arrive in order. So the request can only arrive first if a
+    connection had to be retried.`,
+  advice: prose`If no message may be missed, wait until you know that the subscribers are connected,
+    not just for a fixed time.`,
+  challenge: prose`If P counts subscriptions, A and B miss nothing. Make one edit to that run, not
+    at P, so that nothing is ever published.`,
   goal: {
     variant: 'subscriptions',
     by: 'hand',
     shows: [{ violated: 'publishing-begins' }],
-    why: prose`P waits for a subscriber that will never come. That is the price of both solutions:
-      if you wait for all, you wait for the slowest, and for the dead.`,
+    why: prose`P waits for a subscriber that will never come. Both fixes have this cost: waiting for
+      all subscribers means waiting for the slowest, even one that has crashed.`,
   },
   seed: 8,
   parameters: [
@@ -86,7 +90,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: first,
-          text: prose`P has slept for a while. It publishes 1.`,
+          text: prose`P wakes up from its sleep and publishes 1.`,
         },
         tooLate,
         missed,
@@ -101,39 +105,39 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', type: 'zmtp.error' },
-          text: prose`P was not running yet, so this connection was refused. The socket will try
-            again in 100 to 200 ms. Each connection waits for a random time of its own.`,
+          text: prose`P was not running yet, so this connection was refused. The socket will retry
+            in 100 to 200 ms. Each connection picks its own random delay.`,
         },
         {
           when: { kind: 'deliver', node: 'P', type: 'ready', nth: 2 },
-          text: prose`The second request has arrived, so A and B are running, and P begins. It does
+          text: prose`The second request has arrived, so A and B are running, and P starts. It does
             not know whether they have subscribed.`,
         },
         tooLate,
         missed,
       ],
-      otherwise: prose`It went well this time: each subscription arrived before the request that P
-        waited for.`,
+      otherwise: prose`It worked this time: each subscription arrived before the request that P was
+        waiting for.`,
     },
     {
       id: 'hello',
-      title: 'hello until each has answered',
+      title: 'hello until each has replied',
       ends: 'in time',
       expect: heard,
       story: [
         {
           when: { kind: 'fact', node: 'P', type: 'dropped', data: { why: 'no subscriber' } },
-          text: prose`P publishes hello, and has no subscriber yet. That does no harm: only a hello
-            is lost.`,
+          text: prose`P publishes hello but has no subscriber yet. This is harmless, because only a
+            hello is lost.`,
         },
         {
           when: { kind: 'deliver', type: 'hello' },
-          text: prose`A hello arrives at a subscriber. So P knows of its subscription, and the
-            subscriber answers.`,
+          text: prose`A hello reaches a subscriber, which proves that P has its subscription. The
+            subscriber replies.`,
         },
         {
           when: { kind: 'deliver', node: 'P', type: 'ready', nth: 2 },
-          text: 'Both have answered. They will get all that P publishes from now on.',
+          text: 'Both have replied. They will receive everything that P publishes from now on.',
         },
       ],
     },
@@ -145,12 +149,12 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'P', type: 'zmtp.subscribe' },
-          text: prose`A subscription arrives. P’s program reads it like any message, and counts: one
-            of two.`,
+          text: prose`A subscription arrives. P’s program reads it like any other message, and
+            counts one of two.`,
         },
         {
           when: { kind: 'deliver', node: 'P', type: 'zmtp.subscribe', nth: 2 },
-          text: 'The second subscription arrives. P can begin.',
+          text: 'The second subscription arrives. P can start.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** Which number does a subscriber get first? */
+/** Question: which number does a subscriber receive first? */
 import {
   apart,
   beforeOrAfter,
@@ -12,12 +12,12 @@ export const question: Question = {
   stop: (run) => run.first({ kind: 'timerFired', type: 'start' }) ?? run.first({ kind: 'begin' }),
 
   ask: ({ parameters }) => ({
-    text: prose`A, B and P will start within ${String(parameters['start'] || 1)} ms. Soon after
-      that, P begins to publish: 1, 2, 3 and so on. Which number will B get first?`,
+    text: prose`A, B and P will start within ${String(parameters['start'] || 1)} ms. Soon
+      afterwards, P starts publishing 1, 2, 3 and so on. Which number will B receive first?`,
     choices: [
-      { text: '1', because: 'B wants them all, and begins to listen in time.' },
+      { text: '1', because: 'B wants them all, and starts listening in time.' },
       { text: 'a later one', because: 'It takes B a moment to connect.' },
-      { text: 'none', because: 'A latecomer may be left out.' },
+      { text: 'none', because: 'A late subscriber may get nothing.' },
     ],
   }),
 
@@ -28,14 +28,16 @@ export const question: Question = {
     const isLate = number !== '1';
     return {
       right: number === '' ? 2 : isLate ? 1 : 0,
-      happened: number === '' ? 'B got no number at all.' : `B got number ${number} first.`,
+      happened:
+        number === '' ? 'B received no numbers at all.' : `B received number ${number} first.`,
       because: isLate
-        ? prose`P heard of B ${by} after it had published number 1. It keeps nothing for those
-          that come later.`
+        ? prose`B’s subscription reached P ${by} after it had published number 1. P keeps nothing
+          for late subscribers.`
         : (IN_TIME[run.variant] ??
-          `P had heard of B ${beforeOrAfter(knows, one)} it published number 1. That was luck.`),
+          `By chance, B’s subscription reached P ${beforeOrAfter(knows, one)} it published ` +
+            'number 1.'),
       decides: knows,
-      label: isLate ? `P hears of B, ${by} late` : 'P hears of B',
+      label: isLate ? `B subscribes ${by} too late` : 'B’s subscription arrives',
       shows: first,
       measure: timeFrom(one, knows),
     };
@@ -47,9 +49,9 @@ export const question: Question = {
           ask: 'In how many of 100 runs does B miss number 1?',
           counts: [1, 2],
           yes: 'missed number 1',
-          no: 'got all the numbers',
+          no: 'received all the numbers',
           by: {
-            title: 'When P heard of B, from the moment when it published number 1',
+            title: 'Arrival of B’s subscription, relative to the publication of number 1',
             unit: 'ms',
           },
         }
@@ -57,16 +59,19 @@ export const question: Question = {
 };
 
 const IN_TIME: Readonly<Record<string, string>> = {
-  hello: 'P had said hello until B answered. Only a subscriber can hear that.',
-  subscriptions: 'P had counted its subscribers, and waited until B was among them.',
+  hello: 'P published hello until B replied. Only a subscriber can receive a hello.',
+  subscriptions: 'P counted its subscribers, and waited until B was among them.',
 };
 
-/** Number 1, when P heard that B listens, and the first number that B got. */
+/**
+ * Finds the publication of number 1, the arrival of B's subscription at P, and the first number
+ * that B received.
+ */
 function momentsOf(run: Played) {
   return {
     one: run.first({ kind: 'begin', node: 'P', type: 'publish', data: { value: 1 } }),
     knows: run.first({ kind: 'deliver', node: 'P', peer: 'B', type: 'zmtp.subscribe' }),
-    // Before the numbers there may be a “hello”.
+    // A “hello” may precede the numbers.
     first:
       run
         .all({ kind: 'end', node: 'B', type: 'receive', why: 'ok' })

@@ -1,4 +1,6 @@
-/** A node that publishes and two that subscribe; the variants differ in what it waits for. */
+/**
+ * Scenario: one publisher and two subscribers. The variants differ in what the publisher waits for.
+ */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import { LAST_IS_HEARD } from '../../../sim-core/protocols/pubsub/claim-words.ts';
@@ -27,13 +29,13 @@ interface Way {
 
 interface Size {
   readonly subscribers: readonly string[];
-  /** Each process starts within this time; 0: all at once. */
+  /** Each process starts within this time. With 0, all start at once. */
   readonly start: Micros;
   readonly news: number;
   readonly gap: Micros;
 }
 
-/** Enough for the race, and a subscriber that is tried again. */
+/** Just large enough for the race, including a subscriber that has to reconnect. */
 const late: Size = { subscribers: ['A'], start: 1, news: 1, gap: 0 };
 
 const WAYS: Readonly<Record<Handshake['by'], Way>> = {
@@ -60,12 +62,13 @@ export const scenario: Scenario = {
     const { claims, ...small } = built(variant, handshake, smallest);
     return {
       ...small,
-      // A subscriber that is late hears the last news because time passes, and here none does.
+      // A late subscriber receives the last message only because time passes, and model checking
+      // ignores time.
       claims: smallest === late ? claims.filter(({ name }) => name !== LAST_IS_HEARD.name) : claims,
       endless: [],
-      // What P tells A changes nothing for B: it may as well arrive at once.
+      // Messages from P to A cannot affect B, so they are delivered immediately.
       prompt: handshake.by === 'hello' ? ['P>A'] : [],
-      // P is up before a connection is tried again, and hello is said again if it has to be.
+      // P starts before a connection is retried, and hello is repeated only when necessary.
       patient: ['news/reconnect', 'ready/reconnect', 'ready/rcvtimeo'],
     };
   },
@@ -80,7 +83,7 @@ function handshakeOf(variant: string, parameters: Parameters): Handshake {
     case 'subscriptions':
       return { by: variant };
     default:
-      assert(false, `a way to build ${variant}`);
+      assert(false, `no configuration for variant ${variant}`);
   }
 }
 

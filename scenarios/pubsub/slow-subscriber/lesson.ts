@@ -1,4 +1,4 @@
-/** A full queue. Who pays for a slow subscriber is a choice between the options of sockets. */
+/** Slow subscriber. When a queue is full, socket options decide who bears the cost. */
 import {
   ALL_IS_PUBLISHED,
   ALL_WAIT_FOR_THE_SLOWEST,
@@ -30,46 +30,47 @@ export const lesson: Lesson = {
   title: 'The slow subscriber',
   alsoCalled: ['high-water mark', 'slow consumer', 'backpressure', 'Suicidal Snail pattern'],
   theme: 'notification',
-  question: 'B is slow, and its queue is full. What becomes of the next message?',
+  question: 'B is slow, and its queue is full. What happens to the next message?',
   source: {
     document: 'ZeroMQ guide, chapters 5 and 7',
     where: 'Slow Subscriber Detection; Transferring Files',
   },
   text: [
-    prose`P publishes the numbers 1 to 20, one every 10 ms. A takes 1 ms for each, and B is slower:
-      it takes 30 ms, unless you change that. Between P and each subscriber there is a queue in two
-      halves, one in each process. How many messages a half can hold is its *high-water mark*: 1,000
-      by default, and 3 here, unless you change it.`,
-    prose`If the queue is full, a PUB socket *drops* the message for this subscriber, and P’s call
-      still returns ok. So B gets the oldest numbers, and not the newest. Its queue takes new
-      messages only once half of it has been read, so B misses several numbers in a row. A does not
-      notice. But if P sends all its numbers in *a burst*, A misses some, too. Twenty numbers at
-      once do not fit into two times three places, however fast they are read.`,
-    prose`An XPUB socket can *block* instead (\`XPUB_NODROP\`). Then nothing is lost, but all are as
-      slow as the slowest: P waits for B, and A waits for P. With *credit*, each subscriber says how
-      many messages it will take, and asks for one more for each that it has read. Then there are no
-      gaps, and A does not wait for B. But P has to keep what B has not asked for yet.`,
+    prose`P publishes the numbers 1 to 20, one every 10 ms. A takes 1 ms to process each. B is
+      slower, and takes 30 ms by default. Between P and each subscriber there is a queue with two
+      halves, one in each process. The capacity of each half is its *high-water mark*. ZeroMQ’s
+      default is 1,000 messages. Here it is 3, unless you change it.`,
+    prose`If the queue is full, a PUB socket *drops* the message for that subscriber, and P’s call
+      still returns ok. So B gets the oldest numbers, not the newest. Its queue accepts messages
+      again only after half of it has been read, so B misses several numbers in a row. A is not
+      affected. But if P sends all its numbers in *a burst*, A misses some too. Twenty numbers sent
+      at once do not fit into two halves of three slots, however fast they are read.`,
+    prose`An XPUB socket can *block* instead (\`XPUB_NODROP\`). Nothing is lost, but everyone runs
+      at the speed of the slowest: P waits for B, and A waits for P. With *credit*, each subscriber
+      says how many messages it will accept, and asks for one more each time it reads one. There are
+      then no gaps, and A does not wait for B. But P has to store the messages that B has not asked
+      for yet.`,
   ],
-  footnote: prose`The two halves count as one queue here, as within one process. Over TCP, there are
-    also the buffers of two operating systems, and a burst has only P’s half: of 3,000 messages sent
-    at once, a fast subscriber got the first 1,000. Credit is no option of a socket: P has a ROUTER
-    socket instead of its PUB, and a log.`,
-  advice: prose`Make the subscriber faster. Until then, decide what a slow one costs: gaps for
-    itself, memory for the publisher, or time for all.`,
-  challenge: prose`How high must the high-water mark be, so that A gets the whole burst? (0 means no
-    limit, and does not count.)`,
+  footnote: prose`The model treats the two halves as one queue, as ZeroMQ does within one process.
+    Over TCP, the two operating systems add their own buffers, and only P’s half absorbs a burst: of
+    3,000 messages sent at once, a fast subscriber received the first 1,000. Credit is not a socket
+    option. P uses a ROUTER socket instead of PUB, and keeps a log.`,
+  advice: prose`Make the subscriber faster. Until then, choose what a slow subscriber costs: gaps
+    for itself, memory for the publisher, or time for everyone.`,
+  challenge: prose`How high must the high-water mark be for A to receive the whole burst? (0 means
+    no limit, and does not count.)`,
   goal: {
     variant: 'burst',
     by: { mark: [10, 50] },
     keeps: ['fast-reader-has-gaps'],
-    why: prose`Both halves together now hold all 20. B has no gaps either, it is only late. A queue
-      that can hold the longest burst makes up for a slow reader, if there is a pause after the
-      burst.`,
+    why: prose`The two halves together now hold all 20 messages. B has no gaps either, and is only
+      late. A queue that can hold the longest burst makes up for a slow reader, as long as a pause
+      follows the burst.`,
   },
   seed: 1,
   parameters: [
     { name: 'mark', title: 'High-water mark', unit: 'messages', least: 0, most: 50, usual: 3 },
-    { name: 'work', title: 'B takes for each', unit: 'ms', least: 0, most: 200, usual: 30 },
+    { name: 'work', title: 'B’s time per message', unit: 'ms', least: 0, most: 200, usual: 30 },
   ],
   picture: {
     messages: ['news', 'more'],
@@ -80,7 +81,7 @@ export const lesson: Lesson = {
   pairs: [
     {
       name: 'done-sooner',
-      sentence: 'With credit, P has published everything sooner than if it waits for B.',
+      sentence: 'P finishes publishing sooner with credit than when it blocks on B.',
       measure: 'publishing-took',
       less: 'credit',
       than: 'block',
@@ -88,7 +89,7 @@ export const lesson: Lesson = {
     },
     {
       name: 'keeps-less',
-      sentence: 'Where messages are dropped, fewer have to be kept than with credit.',
+      sentence: 'Dropping messages needs less storage than credit.',
       measure: 'longest-queue',
       less: 'drop',
       than: 'credit',
@@ -104,8 +105,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: drops('B'),
-          text: prose`B’s queue is full. P’s socket drops this number for B, and still tells P ok. A
-            gets it as usual.`,
+          text: prose`B’s queue is full. P’s socket drops this number for B, but P’s call still
+            returns ok. A receives the number normally.`,
         },
         {
           when: { kind: 'deliver', node: 'P', peer: 'B', type: 'tcp.window', after: drops('B') },
@@ -113,11 +114,11 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'slow-reader-has-gaps' },
-          text: prose`B sees that a number is missing. It can only tell because these messages are
-            numbered. Most are not.`,
+          text: prose`B sees that a number is missing. It can tell only because these messages are
+            numbered, which most messages are not.`,
         },
       ],
-      otherwise: 'B’s queue was never full, so B got all the numbers.',
+      otherwise: 'B’s queue was never full, so B received all the numbers.',
     },
     {
       id: 'burst',
@@ -131,12 +132,12 @@ export const lesson: Lesson = {
         },
         {
           when: drops('A'),
-          text: prose`A’s queue is full, too. A is fast, but it has had no time to read anything
+          text: prose`A’s queue is full too. A is fast, but it has not had time to read anything
             yet.`,
         },
         {
           when: { violated: 'fast-reader-has-gaps' },
-          text: 'This is the last number that A gets. The others were dropped.',
+          text: 'This is the last number that A receives. The rest were dropped.',
         },
       ],
     },
@@ -148,8 +149,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'all-wait-for-the-slowest' },
-          text: prose`B has read half of its queue, and P’s call returns at last. Meanwhile, A had
-            nothing to do.`,
+          text: prose`B has read half of its queue, and P’s call finally returns. A was idle in the
+            meantime.`,
         },
         {
           when: hasAll('B'),
@@ -165,8 +166,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'P', peer: 'B', type: 'more' },
-          text: prose`B says how many messages it will take. For each one that it has read, it will
-            ask for one more.`,
+          text: prose`B says how many messages it will accept. It will ask for one more each time it
+            reads one.`,
         },
         {
           when: hasAll('A'),
@@ -174,7 +175,7 @@ export const lesson: Lesson = {
         },
         {
           when: hasAll('B'),
-          text: 'B has all the numbers. P kept them until B asked for them.',
+          text: 'B has all the numbers. P stored them until B asked for them.',
         },
       ],
     },

@@ -1,21 +1,21 @@
-/** What becomes of new messages when a queue is full? */
+/** Question: what happens to new messages when a queue is full? */
 import { apart, saidIn, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
-  // With room enough, nothing happens.
+  // There is nothing to ask if the queue never fills up.
   stop: (run) => (isFull(run) ? run.first({ kind: 'begin', node: 'P' }) : null),
 
   ask: ({ variant, parameters }) => ({
     text: prose`P publishes 20 numbers, ${variant === 'burst' ? 'all at once' : 'one every 10 ms'}.
-      B takes ${String(parameters['work'] ?? 0)} ms for each, and only a few numbers can wait in
-      between. What happens when no more fit?`,
+      B takes ${String(parameters['work'] ?? 0)} ms for each, and the queue between them holds only
+      a few. What happens when it is full?`,
     choices: [
-      { text: 'P waits until there is room', because: 'Nothing is to be lost.' },
-      { text: 'the newest number is dropped', because: 'When it is full, it is full.' },
-      { text: 'the oldest number is dropped', because: 'The latest news matter most.' },
-      { text: 'P keeps the rest for later', because: 'P knows what B has not had yet.' },
+      { text: 'P waits until there is room', because: 'No message should be lost.' },
+      { text: 'the newest number is dropped', because: 'A full queue accepts nothing more.' },
+      { text: 'the oldest number is dropped', because: 'The latest message matters most.' },
+      { text: 'P keeps the rest for later', because: 'P knows what B has not received yet.' },
     ],
   }),
 
@@ -26,9 +26,8 @@ export const question: Question = {
     if (dropped) {
       return {
         right: 1,
-        happened: `Number ${number} was dropped: B never got it.`,
-        because: prose`Older ones were waiting for B, and there was no more room. P was told ok
-          all the same.`,
+        happened: `Number ${number} was dropped, so B never received it.`,
+        because: prose`B’s queue was full of older numbers. P’s call still returned ok.`,
         decides: dropped,
         label: `no room for number ${number}`,
         shows: run.last({ kind: 'end', node: 'B', type: 'receive', why: 'ok' }),
@@ -38,18 +37,18 @@ export const question: Question = {
       ? {
           right: 0,
           happened: `P waited for ${apart(waits.begin, waits.end)}.`,
-          because: 'So B got all the numbers. But A, which is fast, had to wait, too.',
+          because: 'So B received all the numbers. But A, the fast subscriber, had to wait too.',
           decides: waits.begin,
           label: 'P waits for B',
           shows: waits.end,
         }
       : {
           right: 3,
-          happened: 'P kept them, and B got them all.',
-          because: prose`B says how many numbers it can take, and P sends no more than that. A did
+          happened: 'P kept them, and B received them all.',
+          because: prose`B says how many numbers it can accept, and P sends no more than that. A did
             not have to wait for B.`,
           decides: run.first({ kind: 'deliver', node: 'P', peer: 'B', type: 'more' }),
-          label: 'B says how many it can take',
+          label: 'B grants credit',
           shows: null,
         };
   },
@@ -63,7 +62,7 @@ function droppedIn(run: Played): TraceEvent | null {
   return run.first({ kind: 'fact', type: 'dropped', data: { to: 'B/news' } });
 }
 
-/** The call in which P had to wait first. */
+/** Finds the first publish call that blocked. */
 function waitIn(run: Played) {
   const ends = run.all({ kind: 'end', node: 'P', type: 'publish' });
   const calls = run.all({ kind: 'begin', node: 'P', type: 'publish' });
@@ -72,7 +71,7 @@ function waitIn(run: Played) {
   return begin && end ? { begin, end } : null;
 }
 
-/** The call in which something happened. */
+/** Finds the publish call during which `event` happened. */
 function before(run: Played, event: TraceEvent | null): TraceEvent | null {
   const calls = run.all({ kind: 'begin', node: 'P', type: 'publish' });
   return calls.findLast(({ index }) => index < (event?.index ?? 0)) ?? null;

@@ -1,4 +1,7 @@
-/** A node that publishes, a fast subscriber and a slow one; the variants differ in what is full. */
+/**
+ * Scenario: a publisher, a fast subscriber and a slow one. The variants differ in how they handle a
+ * full queue.
+ */
 import { ms, type Micros } from '../../../sim-core/base/time.ts';
 import { publisher, subscriber, type Handshake } from '../../../sim-core/protocols/pubsub/index.ts';
 import {
@@ -30,15 +33,15 @@ const NEWS = 20;
 
 const BOTH = ['A', 'B'];
 
-/** How long A takes for each number. */
+/** A's processing time per number. */
 const FAST = ms(1);
 
 interface Size {
   readonly subscribers: readonly string[];
-  /** Between two numbers. */
+  /** Time between two numbers. */
   readonly gap: Micros;
   readonly news: number;
-  /** Of each queue, at both ends; 0: no limit. */
+  /** High-water mark at both ends of each queue. 0 means no limit. */
   readonly mark: number;
   readonly work: Micros;
 }
@@ -54,7 +57,8 @@ export const scenario: Scenario = {
       mark: parameters['mark'] ?? 0,
       work: ms(parameters['work'] ?? 0),
     }),
-  // One number more than there is room for, all at once: then it takes no time to be slow.
+  // Publishes one more number than the queue holds, all at once, so the queue overflows without any
+  // time passing.
   smallest: (variant) => ({
     ...built(variant, {
       subscribers: variant === 'drop' ? ['B'] : BOTH,
@@ -73,7 +77,7 @@ function built(variant: string, { subscribers, news, gap, mark, work }: Size): B
   const onCredit = sends === 'on credit';
   const queue = onCredit ? {} : { sndhwm: mark, rcvhwm: mark };
   const common = { publisher: 'P', reports: 'never', start: 0, socket: queue } as const;
-  // Without a limit, all there is.
+  // Without a limit, the credit covers all messages.
   const credit = onCredit ? mark || news : 0;
   const handshake: Handshake = onCredit ? { by: 'sleep', sleep: 0 } : { by: 'subscriptions' };
   const publishes = publisher('P', {

@@ -1,4 +1,4 @@
-/** A request that never returns, and the Lazy Pirate. */
+/** Hung RPC. A call that never returns, and the Lazy Pirate pattern that fixes it. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   ANOTHER_IS_SERVED,
@@ -13,12 +13,12 @@ const asksAgain: Pattern = { kind: 'timerFired', node: 'C', type: 'patience' };
 const dies: readonly Beat[] = [
   {
     when: { kind: 'deliver', node: 'S', peer: 'C', type: 'request' },
-    text: 'The server has C’s request, and begins to work on it.',
+    text: 'The server receives C’s request and starts working on it.',
   },
   {
     when: { violated: 'waits-for-ever' },
-    text: prose`The server dies, and C’s request is lost. There is no copy of it: C’s socket has
-      sent it already.`,
+    text: prose`The server crashes, and C’s request is lost. C’s socket has already sent it and has
+      no copy.`,
   },
 ];
 
@@ -29,47 +29,47 @@ const patient = {
   'three-sends-at-most': holds,
 };
 
-const SPARED = prose`The server died before it had C’s request, or after it had answered. If it was
-  before, the request waited in C’s socket, and was answered later. C waits for ever only if it was
-  in between.`;
+const SPARED = prose`The server crashed before it received C’s request, or after it had replied. In
+  the first case, the request stayed in C’s socket and was served later. C waits forever only if the
+  crash falls between the two.`;
 
 export const lesson: Lesson = {
   id: 'rpc/blocked-forever',
   title: 'A restart during a call',
-  alsoCalled: ['Blocked for ever', 'hung RPC', 'recv without a timeout', 'lost request'],
+  alsoCalled: ['Blocked forever', 'hung RPC', 'recv without a timeout', 'lost request'],
   theme: 'waiting',
-  question: 'The server dies and comes back. Does the client get its answer?',
+  question: 'The server crashes and restarts. Does the client get its reply?',
   source: { document: 'Summary of My Explorative Work on the RPC Library', where: 'RPCClient' },
   text: [
-    prose`C asks a server over ZeroMQ’s \`REQ\` socket, and waits. The server dies, and is started
-      again. ZeroMQ connects again by itself, and sends a request that was still in C’s socket. So
-      it looks as if nothing could be lost.`,
-    prose`But a request that the server *had received* is lost with it, and **ZeroMQ sends nothing a
-      second time**. C waits in \`recv\`. It cannot even ask again: after a request, \`REQ\` allows
-      no other one until the answer is there (the error is \`EFSM\`). D asks a moment later, and is
-      answered.`,
-    prose`A client that the ZeroMQ guide calls the *Lazy Pirate* waits for 2.5 s, closes its socket,
-      opens a new one and asks again, three times in all. Then it gives up. At least the program is
-      told that it got no answer.`,
+    prose`C sends a request over ZeroMQ’s \`REQ\` socket and waits. The server crashes and restarts.
+      ZeroMQ reconnects automatically, and sends any request that was still queued in C’s socket. So
+      it looks as if nothing can be lost.`,
+    prose`But a request that the server *had already received* is lost in the crash, and **ZeroMQ
+      never resends a message**. C is blocked in \`recv\`. It cannot even retry: after a request,
+      \`REQ\` allows no other until the reply arrives (the error is \`EFSM\`). D sends a request a
+      moment later, and gets a reply.`,
+    prose`The client that the ZeroMQ guide calls the *Lazy Pirate* waits for 2.5 s, closes its
+      socket, opens a new one and retries. It gives up after three attempts. At least the program
+      then learns that there was no reply.`,
   ],
   advice: prose`Instead of suspending and waiting for a response, it will poll the server for a set
     amount of time. If that fails, then it will reset its connection to the server and poll again up
     to a set number of times.`,
-  challenge: prose`How long may the server be down before the Lazy Pirate gives up? Move the slider
-    until C gets no answer.`,
+  challenge: prose`How long can the server be down before the Lazy Pirate gives up? Move the slider
+    until C gets no reply.`,
   goal: {
     variant: 'lazy-pirate',
     by: { away: [8000, 12_000] },
     shows: [{ kind: 'end', node: 'C', why: 'info' }],
     keeps: ['waits-for-ever'],
-    why: prose`C asks three times and waits for 2.5 s each time, so it gives up after 7.5 s. If the
-      server is back shortly before that, its answer may still come too late.`,
+    why: prose`C makes three attempts and waits 2.5 s for each, so it gives up after 7.5 s. If the
+      server restarts shortly before that, its reply may still arrive too late.`,
   },
   seed: 5,
   parameters: [
     {
       name: 'away',
-      title: 'The server is back after',
+      title: 'Server restarts after',
       unit: 'ms',
       least: 100,
       most: 12_000,
@@ -81,8 +81,8 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'no-time-out',
-      title: 'no time-out',
-      ends: 'waits for ever',
+      title: 'no timeout',
+      ends: 'waits forever',
       expect: {
         'waits-for-ever': sometimes(43),
         'another-is-served': holds,
@@ -92,7 +92,7 @@ export const lesson: Lesson = {
         ...dies,
         {
           when: { kind: 'end', node: 'D', why: 'ok' },
-          text: 'The server is running, and answers D. C is connected, too, and still waits.',
+          text: 'The server is running, and replies to D. C is connected too, but is still waiting.',
         },
       ],
       otherwise: SPARED,
@@ -109,49 +109,49 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'S', type: 'request' },
-          text: prose`C uses a \`DEALER\` socket, which puts nothing in front of a message. The
+          text: prose`C uses a \`DEALER\` socket, which adds no frame in front of a message. The
             server’s \`REP\` socket expects an empty frame there, and drops the request without an
             error.`,
         },
         {
           when: { kind: 'end', node: 'D', why: 'ok' },
-          text: prose`D’s \`REQ\` socket adds the empty frame by itself, and D is answered. No
-            process died here.`,
+          text: prose`D’s \`REQ\` socket adds the empty frame automatically, so D gets a reply. No
+            process crashed in this run.`,
         },
       ],
     },
     {
       id: 'lazy-pirate',
       title: 'Lazy Pirate',
-      ends: 'answered, or given up',
+      ends: 'gets a reply or gives up',
       expect: patient,
       story: [
         {
           when: asksAgain,
-          text: prose`C has had no answer for 2.5 s. It closes its socket, opens a new one, and asks
-            again.`,
+          text: prose`C has had no reply for 2.5 s. It closes its socket, opens a new one and
+            retries.`,
         },
         {
           when: { kind: 'end', node: 'C', why: 'info' },
-          text: prose`C has asked three times, and gives up after 7.5 s. It does not know whether
-            its request was carried out.`,
+          text: prose`C gives up after three attempts and 7.5 s. It does not know whether its
+            request was executed.`,
         },
       ],
-      otherwise: 'C got its answer in time, and never had to ask again.',
+      otherwise: 'C got its reply in time, and never had to retry.',
     },
     {
       id: 'backoff',
-      title: 'Lazy Pirate, longer each time',
-      ends: 'answered, or given up later',
+      title: 'Lazy Pirate with backoff',
+      ends: 'gets a reply or gives up later',
       expect: patient,
       story: [
         {
           when: asksAgain,
-          text: prose`C has had no answer, and asks again. Now it waits twice as long, and a random
-            time more or less, so that clients that began together do not all ask again together.`,
+          text: prose`C has had no reply, and retries. It now waits twice as long, plus or minus a
+            random jitter, so that clients that started together do not all retry together.`,
         },
       ],
-      otherwise: 'C got its answer in time, and never had to ask again.',
+      otherwise: 'C got its reply in time, and never had to retry.',
     },
   ],
 };

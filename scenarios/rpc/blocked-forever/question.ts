@@ -1,10 +1,10 @@
-/** How does a call end whose server is started again? */
+/** Question: how does a call end if its server restarts? */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { DONE, isOpen } from '../moments.ts';
 
 export const question: Question = {
-  // In the other the server does not die.
+  // The server does not crash in the remaining variant.
   variants: ['no-time-out', 'lazy-pirate', 'backoff'],
   stop: (run) => {
     const asks = run.first({ kind: 'begin', node: 'C' });
@@ -13,12 +13,12 @@ export const question: Question = {
   },
 
   ask: ({ parameters }) => ({
-    text: prose`The server will soon die, and be back after
-      ${String((parameters['away'] ?? 0) / 1000)} s. At about that time, C asks it something, and
-      waits for the answer. How does that end?`,
+    text: prose`The server will soon crash, and restart after
+      ${String((parameters['away'] ?? 0) / 1000)} s. At about the same time, C sends it a request
+      and waits for the reply. What happens?`,
     choices: [
-      { text: 'C gets its answer', because: 'The connection is made again, all by itself.' },
-      { text: 'C waits for ever', because: 'The server may have forgotten C’s request.' },
+      { text: 'C gets its reply', because: 'ZeroMQ reconnects automatically.' },
+      { text: 'C waits forever', because: 'The server may have forgotten C’s request.' },
       { text: 'C gets an error', because: 'A broken connection is reported.' },
     ],
   }),
@@ -30,10 +30,10 @@ export const question: Question = {
     const right = end?.why === 'ok' ? 0 : isOpen(end) ? 1 : 2;
     return {
       right,
-      happened: ['C got its answer.', 'C waits for ever.', 'C gave up.'][right] ?? '',
+      happened: ['C got its reply.', 'C waits forever.', 'C gave up.'][right] ?? '',
       because: right === 1 ? whyOpen(run) : whyAnswered(run),
       decides: right === 1 ? crash : arrives,
-      ...(right === 1 ? { label: 'the server dies with it' } : {}),
+      ...(right === 1 ? { label: 'the request is lost in the crash' } : {}),
       shows: end,
     };
   },
@@ -41,10 +41,10 @@ export const question: Question = {
   often: (variant) =>
     variant === 'no-time-out'
       ? {
-          ask: 'In how many of 100 runs does C wait for ever?',
+          ask: 'In how many of 100 runs does C wait forever?',
           counts: [1],
-          yes: 'made C wait for ever',
-          no: 'answered C',
+          yes: 'made C wait forever',
+          no: 'gave C a reply',
         }
       : null,
 };
@@ -54,21 +54,21 @@ function whyOpen(run: Played): string {
   const done = run.first({ ...DONE, data: { request: 'C#1' } });
   const by = apart(arrives, run.first({ kind: 'crash' }));
   const lost = !arrives
-    ? 'Its request was on its way when the server died.'
+    ? 'Its request was in flight when the server crashed.'
     : done
-      ? 'The server had done what C asked, but the answer was lost when it died.'
-      : `Its request had come ${by} before the server died, and was lost with it.`;
-  return `${lost} The connection came back, but nothing is sent a second time.`;
+      ? 'The server had executed C’s request, but the reply was lost when it crashed.'
+      : `Its request arrived ${by} before the server crashed, and was lost in the crash.`;
+  return `${lost} ZeroMQ reconnected, but it never resends a message.`;
 }
 
 function whyAnswered(run: Played): string {
   if (run.first({ kind: 'end', node: 'C' })?.why !== 'ok') {
-    return 'It had asked three times, and the server was down all the while.';
+    return 'It made three attempts, and the server was down the whole time.';
   }
   const crash = run.first({ kind: 'crash' });
   const sent = run.all({ kind: 'send', node: 'C', type: 'request' });
-  if (sent.length > 1) return 'It asked again when it had heard nothing for about 2.5 s.';
+  if (sent.length > 1) return 'It retried after about 2.5 s without a reply.';
   return (timeFrom(crash, sent[0] ?? null) ?? 0) > 0
-    ? 'Its request was still in its own socket when the server died, and was sent later.'
-    : 'The answer came before the server died. That was luck.';
+    ? 'Its request was still queued in its own socket when the server crashed, and was sent later.'
+    : 'By chance, the reply came before the server crashed.';
 }

@@ -1,4 +1,7 @@
-/** C asks a server that dies once; D asks when it is back. The variants are how C waits. */
+/**
+ * Scenario: C calls a server that crashes once, and D calls it after the restart. The variants
+ * differ in how C waits.
+ */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at, when } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
@@ -32,7 +35,7 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, parameters) => build(variant, parameters),
-  /** The server may die at any moment, and is back at any later one. */
+  /** The server may crash at any point, and restart at any later point. */
   smallest: (variant) => {
     const dies = [at(0, crash('S')), when({ kind: 'crash' }, restart('S'))];
     return {
@@ -45,7 +48,7 @@ export const scenario: Scenario = {
   },
 };
 
-/** @param patience D's; left out: it waits as long as it takes */
+/** @param timeouts D's timeouts. If omitted, D waits indefinitely. */
 function build(
   variant: string,
   parameters: Parameters,
@@ -67,7 +70,7 @@ function build(
         : [at(ms(120), crash('S')), when({ kind: 'crash' }, restart('S'), { after: away })],
     claims: claimsOf(lesson, variant, [
       waitsForEver(),
-      // The longest of the two: 2.5, 5 and 10 s, and a quarter more.
+      // The longer of the two retry schedules: 2.5, 5 and 10 s, plus up to 25% jitter.
       answeredOrGivenUp(seconds(22)),
       anotherIsServed('D'),
       threeSendsAtMost(),

@@ -1,4 +1,4 @@
-/** Two services that need each other in the middle of their work. */
+/** Call cycle. Two services call each other in the middle of their work. */
 import {
   BOTH_ASK,
   CLIENT_GIVES_UP,
@@ -10,43 +10,43 @@ import { holds, prose, sometimes, type Beat, type Lesson } from '../../vocabular
 
 const both: Beat = {
   when: { kind: 'send', type: 'g', nth: 2 },
-  text: prose`By now both have asked the other one for \`g\`. Each has only one thread, and that
-    reads no requests while it waits.`,
+  text: prose`Each service has now called the other’s \`g\`. Each has only one thread, which reads
+    no requests while it waits.`,
 };
 
-const SPARED = 'One had its answer before the other one asked.';
+const SPARED = 'One service had its reply before the other made its call.';
 
 export const lesson: Lesson = {
   id: 'rpc/call-cycle',
-  title: 'Two services that ask each other',
+  title: 'Two services that call each other',
   alsoCalled: ['reentrant RPC', 'circular call', 'circular wait'],
   theme: 'waiting',
-  question: 'A asks B while B asks A. Which of them gets an answer?',
+  question: 'A calls B while B calls A. Which of them gets a reply?',
   source: {
     document: 'Summary of My Explorative Work on the RPC Library',
     where: 'Should you use this?',
   },
   text: [
-    prose`A and B each offer two functions. \`g\` is answered at once. \`f\` takes a while, and in
-      the middle of it calls the other one’s \`g\`. If you test them one at a time, both work.`,
-    prose`If both run \`f\` at the same time, each waits for an answer that only the other’s thread
-      could give, and that thread is waiting, too. **No message is lost, and no process is down.**
-      The author of the library calls its client and server “very deadlock prone”. This is why.`,
-    prose`Time-outs end the waiting, but they do not solve the problem. After 7.5 s the first one
-      gives up, and reads the requests that have come meanwhile. Most of them were given up by then.
-      If both try again at the same time, it happens again. What helps is a thread that goes on
-      reading requests while it waits for an answer. For that it needs sockets that can send and
-      receive in any order, \`DEALER\` and \`ROUTER\`, and one loop for both.`,
+    prose`A and B each offer two functions. \`g\` returns at once. \`f\` takes a while, and calls
+      the other service’s \`g\` halfway through. If you test them one at a time, both work.`,
+    prose`If both run \`f\` at the same time, each waits for a reply that only the other’s thread
+      can send, and that thread is blocked too. **No message is lost, and no process is down.** This
+      is why the library’s author calls its client and server “very deadlock prone”.`,
+    prose`Timeouts end the wait, but they do not solve the problem. After 7.5 s the first service
+      gives up, and reads the requests that have arrived in the meantime. Their sender has abandoned
+      most of them by then. If both services retry at the same time, the deadlock repeats. The fix
+      is a thread that keeps reading requests while it waits for a reply. That takes sockets that
+      can send and receive in any order, \`DEALER\` and \`ROUTER\`, and one loop that serves both.`,
   ],
   advice: 'Blocking (the client/server model is very deadlock prone).',
-  challenge: prose`Find a run with *REQ and REP* in which both ask each other, and both get their
-    answers.`,
+  challenge: prose`Find a run with *REQ and REP* in which both services call each other and both get
+    their replies.`,
   goal: {
     variant: 'crossed',
     by: 'seed',
     keeps: ['deadlock', 'both-ask'],
-    why: prose`It depends only on when they begin. In a test with one call at a time it never
-      happens. Under load it happens every day.`,
+    why: prose`The outcome depends only on when they start. The deadlock never happens in a test
+      with one call at a time. Under load it happens every day.`,
   },
   seed: 1,
   parameters: [],
@@ -62,15 +62,15 @@ export const lesson: Lesson = {
         both,
         {
           when: { violated: 'deadlock' },
-          text: 'Each waits for the other one’s answer. Neither will read the other’s request.',
+          text: 'Each waits for the other’s reply. Neither will read the other’s request.',
         },
       ],
       otherwise: SPARED,
     },
     {
       id: 'time-outs',
-      title: 'with time-outs',
-      ends: 'one gives up, and perhaps again',
+      title: 'with timeouts',
+      ends: 'one gives up, maybe twice',
       expect: {
         'client-gives-up': sometimes(83),
         'gives-up-again': sometimes(16),
@@ -86,15 +86,15 @@ export const lesson: Lesson = {
         },
         {
           when: { violated: 'gives-up-again' },
-          text: 'Both have tried again, and have waited for each other again.',
+          text: 'Both have retried, and have blocked each other again.',
         },
       ],
       otherwise: SPARED,
     },
     {
       id: 'serves-meanwhile',
-      title: 'answers while it waits',
-      ends: 'both answered',
+      title: 'serves while it waits',
+      ends: 'both get replies',
       expect: {
         deadlock: holds,
         'client-gives-up': holds,
@@ -102,11 +102,11 @@ export const lesson: Lesson = {
         'waits-for-ever': holds,
       },
       story: [
-        { ...both, text: 'By now both have asked the other one for `g`.' },
+        { ...both, text: 'Each service has now called the other’s `g`.' },
         {
           when: { kind: 'send', type: 'answer' },
-          text: prose`One of them reads the other’s request, and answers it. It can do that even
-            while it waits.`,
+          text: prose`One service reads the other’s request and replies. It can do that even while
+            it waits.`,
         },
       ],
     },

@@ -1,19 +1,19 @@
-/** Which of two services that need each other will finish its work? */
+/** Question: which of two services that call each other finishes its work? */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 export const question: Question = {
-  // With time-outs they try again and again: that is another story.
+  // Leaves out the variant with timeouts, in which the services retry repeatedly.
   variants: ['crossed', 'serves-meanwhile'],
   stop: { kind: 'begin' },
 
   ask: () => ({
-    text: prose`A and B have some work to do, and in the middle of it each needs the other for a
-      moment. Which of them will finish its work?`,
+    text: prose`A and B each have some work to do, and each has to call the other halfway through.
+      Which of them will finish?`,
     choices: [
-      { text: 'both', because: 'Each of them can do what it is asked.' },
-      { text: 'only the first to ask', because: 'First come, first served.' },
-      { text: 'only the second to ask', because: 'The first may give up, and then it is free.' },
+      { text: 'both', because: 'Each can serve the other’s request.' },
+      { text: 'only the first to call', because: 'First come, first served.' },
+      { text: 'only the second to call', because: 'The first may give up, and then it is free.' },
       { text: 'neither', because: 'Each may wait for the other.' },
     ],
   }),
@@ -26,11 +26,11 @@ export const question: Question = {
       right: isStuck ? 3 : 0,
       happened: isStuck ? 'Neither will ever finish.' : 'Both finished their work.',
       because: isStuck
-        ? prose`${other} asked ${apart(first, second)} after ${one}. Each waits for the other, and
-          while it waits it answers nothing.`
+        ? prose`${other} made its call ${apart(first, second)} after ${one}. Each waits for the
+          other, and serves no requests while it waits.`
         : run.variant === 'serves-meanwhile'
-          ? 'Each of them answers others while it is waiting itself.'
-          : `${one} had its answer before ${other} began its work. That was luck.`,
+          ? 'Each service keeps serving requests while it waits for its own reply.'
+          : `By chance, ${one} had its reply before ${other} started its work.`,
       decides: isStuck ? second : arrives,
       ...(isStuck ? { label: 'now each waits for the other' } : {}),
       shows: isStuck ? null : run.last({ kind: 'end' }),
@@ -43,17 +43,17 @@ export const question: Question = {
       ? {
           ask: 'In how many of 100 runs does neither of them finish?',
           counts: [3],
-          yes: 'got stuck',
-          no: 'went well',
+          yes: 'deadlocked',
+          no: 'finished',
           by: {
-            title: 'When the second began its work, from the first one’s question',
+            title: 'Start of the second service’s work, relative to the first service’s call',
             unit: 'ms',
           },
         }
       : null,
 };
 
-/** The two questions, when the first of them arrived, and when the one that was asked began. */
+/** Finds the two calls, the arrival of the first call, and the start of the callee's own work. */
 function momentsOf(run: Played) {
   const first = run.first({ kind: 'send', type: 'g' });
   const other = first?.peer ?? '';

@@ -1,4 +1,4 @@
-/** Two services, each with one thread and an `f` that needs the other’s `g`. */
+/** Scenario: two single-threaded services, each with an `f` that calls the other’s `g`. */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { bothAsk, deadlock } from '../../../sim-core/protocols/rpc/cycle-claims.ts';
 import {
@@ -22,7 +22,7 @@ const WAYS: Readonly<Record<string, PeerOptions['waiting']>> = {
 export const scenario: Scenario = {
   lesson,
   question,
-  // With time-outs both try again.
+  // With timeouts, both services try a second time.
   build: (variant) => build(variant, variant === 'time-outs' ? 2 : 1),
   smallest: (variant) => ({
     ...build(variant, 1),

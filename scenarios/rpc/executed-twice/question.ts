@@ -1,4 +1,4 @@
-/** How many times will the server do a job? */
+/** Question: how many times does the server execute a job? */
 import { saidIn, violationIn, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type HowOften, type Question } from '../../vocabulary.ts';
@@ -10,12 +10,12 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'C' },
 
   ask: () => ({
-    text: prose`C has three jobs for the server, one after the other. If it hears nothing for 2.5
-      s, it asks again. How many times will the server do a job, all in all?`,
+    text: prose`C sends the server three jobs, one after the other. If it gets no reply for 2.5 s,
+      it retries. How many times will the server execute a job in total?`,
     choices: [
-      { text: 'three times', because: 'C asks again only if it got no answer.' },
-      { text: 'more often', because: 'It may do a job that it did before.' },
-      { text: 'less often', because: 'A job may get lost on its way.' },
+      { text: 'three times', because: 'C retries only if it got no reply.' },
+      { text: 'more than three times', because: 'It may repeat a job.' },
+      { text: 'fewer than three times', because: 'A job may be lost in transit.' },
     ],
   }),
 
@@ -26,27 +26,27 @@ export const question: Question = {
     if (again) {
       return {
         right: 1,
-        happened: `${name} was done again.`,
+        happened: `${name} was executed again.`,
         because: whyAgain(run, again),
         decides: firstOf(run, again),
-        label: `${name} is done`,
+        label: `${name} is executed`,
         shows: again,
       };
     }
     if (missing) {
       return {
         right: 2,
-        happened: `${missing.replace('C#', 'Job ')} was never done.`,
-        because: prose`The server had written down that it would do it, and died before it did.
-          When C asked again, the job looked done.`,
+        happened: `${missing.replace('C#', 'Job ')} was never executed.`,
+        because: prose`The server recorded the job’s key, and crashed before it did the work. When C
+          retried, the job looked executed.`,
         decides: run.last({ kind: 'crash' }),
-        label: 'written down, and not done',
+        label: 'recorded but not executed',
         shows: null,
       };
     }
     return {
       right: 0,
-      happened: 'Each job was done once.',
+      happened: 'Each job was executed once.',
       because: ONCE[run.variant] ?? '',
       decides: run.last(DONE),
       shows: run.last({ kind: 'end', node: 'C' }),
@@ -58,26 +58,26 @@ export const question: Question = {
 };
 
 const AGAIN: HowOften = {
-  ask: 'In how many of 100 runs is a job done again?',
+  ask: 'In how many of 100 runs is a job executed again?',
   counts: [1],
-  yes: 'did a job again',
-  no: 'did each once',
+  yes: 'repeated a job',
+  no: 'executed each once',
 };
 
 const NEVER: HowOften = {
-  ask: 'In how many of 100 runs is a job never done?',
+  ask: 'In how many of 100 runs is a job never executed?',
   counts: [2],
-  yes: 'never did a job',
-  no: 'did each once',
+  yes: 'skipped a job',
+  no: 'executed each once',
 };
 
 const ONCE: Readonly<Record<string, string>> = {
-  'at-least-once': 'Whenever C had to ask again, the job had not been done yet. That was luck.',
-  'key-in-memory': 'The server did not die between a job and its answer. That was luck.',
+  'at-least-once': 'By chance, whenever C had to retry, the job had not been executed yet.',
+  'key-in-memory': 'By chance, the server did not crash between a job and its reply.',
   'key-with-the-effect':
-    'The server writes down each job with its result, so it knows what it has done.',
-  'at-most-once': 'The server did not die in the middle of a job. That was luck.',
-  'two-at-a-time': 'No job came again while a thread was still at it. That was luck.',
+    'The server records each job together with its result, so it knows what it has executed.',
+  'at-most-once': 'By chance, the server did not crash in the middle of a job.',
+  'two-at-a-time': 'By chance, no retry arrived while a thread was still working on that job.',
 };
 
 function whyAgain(run: Played, again: TraceEvent): string {
@@ -86,13 +86,15 @@ function whyAgain(run: Played, again: TraceEvent): string {
     .all({ kind: 'crash' })
     .some((one) => one.index > before && one.index < again.index);
   if (run.variant === 'two-at-a-time') {
-    return prose`One thread was still at it when C asked again. There was no result yet, so another
-      thread began it, too.`;
+    return prose`One thread was still working on it when C retried. There was no result yet, so a
+      second thread started it too.`;
   }
-  if (!died) return 'The server was only slow. C had asked again before the answer came.';
+  if (!died) return 'The server was just slow. C retried before the reply arrived.';
   return run.variant === 'key-in-memory'
-    ? 'The server died before C was answered, and forgot: what it had done was in its memory only.'
-    : 'The server had done it, and died before C was answered. To C, that looks like “not done”.';
+    ? 'The server crashed before C got a reply, and forgot the job because the key was only in ' +
+        'memory.'
+    : 'The server executed it, and crashed before C got a reply. To C, that looks like “not ' +
+        'executed”.';
 }
 
 function firstOf(run: Played, again: TraceEvent): TraceEvent | null {

@@ -1,4 +1,7 @@
-/** C asks for an effect, and again where it hears nothing. The variants are what S remembers. */
+/**
+ * Scenario: C requests an effect, and retries if it gets no reply. The variants differ in what S
+ * remembers.
+ */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
@@ -45,10 +48,10 @@ export const scenario: Scenario = {
   }),
 };
 
-/** Two threads race only if the work may take longer than C waits. */
+/** Two threads race only if the work can take longer than C's timeout. */
 const patienceRunsOut = { script: [] };
 
-/** It may die twice, at any moments, and come back at any later ones, but before C gives up. */
+/** The server may crash twice at any points. It restarts at any later points before C gives up. */
 const serverDies = {
   script: [
     at(0, crash('S')),
@@ -85,8 +88,8 @@ function build(variant: string, parameters: Parameters, requests: number): Built
 }
 
 /**
- * One time in ten the server dies just after its work, and one in ten in the middle of it: that
- * twice at most, so that the third send is served.
+ * The server crashes just after its work with probability 1/10, and in the middle of it with
+ * probability 1/10. The latter happens at most twice, so that the third attempt is served.
  */
 function crashes(): readonly ScriptedFault[] {
   const chance = ratio(1, 10);

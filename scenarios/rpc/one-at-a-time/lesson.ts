@@ -1,4 +1,4 @@
-/** One thread, and two clients: who waits for whom? */
+/** Head-of-line blocking. Two clients share a single-threaded server. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   ANSWER_FOR_ANOTHER,
@@ -32,35 +32,35 @@ export const lesson: Lesson = {
     'round robin',
   ],
   theme: 'waiting',
-  question: 'The server is working on A’s long request. When does B get the answer to a short one?',
+  question: 'The server is working on A’s long request. When does B get the reply to a short one?',
   source: {
     document: 'Summary of My Explorative Work on the RPC Library',
     where: 'Should you use this? Against',
   },
   text: [
-    prose`An \`RPCServer\` has one thread and a \`REP\` socket: it takes a request, works, answers,
-      and only then takes the next one. A’s request takes a second, unless you change that, and each
-      of B’s takes 20 ms. If A comes first, B has to wait.`,
-    prose`More workers help, but only if the request goes to a free one. A *proxy* gives requests to
-      the workers **in turn**, as ZeroMQ’s sockets usually do. It does not know which of them are
-      busy. So sooner or later a request of B’s goes to the worker that has A’s, even if another
-      worker is idle. With a *list of ready workers*, each worker reports when it is done, and gets
-      the next request only then.`,
-    prose`With a thread for each request, as in a web server, no request waits for another one. But
-      the number of threads has no limit, either. With ZeroMQ, those threads must not share a
-      socket: an answer consists of several frames, and the frames of two threads would mix.`,
+    prose`An \`RPCServer\` has one thread and a \`REP\` socket. It receives a request, does the
+      work, replies, and only then receives the next request. A’s request takes a second by default,
+      and each of B’s takes 20 ms. If A comes first, B has to wait.`,
+    prose`More workers help, but only if the request goes to an idle one. A *proxy* distributes
+      requests **round-robin**, as ZeroMQ’s sockets usually do. It does not know which workers are
+      busy. So sooner or later one of B’s requests goes to the worker that has A’s, even if another
+      worker is idle. With a *list of ready workers*, each worker reports when it has finished, and
+      only then gets the next request.`,
+    prose`With a thread per request, as in a web server, no request waits for another. But the
+      number of threads is unbounded. With ZeroMQ, those threads must not share a socket: a reply
+      consists of several frames, and the frames of two threads would interleave.`,
   ],
-  footnote: prose`ZeroMQ forbids using a socket in two threads, and promises nothing if you do:
-    often the program just aborts. Mixed frames are the mildest outcome. To make them visible, a
-    thread here writes the address of its answer when it begins, and the result when it is done.`,
+  footnote: prose`ZeroMQ forbids using a socket from two threads, and guarantees nothing if you do.
+    Often the program just aborts. Interleaved frames are the mildest outcome. To make them visible,
+    a thread here writes the address of its reply when it starts, and the result when it finishes.`,
   advice: 'Single threaded by default; annoying to multithread.',
-  challenge: prose`With *workers in turn*, add workers until B never has to wait. How many does it
-    take, and why are two enough with a list?`,
+  challenge: prose`With *round-robin workers*, add workers until B never has to wait. How many does
+    it take, and why are two enough with a ready list?`,
   goal: {
     variant: 'round-robin',
     by: { workers: [5, 8] },
     keeps: ['short-requests-wait'],
-    why: prose`There are five requests in all, and now each goes to a worker of its own. A sixth
+    why: prose`There are five requests in total, and now each goes to a different worker. A sixth
       request would go to the first worker again, busy or not.`,
   },
   seed: 9,
@@ -74,7 +74,8 @@ export const lesson: Lesson = {
   pairs: [
     {
       name: 'no-detour',
-      sentence: 'Threads answer B sooner than workers behind a queue: two messages fewer.',
+      sentence:
+        'Threads reply to B sooner than workers behind a queue, because they need two fewer messages.',
       measure: 'longest-wait',
       less: 'threads',
       than: 'ready-list',
@@ -90,31 +91,31 @@ export const lesson: Lesson = {
       story: [
         {
           when: asked,
-          text: prose`The server has A’s request, and works on it. Until it is done, its only thread
-            takes no other request.`,
+          text: prose`The server receives A’s request and starts working. Its only thread accepts no
+            other request until it finishes.`,
         },
         {
           when: { violated: 'short-requests-wait' },
-          text: prose`B gets its answer at last. The work for it took 20 ms. The rest of the time
-            the server worked for A.`,
+          text: prose`B finally gets its reply. Its own work took 20 ms. For the rest of the time,
+            the server was working for A.`,
         },
       ],
       otherwise: SPARED,
     },
     {
       id: 'round-robin',
-      title: 'workers in turn',
-      ends: 'B waits beside an idle worker',
+      title: 'round-robin workers',
+      ends: 'B waits while a worker is idle',
       expect: { ...ownAnswers, 'short-requests-wait': sometimes(37) },
       story: [
         {
           when: asked,
-          text: 'The proxy passes A’s request to the worker whose turn it is.',
+          text: 'The proxy forwards A’s request to the next worker in turn.',
         },
         {
           when: { violated: 'short-requests-wait' },
-          text: prose`It was that worker’s turn again, so B’s request went there, and had to wait
-            for A’s. It did not matter whether another worker was idle.`,
+          text: prose`It was that worker’s turn again, so B’s request went there and had to wait for
+            A’s, whether or not another worker was idle.`,
         },
       ],
       otherwise: prose`None of B’s requests went to the worker that was busy with A’s.`,
@@ -127,12 +128,12 @@ export const lesson: Lesson = {
       story: [
         {
           when: asked,
-          text: prose`A’s request goes to the first worker on the list. That worker is off the list
-            until it has answered.`,
+          text: prose`A’s request goes to the first worker on the list. That worker stays off the
+            list until it has replied.`,
         },
         {
           when: { kind: 'end', node: 'B', nth: 4 },
-          text: 'B has all its answers. Each of its requests went to a worker that was free.',
+          text: 'B has all its replies. Each of its requests went to an idle worker.',
         },
       ],
     },
@@ -144,33 +145,33 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'open', node: 'S', after: asked },
-          text: 'A’s request gets a thread of its own. The server goes on listening.',
+          text: 'A’s request gets its own thread. The server keeps listening.',
         },
         {
           when: { kind: 'end', node: 'B', nth: 4 },
-          text: 'B has all its answers, and never had to wait for A.',
+          text: 'B has all its replies, and never had to wait for A.',
         },
       ],
     },
     {
       id: 'shared-socket',
       title: 'the threads share a socket',
-      ends: 'answers get mixed up',
+      ends: 'replies get mixed up',
       expect: { ...ownAnswers, 'answer-for-another': sometimes(48) },
       story: [
         {
           when: asked,
-          text: prose`The thread for A’s request writes the address of its answer to the socket, and begins
-            to work.`,
+          text: prose`The thread for A’s request writes the address of its reply to the socket, and
+            starts working.`,
         },
         {
           when: { violated: 'answer-for-another' },
-          text: prose`Two threads have written to the socket at the same time. ZeroMQ took one
-            thread’s result for the next frame of the other one’s message, and sent it to the wrong
-            client. The right client gets nothing, and will ask again after 2.5 s.`,
+          text: prose`Two threads have written to the socket at the same time. ZeroMQ treated one
+            thread’s result as the next frame of the other’s message, and sent it to the wrong
+            client. The right client gets nothing, and will retry after 2.5 s.`,
         },
       ],
-      otherwise: 'No two threads wrote an answer at the same time.',
+      otherwise: 'No two threads wrote a reply at the same time.',
     },
   ],
 };

@@ -1,8 +1,8 @@
-/** Does a short request have to wait for a long one? */
+/** Question: does a short request have to wait for a long one? */
 import { apart, violationIn, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type HowOften, type Question } from '../../vocabulary.ts';
 
-/** In microseconds: longer than its own work and all its messages take. */
+/** In microseconds. Longer than a short request's own work plus the delay of all its messages. */
 const UNDISTURBED = 62_000;
 
 export const question: Question = {
@@ -13,11 +13,11 @@ export const question: Question = {
       has four, one after the other, and each takes 20 ms. What will happen to them?`,
     choices: [
       {
-        text: 'each is answered as soon as it is done',
+        text: 'each gets its reply without waiting',
         because: 'A server does many things at once.',
       },
       { text: 'one of B’s has to wait for A’s', because: 'First come, first served.' },
-      { text: 'one gets the answer to another', because: 'Answers may be mixed up on their way.' },
+      { text: 'one gets the reply to another', because: 'Replies may be mixed up in transit.' },
     ],
   }),
 
@@ -29,20 +29,20 @@ export const question: Question = {
     return {
       right: wrong ? 2 : isLate ? 1 : 0,
       happened: wrong
-        ? `${wrong.node} got the answer to another request.`
+        ? `${wrong.node} got the reply to another request.`
         : isLate
           ? `B had to wait for ${apart(asks, end)}.`
           : 'No request had to wait for another.',
       because: wrong
-        ? prose`Two threads wrote to the same socket at the same time, and the parts of their
-          answers got mixed up.`
+        ? prose`Two threads wrote to the same socket at the same time, and the frames of their
+          replies were interleaved.`
         : isLate
           ? run.variant !== 'rep' && run.parameters['workers'] === 1
-            ? 'The only worker was at A’s request.'
+            ? 'The only worker was busy with A’s request.'
             : (LATE[run.variant] ?? '')
           : (QUICK[run.variant] ?? ''),
       decides: wrong ?? (isLate ? asks : work),
-      ...(wrong || !isLate ? {} : { label: 'A’s is being worked on' }),
+      ...(wrong || !isLate ? {} : { label: 'A’s request is running' }),
       shows: wrong ?? (isLate ? end : run.last({ kind: 'end' })),
     };
   },
@@ -51,7 +51,7 @@ export const question: Question = {
 };
 
 const LATE_OFTEN: HowOften = {
-  ask: 'In how many of 100 runs does a request of B’s have to wait?',
+  ask: 'In how many of 100 runs does one of B’s requests have to wait?',
   counts: [1],
   yes: 'made B wait',
   no: 'did not',
@@ -61,28 +61,28 @@ const OFTEN: Readonly<Record<string, HowOften>> = {
   rep: LATE_OFTEN,
   'round-robin': LATE_OFTEN,
   'shared-socket': {
-    ask: 'In how many of 100 runs does a wrong answer come?',
+    ask: 'In how many of 100 runs does a client get the wrong reply?',
     counts: [2],
-    yes: 'gave a wrong answer',
+    yes: 'gave a wrong reply',
     no: 'did not',
   },
 };
 
 const LATE: Readonly<Record<string, string>> = {
   rep: 'The server was working on A’s request, and it does one thing at a time.',
-  'round-robin': prose`There is another worker, which had nothing to do. But each worker gets a
-    request in turn, and this one was for the worker that had A’s.`,
+  'round-robin': prose`Another worker was idle. But requests are assigned round-robin, and this one
+    went to the worker that had A’s.`,
 };
 
 const QUICK: Readonly<Record<string, string>> = {
-  rep: 'None of B’s requests came while the server was working on A’s. That was luck.',
-  'round-robin': 'None of B’s requests went to the worker that had A’s. That was luck.',
-  'ready-list': 'Each request goes to a worker that has said that it is free.',
-  threads: 'Each request has a thread of its own, and none waits for another.',
-  'shared-socket': 'No two threads wrote their answers at the same time. That was luck.',
+  rep: 'By chance, none of B’s requests arrived while the server was working on A’s.',
+  'round-robin': 'By chance, none of B’s requests went to the worker that had A’s.',
+  'ready-list': 'Each request goes to a worker that has reported that it is idle.',
+  threads: 'Each request has its own thread, and none waits for another.',
+  'shared-socket': 'By chance, no two threads wrote their replies at the same time.',
 };
 
-/** B's request that waited longest. */
+/** Finds B's request with the longest wait. */
 function longestIn(run: Played) {
   const ends = run.all({ kind: 'end', node: 'B' });
   const calls = run.all({ kind: 'begin', node: 'B' }).map((asks, place) => {

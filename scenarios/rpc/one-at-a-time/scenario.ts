@@ -1,4 +1,7 @@
-/** A asks for something long, B for something short; the variants are how they are served. */
+/**
+ * Scenario: A makes a long request and B makes short ones. The variants differ in the server's
+ * architecture.
+ */
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { ms, seconds, type Micros } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
@@ -22,9 +25,9 @@ import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 interface Way {
-  /** The socket of S that clients ask. */
+  /** The socket of S that clients connect to. */
   readonly at: string;
-  /** S, and its workers if it has some. */
+  /** Creates S and its workers, if any. */
   readonly server: (work: Work, workers: readonly string[]) => readonly NodeSpec[];
 }
 
@@ -60,8 +63,8 @@ export const scenario: Scenario = {
   question,
   build,
   /**
-   * Only for what can go wrong in an order of events: threads that mix their answers. The rest is
-   * about how long some wait, and where orders are tried no time passes.
+   * Model checking covers only the ordering bug, in which threads mix up their replies. The other
+   * claims are about waiting times, and model checking ignores time.
    */
   smallest: (variant) => {
     if (wayOf(variant).at !== 'S/router')
@@ -103,7 +106,7 @@ function built(variant: string, parameters: typeof USUAL, requests: number): Bui
       shortRequestsWait('B', ms(150)),
       answerForAnother(),
       threeSendsAtMost(),
-      // Three sends, and after each as long again if a wrong answer came.
+      // Three attempts. A wrong reply can double the wait of each.
       answeredOrGivenUp(seconds(15)),
     ]),
     measures: [longestWaitOf('B')],

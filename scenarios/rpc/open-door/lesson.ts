@@ -1,4 +1,4 @@
-/** Who may ask a server that listens on a port? */
+/** Missing authentication. Anyone who can reach a server's port can call it. */
 import { WAITS_FOR_EVER } from '../../../sim-core/protocols/rpc/claim-words.ts';
 import {
   FLOWAPI_IS_ANSWERED,
@@ -9,12 +9,12 @@ import { breaks, holds, observed, prose, type Beat, type Lesson } from '../../vo
 
 const answered: Beat = {
   when: { violated: 'stranger-is-served' },
-  text: 'The stranger gets an answer, just as FlowAPI does. The server did not check who asked.',
+  text: 'The stranger gets a reply, just as FlowAPI does. The server did not check who sent the request.',
 };
 
 export const lesson: Lesson = {
   id: 'rpc/open-door',
-  title: 'Who may ask the server?',
+  title: 'Who may call the server?',
   alsoCalled: [
     'CURVE',
     'ZAP',
@@ -23,31 +23,31 @@ export const lesson: Lesson = {
     'missing authentication',
   ],
   theme: 'membership',
-  question: prose`FlowAPI checks its users. What happens if a stranger asks the server behind it
-    directly?`,
+  question: prose`FlowAPI authenticates its users. What happens if a stranger calls the server
+    behind it directly?`,
   source: {
     document: 'Interprocess Communication (IPC) Methods - zeromq and redis',
     where: 'Consequences',
   },
   text: [
-    prose`FlowAPI, the web server of FlowKit, checks each user’s token, and passes on what is
-      allowed. FlowMachine, the server behind it, does whatever it is asked: its messages contain no
+    prose`FlowAPI, FlowKit’s web server, checks each user’s token and forwards the requests that are
+      allowed. FlowMachine, the server behind it, executes every request: its messages contain no
       user and no token. **And it listens on every network address.** Its Docker compose file even
-      made the port reachable from outside. Anyone who can reach the port can run any query, and see
-      what others have asked for. (They get no results: for those they need the database’s
-      password.)`,
-    prose`ZeroMQ can encrypt its connections with keys, called *CURVE*. They prove to the clients
-      that this is the right **server**. They do not prove who the clients are: any client that
-      knows the server’s public key gets in, with a key that it has just made for itself. It looks
-      closed, but it is open. The server also needs a list of the clients’ keys.`,
-    prose`But a client that is refused gets no error. Its call stays open, just as if the server
-      were dead. So one wrong letter in a key looks like an outage. Only a socket monitor, which few
-      programs have, is told the reason.`,
+      exposed the port to the outside. Anyone who can reach the port can run any query, and see what
+      others have queried. (They cannot get the results, which require the database password.)`,
+    prose`ZeroMQ can encrypt its connections with a mechanism called *CURVE*. Its keys prove to
+      clients that they have reached the right **server**. They do not prove who the clients are:
+      any client that knows the server’s public key gets in, with a key that it has just generated.
+      The server looks closed, but it is open. It also needs an allow list of client keys.`,
+    prose`But a rejected client gets no error. Its call hangs, just as if the server were down. So
+      one wrong character in a key looks like an outage. Only a socket monitor reports the reason,
+      and few programs have one.`,
   ],
   footnote: prose`FlowKit’s decision record mentions this: it is “necessary to deal with securing
-    inter-container communication”. The requests and answers here are those of the RPC library. That
-    the list keeps strangers out was checked with many seeds, and in all states.`,
-  advice: 'The server’s key proves who the server is. A list of keys says which clients may ask.',
+    inter-container communication”. The requests and replies here are those of the RPC library. Both
+    random testing and model checking confirm that the list keeps strangers out.`,
+  advice:
+    'The server’s key proves who the server is. An allow list of keys says which clients may call it.',
   isOurAdvice: true,
   challenge: prose`Compare *a wrong key* with a server that is down. How could the client tell them
     apart?`,
@@ -70,8 +70,8 @@ export const lesson: Lesson = {
     },
     {
       id: 'keys',
-      title: 'keys, and no list',
-      ends: 'open to all who have the server’s key',
+      title: 'keys, no allow list',
+      ends: 'open to anyone with the server’s key',
       expect: {
         'stranger-is-served': breaks,
         'refused-in-silence': holds,
@@ -80,14 +80,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'stranger-is-served' },
-          text: prose`The stranger has made a key for itself, and knows the server’s public key.
+          text: prose`The stranger has generated its own key, and knows the server’s public key.
             That is enough.`,
         },
       ],
     },
     {
       id: 'allow-list',
-      title: 'keys, and a list',
+      title: 'keys and an allow list',
       ends: 'only FlowAPI gets in',
       expect: {
         'stranger-is-served': holds,
@@ -101,7 +101,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', node: 'FlowAPI' },
-          text: 'FlowAPI’s key is on the list, and it gets its answer.',
+          text: 'FlowAPI’s key is on the list, so it gets its reply.',
         },
       ],
     },
@@ -117,12 +117,12 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'send', node: 'FlowMachine', type: 'zmtp.error' },
-          text: prose`A second FlowAPI was set up with one wrong letter in the server’s key. Its
-            connection is refused, and its socket tries again and again.`,
+          text: prose`A second FlowAPI was configured with one wrong character in the server’s key.
+            Its connection is refused, and its socket keeps retrying.`,
         },
         {
           when: { violated: 'waits-for-ever' },
-          text: 'Its program gets no error. It waits, as it would for a dead server.',
+          text: 'Its program gets no error. It waits, just as it would for a dead server.',
         },
       ],
     },

@@ -1,4 +1,7 @@
-/** FlowAPI asks FlowMachine, and so does another. The variants are the keys on both sides. */
+/**
+ * Scenario: FlowAPI and a second client both call FlowMachine. The variants differ in the keys on
+ * each side.
+ */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { waitsForEver } from '../../../sim-core/protocols/rpc/claims.ts';
 import {
@@ -24,7 +27,7 @@ interface Way {
 const SERVER: Partial<Keys> = { own: 'FlowMachine’s' };
 const API: Partial<Keys> = { own: 'FlowAPI’s', server: 'FlowMachine’s' };
 
-/** It has made a key of its own. The server’s public key is no secret. */
+/** The stranger generates its own key. The server’s public key is not secret. */
 const STRANGER = 'Stranger';
 const withAnyKey = { name: STRANGER, keys: { own: 'any', server: 'FlowMachine’s' } };
 
@@ -35,7 +38,7 @@ const WAYS: Readonly<Record<string, Way>> = {
   'wrong-key': {
     server: { ...SERVER, allowed: ['FlowAPI’s'] },
     api: API,
-    // The same program, set up once more: one letter of the server’s key is wrong.
+    // A second instance of the same program, with one wrong character in the server’s key.
     other: { name: 'FlowAPI 2', keys: { own: 'FlowAPI’s', server: 'FlowNachine’s' } },
   },
 };
@@ -74,7 +77,10 @@ function build(variant: string): Built {
   };
 }
 
-/** As it is. A client with the wrong key would connect again for ever, and is promised nothing. */
+/**
+ * The minimal model is the unchanged scenario. `wrong-key` has none, because its client would
+ * reconnect forever and has no guarantee to check.
+ */
 function smallest(variant: string): Smallest | null {
   return variant === 'wrong-key' ? null : inStates(build(variant));
 }

@@ -1,4 +1,4 @@
-/** A queue that gives jobs to workers, and has to know which of them are there. */
+/** Paranoid Pirate. A queue assigns jobs to workers, and has to track which workers are alive. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import {
   EXECUTED_TWICE,
@@ -26,23 +26,23 @@ const allIsWell = {
 };
 
 const silence: readonly Beat[] = [
-  { when: died, text: 'The queue dies. Both workers were on its list.' },
+  { when: died, text: 'The queue crashes. Both workers were on its list.' },
   {
     when: { kind: 'step', enters: 'asleep', after: died },
-    text: prose`A worker has heard nothing for three seconds. It gives up on the queue, and sleeps
-      for a second before it tries again. Its old socket stays open.`,
+    text: prose`A worker has received nothing for three seconds. It declares the queue dead, and
+      sleeps for a second before it tries again. Its old socket stays open.`,
   },
   {
     when: { kind: 'deliver', node: 'Q', type: 'HEARTBEAT', after: back },
-    text: prose`The queue is back, with an empty list. ZeroMQ has connected the worker’s socket
-      again by itself, and a heartbeat arrives. So the queue puts that socket on its list.`,
+    text: prose`The queue restarts with an empty list. ZeroMQ has reconnected the worker’s socket
+      automatically, and a heartbeat arrives. So the queue adds that socket to its list.`,
   },
 ];
 
 const slowWorker: Beat = {
   when: { kind: 'timerFired', type: 'patience' },
-  text: prose`A client has had no answer for 2.5 s. It opens a new socket and asks again. Its worker
-    is not dead, only slow.`,
+  text: prose`A client has had no reply for 2.5 s. It opens a new socket and retries. Its worker is
+    slow, not dead.`,
 };
 
 export const lesson: Lesson = {
@@ -50,42 +50,43 @@ export const lesson: Lesson = {
   title: 'A list of ready workers',
   alsoCalled: ['Simple Pirate', 'Paranoid Pirate', 'worker pool', 'heartbeats', 'zombie worker'],
   theme: 'membership',
-  question: 'There are enough workers, and a new job comes. What becomes of it?',
+  question: 'There are enough workers, and a new job arrives. What happens to it?',
   source: { document: 'ZeroMQ guide', where: 'chapter 4, Paranoid Pirate Pattern' },
   text: [
-    prose`Clients send their jobs to a queue, and the queue gives each job to the worker that has
-      waited longest. For that it keeps a list of the workers that are ready. A worker that has a
-      job is off the list until it has answered. The list says what the queue *last heard*. That may
-      no longer be true.`,
-    prose`In the ZeroMQ guide’s *Simple Pirate* pattern, a worker reports once, and then waits for
-      jobs. If the queue restarts, its list is empty, and no worker has a reason to report again. So
-      in the *Paranoid Pirate* pattern, both sides send a heartbeat every second. A worker that
-      hears nothing for three seconds opens a new socket, and reports again under a new name.`,
-    prose`That solves the problem, and makes three others possible. A **ghost**: the queue lists a
-      socket that its worker no longer reads. A **busy worker on the list**: its heartbeat was on
-      its way when it got a job. And a **slow worker**: a client that takes it for dead asks again,
-      and its job is done twice.`,
+    prose`Clients send their jobs to a queue, which gives each job to the worker that has been idle
+      longest. To do that, it keeps a list of ready workers. A worker with a job stays off the list
+      until it has replied. The list reflects what the queue *last heard*, which may no longer be
+      true.`,
+    prose`In the ZeroMQ guide’s *Simple Pirate* pattern, a worker registers once and then waits for
+      jobs. If the queue restarts, its list is empty, and no worker has a reason to register again.
+      So in the *Paranoid Pirate* pattern, both sides send a heartbeat every second. A worker that
+      receives nothing for three seconds opens a new socket, and registers again under a new
+      identity.`,
+    prose`That solves the problem, but allows three new ones. A **stale entry**: the queue lists a
+      socket that its worker no longer reads. A **busy worker on the list**: its heartbeat was in
+      flight when it got a job. And a **slow worker**: the client times out and retries, so its job
+      is executed twice.`,
   ],
-  footnote: prose`Here a worker works and then answers. The guide’s \`ppworker.py\` answers first,
-    and is listed as ready while it works. That the queue keeps the keys of requests is our reading:
-    the guide does not say who should. That no job is lost if workers keep their sockets was checked
-    in 10 000 runs, and not in every possible order of events.`,
-  advice: prose`Send heartbeats over the socket that carries the work, and count any message as
-    one.`,
-  challenge: prose`Do more jobs get lost if the queue is away for longer? With *Paranoid Pirate, the
-    same restart*, find a time of more than three seconds after which none is lost.`,
+  footnote: prose`Here a worker replies after it has done the work. The guide’s \`ppworker.py\`
+    replies first, so it is listed as ready while it works. The guide does not say who should keep
+    the request keys, and we chose the queue. The claim that no job is lost if workers keep their
+    sockets was sampled in 10,000 runs, not model-checked.`,
+  advice: prose`Send heartbeats over the socket that carries the work, and treat any message as a
+    heartbeat.`,
+  challenge: prose`Are more jobs lost if the queue is down for longer? With *Paranoid Pirate, the
+    same restart*, find a downtime of more than three seconds with which no job is lost.`,
   goal: {
     variant: 'ghost',
     by: { away: [4000, 4500] },
     keeps: ['job-given-to-a-ghost'],
-    why: prose`The workers have just opened new sockets when the queue comes back, and wait for it.
-      A little later they would give up again, and sleep for longer.`,
+    why: prose`When the queue restarts, the workers have just opened new sockets and are waiting for
+      it. A little later they would give up again, and sleep for longer.`,
   },
   seed: 14,
   parameters: [
     {
       name: 'away',
-      title: 'The queue is back after',
+      title: 'Queue restarts after',
       unit: 'ms',
       least: 100,
       most: 10_000,
@@ -104,18 +105,22 @@ export const lesson: Lesson = {
     {
       id: 'simple',
       title: 'Simple Pirate, the queue restarts',
-      ends: 'workers wait for ever',
+      ends: 'workers wait forever',
       expect: { ...afterTheRestart, 'waits-for-ever': breaks },
       story: [
-        { when: died, text: 'A has its answer, and the queue dies. Both workers wait for a job.' },
+        {
+          when: died,
+          text: 'A has its reply, and the queue crashes. Both workers are waiting for a job.',
+        },
         {
           when: { kind: 'deliver', node: 'Q', type: 'request', after: back },
-          text: prose`The queue is back, and B asks. But the queue’s list is empty: the workers
-            reported to it before it died. They are connected and idle, and will wait for ever.`,
+          text: prose`The queue has restarted, and B sends a request. But the queue’s list is empty,
+            because the workers registered before the crash. They are connected and idle, and will
+            wait forever.`,
         },
         {
           when: { kind: 'end', node: 'B', why: 'info' },
-          text: 'B has asked three times, and gives up.',
+          text: 'B gives up after three attempts.',
         },
       ],
     },
@@ -129,15 +134,15 @@ export const lesson: Lesson = {
         {
           when: { violated: 'job-given-to-a-ghost' },
           text: prose`The queue gives B’s job to an old socket, which has been on the list longest.
-            Its worker has closed it, or will do so when it wakes up. The job is never read, and B
-            gets no answer for 2.5 s.`,
+            Its worker has closed that socket, or will close it when it wakes up. The job is never
+            read, and B gets no reply for 2.5 s.`,
         },
       ],
       otherwise: prose`B’s job went to a socket that its worker still reads.`,
     },
     {
       id: 'next-worker',
-      title: 'if the socket is gone, the next one',
+      title: 'skip sockets that are gone',
       ends: 'fails while a worker sleeps',
       expect: { ...afterTheRestart, 'job-given-to-a-ghost': sometimes(10) },
       story: [
@@ -145,12 +150,12 @@ export const lesson: Lesson = {
         {
           when: { violated: 'job-given-to-a-ghost' },
           text: prose`With \`ROUTER_MANDATORY\`, the queue gets an error if a socket is gone. This
-            one is still there, because its worker sleeps. When the worker wakes up, it will close
-            the socket, and the job is lost.`,
+            socket still exists, because its worker is asleep. The worker will close it when it
+            wakes up, and the job will be lost.`,
         },
       ],
-      otherwise: prose`A worker has done B’s job. The queue was told that the old socket is gone, or
-        did not try it.`,
+      otherwise: prose`A worker has executed B’s job. The queue either got an error for the old
+        socket or did not try it.`,
     },
     {
       id: 'same-socket',
@@ -161,60 +166,60 @@ export const lesson: Lesson = {
         ...silence,
         {
           when: { kind: 'end', node: 'B', why: 'ok' },
-          text: prose`Each worker has kept its socket. So there is no old name on the list, and a
-            job that waits in a socket is read.`,
+          text: prose`Each worker has kept its socket. So the list has no stale identity, and a job
+            that is queued in a socket is eventually read.`,
         },
       ],
     },
     {
       id: 'heartbeats-list',
-      title: 'a heartbeat lists its worker',
+      title: 'a heartbeat means ready',
       ends: 'a job goes to a busy worker',
       expect: { ...allIsWell, 'job-given-to-a-busy-worker': sometimes(16) },
       story: [
         {
           when: { violated: 'job-given-to-a-busy-worker' },
-          text: prose`This worker already has a job. It had sent a heartbeat before it got the job.
-            The queue read the heartbeat later, and took it to mean *ready*. Now a second job waits
-            behind the first, even if the other worker is free. If this worker dies, both are
-            lost.`,
+          text: prose`This worker already has a job. It sent a heartbeat before it got that job. The
+            queue read the heartbeat later, and took it to mean *ready*. A second job now waits
+            behind the first, even if the other worker is idle. If this worker crashes, both jobs
+            are lost.`,
         },
       ],
-      otherwise: prose`No worker got a job while its heartbeat was on its way, or no other request
-        came just then.`,
+      otherwise: prose`No worker got a job while its heartbeat was in flight, or no other request
+        arrived at that moment.`,
     },
     {
       id: 'heartbeats-renew',
-      title: 'a heartbeat only says: alive',
-      ends: 'each job to a free worker',
+      title: 'a heartbeat only means alive',
+      ends: 'each job to an idle worker',
       expect: allIsWell,
       story: [
         {
           when: { kind: 'deliver', node: 'Q', type: 'HEARTBEAT' },
-          text: prose`A heartbeat only keeps a worker on the list for longer. What puts it on the
-            list is its first report, READY, or an answer.`,
+          text: prose`A heartbeat only keeps a worker on the list for longer. A worker is added to
+            the list only by its first message, READY, or by a reply.`,
         },
       ],
     },
     {
       id: 'slow',
       title: 'a slow worker',
-      ends: 'done twice',
+      ends: 'executed twice',
       expect: { ...allIsWell, 'executed-twice': sometimes(33) },
       story: [
         slowWorker,
         {
           when: { violated: 'executed-twice' },
-          text: prose`The same job has been done twice. The client has closed the socket that it
-            asked with first, so the answer that goes there is dropped.`,
+          text: prose`The same job has been executed twice. The client has closed the socket of its
+            first attempt, so the reply to that socket is dropped.`,
         },
       ],
-      otherwise: 'All workers were quick this time. One job in thirty takes three seconds.',
+      otherwise: 'All workers were fast this time. One job in thirty takes three seconds.',
     },
     {
       id: 'keys',
       title: 'a key for each request',
-      ends: 'done once',
+      ends: 'executed once',
       expect: allIsWell,
       story: [
         slowWorker,
@@ -224,12 +229,12 @@ export const lesson: Lesson = {
             why: 'ok',
             after: { kind: 'timerFired', type: 'patience' },
           },
-          text: prose`The queue knew the request by its client and number, and did not give it to a
-            second worker. When the slow one answers, the queue sends the answer to the client’s new
-            socket.`,
+          text: prose`The queue recognised the request by its client and number, and did not give it
+            to a second worker. When the slow worker replies, the queue forwards the reply to the
+            client’s new socket.`,
         },
       ],
-      otherwise: 'All workers were quick this time. One job in thirty takes three seconds.',
+      otherwise: 'All workers were fast this time. One job in thirty takes three seconds.',
     },
   ],
 };

@@ -1,9 +1,9 @@
-/** What becomes of a job that a queue gives to its workers? */
+/** Question: what happens to a job that a queue gives to its workers? */
 import { violationIn, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Answer, type Asked, type HowOften, type Question } from '../../vocabulary.ts';
 import { DONE } from '../moments.ts';
 
-/** In the others the queue stays up, and there are more jobs. */
+/** The variants in which the queue restarts. In the others it stays up, and there are more jobs. */
 const RESTARTED = ['simple', 'ghost', 'next-worker', 'same-socket'];
 
 export const question: Question = {
@@ -18,10 +18,10 @@ function isRestarted({ variant }: Played): boolean {
 }
 
 const NOT_AT_ONCE: HowOften = {
-  ask: 'In how many of 100 runs is B’s job not done at once?',
+  ask: 'In how many of 100 runs is B’s job not executed at once?',
   counts: [1, 2],
-  yes: 'made B ask again',
-  no: 'did it at once',
+  yes: 'made B retry',
+  no: 'executed it at once',
 };
 
 const OFTEN: Readonly<Record<string, HowOften>> = {
@@ -34,25 +34,25 @@ const OFTEN: Readonly<Record<string, HowOften>> = {
     no: 'did not',
   },
   slow: {
-    ask: 'In how many of 100 runs is a job done twice?',
+    ask: 'In how many of 100 runs is a job executed twice?',
     counts: [2],
-    yes: 'did a job twice',
-    no: 'did each once',
+    yes: 'executed a job twice',
+    no: 'executed each once',
   },
 };
 
 function nextJob({ parameters }: Played): Asked {
   return {
-    text: prose`Two workers wait for jobs. When A’s is done, the queue will die, and be back after
-      ${String((parameters['away'] ?? 0) / 1000)} s. B has the next job, and asks three times at
-      most. What becomes of it?`,
+    text: prose`Two workers are waiting for jobs. After A’s job, the queue will crash, and restart
+      ${String((parameters['away'] ?? 0) / 1000)} s later. B has the next job, and makes at most
+      three attempts. What happens to it?`,
     choices: [
-      { text: 'it is done at once', because: 'Both workers are free.' },
+      { text: 'it is executed at once', because: 'Both workers are idle.' },
       {
-        text: 'it is done when B asks again',
+        text: 'it is executed when B retries',
         because: 'At first the queue may not know its workers.',
       },
-      { text: 'it is never done', because: 'The queue has forgotten its workers.' },
+      { text: 'it is never executed', because: 'The queue has forgotten its workers.' },
     ],
   };
 }
@@ -65,40 +65,42 @@ function nextJobDone(run: Played): Answer {
   return {
     right,
     happened:
-      ['It was done at once.', 'It was done when B asked again.'][right] ?? 'It was never done.',
+      ['It was executed at once.', 'It was executed when B retried.'][right] ??
+      'It was never executed.',
     because: whyDone(run, right),
     decides: asked[0] ?? null,
-    label: ['B asks', 'no worker hears of it', 'no worker is on the list'][right] ?? '',
+    label:
+      ['B’s request arrives', 'no worker receives it', 'no worker is on the list'][right] ?? '',
     shows: done ?? run.last({ kind: 'end', node: 'B' }),
   };
 }
 
 function whyDone(run: Played, right: number): string {
   if (right === 2) {
-    return prose`The queue came back with an empty list. A worker reports only once, and both were
+    return prose`The queue restarted with an empty list. A worker registers only once, and both were
       waiting for jobs.`;
   }
   if (right === 0) {
     return run.variant === 'same-socket'
       ? 'Each worker kept its socket, and found the job there.'
-      : 'The worker that the queue chose was listening. That was luck.';
+      : 'By chance, the worker that the queue chose was still reading its socket.';
   }
   return violationIn(run, 'job-given-to-a-ghost')
-    ? prose`At first, the queue gave it to a socket that no worker reads any more: the worker had
-        taken the queue for dead, and opened a new one.`
-    : 'When B first asked, no worker had reported to the queue yet.';
+    ? prose`The queue first gave it to a socket that no worker reads any more. The worker had
+      declared the queue dead and opened a new socket.`
+    : 'At B’s first attempt, no worker had registered with the queue yet.';
 }
 
 const MANY_JOBS: Asked = {
-  text: prose`A, B and C have four jobs each. A queue gives them to two workers, one job at a time
-    to each. What will happen to the jobs?`,
+  text: prose`A, B and C have four jobs each. A queue distributes them to two workers, one job per
+    worker at a time. What will happen to the jobs?`,
   choices: [
     {
-      text: 'each is done once, by a free worker',
-      because: 'The queue knows which of them are free.',
+      text: 'each is executed once, by an idle worker',
+      because: 'The queue knows which workers are idle.',
     },
-    { text: 'one is given to a busy worker', because: 'What the queue knows may be out of date.' },
-    { text: 'one is done twice', because: 'A client may lose patience, and ask again.' },
+    { text: 'one is given to a busy worker', because: 'The queue’s list may be out of date.' },
+    { text: 'one is executed twice', because: 'A client may time out and retry.' },
   ],
 };
 
@@ -109,26 +111,26 @@ function manyJobsDone(run: Played): Answer {
   return {
     right,
     happened:
-      ['Each job was done once, by a free worker.', 'A busy worker got a job.'][right] ??
-      'A job was done twice.',
+      ['Each job was executed once, by an idle worker.', 'A busy worker got a job.'][right] ??
+      'A job was executed twice.',
     because: HOW[run.variant]?.[right === 0 ? 0 : 1] ?? '',
     decides: again ?? busy ?? run.last(DONE),
     shows: again ?? busy,
   };
 }
 
-/** Where all went well, and where it did not. */
+/** Explanations by variant: first for a run without a violation, then for a run with one. */
 const HOW: Readonly<Record<string, readonly [string, string]>> = {
   'heartbeats-list': [
-    'No worker got a job while its heartbeat was on its way. That was luck.',
-    prose`It had sent a heartbeat before it got its first job. The queue read that later, and took
-      it to mean “free”.`,
+    'By chance, no worker got a job while its heartbeat was in flight.',
+    prose`It sent a heartbeat before it got its first job. The queue read the heartbeat later, and
+      took it to mean “ready”.`,
   ],
-  'heartbeats-renew': ['A worker is on the list only when it has reported, or has answered.', ''],
+  'heartbeats-renew': ['A worker is added to the list only when it registers or replies.', ''],
   slow: [
     'No worker was slow this time. One job in thirty takes three seconds.',
-    prose`Its worker was slow, not dead. The client asked again, and the queue gave the job to the
-      other one.`,
+    prose`Its worker was slow, not dead. The client retried, and the queue gave the job to the other
+      worker.`,
   ],
-  keys: ['The queue knows each job by its key, and gives it to no second worker.', ''],
+  keys: ['The queue recognises each job by its key, and never gives it to a second worker.', ''],
 };

@@ -1,6 +1,6 @@
 /**
- * Clients, a queue and two workers. What befalls them depends on the story: the queue restarts, a
- * worker is slow, or nothing does.
+ * Scenario: clients, a queue and two workers. Depending on the variant, the queue restarts, a
+ * worker is slow, or there is no fault.
  */
 import { ratio, type Range } from '../../../sim-core/base/integers.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
@@ -27,7 +27,7 @@ import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 interface Way {
-  /** What happens, whatever is done about it. */
+  /** The fault, which is independent of the countermeasure. */
   readonly mishap: 'none' | 'the queue restarts' | 'a worker is slow';
   readonly queue?: QueueOptions;
   readonly worker?: Pick<WorkerOptions, 'pattern' | 'afterSilence'>;
@@ -35,7 +35,10 @@ interface Way {
 
 const SIMPLE = { pattern: 'simple' } as const;
 
-/** Where heartbeats list no worker, a busy one gets no second job, and the story is another. */
+/**
+ * Heartbeats only renew a listing, so a busy worker gets no second job. This isolates the other
+ * bugs.
+ */
 const RENEW = { heartbeatsList: false };
 
 const WAYS: Readonly<Record<string, Way>> = {
@@ -54,8 +57,8 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: prose`It rests on time: a worker gives the queue up after a silence, and their
-    heartbeats never end.`,
+  whyNoSmallest: prose`The claim depends on elapsed time: a worker gives up on the queue after a
+    period of silence, and the heartbeats never stop.`,
 };
 
 function build(variant: string, parameters: Parameters): Built {
@@ -80,7 +83,9 @@ const POOL = { queue: 'Q', workers: ['W1', 'W2'] };
 
 const BUSY = ['A', 'B', 'C'].map((name) => client(name, { requests: 4, think: upTo(1000) }));
 
-/** The queue dies when A has been served. It is back, or soon will be, when B asks. */
+/**
+ * The queue crashes after A has been served. When B calls, the queue has restarted or is about to.
+ */
 const BEFORE_AND_AFTER = [
   client('A', { think: upTo(1000) }),
   client('B', { think: { low: ms(4000), high: ms(11_000) } }),
@@ -99,7 +104,7 @@ function restartAfterA(away: number) {
 
 const WORK = { takes: [{ low: ms(200), high: ms(400) }] };
 
-/** `ppworker.py` calls it a CPU overload. */
+/** `ppworker.py` calls this a CPU overload. */
 const SLOW: Work = {
   ...WORK,
   slow: { chance: ratio(1, 30), takes: { low: seconds(3), high: seconds(3) } },
@@ -128,8 +133,9 @@ function upTo(millis: number): Range {
 }
 
 /**
- * Null where a worker has to give the queue up: only time can make it, and where orders are tried
- * none passes. So no side is silent for too long there, either.
+ * Returns null for variants in which a worker has to give up on the queue. That takes elapsed time,
+ * which model checking ignores. For the same reason, neither side's liveness expires in the other
+ * models.
  */
 function smallest(variant: string): Smallest | null {
   const way = wayOf(variant);
@@ -145,7 +151,7 @@ function smallest(variant: string): Smallest | null {
 
 type Small = Omit<Smallest, 'network' | 'claims' | 'endless'>;
 
-/** The queue restarts when one client has been served, and then the other one asks. */
+/** The queue restarts after one client has been served, and then the other client calls. */
 function oneAsksLater(way: Way): Small {
   const clients = ['A', 'B'].map((name) => client(name, { think: upTo(100) }));
   return {
@@ -156,7 +162,7 @@ function oneAsksLater(way: Way): Small {
   };
 }
 
-/** One worker, whose heartbeat is due when it has done the first of them. */
+/** Three jobs and one worker, whose heartbeat is due when it finishes the first job. */
 function threeJobs(way: Way): Small {
   const heartbeatIsDue = { type: 'clockStep', node: 'W1', by: seconds(1) } as const;
   return {
@@ -171,7 +177,7 @@ function threeJobs(way: Way): Small {
   };
 }
 
-/** A may lose its patience at any moment, and once. */
+/** A may time out once, at any point. */
 function oneJobAskedTwice(way: Way): Small {
   const patience = [upTo(100), upTo(100)];
   return {

@@ -1,19 +1,22 @@
-/** Which answer does a client get to its next question, after one that it gave up? */
+/** Question: after a client abandons a request, which reply does it get to the next one? */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { numberOf } from '../moments.ts';
 
 export const question: Question = {
-  // It is not down for long enough in every run.
+  // In some runs the server is not down for long enough, and there is nothing to ask.
   stop: (run) => (momentsOf(run).next ? run.first({ kind: 'crash', node: 'S' }) : null),
 
   ask: ({ parameters }) => ({
-    text: prose`The server will be down for ${String((parameters['away'] ?? 0) / 1000)} s.
-      Meanwhile C gives up a question, and asks the next one. Which answer will it get to that?`,
+    text: prose`The server will be down for ${String((parameters['away'] ?? 0) / 1000)} s. Meanwhile
+      C abandons a request and sends the next one. Which reply will it get?`,
     choices: [
-      { text: 'the right one', because: 'C asks, and the server answers.' },
-      { text: 'the one to the question before', because: 'That question may still be on its way.' },
-      { text: 'none', because: 'The connection that C had is gone.' },
+      { text: 'the right one', because: 'Each request gets its own reply.' },
+      {
+        text: 'the reply to the previous request',
+        because: 'That request may still be in flight.',
+      },
+      { text: 'none', because: 'C’s old connection is gone.' },
     ],
   }),
 
@@ -24,13 +27,13 @@ export const question: Question = {
     const isWrong = got === before;
     return {
       right: isWrong ? 1 : got === asked ? 0 : 2,
-      happened: `To question ${asked}, C got ${got === '' ? 'no answer' : `answer ${got}`}.`,
+      happened: `For request ${asked}, C got ${got === '' ? 'no reply' : `reply ${got}`}.`,
       because: isWrong
-        ? prose`Answer ${before} came ${apart(next, late)} after C had asked question ${asked}. C’s
-            socket takes the next answer, whichever it is.`
+        ? prose`Reply ${before} arrived ${apart(next, late)} after C had made request ${asked}. C’s
+          socket accepts whichever reply arrives next.`
         : whyRight(run),
       decides: isWrong ? late : next,
-      ...(isWrong ? { label: `answer ${before}, to question ${asked}` } : {}),
+      ...(isWrong ? { label: `reply ${before}, for request ${asked}` } : {}),
       shows: end,
       measure: timeFrom(next, late),
     };
@@ -39,33 +42,33 @@ export const question: Question = {
   often: (variant) =>
     variant === 'relaxed'
       ? {
-          ask: 'In how many of 100 runs does C get an answer to the question before?',
+          ask: 'In how many of 100 runs does C get the reply to the previous request?',
           counts: [1],
-          yes: 'got the wrong answer',
+          yes: 'got the wrong reply',
           no: 'got the right one',
-          by: { title: 'When the late answer came, from the next question', unit: 'ms' },
+          by: { title: 'Arrival of the late reply, relative to the next request', unit: 'ms' },
         }
       : null,
 };
 
 const DROPPED: Readonly<Record<string, string>> = {
-  correlated: 'but its number was wrong, and C’s socket dropped it',
-  'fresh-socket': 'but to a socket that C had closed',
-  'fresh-and-lingering': 'but to a socket that C had closed',
+  correlated: 'but it had the wrong number, so C’s socket dropped it',
+  'fresh-socket': 'but it was addressed to a socket that C had closed',
+  'fresh-and-lingering': 'but it was addressed to a socket that C had closed',
 };
 
 function whyRight(run: Played): string {
   const { gaveUp, next, late, end } = momentsOf(run);
-  if (end?.why !== 'ok') return 'The server was still down when C gave up that question, too.';
+  if (end?.why !== 'ok') return 'The server was still down when C abandoned that request too.';
   const before = numberOf(gaveUp);
-  if (!late) return `No answer ${before} came in between: that question was lost with the server.`;
+  if (!late) return `Reply ${before} never arrived, because that request was lost in the crash.`;
   return (timeFrom(next, late) ?? 0) < 0
-    ? prose`Answer ${before} came, too, but ${apart(next, late)} before C asked its next question.
+    ? prose`Reply ${before} also arrived, but ${apart(next, late)} before C made its next request.
       So it was dropped.`
-    : `Answer ${before} came first, ${DROPPED[run.variant] ?? ''}.`;
+    : `Reply ${before} arrived first, ${DROPPED[run.variant] ?? ''}.`;
 }
 
-/** The question that C gave up, the one after it, and the late answer to the first. */
+/** Finds the request that C abandoned, the request after it, and the late reply to the first. */
 function momentsOf(run: Played) {
   const failed = run.first({ kind: 'end', node: 'C', data: { error: 'no answer' } });
   const calls = run.all({ kind: 'begin', node: 'C' });

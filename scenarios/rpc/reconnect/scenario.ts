@@ -1,4 +1,4 @@
-/** C asks one question after the other, and the server is away for a while. */
+/** Scenario: C makes one request after another, and the server is down for a while. */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at, when } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
@@ -27,13 +27,13 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, parameters) => build(variant, parameters, 5),
-  /** The server may die at any moment and come back at any later one; C asks twice. */
+  /** The server may crash at any point and restart at any later point. C makes two requests. */
   smallest: (variant) => {
     const built = build(variant, { away: 3000 }, 2);
     return {
       ...built,
       script: [at(0, crash('S')), when({ kind: 'crash' }, restart('S'))],
-      // It may come back when C has no question left.
+      // The server may restart only after C's last request.
       claims: built.claims.filter(({ kind }) => kind !== 'eventually'),
       endless: [],
       prompt: [...connectAtOnce('C', 'S'), 'client/think'],
@@ -50,7 +50,8 @@ function build(variant: string, parameters: Parameters, requests: number): Built
         servers: ['S'],
         requests,
         think: { low: 0, high: seconds(1) },
-        // It does not ask again: after 2.5 s it has another question. Nor does it look at numbers.
+        // C does not retry. After 2.5 s it moves on to the next request. It does not check request
+        // numbers either.
         patience: [once],
         compares: false,
         ...way,

@@ -1,4 +1,4 @@
-/** A slow server, and clients that ask again: a cliff. */
+/** Retry storm. Throughput collapses when clients retry against a slow server. */
 import {
   CLIENT_GIVES_UP,
   DONE_TOO_LATE,
@@ -20,15 +20,15 @@ const storm: readonly Beat[] = [
   {
     when: { kind: 'timerFired', type: 'patience' },
     text: prose`A client has waited for 2.5 s. Its request is still in the server’s queue. The
-      client closes its socket and asks again, and the new request goes to the end of the queue.`,
+      client closes its socket and retries, and the new request goes to the back of the queue.`,
   },
   {
     when: { violated: 'done-too-late' },
-    text: 'The server has worked on a request that its client had given up. It could not know.',
+    text: 'The server has executed a request that its client had abandoned. It had no way of knowing.',
   },
 ];
 
-const ALL_IN_TIME = 'Every client had its answer in time.';
+const ALL_IN_TIME = 'Every client got its reply in time.';
 
 export const lesson: Lesson = {
   id: 'rpc/retry-storm',
@@ -41,21 +41,21 @@ export const lesson: Lesson = {
     'retry amplification',
   ],
   theme: 'waiting',
-  question: 'A server has time for four clients at once. How does it do with two more?',
+  question: 'A server can handle four clients at once. How does it cope with two more?',
   source: { document: 'ZeroMQ guide, chapter 4', where: 'Lazy Pirate Pattern' },
   text: [
-    prose`A request takes 0.9 s, and the server handles one at a time. Clients wait for 2.5 s, then
-      ask again, and give up after the third time. Four clients at once all get an answer. **With
-      six, usually only two do, and the server works up to fourteen times.**`,
-    prose`Each retry is more work for a server that is already late, and most of that work is for
-      clients that have given up. So it does not get worse little by little. With one client too
-      many, the server spends its time on requests that were given up, though it had time enough for
-      all.`,
-    prose`If clients wait longer each time, the server can catch up. A random part in the waiting
-      time keeps clients apart that began together. Here it changes next to nothing, because they
-      wait in one queue. It helps where requests that come at the same time disturb each other. And
-      if a request says until when an answer is wanted, the server can skip what is too late. For
-      that, their clocks must agree.`,
+    prose`A request takes 0.9 s, and the server handles one at a time. Clients wait for 2.5 s,
+      retry, and give up after the third attempt. Four simultaneous clients all get a reply. **With
+      six, usually only two do, and the server executes up to fourteen requests.**`,
+    prose`Each retry adds work for a server that is already behind, and most of that work is for
+      clients that have given up. So the service does not degrade gradually. With one client too
+      many, the server spends its time on abandoned requests, although it had enough capacity for
+      all clients.`,
+    prose`If clients back off, waiting longer each time, the server can catch up. Jitter, a random
+      part of the wait, spreads out clients that started together. It makes almost no difference
+      here, because they all wait in one queue. It helps when simultaneous requests interfere with
+      each other. And if a request carries a deadline, the server can skip requests that would
+      finish too late. That requires synchronised clocks.`,
   ],
   advice: 'An exponential timeout system can easily be added to this, but hasnt yet.',
   challenge: prose`With *2.5 s each time*, how many clients can the server handle before one of them
@@ -64,8 +64,9 @@ export const lesson: Lesson = {
     variant: 'fixed',
     by: { clients: [4, 4] },
     keeps: ['client-gives-up'],
-    why: prose`All four are answered, the last one after more than 6 s, and the server has worked
-      six or seven times. With five, it depends on luck. With six, some client always gives up.`,
+    why: prose`All four get a reply, the last after more than 6 s, and the server executes six or
+      seven requests. With five clients, it depends on chance. With six, at least one client always
+      gives up.`,
   },
   seed: 1,
   parameters: [
@@ -86,7 +87,7 @@ export const lesson: Lesson = {
   pairs: [
     {
       name: 'less-work-by-backoff',
-      sentence: 'If clients wait longer each time, the server works less often.',
+      sentence: 'With backoff, the server executes fewer requests.',
       measure: 'times-worked',
       less: 'backoff',
       than: 'fixed',
@@ -94,7 +95,7 @@ export const lesson: Lesson = {
     },
     {
       name: 'less-work-by-deadline',
-      sentence: 'With a deadline in the request, the server works less often.',
+      sentence: 'With a deadline in each request, the server executes fewer requests.',
       measure: 'times-worked',
       less: 'deadline',
       than: 'fixed',
@@ -112,16 +113,16 @@ export const lesson: Lesson = {
     },
     {
       id: 'backoff',
-      title: 'longer each time',
-      ends: 'all answered',
+      title: 'backoff',
+      ends: 'all get replies',
       expect: { ...always, 'client-gives-up': holds, 'done-too-late': holds },
       story: storm.slice(0, 1),
       otherwise: ALL_IN_TIME,
     },
     {
       id: 'jitter',
-      title: 'longer, and not together',
-      ends: 'all answered',
+      title: 'backoff with jitter',
+      ends: 'all get replies',
       expect: { ...always, 'client-gives-up': holds, 'done-too-late': holds },
       story: storm.slice(0, 1),
       otherwise: ALL_IN_TIME,
@@ -129,15 +130,15 @@ export const lesson: Lesson = {
     {
       id: 'deadline',
       title: 'a deadline in the request',
-      ends: 'all answered',
+      ends: 'all get replies',
       expect: { ...always, 'client-gives-up': holds, 'done-too-late': holds },
       story: [
         ...storm.slice(0, 1),
         {
           when: { kind: 'fact', node: 'S', type: 'noticed' },
-          text: prose`The server comes to a request that would be done too late for its client. It
-            skips it, and tells the client. So it has time for requests whose answer is still
-            wanted.`,
+          text: prose`The server reaches a request that would finish after its deadline. It skips
+            the request and notifies the client. This leaves time for requests whose replies are
+            still wanted.`,
         },
       ],
       otherwise: ALL_IN_TIME,

@@ -1,4 +1,4 @@
-/** How many clients get an answer, if all ask at once? */
+/** Question: how many clients get a reply if all call at once? */
 import type { Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { DONE } from '../moments.ts';
@@ -7,13 +7,13 @@ export const question: Question = {
   stop: (run) => (clientsIn(run) > 1 ? run.first({ kind: 'begin' }) : null),
 
   ask: (run) => ({
-    text: prose`At the same time, ${String(clientsIn(run))} clients ask the server.
-      Each answer takes it 0.9 s. A client that waits too long asks again, three times at most.
-      How many of them will get an answer?`,
+    text: prose`The server gets requests from ${String(clientsIn(run))} clients at the same time.
+      Each request takes 0.9 s. A client that times out retries, and makes at most three attempts.
+      How many clients will get a reply?`,
     choices: [
-      { text: 'all', because: 'The server has time enough for each of them.' },
-      { text: 'most of them', because: 'The last ones in the line may give up.' },
-      { text: 'at most half of them', because: 'The more they ask, the more there is to do.' },
+      { text: 'all', because: 'The server has enough time for each of them.' },
+      { text: 'most of them', because: 'The last ones in the queue may give up.' },
+      { text: 'at most half of them', because: 'The more they retry, the more work there is.' },
       { text: 'none', because: 'They all get in each other’s way.' },
     ],
   }),
@@ -26,16 +26,16 @@ export const question: Question = {
     const again = run.first({ kind: 'send', type: 'request', nth: clients + 1 });
     return {
       right,
-      happened: `${right === 0 ? 'All' : `${answered} of`} ${clients} clients got an answer.`,
+      happened: `${right === 0 ? 'All' : `${answered} of`} ${clients} clients got a reply.`,
       because:
         right === 0
           ? (ALL[run.variant] ?? '')
           : done <= clients
-            ? 'For the others it was too late, and the server skipped them.'
-            : prose`The server worked out ${String(done)} answers for ${String(clients)} questions.
-            Most of them came too late: their clients had asked again, or given up.`,
+            ? 'The other requests missed their deadlines, so the server skipped them.'
+            : prose`The server computed ${String(done)} replies for ${String(clients)} requests.
+              Most came too late, after their clients had retried or given up.`,
       decides: again,
-      ...(again ? { label: 'the first to ask again' } : {}),
+      ...(again ? { label: 'the first retry' } : {}),
       shows: run.last({ kind: 'end' }),
     };
   },
@@ -46,8 +46,10 @@ function clientsIn({ parameters }: Played): number {
 }
 
 const ALL: Readonly<Record<string, string>> = {
-  fixed: 'None of them had to wait for so long that it gave up.',
-  backoff: 'They waited longer each time, so the server caught up with them.',
-  jitter: 'They waited longer each time, so the server caught up with them.',
-  deadline: 'Each request said until when it mattered, so the server skipped what was too late.',
+  fixed: 'No client had to wait so long that it gave up.',
+  backoff: 'They waited longer each time, so the server caught up.',
+  jitter: 'They waited longer each time, so the server caught up.',
+  deadline:
+    'Each request carried a deadline, so the server skipped those that would have finished ' +
+    'too late.',
 };

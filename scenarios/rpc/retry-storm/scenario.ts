@@ -1,4 +1,7 @@
-/** Many clients ask a slow server at once, and ask again. The variants are how long they wait. */
+/**
+ * Scenario: many clients call a slow server at once, and retry. The variants differ in their
+ * timeouts.
+ */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import {
   clientGivesUp,
@@ -35,8 +38,8 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: prose`It rests on time: on how long clients wait, compared with how long the server
-    works for all of them.`,
+  whyNoSmallest: prose`The claim depends on elapsed time: the clients’ timeouts, compared with the
+    time that the server needs for all of them.`,
 };
 
 function build(variant: string, parameters: Parameters): Built {
@@ -64,8 +67,8 @@ function build(variant: string, parameters: Parameters): Built {
 }
 
 /**
- * One client, which loses its patience at any moment. Whether it has to is a matter of
- * time.
+ * One client, which may time out at any point. The claims about whether it has to time out depend
+ * on elapsed time, and are omitted.
  */
 function smallest(variant: string): Smallest {
   return inStates(build(variant, { clients: 1 }), { but: ['client-gives-up', 'done-too-late'] });

@@ -1,4 +1,7 @@
-/** The last question of the library's author: should you use this? */
+/**
+ * Comparison of four server designs, after the closing question of the library's author: should you
+ * use this?
+ */
 import {
   ANSWERED_OR_GIVEN_UP,
   DONE_TWICE,
@@ -13,7 +16,7 @@ import { breaks, holds, prose, sometimes, type Beat, type Lesson } from '../../v
 
 const restarts: Beat = {
   when: { kind: 'crash', node: 'S' },
-  text: 'Six clients have asked, and the server dies. It is back 0.3 s later.',
+  text: 'Six clients have sent their requests, and the server crashes. It restarts 0.3 s later.',
 };
 
 export const lesson: Lesson = {
@@ -27,27 +30,27 @@ export const lesson: Lesson = {
     where: 'Take Away: Should you use this?',
   },
   text: [
-    prose`The author of the library ends with this question, and thinks that a small web server,
-      built with Flask, would do the same in less time. Here, ten clients have one job each. A job
-      takes 0.2 s, and one in ten takes 3 s. The server restarts once, and now and then a connection
-      breaks. All four ways are tried under the same conditions.`,
-    prose`*REQ and REP* takes the least code, but a client whose request was lost waits for ever.
-      The *Lazy Pirate*, a client that asks again and gives up after three times, never waits for
-      ever. But some jobs are done twice, and all clients have to wait for a slow job. With *a
-      thread for each request*, as in a web server, no client waits for another one’s job, and a
-      client is told at once when its connection breaks. Then its program decides what to do. If it
-      asks again, a job may be done twice.`,
-    prose`*Raft with sessions*, a log that three servers agree on, loses no job and does none twice.
-      But it needs three servers. That is also the author’s last thought: these jobs need what a
-      consensus algorithm promises.`,
+    prose`The library’s author ends with this question, and thinks that a small web server built
+      with Flask would do the same job with less development time. Here, ten clients have one job
+      each. A job takes 0.2 s, but one in ten takes 3 s. The server restarts once, and connections
+      break occasionally. All four designs run under the same conditions.`,
+    prose`*REQ and REP* needs the least code, but a client whose request is lost waits forever. The
+      *Lazy Pirate*, a client that retries and gives up after three attempts, never waits forever.
+      But some jobs are executed twice, and a slow job delays all clients. With *a thread for each
+      request*, as in a web server, no client waits for another’s job, and a client gets an error as
+      soon as its connection breaks. Its program then decides what to do. If it retries, a job may
+      be executed twice.`,
+    prose`*Raft with sessions*, a log replicated on three servers, loses no job and executes none
+      twice. But it needs three servers. The author reaches the same conclusion: these jobs need the
+      guarantees of a consensus algorithm.`,
   ],
-  footnote: prose`Raft’s commands take no time here: it records a job, and does not do the work, so
-    do not compare its waiting times. The author also mentions Rabit, which is a library for
-    all-reduce, and does not answer requests.`,
+  footnote: prose`Raft’s commands take no time here. Raft records a job but does not do the work, so
+    its waiting times are not comparable. The author also mentions Rabit, which is an all-reduce
+    library and does not serve requests.`,
   advice: prose`In my opinion, I think you could accomplish the same amount of work with flask in
     less time, and it would be more stable.`,
-  challenge: prose`Look at the measures of all four. For which of your own systems would the first
-    one be enough?`,
+  challenge: prose`Compare the measurements of all four. For which of your own systems would the
+    first be enough?`,
   goal: null,
   seed: 1,
   parameters: [],
@@ -59,7 +62,7 @@ export const lesson: Lesson = {
   pairs: [
     {
       name: 'fewer-in-vain-by-threads',
-      sentence: 'With a thread for each request, fewer requests are left without an answer.',
+      sentence: 'With a thread for each request, fewer requests are left without a reply.',
       measure: 'never-answered',
       less: 'thread-per-request',
       than: 'req-and-rep',
@@ -70,20 +73,20 @@ export const lesson: Lesson = {
     {
       id: 'req-and-rep',
       title: 'REQ and REP',
-      ends: 'some wait for ever',
+      ends: 'some wait forever',
       expect: { 'waits-for-ever': breaks, 'executed-twice': holds, 'some-are-answered': holds },
       story: [
         restarts,
         {
           when: { violated: 'waits-for-ever' },
-          text: 'This client’s request was lost when the server died. It will wait for ever.',
+          text: 'This client’s request was lost when the server crashed. The client will wait forever.',
         },
       ],
     },
     {
       id: 'lazy-pirate',
       title: 'Lazy Pirate',
-      ends: 'some done twice',
+      ends: 'some executed twice',
       expect: {
         'waits-for-ever': holds,
         'executed-twice': sometimes(62),
@@ -93,10 +96,10 @@ export const lesson: Lesson = {
         restarts,
         {
           when: { violated: 'executed-twice' },
-          text: 'A client had to ask again, and its job is done a second time.',
+          text: 'A client had to retry, and its job is executed a second time.',
         },
       ],
-      otherwise: 'No job was done twice this time.',
+      otherwise: 'No job was executed twice this time.',
     },
     {
       id: 'thread-per-request',
@@ -111,25 +114,25 @@ export const lesson: Lesson = {
         restarts,
         {
           when: { kind: 'step', type: 'link.down', enters: 'refused' },
-          text: prose`A client is told at once that its connection is broken. Its program can decide
-            what to do.`,
+          text: prose`A client learns immediately that its connection is broken. Its program can
+            decide what to do.`,
         },
       ],
-      otherwise: 'No job was done twice this time.',
+      otherwise: 'No job was executed twice this time.',
     },
     {
       id: 'raft-with-sessions',
       title: 'Raft with sessions',
-      ends: 'each done once',
+      ends: 'each executed once',
       expect: { 'waits-for-ever': holds, 'executed-twice': holds, 'some-are-answered': holds },
       story: [
         {
           when: { kind: 'crash', node: 'S' },
-          text: 'One of the three servers dies. It is back 0.3 s later.',
+          text: 'One of the three servers crashes. It restarts 0.3 s later.',
         },
         {
           when: { kind: 'fact', type: 'leads', after: { kind: 'crash' } },
-          text: 'Another server leads now. All that was committed is in its log, too.',
+          text: 'Another server is now the leader. Its log contains every committed entry.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** What is the worst that a restart does to ten clients? */
+/** Question: what is the worst effect of a restart on ten clients? */
 import { saidIn, violationIn, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { isOpen } from '../moments.ts';
@@ -7,13 +7,16 @@ export const question: Question = {
   stop: { kind: 'crash' },
 
   ask: () => ({
-    text: prose`Each of ten clients has one job for the server, which is about to be started
-      again. What is the worst that will happen to any of them?`,
+    text: prose`Each of ten clients has one job for the server, which is about to restart. What is
+      the worst that will happen to any client?`,
     choices: [
       { text: 'it waits a little longer', because: 'The server will soon be back.' },
-      { text: 'it is told of an error', because: 'Its job was lost, and it is told so.' },
-      { text: 'its job is done twice', because: 'It may ask for something that was done.' },
-      { text: 'it waits for ever', because: 'Its job was lost, and it is not told.' },
+      { text: 'it gets an error', because: 'Its job is lost, and the loss is reported.' },
+      {
+        text: 'its job is executed twice',
+        because: 'It may retry a job that was already executed.',
+      },
+      { text: 'it waits forever', because: 'Its job is lost, and nothing reports that.' },
     ],
   }),
 
@@ -28,11 +31,11 @@ export const question: Question = {
       happened:
         [
           'Some waited a little longer.',
-          `${failed?.node ?? ''} was told of an error.`,
-          `The job of ${saidIn(again, 'request').split('#')[0] ?? ''} was done twice.`,
+          `${failed?.node ?? ''} got an error.`,
+          `${saidIn(again, 'request').split('#')[0] ?? ''}’s job was executed twice.`,
           open.length === 1
-            ? `${open[0]?.node ?? ''} waits for ever.`
-            : `${open.length} wait for ever.`,
+            ? `${open[0]?.node ?? ''} waits forever.`
+            : `${open.length} clients wait forever.`,
         ][right] ?? '',
       because: becauseOf(run, right),
       decides: right === 2 ? again : run.first({ kind: 'crash' }),
@@ -43,9 +46,9 @@ export const question: Question = {
   often: (variant) =>
     variant === 'lazy-pirate' || variant === 'thread-per-request'
       ? {
-          ask: 'In how many of 100 runs is a job done twice?',
+          ask: 'In how many of 100 runs is a job executed twice?',
           counts: [2],
-          yes: 'did a job twice',
+          yes: 'executed a job twice',
           no: 'did not',
         }
       : null,
@@ -53,12 +56,14 @@ export const question: Question = {
 
 function becauseOf({ variant }: Played, right: number): string {
   if (right === 3) {
-    return prose`What the server had received was lost with it. No request is sent a second time,
-      and nothing tells a client.`;
+    return prose`The requests that the server had received were lost in the crash. No request is
+      resent, and no client is notified.`;
   }
-  if (right === 2) return 'Its client had no answer, and asked again. But the job had been done.';
-  if (right === 1) return 'It had asked three times, and then it gave up.';
+  if (right === 2)
+    return 'The client got no reply and retried, but the job had already been executed.';
+  if (right === 1) return 'It gave up after three attempts.';
   return variant === 'raft-with-sessions'
-    ? 'Two other servers have all that the first one had, and they know which jobs are done.'
-    : 'What had been lost was asked for again, and none of that had been done. That was luck.';
+    ? 'The two other servers have the same log as the first, so they know which jobs have been ' +
+        'executed.'
+    : 'The lost requests were retried, and by chance none of them had been executed yet.';
 }

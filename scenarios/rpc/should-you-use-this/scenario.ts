@@ -1,4 +1,4 @@
-/** Ten clients with one job each, the same faults, and four ways to build it. */
+/** Scenario: ten clients with one job each, and four server designs under the same faults. */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { leftOut } from '../../../sim-core/checkers/measure.ts';
@@ -32,12 +32,12 @@ import { question } from './question.ts';
 
 const CLIENTS = Array.from({ length: 10 }, (_, n) => `C${n + 1}`);
 
-/** The last one comes when the server is back in any case. */
+/** Returns a client's think time. The last client always calls after the server has restarted. */
 function thinks(client: string) {
   return client === 'C10' ? { low: ms(1800), high: ms(1900) } : { low: 0, high: ms(1500) };
 }
 
-/** 0.2 s, and one in ten 3 s. */
+/** A job takes 0.2 s, but one in ten takes 3 s. */
 const WORK = {
   takes: [{ low: ms(200), high: ms(200) }],
   slow: { chance: ratio(1, 10), takes: { low: seconds(3), high: seconds(3) } },
@@ -88,15 +88,15 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: prose`It rests on time: Raft answers once an election is not disturbed, and its
-    timers never come to rest.`,
+  whyNoSmallest: prose`The claim depends on elapsed time: Raft replies only after an undisturbed
+    election, and its timers never stop firing.`,
 };
 
 function build(variant: string): Built {
   const nodes = lookUp(BUILDS, variant);
   const isRaft = variant === 'raft-with-sessions';
   const where = isRaft ? 'in one server’s life' : 'anywhere';
-  // There the work is left out.
+  // The Raft variant does not model the work, so its waiting times are not comparable.
   const wait = isRaft ? leftOut(longestCall(), 'not compared') : longestCall();
   return {
     nodes: nodes(),
@@ -113,7 +113,10 @@ function build(variant: string): Built {
   };
 }
 
-/** One client, and S may die once. Raft elects two leaders at most, and its client asks twice. */
+/**
+ * One client, and S may crash once. Raft elects at most two leaders, and its client makes two
+ * attempts.
+ */
 function smallest(variant: string): Smallest {
   const built = build(variant);
   const nodes = built.nodes.filter(({ name }) => name === 'C1' || !CLIENTS.includes(name));
@@ -132,7 +135,7 @@ function smallest(variant: string): Smallest {
   });
 }
 
-/** The server dies under its sixth request, and a connection under one in fifty messages. */
+/** The server crashes during its sixth request. One message in fifty resets its connection. */
 function faults(): readonly ScriptedFault[] {
   const breaks = CLIENTS.flatMap((client) => {
     const reset = { type: 'reset', between: [client, 'S'] } as const;

@@ -1,4 +1,4 @@
-/** The words of the claims about jobs and the workers that get them; judged in `claims.ts`. */
+/** Descriptions of the claims about jobs and workers. The monitors are in `claims.ts`. */
 import type { ClaimWords } from '../../checkers/claim.ts';
 
 const GUIDE = 'ZeroMQ guide, chapter 4';
@@ -20,7 +20,7 @@ export const JOB_GIVEN_TO_A_GHOST: ClaimWords = {
 export const EXECUTED_TWICE: ClaimWords = {
   name: 'executed-twice',
   kind: 'never',
-  sentence: 'The same request is carried out twice.',
+  sentence: 'The same request is executed twice.',
   source: `${GUIDE}, Idempotent Services`,
 };
 

@@ -1,4 +1,4 @@
-/** Stories of jobs, told by hand: Q gives them to W1 and W2. */
+/** Tests of the job claims on hand-written traces, in which Q gives jobs to W1 and W2. */
 import { describe, expect, it } from 'vitest';
 import { event, judged } from '../../testing/told.ts';
 import { jobGivenToABusyWorker, jobGivenToAGhost, workersWaitForEver } from './claims.ts';
@@ -16,7 +16,7 @@ const outcome = (claim, ...told) => judged(claim, told).outcome;
 describe('a job given to a busy worker', () => {
   const claim = jobGivenToABusyWorker(POOL);
 
-  it('is its second before the first is done', () => {
+  it('is detected if a second job is sent before the first is executed', () => {
     const told = [gives('W1', 'A#1'), gives('W2', 'B#1'), gives('W1', 'C#1')];
     const { outcome: judgement, witness, sentence } = judged(claim, told);
     expect(judgement).toBe('violated');
@@ -24,50 +24,50 @@ describe('a job given to a busy worker', () => {
     expect(sentence).toBe('W1 was given C#1 while it still had A#1.');
   });
 
-  it('is not one that comes after it, nor one after a crash', () => {
+  it('is not detected once the first job is executed or the worker has crashed', () => {
     expect(outcome(claim, gives('W1', 'A#1'), does('W1', 'A#1'), gives('W1', 'B#1'))).toBe('holds');
     const crashed = event('crash', { node: 'W1' });
     expect(outcome(claim, gives('W1', 'A#1'), crashed, gives('W1', 'B#1'))).toBe('holds');
   });
 
-  it('is no heartbeat, and no answer', () => {
+  it('is not confused with a heartbeat or a reply', () => {
     const told = [gives('W1', 'A#1'), gives('W1', ''), gives('A', 'A#1')];
     expect(outcome(claim, ...told)).toBe('holds');
   });
 });
 
-describe('a job given to a ghost', () => {
+describe('a job given to a dead worker', () => {
   const claim = jobGivenToAGhost(POOL);
 
-  it('is dropped on its way to a worker, not one whose answer finds no client', () => {
+  it('is detected for a dropped job, but not for a dropped reply', () => {
     expect(outcome(claim, drops('backend', 'A#1'))).toBe('violated');
     expect(outcome(claim, drops('backend', ''))).toBe('holds');
     expect(outcome(claim, drops('frontend', 'A#1'))).toBe('holds');
   });
 
-  it('is never done: of two copies the first, if one was done', () => {
+  it('is the first of two copies if only one was executed', () => {
     const told = [gives('W1', 'A#1'), gives('W1', 'A#1'), does('W1', 'A#1')];
     expect(judged(claim, told)).toMatchObject({ outcome: 'violated', witness: [0] });
   });
 
-  it('is not one that a broken connection took', () => {
+  it('is not detected if the job was lost with its connection', () => {
     const lost = (index) => ({ ...event('lose', { node: 'W1', peer: 'Q' })(index), cause: 0 });
     expect(outcome(claim, gives('W1', 'A#1'), lost)).toBe('holds');
   });
 });
 
-describe('workers that wait for ever', () => {
+describe('workers that wait forever', () => {
   const claim = workersWaitForEver(POOL);
   const restarts = event('restart', { node: 'Q' });
   const asks = event('deliver', { node: 'Q', peer: 'A', request: 'A#1' });
   const answers = event('deliver', { node: 'Q', peer: 'W1', request: 'A#1' });
 
-  it('get no job although the queue that came back is asked', () => {
+  it('are detected if the restarted queue gets a request and assigns no job', () => {
     expect(outcome(claim, gives('W1', 'A#1'), restarts, asks)).toBe('violated');
     expect(outcome(claim, restarts, asks, gives('W1', 'A#1'))).toBe('holds');
   });
 
-  it('are not those that died', () => {
+  it('do not include crashed workers', () => {
     const die = POOL.workers.map((node) => event('crash', { node }));
     expect(judged(claim, [restarts, asks, ...die])).toMatchObject({
       outcome: 'holds',
@@ -76,7 +76,7 @@ describe('workers that wait for ever', () => {
     expect(outcome(claim, restarts, asks, ...die.slice(1))).toBe('violated');
   });
 
-  it('are not seen where the queue has no request', () => {
+  it('are not detected if the queue gets no request after a restart', () => {
     expect(judged(claim, [restarts, answers])).toMatchObject({ outcome: 'holds', premises: 0 });
     expect(outcome(claim, asks)).toBe('holds');
   });

@@ -1,6 +1,6 @@
 /**
- * Claims about jobs on their way from a queue to its workers. They read who sent a request to whom,
- * and who carried it out.
+ * Claims about the jobs that a queue sends to its workers. The monitors track who sent each request
+ * to whom, and who executed it.
  */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -18,19 +18,19 @@ import {
   WORKERS_WAIT_FOR_EVER,
 } from './claim-words.ts';
 
-/** A queue, and the nodes that work for it. */
+/** A queue and its workers. */
 export interface Pool {
   readonly queue: NodeId;
   readonly workers: readonly NodeId[];
 }
 
-/** What tells of jobs. */
+/** The event kinds that affect a job's status. */
 const JOB_EVENTS = ['send', 'deliver', 'lose', 'crash', 'executed'] as const;
 
-/** What each worker was given and has not done. */
+/** Tracks the jobs that each worker has been given and has not executed yet. */
 class Jobs {
   private readonly left = new Map<NodeId, TraceEvent[]>();
-  /** By worker: the messages with jobs that are on their way to it, the oldest first. */
+  /** The in-flight job messages to each worker, oldest first. */
   private readonly underway = new Map<NodeId, TraceEvent[]>();
   given = 0;
 
@@ -49,7 +49,7 @@ class Jobs {
     }
     if (kind === 'crash') this.left.delete(node);
     const sent = kind === 'lose' || kind === 'deliver' ? this.arrive(event) : -1;
-    // What is lost with a connection was given to a worker that was there.
+    // A job that is lost with its connection was still given to a live worker.
     if (kind === 'lose') this.settle(node, ({ index }) => index === sent);
     const done = stated(event, 'executed');
     if (done) this.settle(node, ({ request }) => request === done.request);
@@ -63,7 +63,10 @@ class Jobs {
     return asData(jobs);
   }
 
-  /** The sending of a message. Where no cause tells, it is the oldest: a connection keeps order. */
+  /**
+   * Returns the index of a message's send event. If the event has no cause, picks the oldest
+   * matching send, because connections are FIFO.
+   */
   private arrive({ node, peer, request, cause }: TraceEvent): number {
     const underway = peer === this.pool.queue ? (this.underway.get(node) ?? []) : [];
     const place = underway.findIndex((given) => given.request === request);
@@ -71,7 +74,9 @@ class Jobs {
     return cause >= 0 ? cause : (oldest?.index ?? -1);
   }
 
-  /** Of two copies of one job the first was lost, if only one was done. */
+  /**
+   * Removes the last matching job. If only one of two copies was executed, the first copy was lost.
+   */
   private settle(worker: NodeId, isMeant: (given: TraceEvent) => boolean): void {
     const left = this.of(worker);
     const place = left.findLastIndex(isMeant);
@@ -85,7 +90,7 @@ function isGiven({ kind, node, peer, request }: TraceEvent, { queue, workers }: 
 
 const NO_JOB = 'No worker was given a job.';
 
-/** "3 jobs, each given to a free worker." */
+/** "3 jobs, each given to an idle worker." */
 function jobsWords(given: number, to: string): string {
   return `${eachOf(given, 'job', `given to ${to}`)}.`;
 }
@@ -110,7 +115,7 @@ export function jobGivenToABusyWorker(pool: Pool): Claim {
         kept: () => keptUntil(broken, jobs),
         verdict() {
           if (broken) return { ...broken, premises: jobs.given };
-          const sentence = jobsWords(jobs.given, 'a free worker');
+          const sentence = jobsWords(jobs.given, 'an idle worker');
           return holds(jobs.given === 0 ? NO_JOB : sentence, jobs.given);
         },
       };
@@ -119,8 +124,9 @@ export function jobGivenToABusyWorker(pool: Pool): Claim {
 }
 
 /**
- * A ROUTER drops it, since there is no such socket any more; or it arrives, and is not read. A
- * worker that lives does what it reads, so that is what is left in the end.
+ * Violated if a ROUTER drops a job because the socket no longer exists, or if the job arrives but
+ * is never read. A live worker executes every job that it reads, so the jobs left at the end are
+ * the unread ones.
  */
 export function jobGivenToAGhost(pool: Pool): Claim {
   return {
@@ -142,13 +148,13 @@ export function jobGivenToAGhost(pool: Pool): Claim {
             (a, b) => a.index - b.index,
           );
           if (!first) {
-            const sentence = jobsWords(jobs.given, 'a worker that was there');
+            const sentence = jobsWords(jobs.given, 'a live worker');
             return holds(jobs.given === 0 ? NO_JOB : sentence, jobs.given);
           }
           const { request, peer, index } = first;
-          const gone = `The queue gave ${request} to a socket that is closed.`;
+          const gone = `The queue gave ${request} to a closed socket.`;
           const sentence =
-            first === dropped ? gone : `${peer} was given ${request}, and never read it.`;
+            first === dropped ? gone : `${peer} was given ${request} but never read it.`;
           return violated(sentence, [index]);
         },
       };
@@ -160,7 +166,7 @@ export function executedTwice(): Claim {
   return executedAtMostOnce(EXECUTED_TWICE, 'anywhere');
 }
 
-/** Asked of the time after the queue's last restart, and only as long as a worker lives. */
+/** Considers only the time after the queue's last restart, and only if a worker is alive. */
 export function workersWaitForEver(pool: Pool): Claim {
   return {
     ...WORKERS_WAIT_FOR_EVER,
@@ -183,13 +189,14 @@ export function workersWaitForEver(pool: Pool): Claim {
         kept: () => asData([dead, back && [asked.length > 0, given > 0]]),
         verdict() {
           const [first] = asked;
-          if (!back || !first) return holds('The queue had no request after a restart.', 0);
-          if (pool.workers.every((worker) => dead.has(worker))) return holds('No worker lives.', 0);
-          const since = `${pool.queue} came back at ${timeWords(back.at)}`;
+          if (!back || !first) return holds('The queue received no request after a restart.', 0);
+          if (pool.workers.every((worker) => dead.has(worker)))
+            return holds('No worker is alive.', 0);
+          const since = `${pool.queue} restarted at ${timeWords(back.at)}`;
           const jobs = `${count(given, 'job')} to its workers`;
-          if (given > 0) return holds(`${since}, and has given ${jobs}.`, asked.length);
+          if (given > 0) return holds(`${since} and has given ${jobs}.`, asked.length);
           const requests = count(asked.length, 'request');
-          const sentence = `${since}. It has had ${requests} since, but knows of no worker.`;
+          const sentence = `${since}. It has received ${requests} since then, but knows of no worker.`;
           return violated(sentence, [back.index, first.index], asked.length);
         },
       };

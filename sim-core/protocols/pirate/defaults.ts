@@ -1,11 +1,13 @@
-/** The constants of the guide's `ppqueue.py` and `ppworker.py`, under their names there. */
+/** Constants from the guide's `ppqueue.py` and `ppworker.py`, under their original names. */
 import { seconds } from '../../base/time.ts';
 
 export const HEARTBEAT_INTERVAL = seconds(1);
 
-/** So many intervals without a word, and the other side is taken to be gone. */
+/** Number of silent intervals after which the peer is considered dead. */
 export const HEARTBEAT_LIVENESS = 3;
 
-/** How long a worker sleeps before it tries again; twice as long each time, up to the second. */
+/**
+ * A worker's first sleep before it reconnects. The sleep doubles each time, up to `INTERVAL_MAX`.
+ */
 export const INTERVAL_INIT = seconds(1);
 export const INTERVAL_MAX = seconds(32);

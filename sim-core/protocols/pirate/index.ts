@@ -1,6 +1,6 @@
 /**
- * The pirates of the ZeroMQ guide, chapter 4: a queue with a list of ready workers, and the
- * workers. Their clients are those of `protocols/rpc`, which ask the queue's `frontend`.
+ * Pirate patterns from chapter 4 of the ZeroMQ guide: a queue with a list of ready workers, and the
+ * workers. The clients come from `protocols/rpc`, and connect to the queue's `frontend`.
  */
 import type { Range } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
@@ -15,9 +15,12 @@ import type { QueueSettings } from './queue.ts';
 import { workerChart } from './worker.machine.ts';
 import { takes, type AfterSilence, type Worker, type WorkerSettings } from './working.ts';
 
-/** Left out: as in the guide. */
+/** Omitted options default to the guide's behaviour. */
 export type QueueOptions = Partial<QueueSettings> & {
-  /** `ROUTER_HANDOVER`: a worker that comes back under its old name takes it over. Usual: no. */
+  /**
+   * `ROUTER_HANDOVER`: a worker that reconnects with its old identity takes it over. Default:
+   * false.
+   */
   readonly handover?: boolean;
 };
 
@@ -53,11 +56,11 @@ export function pirateQueue(name: NodeId, options: QueueOptions = {}): NodeSpec 
 export interface WorkerOptions {
   readonly queue: NodeId;
   readonly work: Work;
-  /** Usual: paranoid. */
+  /** Default: paranoid. */
   readonly pattern?: Pattern;
-  /** Usual: it works, and then answers. `ppworker.py` does it the other way round. */
+  /** Reply before doing the work, as `ppworker.py` does. Default: false. */
   readonly answersFirst?: boolean;
-  /** Usual: as in the guide, a new socket under a new name. */
+  /** Default: a new socket with a new identity, as in the guide. */
   readonly afterSilence?: AfterSilence;
 }
 
@@ -83,7 +86,7 @@ export function pirateWorker(name: NodeId, options: WorkerOptions): NodeSpec {
   ]);
 }
 
-/** The kernel knows a context by its fields only. */
+/** Casts the context, which the kernel types only as a record of JSON fields. */
 function asWorker(context: { readonly [field: string]: Json }): Worker {
   return context as unknown as Worker;
 }

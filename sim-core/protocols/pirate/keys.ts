@@ -1,11 +1,11 @@
 /**
- * A key for each request, its client and number: the queue knows it when it is asked again. To
- * ZeroMQ a client that gives up and asks through a new socket is another one. It gets the answer of
- * the first run, which goes on or is over.
+ * Request deduplication. The queue recognises a retry by its key, which is the client's name and
+ * the request number. To ZeroMQ, a client that retries through a new socket is a different client.
+ * The retry gets the reply of the first execution, whether that is still running or has finished.
  *
- * The guide leaves open who keeps the keys of several workers ("Idempotent Services"). That it is
- * the queue, which they share, is our reading. It forgets them when it dies, and it gives the job
- * of a worker that has died to no other.
+ * The guide does not say who keeps the keys when there are several workers ("Idempotent Services").
+ * We chose the queue, because the workers share it. The queue loses the keys when it crashes, and
+ * does not reassign the job of a crashed worker.
  */
 import type { PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
@@ -14,7 +14,7 @@ import { sendTo, type Received } from '../zeromq/index.ts';
 import type { Job } from './messages.ts';
 import type { Known, Queue } from './queue.ts';
 
-/** Requests and answers have the same key; a signal has one that no request has. */
+/** A request and its reply have the same key. A signal has a key that no request has. */
 function keyOf({ body }: Pick<Job, 'body'>): string {
   const { client = '', number = 0 } = (body ?? {}) as Partial<Request>;
   return requestId({ client, number });
@@ -47,7 +47,7 @@ export function recalled(_queue: Queue, received: Received): Fact {
   return { fact: 'recalled', request: keyOf(received) };
 }
 
-/** It is new, or its client now wants the answer at another socket. */
+/** Records a new request, or the new return address of a retried one. */
 export function noteRequest({ settings, known }: Queue, received: Received): Partial<Queue> {
   if (!settings.keys) return {};
   const { envelope } = received;
@@ -61,7 +61,7 @@ export function noteAnswer(queue: Queue, { body }: Received): Partial<Queue> {
     : {};
 }
 
-/** The socket at which its client waits by now. */
+/** Returns the envelope of the socket on which the client is now waiting. */
 export function addressee(known: Queue['known'], { body, envelope }: Job): readonly string[] {
   return known[keyOf({ body })]?.envelope ?? envelope;
 }

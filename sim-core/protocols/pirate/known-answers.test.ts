@@ -1,6 +1,7 @@
 /**
- * What the guide's `ppworker.py` and `ppqueue.py` did with scripted sockets and a scripted clock.
- * Seconds, to 0.2 s: here messages take a millisecond.
+ * Known-answer tests, recorded from the guide's `ppworker.py` and `ppqueue.py` with scripted
+ * sockets and a scripted clock. Times are in seconds, with a tolerance of 0.2 s because messages
+ * take a millisecond here.
  */
 import { describe, expect, it } from 'vitest';
 import { keyedLuck } from '../../base/luck.ts';
@@ -18,10 +19,10 @@ const WORK = { takes: [{ low: ms(10), high: ms(10) }] };
 const signals = { READY, HEARTBEAT };
 const says = (as, more = {}) => sendTo('it', { as, body: signals[as], ...more });
 
-/** A queue that sends W heartbeats at these times, and is silent otherwise. */
+/** A queue that sends W heartbeats at these times, and is otherwise silent. */
 const heard = (...times) => heardAs('W', ...times);
 
-/** @param identity under which it has connected */
+/** @param identity the identity with which the worker connected */
 const heardAs = (identity, ...times) =>
   puppet(
     'Q',
@@ -35,10 +36,10 @@ const heardAs = (identity, ...times) =>
 const worker = pirateWorker('W', { queue: 'Q', work: WORK });
 
 describe('the Paranoid Pirate’s worker', () => {
-  const gaveUp = (at, sleep) => [at, 'gives the queue up', sleep];
+  const gaveUp = (at, sleep) => [at, 'gives up on the queue', sleep];
   const anew = (at) => [at, 'new socket, READY'];
 
-  it('counts to three, sleeps, and starts anew: heartbeats at 0.5 and 1.5 s, then silence', () => {
+  it('sleeps and reconnects after three missed heartbeats', () => {
     expectCourse(courseOf(heard(0.5, 1.5), 17.6), [
       [0, 3, 1],
       [0.5, 3, 1],
@@ -61,7 +62,7 @@ describe('the Paranoid Pirate’s worker', () => {
     ]);
   });
 
-  it('counts from three again after a heartbeat just before the third miss', () => {
+  it('resets its liveness on a heartbeat just before the third miss', () => {
     expectCourse(courseOf(heard(2.5), 6.6), [
       [0, 3, 1],
       [1, 2, 1],
@@ -75,15 +76,15 @@ describe('the Paranoid Pirate’s worker', () => {
     ]);
   });
 
-  it('sleeps twice as long each time, up to 32 s', () => {
-    const sleeps = courseOf(heard(), 300).filter(([, what]) => what === 'gives the queue up');
+  it('doubles its sleep each time, up to 32 s', () => {
+    const sleeps = courseOf(heard(), 300).filter(([, what]) => what === 'gives up on the queue');
     expect(sleeps.map(([, , sleep]) => sleep).slice(0, 10)).toEqual([
       1, 2, 4, 8, 16, 32, 32, 32, 32, 32,
     ]);
   });
 
-  // These two are read off `ppworker.py`, and were not played with it.
-  it('sleeps for a second again when it has heard the queue meanwhile', () => {
+  // The next two expectations come from reading `ppworker.py`, not from running it.
+  it('resets its sleep to one second after it hears from the queue', () => {
     expectCourse(courseOf(heardAs('W-2', 4.5), 8.6), [
       [0, 3, 1],
       [1, 2, 1],
@@ -100,7 +101,7 @@ describe('the Paranoid Pirate’s worker', () => {
     ]);
   });
 
-  it('sends a heartbeat when one is due, however much it hears', () => {
+  it('sends a heartbeat when one is due, however many messages it receives', () => {
     const beats = [];
     play([heard(0.3, 0.6, 0.9, 1.2, 1.5, 1.8, 2.1, 2.4), worker], 'W/worker', 3, (step) => {
       if (step.says.length > 0) beats.push(step.at);
@@ -108,7 +109,7 @@ describe('the Paranoid Pirate’s worker', () => {
     expect(beats.map((at) => Math.round(at * 10) / 10)).toEqual([0, 1.2, 2.4]);
   });
 
-  /** Liveness and next sleep after each poll; giving up, and starting anew. */
+  /** Records the liveness and the next sleep after each poll, and each give-up and reconnect. */
   function courseOf(queue, ends) {
     const rows = [];
     let sockets = 1;
@@ -145,7 +146,7 @@ describe('the Paranoid Pirate’s queue', () => {
     client('c3', 'j3', 0.7),
   ];
 
-  it('lists a busy worker again at its heartbeat, and gives it the third job', () => {
+  it('relists a busy worker on its heartbeat, and gives it the third job', () => {
     expectCourse(courseOf(pirateQueue('Q')), [
       [0, '', [], []],
       [0.1, 'READY', [], ['W1']],
@@ -162,7 +163,10 @@ describe('the Paranoid Pirate’s queue', () => {
     ]);
   });
 
-  /** What it hears, what it sends, and whom it lists then: where one of these is new. */
+  /**
+   * Records the queue's input, output and worker list whenever it receives a message or its list
+   * changes.
+   */
   function courseOf(queue) {
     const rows = [];
     let before = null;
@@ -175,13 +179,16 @@ describe('the Paranoid Pirate’s queue', () => {
   }
 });
 
-/** Everything but the time is to be the same. */
+/** Compares times approximately and everything else exactly. */
 function expectCourse(course, expected) {
   expect(course.map(([, ...row]) => row)).toEqual(expected.map(([, ...row]) => row));
   course.forEach(([at], place) => expect(Math.abs(at - expected[place][0])).toBeLessThan(0.2));
 }
 
-/** Shows each step of a part: its state then, what it had heard, and what it says. */
+/**
+ * Calls `see` for each step of a part, with its state, the message it received and the messages it
+ * sent.
+ */
 function play(nodes, address, ends, see) {
   const events = [];
   const [name, part] = address.split('/');

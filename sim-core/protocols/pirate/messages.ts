@@ -1,31 +1,32 @@
 /**
- * What a queue and its workers say to each other, beside the requests and answers that pass through
- * (the ZeroMQ guide, chapter 4, "Simple Pirate Pattern" and "Paranoid Pirate Pattern").
+ * Control messages between a queue and its workers (the ZeroMQ guide, chapter 4, "Simple Pirate
+ * Pattern" and "Paranoid Pirate Pattern"). The requests and replies that pass through have these
+ * frames:
  *
  *     a client, a REQ          [empty, body]
  *     the queue's frontend     [client, empty, body]
- *     a worker, a DEALER       [client, empty, body], and so is its answer
- *     a worker, a REQ          the same, behind an empty frame of its socket's own
+ *     a worker, a DEALER       [client, empty, body], and the same for its reply
+ *     a worker, a REQ          the same, after an empty frame that its socket adds
  */
 import type { Micros } from '../../base/time.ts';
 import type { Received, Sent } from '../zeromq/index.ts';
 
-/** `PPP_READY` and `LRU_READY`, the frame `\x01`: a worker is there, and idle. */
+/** `PPP_READY` and `LRU_READY`, the frame `\x01`: the worker is alive and idle. */
 export const READY = 1;
 
-/** `PPP_HEARTBEAT`, the frame `\x02`: this side is alive. */
+/** `PPP_HEARTBEAT`, the frame `\x02`: the sender is alive. */
 export const HEARTBEAT = 2;
 
 /** *simple*: workers are REQs. *paranoid*: they are DEALERs, and both sides send heartbeats. */
 export type Pattern = 'simple' | 'paranoid';
 
-/** A request or an answer as it passes through: its client's name is in the envelope. */
+/** A request or reply in transit. The envelope holds the client's identity. */
 export type Job = Pick<Received, 'as' | 'envelope' | 'body' | 'about'>;
 
-/** What a queue or a worker hears: of its sockets, and that its poll is over. */
+/** Input of a queue or a worker: a socket event or a poll timeout. */
 export type Heard = (Sent | Received | { readonly type: 'poll' }) & Clocked;
 
-/** Any input, with the node's own clock. */
+/** Any input, with the node's local clock. */
 export type Clocked = { readonly type: string; readonly clock: Micros };
 
 export function jobIn({ as, envelope, body, about }: Received): Job {
