@@ -29,7 +29,7 @@ const halfInstalled: readonly Beat[] = [
   },
   {
     when: { violated: 'two-member-lists-at-work' },
-    text: 'The Master timed out and told all members to resume. Each resumes with the list that it has.',
+    text: 'The Master timed out and told all members to resume. Each uses its own list.',
   },
 ];
 

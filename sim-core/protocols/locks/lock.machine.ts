@@ -6,7 +6,7 @@
  *           acquire [otherwise] / wait          release / notify eligible waiters
  *   quiet ------------------------------------------------> waking
  *     ^                                                        | wakes: the first of them runs
- *     +----- [available] acquire, [otherwise] wait --- --------+
+ *     +----- [available] acquire, [otherwise] wait ------------+
  *
  * A notified thread runs after a short delay, during which another thread may take the lock.
  */

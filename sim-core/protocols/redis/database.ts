@@ -1,4 +1,6 @@
-/** What Redis keeps, and what each command makes of it. Pure, but for the time that it is told. */
+/**
+ * Redis database and command execution. The functions are pure, and take the time as an argument.
+ */
 import { unreachable } from '../../base/assert.ts';
 import type { Json } from '../../base/json.ts';
 import { ms, type Micros } from '../../base/time.ts';
@@ -7,16 +9,16 @@ import { isError, isWrite, type Command, type Reply } from './commands.ts';
 export type Database = { readonly [key: string]: Entry };
 
 type Entry = {
-  /** A string, or a hash. */
+  /** A string or a hash. */
   readonly value: string | Hash;
-  /** By the server's clock; 0: it stays. */
+  /** Expiry time on the server's clock, or 0 if the key never expires. */
   readonly until: Micros;
 };
 
-/** In the order in which its fields came: so a small hash of Redis gives them back. */
+/** Fields in insertion order, which is how Redis returns a small hash. */
 type Hash = readonly (readonly [field: string, value: string])[];
 
-/** A script is atomic. As with `redis.call`, a call that fails ends the script with its error. */
+/** A script is atomic. As with `redis.call`, a failed call ends the script with its error. */
 type Script = (call: Call, keys: readonly string[], args: readonly string[]) => Reply;
 export type Call = (command: Command) => Reply;
 export type Scripts = { readonly [name: string]: Script };
@@ -24,7 +26,7 @@ export type Scripts = { readonly [name: string]: Script };
 export interface Carried {
   readonly db: Database;
   readonly reply: Reply;
-  /** Keys that it has written. Left out: none. */
+  /** Keys that the command wrote. Defaults to none. */
   readonly keys?: readonly string[];
 }
 
@@ -35,11 +37,11 @@ const NOT_A_NUMBER: Reply = { error: 'ERR value is not an integer or out of rang
 const OVERFLOW: Reply = { error: 'ERR increment or decrement would overflow' };
 export const READONLY: Reply = { error: "READONLY You can't write against a read only replica." };
 
-/** Redis counts with signed 64-bit integers. */
+/** Redis counters are signed 64-bit integers. */
 const INT64_MAX = 0x7fff_ffff_ffff_ffffn;
 const INT64_MIN = -INT64_MAX - 1n;
 
-/** @param now by the server's clock */
+/** @param now the time on the server's clock */
 export function carryOut(db: Database, command: Command, now: Micros, scripts: Scripts): Carried {
   const keeps = (reply: Reply): Carried => ({ db, reply });
   switch (command.type) {
@@ -63,8 +65,8 @@ export function carryOut(db: Database, command: Command, now: Micros, scripts: S
 }
 
 /**
- * A replica's reply to a client. It hides keys that have expired by its own clock, and it runs a
- * script until the script tries to write.
+ * Returns a replica's reply to a client. The replica hides keys that have expired by its own clock,
+ * and runs a script until the script tries to write.
  */
 export function replyAsReplica(
   db: Database,
@@ -190,7 +192,7 @@ function expire(
 /** Unwinds a script whose call has failed. */
 class FailedCall extends Error {}
 
-/** What it wrote before it failed stays written. */
+/** Runs a script. Writes made before a failure are not rolled back. */
 function evaluate(
   db: Database,
   { script, keys, args }: Extract<Command, { type: 'EVAL' }>,
@@ -227,10 +229,10 @@ function without(db: Database, key: string): Database {
   return rest;
 }
 
-/** When the next key is due; 0: none is. */
+/** Returns the earliest expiry time, or 0 if no key expires. */
 export function nextExpiry(db: Database): Micros {
   let due = 0;
-  // Asked at each command, and most keys stay: no list is made of them.
+  // Called for every command, and most keys never expire, so avoid allocating a list.
   for (const key in db) {
     const until = db[key]?.until ?? 0;
     if (until > 0 && (due === 0 || until < due)) due = until;
@@ -238,7 +240,7 @@ export function nextExpiry(db: Database): Micros {
   return due;
 }
 
-/** Without the keys that are due next. */
+/** Removes the keys that expire next. */
 export function expired(db: Database): { readonly db: Database; readonly keys: readonly string[] } {
   const due = nextExpiry(db);
   const keys = Object.keys(db).filter((key) => due > 0 && db[key]?.until === due);
@@ -248,7 +250,7 @@ export function expired(db: Database): { readonly db: Database; readonly keys: r
   };
 }
 
-/** As a client library tells it: `ResponseError` is what redis-py raises for an error. */
+/** Converts a reply to a client result. redis-py raises `ResponseError` for an error. */
 export function told(reply: Reply): { readonly value: Json; readonly error: string } {
   if (isError(reply)) return { value: null, error: `ResponseError: ${reply.error}` };
   return { value: reply, error: '' };

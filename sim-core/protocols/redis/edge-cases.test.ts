@@ -1,4 +1,4 @@
-/** Replicas, `WAIT`, failing scripts and integers, as Redis 7.0.15 handles them. */
+/** Redis edge cases: replicas, `WAIT`, failing scripts and integers, as in Redis 7.0.15. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';
@@ -46,7 +46,7 @@ describe('a replica', () => {
     SET('A', { PX: 1000 }),
     { type: 'PEXPIRE', key: 'k', milliseconds: 1000 },
     EVAL('renew if mine', 'A', '1000'),
-  ])('gives a late write the deadline that it has on the master: %j', (write) => {
+  ])('gives a delayed write the same deadline as on the master: %j', (write) => {
     const calls = [
       [5, 'A', SET('A')],
       [10, 'A', write],
@@ -56,7 +56,7 @@ describe('a replica', () => {
     expect(collectReplies(calls, script).at(-1)).toBe(350);
   });
 
-  it('runs a script until it writes, and refuses every script with a shebang', () => {
+  it('runs a script until it writes, and rejects every script with a shebang', () => {
     const calls = [
       [10, 'A', SET('A')],
       [20, 'C', EVAL('delete if mine', 'B')],
@@ -68,7 +68,7 @@ describe('a replica', () => {
     expect(collectReplies(calls, [], { shebang: true })).toEqual(['OK', refused, refused, 'A']);
   });
 
-  it('refuses WAIT', () => {
+  it('rejects WAIT', () => {
     expect(collectReplies([[10, 'C', WAIT]])).toEqual([expect.stringContaining('ERR WAIT')]);
   });
 });
@@ -114,7 +114,7 @@ it.each([
   ['1000000000000000', 1_000_000_000_000_001],
   ['-9223372036854775808', '-9223372036854775807'],
   ['9223372036854775807', expect.stringContaining('would overflow')],
-])('INCR reads %s as Redis does', (value, reply) => {
+])('INCR parses %s as Redis does', (value, reply) => {
   expect(
     collectReplies([
       [10, 'A', SET(value)],

@@ -1,4 +1,4 @@
-/** Keys that run out, each at its own time. */
+/** Key expiry. Each key expires at its own time. */
 import { expect, it } from 'vitest';
 import { carryOut, expired, nextExpiry, type Database } from './database.ts';
 
@@ -9,7 +9,7 @@ function after(...keys: readonly (readonly [key: string, PX?: number])[]): Datab
   }, {});
 }
 
-it('lets the one go first that runs out first, and keeps those without a time', () => {
+it('removes the earliest-expiring key first and keeps keys without a TTL', () => {
   const db = after(['late', 30], ['soon', 10], ['stays']);
   expect(nextExpiry(db)).toBe(11_000);
   const { db: rest, keys } = expired(db);
@@ -18,7 +18,7 @@ it('lets the one go first that runs out first, and keeps those without a time', 
   expect(nextExpiry(rest)).toBe(31_000);
 });
 
-it('waits for none where none runs out', () => {
+it('schedules no expiry if no key has a TTL', () => {
   expect(nextExpiry(after(['stays']))).toBe(0);
   expect(expired(after(['stays'])).keys).toEqual([]);
 });

@@ -1,7 +1,6 @@
 /**
- * The same commands on a dictionary of the process: as fast as can be, and seen by no other
- * process. It takes the place of the client, so that a program does not notice. It has no clock: a
- * key with a time stays.
+ * In-process Redis: the same commands on a local dictionary, with no latency and invisible to other
+ * processes. It is a drop-in replacement for the client. It has no clock, so keys never expire.
  */
 import { call, chartOf, fact, update } from '../../kernel/chart.ts';
 import type { PartCall } from '../../kernel/effects.ts';
@@ -12,7 +11,7 @@ import type { CommandCall } from './messages.ts';
 
 type Dictionary = {
   readonly db: Database;
-  /** How many commands have written. */
+  /** Number of commands that have written. */
   readonly writes: number;
 };
 

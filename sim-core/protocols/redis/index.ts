@@ -1,9 +1,9 @@
 /**
- * Redis, after version 7.0: strings and hashes, expiry, scripts, copies that lag, and a client. One
- * command at a time.
+ * Redis, modelled on version 7.0: strings, hashes, expiry, scripts, asynchronous replicas and a
+ * client. The server executes one command at a time.
  *
- * Left out: other types, transactions (`MULTI`), publishing, clusters, and Sentinel's votes: a copy
- * that has lost its master takes its place after a while, and clients try it next.
+ * Not modelled: other types, transactions (`MULTI`), pub/sub, clusters and Sentinel voting. A
+ * replica that loses its master promotes itself after a delay, and clients try it next.
  */
 import type { Range } from '../../base/integers.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -22,16 +22,16 @@ export type { Call, Scripts } from './database.ts';
 export { redis } from './messages.ts';
 
 export interface RedisOptions extends ServerOptions {
-  /** Beside those for locks. */
+  /** Scripts in addition to the lock scripts. */
   readonly scripts?: Scripts;
-  /** Whether it comes back with what it had. Usual: no, it has no file. */
+  /** True if the data survives a restart. Defaults to false. */
   readonly keeps?: boolean;
   /**
-   * Its scripts begin with `#!lua` and lack the flag `no-writes`, so a replica rejects all of them.
-   * Default: a replica runs a script until it tries to write.
+   * True if scripts start with `#!lua` and lack the flag `no-writes`, so that a replica rejects
+   * them all. By default, a replica runs a script until it tries to write.
    */
   readonly shebang?: boolean;
-  /** How long a copy waits for its master before it takes its place. */
+  /** Time that a replica waits for its master before it promotes itself. */
   readonly failover?: Range;
 }
 
@@ -55,13 +55,13 @@ export function redisServer(name: NodeId, options: RedisOptions = {}): NodeSpec 
   ]);
 }
 
-/** The same commands, on a dictionary of the process itself. It takes the place of a client. */
+/** Creates a drop-in replacement for the client that runs commands on an in-process dictionary. */
 export function inProcess(scripts: Scripts = {}): Part {
   const machine = inProcessChart({ ...LOCK_SCRIPTS, ...scripts });
   return definePart({ name: 'redis', machine, timers: {}, durable: [] });
 }
 
-/** A process's client, as its part `redis`. @param servers where it connects, in this order */
+/** Creates a process's client, as the part `redis`. @param servers the servers to try, in order */
 export function redisClient(...servers: readonly NodeId[]): Part {
   return definePart({
     name: 'redis',

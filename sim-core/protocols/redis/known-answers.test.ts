@@ -1,4 +1,7 @@
-/** What Redis 7.0.15 was seen to answer: one command after the other, by several clients. */
+/**
+ * Known-answer tests: replies observed from Redis 7.0.15 to sequential commands from several
+ * clients.
+ */
 import { describe, expect, it } from 'vitest';
 import { crash, heal, isolate, restart } from '../../network/faults.ts';
 import { ms } from '../../base/time.ts';
@@ -10,7 +13,7 @@ const GET = (key) => redis({ type: 'GET', key });
 const SET = (key, value, how = {}) => redis({ type: 'SET', key, value, ...how });
 const EVAL = (script, keys, ...args) => redis({ type: 'EVAL', script, keys, args });
 
-/** What a client of the lock asks for; it lasts for 200 ms. */
+/** Commands of a lock client. The lease lasts 200 ms. */
 const LEASE = {
   take: (who) => SET('lock', who, { NX: true, PX: 200 }),
   delete: () => redis({ type: 'DEL', key: 'lock' }),
@@ -21,7 +24,7 @@ const LEASE = {
   'take-with-number': (who) => EVAL('take with number', ['lock', 'counter'], who, '200'),
 };
 
-/** Each command has 3 ms, there and back; `wait` is in ms. @returns what each was answered */
+/** Returns each command's reply, allowing 3 ms for each. A numeric step waits that many ms. */
 function answersTo(steps, { nodes = [redisServer('R')], script = [], servers = ['R'] } = {}) {
   let now = 1;
   const acts = steps.flatMap((step) => {
@@ -47,25 +50,31 @@ function answersTo(steps, { nodes = [redisServer('R')], script = [], servers = [
 }
 
 it.each([
-  ['refused, then free by expiry', 'A take OK, B take null, 250, B take OK, B look B'],
-  ['plain delete removes another’s lock', 'A take OK, 250, B take OK, A delete 1, C take OK'],
+  ['rejected, then free after expiry', 'A take OK, B take null, 250, B take OK, B look B'],
   [
-    'delete only one’s own',
+    'a plain delete removes another client’s lock',
+    'A take OK, 250, B take OK, A delete 1, C take OK',
+  ],
+  [
+    'a client deletes only its own lock',
     'A take OK, 250, B take OK, A delete-if-mine 0, C take null, B delete-if-mine 1, C take OK',
   ],
   [
-    'renew in time, and too late',
+    'renewal in time, then too late',
     'A take OK, 120, A renew-if-mine 1, 120, B take null, 120, A renew-if-mine 0, B take OK',
   ],
   [
-    'number taken in a second step: the late holder gets the higher one',
+    'token fetched separately: the late holder gets the higher one',
     'A take OK, 250, B take OK, B number 1, A number 2',
   ],
   [
-    'number taken with the lock: grows with each holder',
+    'token issued with the lock: increases with each holder',
     'A take-with-number 1, B take-with-number null, 250, B take-with-number 2',
   ],
-  ['reply lost, asked again: refused by one’s own lock', 'A take OK, A take null, A look A'],
+  [
+    'retry after a lost reply: rejected by the client’s own lock',
+    'A take OK, A take null, A look A',
+  ],
 ])('%s', (_, story) => {
   const steps = story.split(', ').map((step) => step.split(' '));
   const asked = steps.map(([who, what]) => (what ? [who, LEASE[what](who)] : Number(who)));
@@ -73,7 +82,7 @@ it.each([
   expect(answersTo(asked).map(String)).toEqual(due);
 });
 
-describe('each type has its commands', () => {
+describe('commands by data type', () => {
   const HSET = (key, field, value) => redis({ type: 'HSET', key, field, value });
   const hash = (type, field) => redis({ type, key: 'h', ...(field ? { field } : {}) });
   it.each([
@@ -84,12 +93,12 @@ describe('each type has its commands', () => {
       [1, 0, 1, '2'],
     ],
     [
-      'a hash is gone with its last field',
+      'a hash is deleted with its last field',
       [HSET('h', 'a', '1'), hash('HLEN'), hash('HKEYS'), hash('HDEL', 'a'), hash('EXISTS')],
       [1, 1, ['a'], 1, 0],
     ],
     [
-      'a string is no hash, and a word no number',
+      'a string is not a hash, and text is not an integer',
       [SET('s', 'x'), HSET('s', 'a', '1'), redis({ type: 'INCR', key: 's' })],
       [
         'OK',
@@ -98,7 +107,7 @@ describe('each type has its commands', () => {
       ],
     ],
     [
-      'an expiry has to come',
+      'an expiry time must be positive',
       [SET('s', 'x', { PX: 0 }), GET('s')],
       ["ResponseError: ERR invalid expire time in 'set' command", null],
     ],
@@ -121,8 +130,8 @@ describe('a restart', () => {
   const steps = [['A', SET('car', 'roadster')], 30, ['A', GET('car')]];
   const script = [at(ms(10), crash('R')), at(ms(20), restart('R'))];
   it.each([
-    ['without a file forgets all', false, null],
-    ['with its file has all', true, 'roadster'],
+    ['without persistence loses all data', false, null],
+    ['with persistence keeps all data', true, 'roadster'],
   ])('%s', (_, keeps, found) => {
     expect(answersTo(steps, { nodes: [redisServer('R', { keeps })], script })).toEqual([
       'OK',
@@ -131,14 +140,14 @@ describe('a restart', () => {
   });
 });
 
-describe('a copy', () => {
+describe('a replica', () => {
   const nodes = [
     redisServer('R', { copies: ['C'] }),
     redisServer('C', { master: 'R', failover: { low: ms(50), high: ms(50) } }),
   ];
   const servers = ['R', 'C'];
 
-  it('refuses writes, and answers reads with what it has', () => {
+  it('rejects writes and serves reads from its own data', () => {
     const steps = [['A', SET('car', 'roadster')], 10, ['B', GET('car')], ['B', SET('car', 'x')]];
     expect(answersTo(steps, { nodes, servers: ['C'] }).slice(1)).toEqual([
       null,
@@ -146,14 +155,14 @@ describe('a copy', () => {
     ]);
   });
 
-  it('takes over from a dead master, without what it had not heard', () => {
+  it('takes over from a crashed master and loses unreplicated writes', () => {
     const steps = [['A', SET('car', 'old')], 20, ['A', SET('car', 'new')], 200, ['A', GET('car')]];
-    // The copy is cut off when the second write comes.
+    // The replica is isolated during the second write.
     const script = [at(ms(10), isolate('C')), at(ms(40), crash('R')), at(ms(41), heal())];
     expect(answersTo(steps, { nodes, servers, script })).toEqual(['OK', 'OK', 'old']);
   });
 
-  it('keeps what it has when the old master comes back, which is its copy from then on', () => {
+  it('keeps its data when the old master restarts and becomes its replica', () => {
     const steps = [
       ['A', SET('car', 'old')],
       150,
@@ -170,7 +179,7 @@ describe('a copy', () => {
     expect(later.join()).not.toContain('null');
   });
 
-  it('lets a key go when its time is over, though its master is gone', () => {
+  it('expires a key even after its master has crashed', () => {
     const steps = [
       ['A', SET('car', 'x', { PX: 200 })],
       170,
@@ -185,7 +194,7 @@ describe('a copy', () => {
     ]);
   });
 
-  it('is waited for by WAIT, and not for ever', () => {
+  it('is awaited by WAIT until the timeout', () => {
     const wait = redis({ type: 'WAIT', replicas: 1, timeout: 100 });
     const steps = [['A', SET('car', 'new')], ['A', wait], 200];
     expect(answersTo(steps, { nodes })).toEqual(['OK', 1]);
@@ -193,7 +202,7 @@ describe('a copy', () => {
   });
 });
 
-it('a call fails at once where the server is down, and one that waits fails with it', () => {
+it('fails a call immediately if the server is down, and a pending call if it crashes', () => {
   const steps = [['A', GET('car')], 20, ['A', GET('car')], 30, ['A', GET('car')]];
   const script = [at(ms(5), crash('R')), at(ms(40), restart('R'))];
   expect(answersTo(steps, { script })).toEqual([

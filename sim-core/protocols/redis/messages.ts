@@ -1,41 +1,39 @@
-/**
- * What Redis, its copies and its clients say to each other, and what a program asks of its client.
- */
+/** Redis messages between servers, replicas and clients, and calls from a program to its client. */
 import type { Json } from '../../base/json.ts';
 import type { Address, NodeId } from '../../base/names.ts';
 import type { Micros } from '../../base/time.ts';
 import type { PartCall } from '../../kernel/effects.ts';
 import type { Command } from './commands.ts';
 
-/** From a client. What the server's clock says comes with it. */
+/** A client's command, together with the time on the server's clock. */
 export type Asked = Command & {
   readonly replyTo: Address;
   readonly request: string;
   readonly clock: Micros;
 };
 
-/** `WAIT n ms`: until so many copies have all that this client wrote. */
+/** `WAIT n ms` blocks until n replicas have all of this client's writes. */
 export interface WaitCommand {
   readonly type: 'WAIT';
   readonly replicas: number;
-  /** In milliseconds; 0: for ever. */
+  /** In milliseconds. 0 waits forever. */
   readonly timeout: number;
   readonly replyTo: Address;
   readonly request: string;
 }
 
-/** A write, on its way to a copy. Its client is not kept waiting for that. */
+/** A write that is replicated asynchronously. Its client does not wait for it. */
 export interface Propagated {
   readonly type: 'propagate';
-  /** How many there were before it, and with it. */
+  /** Number of writes up to and including this one. */
   readonly offset: number;
   readonly command: Command;
-  /** The master's clock at the write, if a key has a deadline: the replica gets the same one. */
+  /** The master's clock at the write, if a key has a deadline, so the replica gets the same one. */
   readonly at?: Micros;
   readonly clock: Micros;
 }
 
-/** How far a copy is. */
+/** A replica's acknowledged offset. */
 export interface Acknowledged {
   readonly type: 'REPLCONF ACK';
   readonly from: NodeId;
@@ -59,14 +57,14 @@ export interface Replied {
   readonly error?: string;
 }
 
-/** What a program asks of the client in its node. */
+/** A program's call to the client in its node. */
 export interface CommandCall {
   readonly type: 'command';
   readonly from: string;
   readonly command: Command | Pick<WaitCommand, 'type' | 'replicas' | 'timeout'>;
 }
 
-/** Answered with a `result`: the `value`, and an `error` that is '' unless the library raised. */
+/** Creates a call that returns a `result` with a `value`, and an `error` that is '' on success. */
 export function redis(command: CommandCall['command']): PartCall {
   return { part: 'redis', type: 'command', payload: { command: { ...command } } };
 }

@@ -1,8 +1,8 @@
 /**
- * A Redis server: one command at a time, each in one step.
+ * Redis server state machine. It executes one command at a time, atomically.
  *
- *              write / carry out, reply, propagate
- *   serving <------------------------------------- serving       a copy refuses writes (READONLY)
+ *              write / execute, reply, propagate
+ *   serving <------------------------------------- serving       replicas reject writes (READONLY)
  *
  *              the connection to its master breaks      failover
  *   serving --------------------------------------> deserted -------> serving, as the master
@@ -65,8 +65,8 @@ const expiry = [
 ];
 
 /**
- * @param keeps whether each write is in a file before it is answered (`appendfsync always`)
- * @param shebang whether scripts declare that they write, so that a replica refuses them all
+ * @param keeps whether each write is persisted before the reply (`appendfsync always`)
+ * @param shebang whether scripts declare that they write, so that a replica rejects them all
  */
 export function serverChart(scripts: Scripts, keeps: boolean, shebang = false): AnyStateMachine {
   const { carryOut, look, copy, answerAsReplica } = rules.serving(scripts);
@@ -91,7 +91,7 @@ export function serverChart(scripts: Scripts, keeps: boolean, shebang = false): 
   const commands = Object.fromEntries(
     COMMANDS.map((type) => [type, isWrite({ type }) ? write : read]),
   );
-  // XState reads a chart's type off its literal, and the commands are made out of a list.
+  // XState infers a machine's type from its literal, but the commands are built from a list.
   return (createMachine as unknown as (chart: object) => AnyStateMachine)({
     id: 'redis',
     context: ({ input }: { readonly input: Parameters<typeof rules.initialServer>[0] }) =>

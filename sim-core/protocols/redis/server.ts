@@ -1,4 +1,4 @@
-/** What a server does with a command: a master, or a copy of one. */
+/** Redis server rules, for masters and replicas. */
 import { address, parseAddress, type NodeId } from '../../base/names.ts';
 import type { Range } from '../../base/integers.ts';
 import type { Micros } from '../../base/time.ts';
@@ -27,22 +27,22 @@ import type {
 export type Server = {
   readonly self: NodeId;
   readonly db: Database;
-  /** How many writes it has carried out. */
+  /** Number of writes executed. */
   readonly offset: number;
-  /** The answer to the last write, and the keys that it changed. */
+  /** The reply to the last write, and the keys that it changed. */
   readonly reply: Reply;
   readonly changed: readonly string[];
-  /** Its clock, when it last looked, and the expiry that its timer waits for. */
+  /** The last clock reading, and the expiry time that the timer is set for. */
   readonly now: Micros;
   readonly due: Micros;
-  /** Its master; '' for a master. */
+  /** The server's replicas, and its master ('' if it is the master). */
   readonly copies: readonly NodeId[];
   readonly master: NodeId;
-  /** By copy: how many writes it is known to have, or `OFFLINE`. */
+  /** Number of writes that each replica has acknowledged, or `OFFLINE`. */
   readonly acknowledged: { readonly [copy: string]: number };
-  /** By client node: the offset that its `WAIT` waits for. Only with replication. */
+  /** The offset that `WAIT` waits for, by client node. Present only with replication. */
   readonly clientOffsets?: { readonly [client: NodeId]: number };
-  /** Calls of `WAIT` that are not answered yet. */
+  /** Pending `WAIT` calls. */
   readonly waiting: readonly Waiting[];
 };
 
@@ -58,16 +58,16 @@ export interface FullResync extends Pick<Server, 'db' | 'offset'> {
   readonly from: NodeId;
 }
 
-/** A copy has waited for its master for long enough. */
+/** A replica's failover timer has fired. */
 export interface FailOver {
   readonly type: 'failover';
   readonly clock: Micros;
 }
 
 export interface ServerOptions {
-  /** Nodes that copy it, for a master. */
+  /** The replicas of a master. */
   readonly copies?: readonly NodeId[];
-  /** The node that it copies. */
+  /** The master of a replica. */
   readonly master?: NodeId;
 }
 
@@ -90,7 +90,7 @@ export function initialServer({ self, opened, restored, clock = 0 }: PartInput):
   };
 }
 
-/** The rules of a server that has these scripts. */
+/** Creates the command rules for a server with the given scripts. */
 export function serving(scripts: Scripts) {
   return {
     carryOut: (server: Server, asked: Asked): Partial<Server> => {
@@ -109,7 +109,7 @@ export function serving(scripts: Scripts) {
   };
 }
 
-/** The fields that make a command, without what came with the message. */
+/** Extracts the command from a request by removing the message metadata. */
 function commandIn({ replyTo: _to, request: _id, clock: _now, ...command }: Asked): Command {
   const { from: _from, ...own } = command as Command & { readonly from?: string };
   return own as Command;
@@ -138,7 +138,7 @@ export function refuseWrite(): ReplyEffect {
   return answer(READONLY);
 }
 
-/** No client is kept waiting for it: a master that dies now takes the write with it. */
+/** Replication is asynchronous, so a write is lost if the master crashes now. */
 export function propagate(server: Server, asked: Asked): readonly Outgoing[] {
   const { copies, offset } = server;
   if (copies.length === 0) return [];
@@ -147,7 +147,7 @@ export function propagate(server: Server, asked: Asked): readonly Outgoing[] {
   return copies.map((copy) => ({ to: address(copy, 'redis'), type: 'propagate', payload }));
 }
 
-// Expiry. A replica only hides an expired key. It deletes the key when its master says so.
+// Expiry. A replica only hides an expired key, and deletes it on its master's command.
 
 export function hasOtherDue({ db, due, master }: Server): boolean {
   return master === '' && nextExpiry(db) !== due;
@@ -205,7 +205,7 @@ function awaitedOffset({ clientOffsets }: Server, { replyTo }: WaitCommand): num
   return clientOffsets?.[parseAddress(replyTo).node] ?? 0;
 }
 
-/** A client's next connection has written nothing, and a disconnected replica does not count. */
+/** A client's next connection has no writes, and a disconnected replica is not counted. */
 export function forgetConnection(server: Server, { peer }: LinkChange): Partial<Server> {
   const { clientOffsets, acknowledged, copies } = server;
   if (copies.includes(peer)) return { acknowledged: { ...acknowledged, [peer]: OFFLINE } };
@@ -287,7 +287,7 @@ function answerTo(server: Server, { replyTo: to, request, offset }: Waiting): Re
   return { ...answer(haveAll(server, offset)), to, request };
 }
 
-// A copy whose master is gone takes its place, with what it has.
+// Failover. A replica that loses its master promotes itself with the data that it has.
 
 export function isMaster({ master }: Server, { peer }: LinkChange): boolean {
   return master !== '' && peer === master;
@@ -297,7 +297,7 @@ export function isOwnCopy({ copies }: Server, { peer }: LinkChange): boolean {
   return copies.includes(peer);
 }
 
-/** The copy missed something: it gets all of it anew. */
+/** Sends a full resynchronisation, because the replica may have missed writes. */
 export function resync({ db, offset }: Server, { peer }: LinkChange): readonly Outgoing[] {
   return [{ to: address(peer, 'redis'), type: 'FULLRESYNC', payload: { db, offset } }];
 }
@@ -310,7 +310,7 @@ export function takeOver(_server: Server, { clock }: FailOver): Partial<Server> 
   return { master: '', now: clock };
 }
 
-/** A master that comes back and finds another one in its place becomes its copy. */
+/** Makes a returning master a replica of the server that replaced it. */
 export function depose({ db, offset }: Server, { from }: FullResync): Outgoing {
   return { to: address(from, 'redis'), type: 'REPLICAOF', payload: { db, offset } };
 }

@@ -1,6 +1,6 @@
 /**
- * The ring resize as the document describes it, with the variants that its author thinks of or that
- * others would: the parts of its Master and its members.
+ * The ring resize as the document describes it: the parts of the Master and the members. Options
+ * add the variants that the author suggests and other common ones.
  */
 import type { Range } from '../../base/integers.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -15,43 +15,43 @@ import { MASTER } from './messages.ts';
 import { recordChart } from './record.machine.ts';
 import { ringRecord } from './record.ts';
 
-/** What can differ from the document; each is off unless asked for. */
+/** Deviations from the document. Each is off by default. */
 export interface AsWritten {
-  /** Phases in which the Master waits for all answers. Usual, as written: 1, 2 and 3. */
+  /** Phases in which the Master waits for all replies. Defaults to 1, 2 and 3, as written. */
   readonly waitsIn?: MasterSettings['waitsIn'];
-  /** Between phases, where it does not wait. Usual: no time. */
+  /** Delay between phases if the Master does not wait for replies. Defaults to 0. */
   readonly pause?: Range;
-  /** Usual: names. */
+  /** Defaults to `names`. */
   readonly counts?: MasterSettings['counts'];
-  /** Each round has a number, in every message of both directions. Usual: false. */
+  /** True if every request and reply carries a round number. Defaults to false. */
   readonly numbersRounds?: boolean;
-  /** Usual: at the most. */
+  /** Defaults to `most`. */
   readonly cut?: MasterSettings['cut'];
-  /** Usual: all. */
+  /** Defaults to `all`. */
   readonly stops?: MasterSettings['stops'];
-  /** So long it waits for all answers, and so long until it begins again. Usual: for ever. */
+  /** Timeout for all replies, and the delay before a retry. By default the Master waits forever. */
   readonly givesUp?: { readonly after: Micros; readonly again: Micros };
-  /** It begins when all new members have subscribed. Usual: false. */
+  /** True if the resize starts only when all new members have subscribed. Defaults to false. */
   readonly gathers?: boolean;
-  /** The Master's one thread takes nothing else while it resizes the ring. Usual: false. */
+  /** True if the Master's single thread handles nothing else during a resize. Defaults to false. */
   readonly hasOneThread?: boolean;
-  /** A plain standby: another Master, that takes over after some silence. Usual: none. */
+  /** A simple standby: a second Master that takes over after a timeout. Defaults to none. */
   readonly standby?: NodeId;
-  /** A job that is handed in twice under one key is one job. Usual: true. */
+  /** True if a job submitted twice with the same key is one job. Defaults to true. */
   readonly keys?: boolean;
 }
 
-/** What every ring has. */
+/** Configuration common to all rings. */
 export interface Ring {
   readonly clock: Clock;
-  /** In force at the start. */
+  /** The initial member list. */
   readonly members: readonly NodeId[];
   readonly to: readonly NodeId[];
   readonly resize: Range;
   readonly subscribers: readonly NodeId[];
 }
 
-/** Between two words of a Master to its standby, and how long the standby waits for one. */
+/** The Master's heartbeat interval, and the standby's timeout. */
 const ALIVE = ms(200);
 const SILENCE = ms(300);
 
@@ -103,7 +103,7 @@ function masterNode(name: NodeId, start: MasterStart, ring: Ring, options: AsWri
   ]);
 }
 
-/** What the options come to: the one place that knows what is usual. */
+/** Resolves the options. All defaults of the settings are defined here. */
 function settingsOf({ to }: Ring, options: AsWritten): MasterSettings {
   return {
     to,

@@ -1,11 +1,11 @@
-/** What Master and members take to be true, as claims read it. */
+/** Belief tracking. Claims use it to read what the Master and the members believe to be true. */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { asData, byKey } from '../../checkers/kept.ts';
 import { stated } from '../../checkers/stated.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
-/** Whether this event states such a belief. @param value left out: each */
+/** True if the event reports such a belief. @param value matches any value if omitted */
 export function isBelief(event: TraceEvent, about: string, value?: string): boolean {
   const believes = stated(event, 'believes');
   return believes?.about === about && (value === undefined || believes.value === value);
@@ -16,7 +16,7 @@ interface Belief {
   readonly event: TraceEvent;
 }
 
-/** What each node that runs believes about something, and since which event. */
+/** The current belief of each running node about one subject, and the event that reported it. */
 export class Beliefs {
   private readonly last = new Map<NodeId, Belief>();
 
@@ -38,7 +38,7 @@ export class Beliefs {
     return this.last.get(node);
   }
 
-  /** Those that believe this, in the order in which they first believed anything. */
+  /** Returns the belief events with this value, ordered by each node's first belief. */
   whoBelieve(value: Json): readonly TraceEvent[] {
     return [...this.last.values()].filter((one) => one.value === value).map(({ event }) => event);
   }

@@ -1,4 +1,4 @@
-/** Members of a ring, told by hand: what is judged of those that stop, and of none. */
+/** Ring claims on hand-written traces, with and without stopped members. */
 import { describe, expect, it } from 'vitest';
 import { crashes, states } from '../../testing/posted.ts';
 import { judged } from '../../testing/told.ts';
@@ -12,12 +12,12 @@ const goesOn = (node) => says(node, 'is at work');
 const works = (by, list) => states(by, { fact: 'holds', resource: list, mode: 'shared' });
 
 describe('a ring', () => {
-  it('has stopped for ever if all its living members have', () => {
+  it('has stopped forever if all its live members have', () => {
     const told = [stops('A'), stops('B'), crashes('B')];
     expect(judged(ringStoppedForEver(), told)).toMatchObject({
       outcome: 'violated',
       premises: 2,
-      sentence: 'A stands still at the end, and no other member is at work.',
+      sentence: 'A is stopped at the end, and no other member is working.',
     });
     expect(judged(ringStoppedForEver(), [...told, goesOn('A')])).toMatchObject({
       outcome: 'holds',
@@ -25,7 +25,7 @@ describe('a ring', () => {
     });
   });
 
-  it('is not judged where no member stops', () => {
+  it('does not exercise the claims if no member stops', () => {
     for (const claim of [ringStoppedForEver(), memberStandsForEver()]) {
       expect(judged(claim, [goesOn('A')])).toMatchObject({
         outcome: 'holds',
@@ -35,7 +35,7 @@ describe('a ring', () => {
     }
   });
 
-  it('that does not run its jobs shows it at the end', () => {
+  it('that does not run its jobs has the last event as the witness', () => {
     expect(judged(theRingResumes(2), [goesOn('A'), goesOn('B')])).toMatchObject({
       outcome: 'violated',
       witness: [1],
@@ -45,25 +45,25 @@ describe('a ring', () => {
 });
 
 describe('its members', () => {
-  it('work by one list, once or more often', () => {
+  it('must all use the same list', () => {
     const claim = twoMemberListsAtWork();
     const both = [works('A', 'A B'), works('B', 'A B')];
     expect(judged(claim, both.slice(0, 1)).sentence).toBe(
-      'A member went to work by the same list as the others.',
+      'A member started work with the same list as the others.',
     );
     expect(judged(claim, both).sentence).toBe(
-      'Members went to work twice, always by the same list as the others.',
+      'Members started work twice, always with the same list as the others.',
     );
     expect(judged(claim, [...both, works('C', 'A B C')]).sentence).toBe(
-      'C works by the list A B C, but A by A B.',
+      'C uses the list A B C, but A uses A B.',
     );
   });
 
-  it('are given up rightly if they are dead', () => {
+  it('may be dropped only if they have crashed', () => {
     const gives = states('Master', { fact: 'noticed', about: 'silence', value: 'A' });
     expect(judged(livingMemberDropped(), [crashes('A'), gives]).outcome).toBe('holds');
     expect(judged(livingMemberDropped(), [gives]).sentence).toBe(
-      'The Master gave up A at 0 ms, but it was alive.',
+      'The Master dropped A at 0 ms, but it was alive.',
     );
   });
 });

@@ -1,6 +1,6 @@
 /**
- * What must hold while a ring is resized. The Master says what it takes for true when it goes on to
- * the next phase, and the members what they do: a claim compares the two.
+ * Safety claims of a resize. The Master reports what it believes at each phase change, and the
+ * members report what they do. Each claim compares the two.
  */
 import type { Json } from '../../base/json.ts';
 import { timesWords } from '../../base/numbers-in-words.ts';
@@ -20,29 +20,33 @@ import { isBelief } from './beliefs.ts';
 import { jobNumber } from './messages.ts';
 
 export function stoppedBeforePhase2(): Claim {
-  return firstBreach(STOPPED_BEFORE_PHASE_2, 'Phase 2 began when all members had stopped', () => {
-    const shares = new Shares();
-    return {
-      looksAt: ['holds', 'releases', 'crash', 'believes'],
-      kept: () => shares,
-      see(event) {
-        shares.see(event);
-        if (!isBelief(event, 'the ring', 'has stopped')) return null;
-        const [atWork] = shares.held;
-        if (!atWork) return 'fine';
-        const sentence = `The Master began phase 2 while ${atWork[0]} was still at work.`;
-        return violated(sentence, [atWork[1].event, event.index]);
-      },
-    };
-  });
+  return firstBreach(
+    STOPPED_BEFORE_PHASE_2,
+    'Phase 2 started after all members had stopped',
+    () => {
+      const shares = new Shares();
+      return {
+        looksAt: ['holds', 'releases', 'crash', 'believes'],
+        kept: () => shares,
+        see(event) {
+          shares.see(event);
+          if (!isBelief(event, 'the ring', 'has stopped')) return null;
+          const [atWork] = shares.held;
+          if (!atWork) return 'fine';
+          const sentence = `The Master started phase 2 while ${atWork[0]} was still working.`;
+          return violated(sentence, [atWork[1].event, event.index]);
+        },
+      };
+    },
+  );
 }
 
 export function resumedMeetsUnsynchronised(): Claim {
   return firstBreach(
     RESUMED_MEETS_UNSYNCHRONISED,
-    'The Master let the ring go on when all members were synchronised',
+    'The Master resumed the ring after all members were synchronised',
     () => {
-      /** Members that stand still, and since when they have not said that they are synchronised. */
+      /** Stopped members that have not yet reported being synchronised, with their stop event. */
       const behind = new Map<NodeId, number>();
       return {
         looksAt: ['believes', 'crash'],
@@ -54,7 +58,7 @@ export function resumedMeetsUnsynchronised(): Claim {
           if (!isBelief(event, 'the ring', 'is synchronised')) return null;
           const [late] = behind;
           if (!late) return 'fine';
-          const sentence = `The Master let the ring go on before ${late[0]} was synchronised.`;
+          const sentence = `The Master resumed the ring before ${late[0]} was synchronised.`;
           return violated(sentence, [late[1], event.index]);
         },
       };
@@ -63,8 +67,8 @@ export function resumedMeetsUnsynchronised(): Claim {
 }
 
 function sameListWords(times: number): string {
-  if (times === 1) return 'A member went to work by the same list as the others.';
-  return `Members went to work ${timesWords(times)}, always by the same list as the others.`;
+  if (times === 1) return 'A member started work with the same list as the others.';
+  return `Members started work ${timesWords(times)}, always with the same list as the others.`;
 }
 
 export function twoMemberListsAtWork(): Claim {
@@ -79,7 +83,7 @@ export function twoMemberListsAtWork(): Claim {
         const other = [...shares.held].find(([, { list }]) => list !== begun.list);
         if (!other) return 'fine';
         const [node, { list, event: since }] = other;
-        const lists = `${event.node} works by the list ${begun.list}, but ${node} by ${list}`;
+        const lists = `${event.node} uses the list ${begun.list}, but ${node} uses ${list}`;
         return violated(`${lists}.`, [since, event.index]);
       },
     };
@@ -87,42 +91,38 @@ export function twoMemberListsAtWork(): Claim {
 }
 
 export function syncToBelowDone(): Claim {
-  return firstBreach(
-    SYNC_TO_BELOW_DONE,
-    'The new list was for jobs only that had not been run',
-    () => {
-      let cut = 0;
-      let last = { job: 0, node: '', event: -1 };
-      return {
-        looksAt: ['executed', 'believes'],
-        kept: () => [cut, last.job],
-        see(event) {
-          const job = jobNumber(stated(event, 'executed')?.request);
-          if (last.job < job) last = { job, node: event.node, event: event.index };
-          const believes = stated(event, 'believes');
-          if (believes?.about === 'sync_to') cut = Number(believes.value);
-          if (!isBelief(event, 'the ring', 'is synchronised')) return null;
-          if (last.job <= cut) return 'fine';
-          const done = `${last.node} has run job ${last.job} already`;
-          const sentence = `The new list is for jobs after ${cut}, but ${done}.`;
-          return violated(sentence, [last.event, event.index]);
-        },
-      };
-    },
-  );
+  return firstBreach(SYNC_TO_BELOW_DONE, 'The new list covered only jobs that had not run', () => {
+    let cut = 0;
+    let last = { job: 0, node: '', event: -1 };
+    return {
+      looksAt: ['executed', 'believes'],
+      kept: () => [cut, last.job],
+      see(event) {
+        const job = jobNumber(stated(event, 'executed')?.request);
+        if (last.job < job) last = { job, node: event.node, event: event.index };
+        const believes = stated(event, 'believes');
+        if (believes?.about === 'sync_to') cut = Number(believes.value);
+        if (!isBelief(event, 'the ring', 'is synchronised')) return null;
+        if (last.job <= cut) return 'fine';
+        const done = `${last.node} has already run job ${last.job}`;
+        const sentence = `The new list applies after job ${cut}, but ${done}.`;
+        return violated(sentence, [last.event, event.index]);
+      },
+    };
+  });
 }
 
 interface Share {
-  /** The list, as its members' names. */
+  /** The member names, separated by spaces. */
   readonly list: string;
   readonly event: number;
 }
 
-/** Who works, and by which list. */
+/** Tracks the working members and the list that each uses. */
 class Shares {
   readonly held = new Map<NodeId, Share>();
 
-  /** Returns the share of a member that goes to work with this event. */
+  /** Returns the member's entry if it starts work with this event. */
   see(event: TraceEvent): Share | null {
     if (event.kind === 'crash' || stated(event, 'releases')) this.held.delete(event.node);
     const taken = stated(event, 'holds');

@@ -1,4 +1,4 @@
-/** Who owns which job, and what a resize costs. */
+/** Job ownership and the cost of a resize. */
 import { describe, expect, it } from 'vitest';
 import { ownerOf, TWELVE_HOURS, type Dial } from './clock.ts';
 import { jobNumber } from './messages.ts';
@@ -8,7 +8,7 @@ const JOBS = Array.from({ length: 24 }, (_, place) => place + 1);
 const THREE = ['A', 'B', 'C'];
 const FOUR = ['A', 'B', 'C', 'D'];
 
-describe('a job belongs to the first member at its hour or after it', () => {
+describe('a job belongs to the first member at or after its hour', () => {
   it.each([
     ['A', THREE, [2, 7, 9, 12, 14, 19, 21, 24]],
     ['B', THREE, [3, 5, 8, 10, 15, 17, 20, 22]],
@@ -21,7 +21,7 @@ describe('a job belongs to the first member at its hour or after it', () => {
     expect(JOBS.filter((job) => ownerOf(job, members, TWELVE_HOURS) === member)).toEqual(jobs);
   });
 
-  it('so that few change their owner: a remainder would move most of them', () => {
+  it('few jobs change owner, whereas modulo assignment would move most', () => {
     const moved = JOBS.filter(
       (job) => ownerOf(job, THREE, TWELVE_HOURS) !== ownerOf(job, FOUR, TWELVE_HOURS),
     );
@@ -30,7 +30,7 @@ describe('a job belongs to the first member at its hour or after it', () => {
     expect(JOBS.filter((job) => THREE[job % 3] === FOUR[job % 4])).toEqual(stay);
   });
 
-  it('on a large clock, too, and one alone has them all', () => {
+  it('also on a large clock, and a sole member owns all jobs', () => {
     const members = Array.from({ length: 50 }, (_, place) => `M${place + 1}`);
     const places = Object.fromEntries(members.map((name, place) => [name, 12 * (place + 1)]));
     const large: Dial = { hours: 601, step: 5, places };
@@ -48,7 +48,7 @@ describe.each([
 ] as const)('%s, cut at the %s', (change, cut, syncTo, twice, stood) => {
   const watched = resized(change, { cut });
 
-  it('shares out jobs by the old list up to the cut, later ones by the new', () => {
+  it('assigns jobs by the old list up to the cut, and later jobs by the new', () => {
     const cuts = watched.events.filter(
       ({ node, type, text }) =>
         node === 'Master' && type === 'believes' && text.includes('sync_to'),
@@ -57,7 +57,7 @@ describe.each([
     expect(ranBy(watched)).toEqual(RAN[`${change} ${cut}`]);
   });
 
-  it('runs some jobs twice, or stands still for longer', () => {
+  it('either runs some jobs twice or stays stopped for longer', () => {
     const times = timesRun(watched.events, 24);
     expect(JOBS.filter((job) => times[job - 1] !== 1)).toEqual(twice);
     expect(standstill(watched, change) / 1000).toBe(stood);
@@ -83,7 +83,7 @@ function ranBy({ events }: Resized): Record<string, number[]> {
   return ran;
 }
 
-/** From stop to release, all members together that work before and after. */
+/** Returns the total time from stop to resume of the members that are in both lists. */
 function standstill({ events }: Resized, change: Change): number {
   const { members, to } = CHANGES[change];
   const stay = members.filter((member) => (to as readonly string[]).includes(member));

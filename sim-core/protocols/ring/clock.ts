@@ -1,29 +1,30 @@
 /**
- * Who runs which job: places on a clock. Our reading, since the document has "job id" and
- * "members", and no rule that joins them. A job belongs to the first member at its hour or after
- * it, so the list of members alone decides, and a newcomer takes jobs from one other member.
+ * Job assignment by position on a clock face. This is our interpretation: the document has "job id"
+ * and "members", but no rule that connects them. A job belongs to the first member at or after its
+ * hour. The member list alone therefore determines the owner, and a new member takes jobs from only
+ * one other member.
  *
  *                12 A      job 1 is at hour 5, job 2 at 10, job 3 at 3 ...
- *           10 D  
+ *           10 D
  *                          A B C     owns 9-12, 1-4, 5-8
- *          8 C     B 4     A B C D   owns 11-12, 1-4, 5-8, 9-10: only A gives
+ *          8 C     B 4     A B C D   owns 11-12, 1-4, 5-8, 9-10: only A loses jobs
  */
 import type { NodeId } from '../../base/names.ts';
 
 export type Clock = {
   readonly hours: number;
-  /** Job `j` is at hour `step * j mod hours`, and 0 is the last hour. */
+  /** Job `j` is at hour `step * j mod hours`, where 0 means the last hour. */
   readonly step: number;
-  /** The last job that there is: they are numbered from 1. */
+  /** Number of jobs. Jobs are numbered from 1. */
   readonly jobs: number;
-  /** The hour of each member, in the list or not. */
+  /** The hour of each member, whether or not it is in the list. */
   readonly places: { readonly [member: NodeId]: number };
 };
 
-/** The clock as it hangs there, however many jobs there are. */
+/** The clock's layout, without the number of jobs. */
 export type Dial = Omit<Clock, 'jobs'>;
 
-/** The clock of the lessons. */
+/** The clock that the lessons use. */
 export const TWELVE_HOURS: Dial = {
   hours: 12,
   step: 5,
@@ -35,14 +36,16 @@ function hourOf(job: number, { hours, step }: Dial): number {
   return hour === 0 ? hours : hour;
 }
 
-/** Null if there are no members. */
+/** Returns the owner of a job, or null if there are no members. */
 export function ownerOf(job: number, members: readonly NodeId[], clock: Dial): NodeId | null {
   return (
     members.find((member) => isIn(hoursOf(member, members, clock), hourOf(job, clock))) ?? null
   );
 }
 
-/** From the hour after the member before it to its own; `after` is its own where it is alone. */
+/**
+ * The hours after the previous member's, up to a member's own. They are equal for a sole member.
+ */
 export interface Hours {
   readonly after: number;
   readonly upTo: number;
@@ -59,14 +62,14 @@ export function hoursOf(member: NodeId, members: readonly NodeId[], { places }: 
   return { after: before < 0 ? last : before, upTo };
 }
 
-/** The next job after this one that is in these hours; 0 if there is none. */
+/** Returns the first job after `after` that falls in these hours, or 0 if there is none. */
 export function nextIn(hours: Hours, after: number, clock: Clock): number {
   for (let job = after + 1; job <= clock.jobs; job++)
     if (isIn(hours, hourOf(job, clock))) return job;
   return 0;
 }
 
-/** Who has other hours in one list than in the other: they alone give jobs, or take them. */
+/** Returns the members whose hours differ between two lists. Only they lose or gain jobs. */
 export function whoseHoursChange(
   from: readonly NodeId[],
   to: readonly NodeId[],
@@ -79,7 +82,7 @@ export function whoseHoursChange(
   });
 }
 
-/** Hours go round: from 10 to 4 is 11, 12, 1, 2, 3, 4. */
+/** Hours wrap around: the range from 10 to 4 is 11, 12, 1, 2, 3, 4. */
 function isIn({ after, upTo }: Hours, hour: number): boolean {
   if (after < upTo) return after < hour && hour <= upTo;
   return after < hour || hour <= upTo;

@@ -1,4 +1,4 @@
-/** Whether the ring outlives a fault: who is taken for dead, who commands, what is on record. */
+/** Fault-tolerance claims: false suspicions, competing Masters and recorded results. */
 import { eachOf } from '../../base/numbers-in-words.ts';
 import { timeWords, type Instant } from '../../base/time.ts';
 import { violated, type Claim } from '../../checkers/claim.ts';
@@ -20,13 +20,13 @@ import { jobName } from './messages.ts';
 import { resultsRecorded } from './results.ts';
 
 export function twoMasters(): Claim {
-  return firstBreach(TWO_MASTERS, 'A Master took over, alone or with a higher number', () => {
+  return firstBreach(TWO_MASTERS, 'A Master took over alone or with a higher term', () => {
     const acting = new Map<string, { readonly term: number; readonly event: number }>();
     return {
       looksAt: ['leads', 'resigns', 'crash'],
       kept: () => byKey(acting, ({ term }) => term),
       see(event) {
-        // The record's own leaders are none of the ring.
+        // Ignore the Raft leaders of the record servers.
         if (event.kind !== 'crash' && event.part !== 'master') return null;
         if (event.kind === 'crash' || stated(event, 'resigns')) acting.delete(event.node);
         const leads = stated(event, 'leads');
@@ -42,11 +42,11 @@ export function twoMasters(): Claim {
   });
 }
 
-/** @param record what Raft replicates; null where the record is on one server */
+/** @param record the state machine that Raft replicates, or null for a single server */
 export function resultRecordedTwice(record: StateMachine | null): Claim {
   return firstBreach(
     RESULT_RECORDED_TWICE,
-    (times) => `${eachOf(times, 'result', 'the only one of its job')}.`,
+    (times) => `${eachOf(times, 'result', 'the only one for its job')}.`,
     () => {
       const recorded = resultsRecorded(record);
       const first = new Map<number, { readonly member: string; readonly event: number }>();
@@ -69,7 +69,7 @@ export function resultRecordedTwice(record: StateMachine | null): Claim {
   );
 }
 
-/** A client that asks again means the same job: its request has the same name. */
+/** A client's retry has the same request id, which identifies the job. */
 export function handedInOnceRunTwice(): Claim {
   return firstBreach(HANDED_IN_ONCE_RUN_TWICE, 'A client’s job was run under one number', () => {
     const requests = new Map<string, string>();
@@ -94,7 +94,7 @@ export function handedInOnceRunTwice(): Claim {
 }
 
 export function livingMemberDropped(): Claim {
-  return firstBreach(LIVING_MEMBER_DROPPED, 'The Master gave up a member that was dead', () => {
+  return firstBreach(LIVING_MEMBER_DROPPED, 'The Master dropped a member that had crashed', () => {
     const suspected = suspicions();
     return {
       looksAt: suspected.looksAt,
@@ -104,7 +104,7 @@ export function livingMemberDropped(): Claim {
         if (!found) return null;
         if (!found.lives) return 'fine';
         const { member, at } = found;
-        return violated(`The Master gave up ${member} at ${timeWords(at)}, but it was alive.`, [
+        return violated(`The Master dropped ${member} at ${timeWords(at)}, but it was alive.`, [
           event.index,
         ]);
       },
@@ -112,7 +112,7 @@ export function livingMemberDropped(): Claim {
   });
 }
 
-/** @param member one that dies */
+/** @param member the member that crashes */
 export function timeToDetect(member: string): Measure {
   return howLong(
     TIME_TO_DETECT,
@@ -137,7 +137,7 @@ export function falseSuspicions(): Measure {
   };
 }
 
-/** A member that the Master gives up with this event, and whether it lives. */
+/** Observer that returns the member that the Master drops in an event, and whether it is alive. */
 function suspicions(): Look<{
   readonly member: string;
   readonly at: Instant;

@@ -1,6 +1,6 @@
 /**
- * The MasterServer's ring resize: a Master, and members that run jobs. As the document describes
- * it; what differs is an option, and off unless asked for.
+ * Ring resize protocol of the MasterServer: a Master and members that run jobs. It follows the
+ * document by default, and every deviation is an option.
  */
 import type { Range } from '../../base/integers.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -20,26 +20,26 @@ export { ringRecord } from './record.ts';
 export { TWELVE_HOURS } from './clock.ts';
 
 export interface RingOptions extends AsWritten {
-  /** Where members stand. Usual: the clock of twelve hours. */
+  /** Member positions. Defaults to the twelve-hour clock. */
   readonly clock?: Dial;
-  /** Ready from the start, numbered from 1. */
+  /** Number of jobs that exist at the start, numbered from 1. */
   readonly jobs: number;
-  /** In force at the start. */
+  /** The initial member list. */
   readonly members: readonly NodeId[];
-  /** What the ring is to be, and when the operator says so. */
+  /** The target member list, and the time at which the operator requests it. */
   readonly to: readonly NodeId[];
   readonly resize: Range;
-  /** How long each member takes for a job. Who is not named here is no node of the run. */
+  /** Time that each member takes per job. Only the members named here become nodes. */
   readonly work: { readonly [member: NodeId]: Range };
-  /** When a member begins to listen. Usual: it has from the start. */
+  /** Time at which a member subscribes. By default it is subscribed from the start. */
   readonly listens?: { readonly [member: NodeId]: Range };
-  /** Members with a thread for SYNC and one for jobs (`threaded.ts`). Usual: each has one. */
+  /** Members with separate threads for SYNC and jobs (`threaded.ts`). The default is one thread. */
   readonly threaded?: { readonly [member: NodeId]: Threaded };
-  /** The repaired ring (`repaired.ts`), and not the one that is written. */
+  /** Selects the repaired ring (`repaired.ts`) instead of the original. */
   readonly repairs?: Repairs;
 }
 
-/** The Master, called so, and its members; of a repaired ring also deputies and the record. */
+/** Creates the Master and its members. A repaired ring also gets standbys and record servers. */
 export function ring(options: RingOptions): readonly NodeSpec[] {
   const { work, members, to, resize, listens = {}, repairs } = options;
   const clock: Clock = { ...(options.clock ?? TWELVE_HOURS), jobs: options.jobs };
@@ -65,14 +65,14 @@ export function ring(options: RingOptions): readonly NodeSpec[] {
 }
 
 export interface RingClient {
-  /** Where jobs are handed in. Usual: at the Master. */
+  /** Servers to submit jobs to. Defaults to the Master. */
   readonly record?: readonly NodeId[];
   readonly program: Part;
 }
 
 /**
- * A client, as patient as the guide's Lazy Pirate: it waits 2.5 s for an answer, and asks three
- * times. Each job that it hands in has a key of its own.
+ * Creates a client that retries like the ZeroMQ guide's Lazy Pirate: a 2.5 s timeout and three
+ * attempts. Each submitted job has its own key.
  */
 export function ringClient(name: NodeId, { record = [MASTER], program }: RingClient): NodeSpec {
   const part = record.length === 1 ? 'record' : 'raft';
@@ -81,7 +81,7 @@ export function ringClient(name: NodeId, { record = [MASTER], program }: RingCli
   return defineNode(name, 'clients', [program, library]);
 }
 
-/** How long a member works on a job, and when it subscribes. */
+/** Sets a member's job duration and subscription time. */
 function lasting(work: Range, subscribe: Range = { low: 0, high: 0 }) {
   return (part: Part): Part =>
     part.name === 'member'

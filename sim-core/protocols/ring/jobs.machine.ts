@@ -1,6 +1,6 @@
 /**
- * The thread of a member that runs its jobs, where another one reads SYNC. While it works on a job
- * it holds the read lock of the list of members. It may read the list again in the middle.
+ * Job thread of a two-threaded member. It holds the read lock on the member list while it runs a
+ * job, and may read the list again partway through.
  *
  *   resting --> locking --acquired--> working --first part--> lockingAgain --acquired--> asking
  *      ^                                 |                                                    |
@@ -15,7 +15,7 @@ import type { Member, MemberStart } from './member-rules.ts';
 
 type Jobs = Member & { readonly readsAgain: boolean };
 
-/** From the thread that reads SYNC: it has the write lock. */
+/** Call from the SYNC thread, which holds the write lock. */
 interface Install {
   readonly type: 'install';
   readonly members: Member['members'];
@@ -47,7 +47,7 @@ export const jobsChart = createMachine({
         first: [{ guard: when(readsAgain), target: 'lockingAgain' }, { target: 'finishing' }],
       },
     },
-    // Who has the follow-up job?
+    // Looks up the owner of the follow-up job.
     lockingAgain: { ...acquires, meta: { awaits: isResultOrList }, on: { result: 'asking' } },
     asking: { ...releases, on: { result: 'finishing' } },
     finishing: {
@@ -74,7 +74,7 @@ function finished({ done }: Jobs): PartCall {
   return { part: 'member', type: 'finished', payload: { job: done } };
 }
 
-/** It has no job in hand: it would have the read lock. */
+/** No job is running, because a running job would hold the read lock. */
 function install(jobs: Jobs, { members: next, syncTo }: Install): Partial<Jobs> {
   return rules.install({ ...jobs, next, syncTo });
 }

@@ -1,4 +1,4 @@
-/** A resize ends as another model of the same rules says, whatever befalls it. */
+/** Known-answer tests. Under each fault, a resize ends as it does in an independent model. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import type { RingOptions } from './index.ts';
@@ -28,8 +28,8 @@ describe.each(rowsOf(STALE_ANSWERS, Object.keys(PROTOCOLS)))(
   '$fault, $change',
   ({ fault, change, answers }) => {
     it.each(answers)('$protocol: $ends', ({ protocol, ends }) => {
-      // After 200 ms sharp A would read SYNC 1 at the very moment at which it finishes job 12, and
-      // the answer depends on which comes first. Here the job does, as in the other model.
+      // After exactly 200 ms, A would read SYNC 1 at the moment it finishes job 12, and the outcome
+      // would depend on the order. Here the job finishes first, as in the other model.
       const isLate = fault.endsWith('late') && protocol === 'gives-up';
       const later = isLate ? { givesUp: { after: ms(1000), again: ms(203) } } : {};
       expect(endOf(fault, change, { ...PROTOCOLS[protocol], ...later })).toBe(ends);

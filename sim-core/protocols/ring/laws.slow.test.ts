@@ -1,4 +1,4 @@
-/** One or two faults of any kind, in many runs: what a repaired ring keeps to all the same. */
+/** Property tests of the repaired ring, over many runs with one or two random faults. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';
@@ -8,19 +8,19 @@ import { problemsOf } from './testing/laws.ts';
 import { outcomeOf, resized } from './testing/outcome.ts';
 import { randomRun } from './testing/random-faults.ts';
 
-/** Thousands were tried when this was written. */
+/** Thousands of runs were tried when this test was written. */
 const RUNS = 60;
 
 describe(`over ${RUNS} runs with one or two faults`, () => {
   it.each([0, 1, 2, 3, 4, 5])(
-    'no job is lost, no result twice, one list at work: part %i',
+    'loses no job, records no result twice and uses one list: part %i',
     (part) => {
       const seeds = Array.from({ length: RUNS / 6 }, (_, n) => 1 + part + 6 * n);
       expect(seeds.flatMap((seed) => problemsIn(seed, {}))).toEqual([]);
     },
   );
 
-  it('two lists are at work sooner or later if members have no lease', () => {
+  it('eventually uses two lists at once if members have no lease', () => {
     const found = () => {
       for (let seed = 1; seed <= RUNS; seed++) {
         const [problem] = problemsIn(seed, { lease: null });
@@ -28,7 +28,7 @@ describe(`over ${RUNS} runs with one or two faults`, () => {
       }
       return 'nothing';
     };
-    expect(found()).toMatch(/works by the list/);
+    expect(found()).toMatch(/uses the list/);
   });
 });
 
@@ -39,14 +39,17 @@ function problemsIn(seed: number, less: RingOptions['repairs']): string[] {
   return found.map((problem) => `seed ${seed}, ${run.words}: ${problem}`);
 }
 
-/** For four seconds, and both work on: A by the old list. Found with another model, as above. */
-describe('a wall between the Master and A, and none between A and the record', () => {
+/**
+ * The partition lasts four seconds, and both sides keep working, A with the old list. The expected
+ * values come from an independent model.
+ */
+describe('A is partitioned from the Master but not from the record', () => {
   it.each([
     [{ refuses: false, lease: null }, 'twice 24 26 31 33 36 38 43 45', true],
     [{ lease: null }, 'twice 24', false],
     [{}, '', false],
   ])('with %o', (less, twice, hasTwoLists) => {
-    // A second after the last answer, to the moment: what A has in hand then is the point.
+    // Drop A exactly one second after its last reply. The result depends on A's job at that moment.
     const repairs = { ...less, check: ms(100), checks: 11 };
     const script = [at(ms(450), partition(['A'], [MASTER])), at(ms(4450), heal())];
     const run = resized('3 to 4', { jobs: 48, repairs }, { script, ends: ms(14_000) });

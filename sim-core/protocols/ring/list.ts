@@ -1,2 +1,2 @@
-/** What the lock of a member’s list is called, as a part and in facts. */
+/** Name of the lock on a member’s list, as a part and in facts. */
 export const LIST = 'list';

@@ -1,4 +1,4 @@
-/** The words of claims and measures about a lock in a ring; judged in `lock-claims.ts`. */
+/** Descriptions of the claims and measures in `lock-claims.ts`. */
 import type { ClaimWords } from '../../checkers/claim.ts';
 import type { MeasureWords } from '../../checkers/measure.ts';
 
@@ -11,7 +11,7 @@ export const DEADLOCK: ClaimWords = {
 
 export const RESIZE_WAITS: MeasureWords = {
   name: 'resize-waits',
-  title: 'The new list waited for the lock for',
+  title: 'Time that the new list waited for the lock',
   unit: 'µs',
-  otherwise: 'for ever',
+  otherwise: 'forever',
 };

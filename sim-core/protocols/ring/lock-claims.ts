@@ -1,4 +1,4 @@
-/** What a lock does to a ring: claims and measures about a member with two threads. */
+/** Lock claims and measures for a member with two threads. */
 import type { Claim } from '../../checkers/claim.ts';
 import type { Measure } from '../../checkers/measure.ts';
 import { stated } from '../../checkers/stated.ts';
@@ -10,7 +10,7 @@ export function deadlock(): Claim {
   return deadlockFree(DEADLOCK);
 }
 
-/** From asking for the write lock to having it; null if it never has it. */
+/** Time from requesting the write lock to acquiring it, or null if it is never acquired. */
 export function resizeWaits(): Measure {
   return {
     ...RESIZE_WAITS,

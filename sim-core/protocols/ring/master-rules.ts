@@ -1,6 +1,5 @@
 /**
- * What the MasterServer does, phase by phase, as the document describes it; and what its variants
- * do differently, each as a rule of its own.
+ * Master rules, phase by phase, as the document describes them. Each variant is a separate rule.
  */
 import { address, type NodeId } from '../../base/names.ts';
 import type { Outgoing } from '../../kernel/effects.ts';
@@ -21,53 +20,55 @@ export type Master = {
   readonly self: NodeId;
   readonly clock: Clock;
   readonly phase: Phase;
-  /** The number of this round; 0 where rounds have none. */
+  /** The round number, or 0 if rounds are not numbered. */
   readonly epoch: number;
-  /** The list in force. */
+  /** The current member list. */
   readonly members: readonly NodeId[];
-  /** The new list, while the ring is resized. */
+  /** The new list during a resize. */
   readonly next: readonly NodeId[] | null;
-  /** The cut: jobs up to it are shared out by the old list, later ones by the new. */
+  /** The cut. The old list assigns the jobs up to it, and the new list assigns later jobs. */
   readonly syncTo: number;
-  /** The foremost `current_job` so far, or the hindmost if it cuts at the least. */
+  /** The highest `current_job` reported so far, or the lowest if `cut` is `least`. */
   readonly reached: number | null;
-  /** Who has answered in this phase. */
+  /** Members that have replied in this phase. */
   readonly heard: readonly NodeId[];
   readonly subscribers: readonly NodeId[];
-  /** The other Master, if there is a standby; and whether this is the standby. */
+  /** The other Master, if there is a standby, and whether this node is the standby. */
   readonly other: NodeId | null;
   readonly standsBy: boolean;
-  /** The operator has told the standby to resize the ring. */
+  /** True if the operator has asked the standby to resize the ring. */
   readonly told: boolean;
 };
 
-/** What the variants do differently. */
+/** Settings that distinguish the variants. */
 export interface MasterSettings {
-  /** What the ring is to be. */
+  /** The target member list. */
   readonly to: readonly NodeId[];
-  /** Phases in which it waits until all have answered. */
+  /** Phases in which the Master waits for all replies. */
   readonly waitsIn: readonly Phase[];
-  /** It counts each name once, and answers to this phase only; or whatever comes. */
+  /**
+   * `names` counts each member once, and only replies to this phase. `anything` counts all replies.
+   */
   readonly counts: 'names' | 'anything';
-  /** Each round has a number, and an answer to another one does not count. */
+  /** True if rounds are numbered and replies from other rounds are ignored. */
   readonly numbersRounds: boolean;
-  /** Where it cuts: at the last job that any has done, or at the last that all have. */
+  /** Position of the cut: the last job that any member has completed, or that all have passed. */
   readonly cut: 'most' | 'least';
-  /** Who has to stand still: all members, or those that give jobs or take them. */
+  /** Members that must stop: all, or only those that lose or gain jobs. */
   readonly stops: 'all' | 'those concerned';
-  /** After some time without all answers it releases all, and begins again later. */
+  /** True if the Master times out, resumes all members and retries later. */
   readonly givesUp: boolean;
-  /** It begins when all that are to take part have subscribed, or at once. */
+  /** True if the resize starts only when all participants have subscribed. */
   readonly gathers: boolean;
-  /** While it resizes the ring, its one thread takes nothing else. */
+  /** True if the Master's single thread handles nothing else during a resize. */
   readonly hasOneThread: boolean;
-  /** There is another Master, which takes over when it hears nothing. */
+  /** True if a second Master takes over when heartbeats stop. */
   readonly standby: boolean;
 }
 
 type Answer = Delivered<MemberSync>;
 
-/** What it knows at the start. */
+/** Initial state. */
 export type MasterStart = Pick<Master, 'clock' | 'members' | 'subscribers' | 'other' | 'standsBy'>;
 
 export function initialMaster(self: NodeId, start: MasterStart): Master {
@@ -90,7 +91,10 @@ export function unsubscribe(
 }
 
 export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSettings) {
-  /** Old members and new ones: who leaves has to finish its part, who comes stands still. */
+  /**
+   * Includes old and new members: a leaving member must finish its jobs, and a joining one must
+   * stop.
+   */
   function concerned({ members, next, clock }: Master): readonly NodeId[] {
     if (next === null) return members;
     if (stops === 'those concerned') return whoseHoursChange(members, next, clock);
@@ -124,7 +128,7 @@ export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSet
       const counted = { heard: [...heard, from] };
       const { current_job: job } = data;
       if (master.phase !== 1 || job === undefined) return counted;
-      // A newcomer has done nothing, and that holds up no member.
+      // A new member has run no jobs, so it must not lower the cut.
       if (cut === 'least' && !members.includes(from)) return counted;
       const outermost = cut === 'most' ? Math.max : Math.min;
       return { ...counted, reached: reached === null ? job : outermost(reached, job) };
@@ -151,7 +155,7 @@ export function masterRules({ to, counts, numbersRounds, cut, stops }: MasterSet
       return { phase: 3, heard: [] };
     },
 
-    /** Who did not stand still hears of the new list only now. */
+    /** Members that were not stopped receive the new list only now. */
     resume(master: Master): readonly Outgoing[] {
       const stood = concerned(master);
       const others = union(master.members, master.next ?? []).filter((one) => !stood.includes(one));
@@ -171,7 +175,7 @@ export function end({ next, members }: Master): Partial<Master> {
   return { phase: 0, members: next ?? members, next: null };
 }
 
-// What the Master takes for true when it goes on to the next phase.
+// Beliefs that the Master reports at each phase change.
 
 export function hasStopped(): Fact {
   return { fact: 'believes', about: 'the ring', value: 'has stopped' };
@@ -195,7 +199,7 @@ export function learnOf({ clock }: Master, { jobs }: Submitted): Partial<Master>
   return { clock: { ...clock, jobs } };
 }
 
-/** All hear of it, and one of them owns it. */
+/** Announces a job to all members, one of which owns it. */
 export function announce({ subscribers, clock }: Master): readonly Outgoing[] {
   return subscribers.map((member) => ({
     to: address(member, 'member'),
@@ -205,12 +209,12 @@ export function announce({ subscribers, clock }: Master): readonly Outgoing[] {
   }));
 }
 
-/** A thread that is busy with the round takes all that comes for this part, and no other. */
+/** During a round, the thread accepts all inputs for this part and none for other parts. */
 export function isForTheMaster(): boolean {
   return true;
 }
 
-// A plain standby.
+// Simple standby.
 
 export function isStandby({ standsBy }: Master): boolean {
   return standsBy;
@@ -230,7 +234,7 @@ export function mustResize({ told }: Master): boolean {
   return told;
 }
 
-/** Neither has a number that the other has not. */
+/** Both Masters use the same term, so members cannot tell them apart. */
 export function leads(): Fact {
   return { fact: 'leads', term: 1 };
 }
@@ -239,7 +243,7 @@ function newList({ syncTo, next }: Master): Pick<MasterSync, 'phase' | 'data'> {
   return { phase: 2, data: { sync_to: syncTo, members: next ?? [] } };
 }
 
-/** Only subscribers hear of it, and it is not told who they are. */
+/** Only subscribers receive the message, and the Master is not told who missed it. */
 function publish(
   { self, epoch, subscribers }: Master,
   to: readonly NodeId[],

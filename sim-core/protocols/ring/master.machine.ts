@@ -1,13 +1,14 @@
 /**
- * The MasterServer's ring resize, as the document describes it. The chart says when, and
- * `master-rules.ts` what.
+ * Master state machine for the ring resize, as the document describes it. The rules are in
+ * `master-rules.ts`.
  *
- *              resize             all have answered           all            all
+ *              resize             all have replied            all            all
  *     normal ---------> stopping ------------------> cutting ------> releasing ------> normal
  *     phase 0           phase 1                      phase 2         phase 3
  *
  * "The way it is configured right now, it waits for all the members to respond before advancing
- * phases." It waits for ever, unless it gives up: then it releases all, and begins again later.
+ * phases." The Master waits forever unless it has a timeout. On a timeout, it resumes all members
+ * and retries later.
  */
 import { chartOf, clearTimer, fact, send, setTimer, update, when } from '../../kernel/chart.ts';
 import type { PartInput } from '../../kernel/part.ts';
@@ -76,7 +77,7 @@ export function masterChart(settings: MasterSettings, start: MasterStart) {
       },
       standby: standingBy,
       normal: { on: { resize: gathers ? 'gathering' : 'stopping' } },
-      // "Counted, but not listening": it begins when all have subscribed.
+      // "Counted, but not listening": the resize starts when all members have subscribed.
       gathering: { always: { guard: when(rules.doAllListen), target: 'stopping' } },
       stopping: {
         ...round(settings),
@@ -106,7 +107,7 @@ export function masterChart(settings: MasterSettings, start: MasterStart) {
   });
 }
 
-/** In each phase it counts answers, and may have no thread for anything else. */
+/** In each phase the Master counts replies. With one thread, it handles nothing else. */
 function round(settings: MasterSettings) {
   const rules = masterRules(settings);
   return {
@@ -121,7 +122,7 @@ function round(settings: MasterSettings) {
 const sayAlive = [send(alive), setTimer(() => ALIVE)];
 const awaitSilence = setTimer(() => SILENCE);
 
-/** A plain standby takes silence for death. What the other has done it does again, to be sure. */
+/** A simple standby treats silence as a crash. It repeats the other Master's resize to be safe. */
 const standingBy = createStateConfig({
   entry: awaitSilence,
   on: {

@@ -1,7 +1,4 @@
-/**
- * What a member does in each phase, in the order of the document's diagram; and before them how it
- * comes from job to job.
- */
+/** Member rules: job processing first, then each phase in the order of the document's diagram. */
 import { address, type NodeId } from '../../base/names.ts';
 import type { Outgoing, Payload } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
@@ -18,33 +15,33 @@ import {
 export type Member = {
   readonly self: NodeId;
   readonly clock: Clock;
-  /** To whom it subscribes. */
+  /** The Masters that the member subscribes to. */
   readonly masters: readonly NodeId[];
-  /** It has subscribed: until then it hears no SYNC. */
+  /** True once the member has subscribed. Until then it receives no SYNC. */
   readonly listens: boolean;
-  /** The one that it answers: the sender of the last SYNC. */
+  /** The Master to reply to, which is the sender of the last SYNC. */
   readonly master: NodeId;
-  /** The number of that SYNC's round, if it had one. */
+  /** The round number of that SYNC, if it had one. */
   readonly epoch?: number;
-  /** Of the resize that it takes part in; 0 if none. */
+  /** Phase of the current resize, or 0 if there is none. */
   readonly phase: Phase;
-  /** The list by which it works. */
+  /** The member list in use. */
   readonly members: readonly NodeId[];
-  /** The new list, as long as it is not in force here. */
+  /** The new list, until it is installed. */
   readonly next: readonly NodeId[] | null;
-  /** In hand; 0 if none. */
+  /** The current job, or 0 if there is none. */
   readonly job: number;
-  /** Its own after that; 0 if there is none. */
+  /** The member's next job, or 0 if there is none. */
   readonly upNext: number;
-  /** The last that it has finished, its `current_job`; 0 if none. */
+  /** The last finished job (`current_job`), or 0 if there is none. */
   readonly done: number;
-  /** The cut: jobs up to it are shared out by the old list, later ones by the new. */
+  /** The cut. The old list assigns the jobs up to it, and the new list assigns later jobs. */
   readonly syncTo: number;
-  /** What it has run by the list before this one. */
+  /** Jobs that the member ran under the previous list. */
   readonly ran: Ran;
 };
 
-/** What it knows at the start. */
+/** Initial state. */
 export type MemberStart = Pick<Member, 'clock' | 'members' | 'masters' | 'listens'>;
 
 export function initialMember(self: NodeId, start: MemberStart): Member {
@@ -71,7 +68,7 @@ export function isMaster({ masters }: Member, { peer }: { readonly peer: NodeId 
   return masters.includes(peer);
 }
 
-// From job to job.
+// Job processing.
 
 export function isMember({ self, members }: Member): boolean {
   return members.includes(self);
@@ -81,7 +78,7 @@ export function hasWork({ upNext }: Member): boolean {
   return upNext !== 0;
 }
 
-/** Takes up its next job. It begins when all that has arrived meanwhile is read. */
+/** Selects the next job, which starts once all pending messages are read. */
 export function takeUp(member: Member): Partial<Member> {
   const { upNext } = member;
   return { job: upNext, upNext: ownAfter(member, upNext) };
@@ -95,13 +92,15 @@ export function executed({ job }: Member): Fact {
   return { fact: 'executed', request: jobName(job) };
 }
 
-/** To the Master that it last heard of, once: whether it arrives is not asked. */
+/** Sends the result once, without acknowledgement, to the Master that was last heard from. */
 export function result({ job, master, masters }: Member): Outgoing {
   const to = address(master === '' ? (masters[0] ?? '') : master, 'record');
   return { to, type: 'RESULT', payload: { job }, request: jobName(job) };
 }
 
-/** Its next own job after this one, and none that it has run by its last list. */
+/**
+ * Returns the member's first job after `after`, skipping jobs that it ran under its previous list.
+ */
 export function ownAfter({ self, clock, members, ran }: Member, after: number): number {
   if (!members.includes(self)) return 0;
   const hours = hoursOf(self, members, clock);
@@ -111,7 +110,7 @@ export function ownAfter({ self, clock, members, ran }: Member, after: number): 
   }
 }
 
-/** There are jobs up to this one. */
+/** Records that jobs up to this number exist. */
 export function learnOf(member: Member, jobs: number): Partial<Pick<Member, 'clock' | 'upNext'>> {
   if (jobs <= member.clock.jobs) return {};
   const clock = { ...member.clock, jobs };
@@ -124,7 +123,7 @@ export function heedJob(member: Member, { job }: NewJob): Partial<Member> {
   return learnOf(member, job);
 }
 
-// Phase 1: it stops, and says how far it is.
+// Phase 1: the member stops and reports its progress.
 
 export function begins(_member: Member, { phase }: MasterSync): boolean {
   return phase === 1;
@@ -134,7 +133,7 @@ export function stop(member: Member, { name, epoch = 0 }: MasterSync): Partial<M
   return { ...putBack(member), master: name, ...numbered(epoch), phase: 1 };
 }
 
-/** A job that it has taken up and not begun. */
+/** Requeues a job that was selected but not started. */
 function putBack({ job }: Member): Partial<Member> {
   return job === 0 ? {} : { job: 0, upNext: job };
 }
@@ -143,7 +142,8 @@ export function currentJob(member: Member): Outgoing {
   return answer(member, { current_job: member.done });
 }
 
-// Phase 2: it finishes its own jobs up to the cut by the old list, and takes the new one.
+// Phase 2: the member finishes its jobs up to the cut under the old list, then installs the new
+// one.
 
 export function synchronises(_member: Member, { phase }: MasterSync): boolean {
   return phase === 2;
@@ -154,12 +154,12 @@ export function heedCut(member: Member, { name, epoch = 0, data }: MasterSync): 
   return { ...putBack(member), master: name, ...numbered(epoch), phase: 2, syncTo, next };
 }
 
-/** The work on a job is a timer of its own. */
+/** Work on a job is modelled as a timer. */
 export function isOwnWork(_member: Payload, { type }: { readonly type: string }): boolean {
   return type === 'work';
 }
 
-/** Before it has heeded the message. */
+/** Evaluated before the message is handled. */
 export function mustCatchUp(member: Member, message: MasterSync): boolean {
   return synchronises(member, message) && isBehind({ ...member, ...heedCut(member, message) });
 }
@@ -168,7 +168,7 @@ export function isBehind({ upNext, syncTo }: Pick<Member, 'upNext' | 'syncTo'>):
   return upNext !== 0 && upNext <= syncTo;
 }
 
-/** Own jobs by the old list that it ran beyond the cut are not run again. */
+/** Jobs beyond the cut that the member ran under the old list are not run again. */
 export function install(member: Member): Partial<Member> {
   const { members, next, done, syncTo } = member;
   if (next === null) return {};
@@ -180,7 +180,7 @@ export function ack(member: Member): Outgoing {
   return answer(member, { ack: 'ok' });
 }
 
-// Phase 3: it works on, if it is in the list.
+// Phase 3: the member resumes if it is in the list.
 
 export function heedRelease(member: Member, { name, epoch = 0 }: MasterSync): Partial<Member> {
   return { ...putBack(member), master: name, ...numbered(epoch), phase: 3 };
@@ -190,14 +190,14 @@ export function resume(): Partial<Member> {
   return { phase: 0 };
 }
 
-// What it says of itself.
+// Facts.
 
-/** A member that works has a share in its list; two lists at work are two rings. */
+/** A working member holds its list in shared mode. Two lists in use amount to two rings. */
 export function works(member: Member): Fact {
   return { fact: 'holds', ...shareIn(member) };
 }
 
-/** With the last of its jobs, or when it is told to. */
+/** Reported after the last job, or when the member is told to stop. */
 export function stops(member: Member): Fact {
   return { fact: 'releases', ...shareIn(member) };
 }
@@ -210,7 +210,7 @@ export function isSynchronised({ syncTo }: Member): Fact {
   return { fact: 'believes', about: 'sync_to', value: syncTo };
 }
 
-/** It takes this list for the ring's, whether or not it is in it. */
+/** The member accepts this list as the ring's, whether or not it is in the list. */
 export function goesOn({ members }: Member): readonly Fact[] {
   return [
     { fact: 'believes', about: 'members', value: members },

@@ -1,12 +1,12 @@
 /**
- * A member of the ring: it runs its jobs one at a time, and obeys the Master. It has one thread, so
- * it reads SYNC between two jobs, and phase 1 takes as long as the job in hand.
+ * Member state machine. A member runs its jobs one at a time and obeys the Master. It has one
+ * thread and reads SYNC between jobs, so phase 1 lasts as long as the current job.
  *
  *              SYNC 1             SYNC 2                caught up                SYNC 3
  *     working -------> stopped ---------> catchingUp -----------> synchronised -------> working
  *                                                                                       or out
  *
- * It obeys whatever SYNC comes, in any state: the document knows no other order than the right one.
+ * The member obeys any SYNC in any state, because the document assumes that they arrive in order.
  */
 import { chartOf, clearTimer, fact, send, setTimer, update, when } from '../../kernel/chart.ts';
 import type { Delivered, LinkChange, MasterSync, NewJob } from './messages.ts';
@@ -18,11 +18,11 @@ type Input = Delivered<MasterSync> | Delivered<NewJob> | Timers | LinkChange<'li
 
 const { createMachine, createStateConfig } = chartOf<Member, Input>()();
 
-/** The work is done when the thread has worked on this timer. It is set to no time. */
+/** A job is modelled as the service time of this timer, which has no delay. */
 const WORK = { name: 'work', key: '' } as const;
 const SUBSCRIBE = { name: 'subscribe', key: '' } as const;
 
-/** The next job, once all that has arrived meanwhile is read. */
+/** Starts the next job once all pending messages are read. */
 const begin = [update(rules.takeUp), setTimer(() => WORK)];
 const finish = [fact(rules.executed), send(rules.result), update(rules.finish)];
 const synchronised = [update(rules.install), fact(rules.isSynchronised), send(rules.ack)];
@@ -44,7 +44,7 @@ const working = createStateConfig({
   exit: [clearTimer(() => WORK), fact(rules.stops)],
 });
 
-/** It reads the next SYNC when it has obeyed this one. */
+/** The member reads the next SYNC only after it has caught up. */
 const catchingUp = createStateConfig({
   tags: 'blocking',
   meta: { awaits: rules.isOwnWork },
@@ -57,7 +57,7 @@ const catchingUp = createStateConfig({
   },
 });
 
-/** To its work, if it is in the list and has some. */
+/** Transitions back to work, if the member is in the list and has jobs. */
 const toWork = [
   { guard: when(rules.hasWork), target: 'working' },
   { guard: when(rules.isMember), target: 'idle' },

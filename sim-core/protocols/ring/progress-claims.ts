@@ -1,4 +1,6 @@
-/** Whether the ring gets on: who stands for ever, which jobs are never run, what it costs. */
+/**
+ * Progress claims and measures: members that never resume, jobs that never run, and time stopped.
+ */
 import { allOf } from '../../base/numbers-in-words.ts';
 import type { NodeId } from '../../base/names.ts';
 import { timeWords } from '../../base/time.ts';
@@ -25,8 +27,8 @@ import {
 import { jobNumber, MASTER } from './messages.ts';
 
 /**
- * What makes a standstill final, if anything does: a SYNC that was lost, or a death. A ring that
- * stands is told of from there, and not from where its members had stopped as they should.
+ * Tracks the faults that can make a stop permanent: a lost SYNC or a crash. The witness of a stuck
+ * ring includes that fault, because the stops themselves were correct.
  */
 class Blows {
   private readonly seen: number[] = [];
@@ -35,7 +37,7 @@ class Blows {
     if (kind === 'crash' || (kind === 'lose' && type === 'SYNC')) this.seen.push(index);
   }
 
-  /** The events that show a standstill. */
+  /** Returns the witness events for the given stopped members. */
   witnessOf(standing: readonly TraceEvent[]): readonly number[] {
     const stops = standing.map(({ index }) => index);
     const first = Math.min(...stops);
@@ -46,7 +48,7 @@ class Blows {
 
 const NONE_STOPPED = 'No member was told to stop.';
 
-/** One that died does not stand. */
+/** A crashed member does not count as stopped. */
 export function memberStandsForEver(): Claim {
   return {
     ...MEMBER_STANDS_FOR_EVER,
@@ -66,12 +68,12 @@ export function memberStandsForEver(): Claim {
           const standing = ring.whoBelieve('stands still');
           const [first] = standing;
           if (!first) {
-            const sentence = 'Every member that stopped went on again.';
+            const sentence = 'Every member that stopped later resumed.';
             return holds(stops === 0 ? NONE_STOPPED : sentence, stops);
           }
           const who = allOf(standing.map(({ node }) => node));
           const verb = standing.length === 1 ? 'has' : 'have';
-          const sentence = `${who} ${verb} stood still since ${timeWords(first.at)}.`;
+          const sentence = `${who} ${verb} been stopped since ${timeWords(first.at)}.`;
           const witness = blows.witnessOf(standing);
           return cut ? unknown(sentence, witness) : violated(sentence, witness, stops);
         },
@@ -80,7 +82,7 @@ export function memberStandsForEver(): Claim {
   };
 }
 
-/** Those that never had to stop are not asked. */
+/** Members that never had to stop are not considered. */
 export function ringStoppedForEver(): Claim {
   return {
     ...RING_STOPPED_FOR_EVER,
@@ -100,13 +102,13 @@ export function ringStoppedForEver(): Claim {
           const standing = ring.whoBelieve('stands still');
           const going = ring.whoBelieve('is at work');
           if (stops === 0) return holds(NONE_STOPPED, 0);
-          if (standing.length === 0) return holds('No member stands still at the end.', stops);
+          if (standing.length === 0) return holds('No member is stopped at the end.', stops);
           const [first] = going;
-          if (first) return holds(`${first.node} is at work.`, stops, [first.index]);
+          if (first) return holds(`${first.node} is working.`, stops, [first.index]);
           const witness = blows.witnessOf(standing);
           const who = allOf(standing.map(({ node }) => node));
-          const verb = standing.length === 1 ? 'stands' : 'stand';
-          const sentence = `${who} ${verb} still at the end, and no other member is at work.`;
+          const verb = standing.length === 1 ? 'is' : 'are';
+          const sentence = `${who} ${verb} stopped at the end, and no other member is working.`;
           return cut ? unknown(sentence, witness) : violated(sentence, witness, stops);
         },
       };
@@ -150,10 +152,10 @@ export function masterBelievesAllIsWell(): Claim {
           const master = ring.of(MASTER);
           const [standing] = ring.whoBelieve('stands still');
           if (master?.value !== 'is at work')
-            return holds('The Master does not believe that the ring is at work.', 0);
-          if (!standing) return holds('The ring is at work, as the Master believes.', 1);
-          const belief = 'The Master believes that the ring is at work';
-          const sentence = `${belief}, but ${standing.node} stands still.`;
+            return holds('The Master does not believe that the ring is running.', 0);
+          if (!standing) return holds('The ring is running, as the Master believes.', 1);
+          const belief = 'The Master believes that the ring is running';
+          const sentence = `${belief}, but ${standing.node} is stopped.`;
           const witness = inOrder([standing.index, master.event.index]);
           return cut ? unknown(sentence, witness) : violated(sentence, witness);
         },
@@ -189,7 +191,9 @@ export function jobNeverRun(jobs: number): Claim {
   };
 }
 
-/** Where the record is replicated, its servers carry out requests as well: those are no jobs. */
+/**
+ * Counts only jobs. The servers of a replicated record also execute requests, which are ignored.
+ */
 export function executedTwice(): Claim {
   return shownOnly(executedAtMostOnce(EXECUTED_TWICE, 'anywhere'), (event) => {
     const executed = stated(event, 'executed');
@@ -206,7 +210,10 @@ export function theResizeBegins(): Claim {
   return eventually(THE_RESIZE_BEGINS, shown, NONE_STOPPED);
 }
 
-/** From stop to release, or null: one still stands at the end. A newcomer had nothing to do. */
+/**
+ * Total time from stop to resume, or null if a member is still stopped at the end. New members are
+ * excluded because they had no work.
+ */
 export function stoodStill(): Measure {
   return {
     ...STOOD_STILL,
@@ -229,7 +236,7 @@ export function stoodStill(): Measure {
   };
 }
 
-/** "Job 8 was", "Jobs 8 and 10 to 24 were" */
+/** Returns "Job 8 was" or "Jobs 8 and 10 to 24 were". */
 function jobsNamed(jobs: readonly number[]): string {
   const words: string[] = [];
   for (let from = 0, upTo = 0; from < jobs.length; from = upTo = upTo + 1) {

@@ -1,7 +1,7 @@
 /**
- * The record on one server, in its memory: beside the Master, or on a node of its own. A client
- * library speaks to it as to a Raft server that always leads; what it keeps is what Raft would
- * replicate (`record.ts`). A member that reports its results only once sends RESULT.
+ * Single-server record, held in memory on the Master's node or on its own node. Clients treat it as
+ * a Raft server that is always the leader, and it stores what Raft would replicate (`record.ts`). A
+ * member that reports its results without retries sends RESULT.
  */
 import type { Json } from '../../base/json.ts';
 import { call, chartOf, fact, reply, update, when } from '../../kernel/chart.ts';
@@ -13,9 +13,9 @@ import { answered, type RecordCommand, type Reported, type RingRecord } from './
 
 export type RecordState = {
   readonly state: Json;
-  /** By client: its last command, and what it was told. */
+  /** The last command and its response, by client. */
   readonly sessions: { readonly [client: string]: Session };
-  /** Jobs and results so far. */
+  /** Number of jobs and results recorded so far. */
   readonly entries: number;
 };
 
@@ -26,9 +26,9 @@ type Request = Delivered<ClientRequest> & { readonly request: string };
 const { createMachine } = chartOf<RecordState, Request | Delivered<Result>>()();
 
 export interface RecordSettings {
-  /** What is asked for twice under one key is done once. */
+  /** True if requests with the same key are deduplicated. */
   readonly keys: boolean;
-  /** It tells the Master beside it of new jobs. */
+  /** True if the record notifies the Master on the same node of new jobs. */
   readonly announces: boolean;
 }
 
@@ -74,7 +74,7 @@ export function recordChart(machine: StateMachine, { keys, announces }: RecordSe
   });
 }
 
-/** Of jobs that a client has handed in, the record keeps who ran them. */
+/** For jobs that a client submitted, the record stores which member ran them. */
 function add({ entries, state }: RecordState, { job, from }: Delivered<Result>) {
   return { entries: entries + 1, state: answered(state as RingRecord, job, from) };
 }
@@ -88,7 +88,7 @@ function committed({ entries }: RecordState, job: number, member: string): Fact 
   return { fact: 'committed', store: 'results', key: jobName(job), version, value: member };
 }
 
-/** A job, by its number, has the key of the request that handed it in. */
+/** Reports that a job number belongs to the request that submitted it. */
 function handedIn({ state, entries }: RecordState, { request }: Request): Fact {
   const key = jobName((state as RingRecord).jobs + 1);
   return { fact: 'committed', store: 'jobs', key, version: entries + 1, value: request };

@@ -1,4 +1,4 @@
-/** What goes on record, and what is refused. */
+/** Record tests: accepted and rejected commands. */
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../base/json.ts';
 import { TWELVE_HOURS } from './clock.ts';
@@ -11,7 +11,7 @@ const clock = { ...TWELVE_HOURS, jobs: 24 };
 const begin = { op: 'begin', master: 'Master', members: NEW, wanted: NEW, taking: NEW } as const;
 
 describe('a decision', () => {
-  it('is accepted from the Master that acts, and in its order', () => {
+  it('is accepted from the acting Master, in phase order', () => {
     const record = recordAfter(begin, { op: 'cut', epoch: 1, sync_to: 9, present: ['B', 'C'] });
     expect(record.state()).toMatchObject({ epoch: 1, phase: 2, sync_to: 9, of: OLD });
     expect(record.told({ op: 'release', epoch: 1 })).toMatchObject({ accepted: true });
@@ -19,7 +19,7 @@ describe('a decision', () => {
     expect(record.told({ op: 'release', epoch: 1 })).toMatchObject({ accepted: false });
   });
 
-  it('is refused from a Master that another has replaced, and of a round that is over', () => {
+  it('is rejected from a replaced Master and for a finished round', () => {
     const record = recordAfter(begin);
     expect(record.told({ op: 'take over', master: 'Deputy', beat: 1 })).toMatchObject({
       accepted: true,
@@ -31,7 +31,7 @@ describe('a decision', () => {
     expect(record.told(late)).toMatchObject({ accepted: false });
   });
 
-  it('to take over is refused as long as the Master asks whether it still is one', () => {
+  it('to take over is rejected while the Master keeps checking its leadership', () => {
     const record = recordAfter(
       { op: 'check', master: 'Master' },
       { op: 'check', master: 'Master' },
@@ -42,20 +42,20 @@ describe('a decision', () => {
   });
 });
 
-describe('what a dropped member has left', () => {
+describe('the unfinished work of a dropped member', () => {
   const results = [done('A', 2), done('A', 7), done('A', 9), done('B', 3)];
   const cut = { op: 'cut', epoch: 1, sync_to: 13, present: ['B', 'C'] } as const;
 
-  it('goes out again up to the cut, less what is on record', () => {
+  it('is reassigned up to the cut, except for jobs with a recorded result', () => {
     expect(recordAfter(...results, begin, cut).state()).toMatchObject({ sync_to: 13, again: [12] });
   });
 
-  it('is cut behind its last result, which counts like an answer', () => {
+  it('is cut after its last result, which counts as a reply', () => {
     const low = recordAfter(...results, begin, { ...cut, sync_to: 5 });
     expect(low.state()).toMatchObject({ sync_to: 9, again: [] });
   });
 
-  it('is counted anew in the next round, if this one is given up', () => {
+  it('is computed again in the next round if this round is aborted', () => {
     const all = { ...begin, members: OLD, taking: OLD };
     const record = recordAfter(...results, begin, cut, all);
     expect(record.state()).toMatchObject({ epoch: 2, again: [] });
@@ -63,7 +63,7 @@ describe('what a dropped member has left', () => {
     expect(record.state()).toMatchObject({ again: [] });
   });
 
-  it('has one result: its own is refused from then on, by the list that it knows', () => {
+  it('gets one result, because results under the old list are rejected', () => {
     const record = recordAfter(...results, begin, cut, { op: 'release', epoch: 1 });
     expect(record.told(done('A', 12))).toEqual({ outcome: 'refused' });
     expect(record.told(done('B', 12, 1))).toEqual({ outcome: 'recorded' });
@@ -73,7 +73,7 @@ describe('what a dropped member has left', () => {
   });
 });
 
-it('a job that is handed in has a number, and then a result', () => {
+it('a submitted job gets a number and then a result', () => {
   const record = recordAfter();
   expect(record.told({ op: 'submit' })).toEqual({ job: 25 });
   expect(record.told({ op: 'result', job: 25 })).toEqual({ status: 'waiting' });

@@ -1,7 +1,7 @@
 /**
- * The record of a repaired ring, as a state machine that Raft can replicate: the decisions of its
- * Masters, and which jobs have a result. A Master acts on a decision once it is in here, so another
- * can take over; and it is refused if another has.
+ * The record of a repaired ring: a state machine that Raft can replicate. It stores the Masters'
+ * decisions and which jobs have a result. A Master acts on a decision only after it is recorded, so
+ * another Master can take over. The record rejects a Master that has been replaced.
  *
  *           begin              cut               release
  *     3 -----------> 1 -----------------> 2 -----------------> 3
@@ -13,40 +13,40 @@ import type { StateMachine } from '../raft/index.ts';
 import { hoursOf, nextIn, ownerOf, type Clock } from './clock.ts';
 
 export type RingRecord = {
-  /** The number of this round: each `begin` has a higher one. */
+  /** The round number, which each `begin` increments. */
   readonly epoch: number;
-  /** What was decided last: 1 begun, 2 cut, 3 released. */
+  /** The last decision: 1 for begin, 2 for cut, 3 for release. */
   readonly phase: 1 | 2 | 3;
-  /** The cut of this round, from phase 2 on. */
+  /** The cut of this round, valid from phase 2. */
   readonly sync_to: number;
-  /** The new list; the one in force from phase 3 on. */
+  /** The new list, which is current from phase 3. */
   readonly members: readonly NodeId[];
-  /** The list in force, and the round that released it. */
+  /** The current list, and the round that released it. */
   readonly of: readonly NodeId[];
   readonly since: number;
-  /** What the operator wants the ring to be. */
+  /** The member list that the operator wants. */
   readonly wanted: readonly NodeId[];
-  /** Who takes part in this round, leavers among them: all others are dropped. */
+  /** Participants of this round, including leaving members. All others are dropped. */
   readonly taking: readonly NodeId[];
-  /** Who acts as Master, the how many-th to do so, and how often it has asked whether it does. */
+  /** The acting Master, its term, and the number of leadership checks. */
   readonly master: NodeId;
   readonly term: number;
   readonly beat: number;
-  /** The last job that there is. */
+  /** The highest job number. */
   readonly jobs: number;
-  /** Of those that clients have handed in: who ran them, '' as long as there is no result. */
+  /** The member that ran each submitted job, or '' until the job has a result. */
   readonly answers: { readonly [job: string]: NodeId };
-  /** Up to this job all have a result, but for those in `again`. */
+  /** All jobs up to this one have a result, except those in `again`. */
   readonly done: number;
   readonly again: readonly number[];
-  /** Beyond it: each member's last result. It runs its jobs in order. */
+  /** Each member's last result after `done`. A member runs its jobs in order. */
   readonly results: { readonly [member: NodeId]: number };
 };
 
 export type RecordCommand =
-  /** The Master asks whether it still is. */
+  /** The Master checks that it is still the Master. */
   | { readonly op: 'check'; readonly master: NodeId }
-  /** A deputy has heard no more than this many checks. */
+  /** A standby asks to take over. `beat` is the last check that it has heard of. */
   | { readonly op: 'take over'; readonly master: NodeId; readonly beat: number }
   | {
       readonly op: 'begin';
@@ -55,7 +55,7 @@ export type RecordCommand =
       readonly wanted: readonly NodeId[];
       readonly taking: readonly NodeId[];
     }
-  /** `present`: members of the list in force that still have it, and so their part of the jobs. */
+  /** `present` lists the members that still have the current list, and therefore their jobs. */
   | {
       readonly op: 'cut';
       readonly epoch: number;
@@ -63,27 +63,27 @@ export type RecordCommand =
       readonly present: readonly NodeId[];
     }
   | { readonly op: 'release'; readonly epoch: number }
-  /** A member has run a job, by the list that this round released. */
+  /** A member has run a job under the list that round `since` released. */
   | { readonly op: 'done'; readonly member: NodeId; readonly since: number; readonly job: number }
-  /** A client hands in a job, or wants to know whether it has a result. */
+  /** A client submits a job or polls for its result. */
   | { readonly op: 'submit' }
   | { readonly op: 'result'; readonly job: number };
 
-/** To a Master's command: whether it was accepted, and the record from then on. */
+/** Response to a Master's command: whether it was accepted, and the resulting record. */
 export type Decided = { readonly accepted: boolean; readonly record: RingRecord };
 
-/** `known`: the job has a result, so this one is not recorded. */
+/** `known` means that the job already has a result, so this one is not recorded. */
 export type Reported = { readonly outcome: 'recorded' | 'known' | 'refused' };
 
-/** To a client that asks for a result. */
+/** Response to a client that polls for a result. */
 export type Stored = { readonly status: 'waiting' | 'done'; readonly by?: NodeId };
 
 export interface RecordOptions {
   readonly clock: Clock;
-  /** In force at the start, and who acts as Master then. */
+  /** The initial member list and Master. */
   readonly members: readonly NodeId[];
   readonly master: NodeId;
-  /** Results of dropped members are refused, and none is recorded twice. Usual: true. */
+  /** True if duplicate results and results of dropped members are rejected. Defaults to true. */
   readonly refuses?: boolean;
 }
 
@@ -154,7 +154,7 @@ function takeOver(record: RingRecord, master: NodeId): RingRecord {
 
 type Of<Op extends RecordCommand['op']> = Extract<RecordCommand, { readonly op: Op }>;
 
-/** What a round that was given up had to be run again is counted anew at the next cut. */
+/** Jobs that an aborted round marked for rerun are computed again at the next cut. */
 function begin(record: RingRecord, { members, wanted, taking }: Of<'begin'>): RingRecord {
   const again = record.again.filter((job) => job <= record.done);
   return { ...record, epoch: record.epoch + 1, phase: 1, members, wanted, taking, again };
@@ -164,7 +164,7 @@ function isNext({ epoch, phase }: RingRecord, of: number, next: number): boolean
   return epoch === of && phase === next - 1;
 }
 
-/** Rule 5: results on record count, and what dropped members have left goes out again. */
+/** Rule 5: recorded results count, and the unfinished jobs of dropped members are reassigned. */
 function cut(record: RingRecord, { sync_to, present }: Of<'cut'>, clock: Clock): RingRecord {
   const { done, results, of } = record;
   const last = Math.max(sync_to, done, ...Object.values(results));
@@ -175,7 +175,7 @@ function cut(record: RingRecord, { sync_to, present }: Of<'cut'>, clock: Clock):
   return { ...record, phase: 2, sync_to: last, again };
 }
 
-/** A member's own jobs up to the cut that have no result. */
+/** Returns a member's jobs up to the cut that have no result. */
 function leftBy({ of, done, results }: RingRecord, member: NodeId, clock: Clock): number[] {
   const hours = hoursOf(member, of, clock);
   const jobs: number[] = [];
@@ -184,7 +184,7 @@ function leftBy({ of, done, results }: RingRecord, member: NodeId, clock: Clock)
   return jobs;
 }
 
-/** All that take part have finished their part, and their results are here. */
+/** All participants have finished their jobs, and their results are recorded. */
 function release(record: RingRecord): RingRecord {
   const { epoch, members, sync_to } = record;
   return { ...record, phase: 3, of: members, since: epoch, done: sync_to, results: {} };
@@ -211,7 +211,7 @@ function stored({ answers }: RingRecord, job: number): Stored {
   return by === '' ? { status: 'waiting' } : { status: 'done', by };
 }
 
-/** Its first result is that of a job. */
+/** Stores only the first result of a job. */
 export function answered(record: RingRecord, job: number, member: NodeId): RingRecord {
   const { answers } = record;
   return answers[job] === '' ? { ...record, answers: { ...answers, [job]: member } } : record;

@@ -1,7 +1,4 @@
-/**
- * What a Master of a repaired ring does, and a deputy that may become one. Rules have the numbers
- * that `repaired.ts` gives them.
- */
+/** Rules of the repaired Master and its standbys. The rule numbers refer to `repaired.ts`. */
 import { address, type NodeId } from '../../base/names.ts';
 import type { Outgoing, PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
@@ -25,44 +22,44 @@ export type RepairedMaster = {
   readonly self: NodeId;
   readonly clock: Clock;
   readonly phase: Phase;
-  /** The number of this round. */
+  /** The round number. */
   readonly epoch: number;
-  /** The list in force, and the round that released it. */
+  /** The current list, and the round that released it. */
   readonly members: readonly NodeId[];
   readonly since: number;
-  /** The new list, while the ring is resized. */
+  /** The new list during a resize. */
   readonly next: readonly NodeId[] | null;
-  /** What the operator wants the ring to be, and whether this Master was told so itself. */
+  /** The list that the operator wants, and whether this Master received that request directly. */
   readonly wanted: readonly NodeId[];
   readonly told: boolean;
-  /** Who takes part in this round: old members and new ones, less those that are silent. */
+  /** Participants of this round: old and new members, except the silent ones. */
   readonly taking: readonly NodeId[];
   readonly syncTo: number;
   readonly again: readonly number[];
-  /** Who has answered in this phase. */
+  /** Members that have replied in this phase. */
   readonly heard: readonly NodeId[];
-  /** Who has still had the list in force when it stopped. */
+  /** Members that still had the current list when they stopped. */
   readonly present: readonly NodeId[];
-  /** Members that have no list: they have lost their memory, or are new. */
+  /** Members without a list, because they have restarted or are new. */
   readonly fresh: readonly NodeId[];
-  /** Who had answered in this round, and knows nothing of it. */
+  /** Members that replied in this round and have since lost their state. */
   readonly lost: readonly NodeId[];
   readonly subscribers: readonly NodeId[];
-  /** Health checks since a member was last heard of. */
+  /** Number of health checks since each member last replied. */
   readonly missed: Count;
-  /** The last answer that it has heard from each member, by its number. */
+  /** Serial number of the last reply from each member. */
   readonly said: Count;
-  /** The same, as it was when the next health check was begun. */
+  /** Snapshot of `said` from the start of the pending health check. */
   readonly confirmed: Count;
-  /** It waits for the record before it sends a health check. */
+  /** True while the Master waits for the record before it sends a health check. */
   readonly asks: boolean;
-  /** A decision that is not on record yet. */
+  /** A decision that is not recorded yet. */
   readonly decides: RecordCommand['op'] | null;
-  /** How many Masters there have been. */
+  /** Number of Masters so far. */
   readonly term: number;
-  /** It begins as Master, and not as a deputy. */
+  /** True if the node starts as the Master, not as a standby. */
   readonly acts: boolean;
-  /** How often the Master had asked the record when it last spoke to this deputy. */
+  /** The Master's count of leadership checks in its last heartbeat to this standby. */
   readonly beat: number;
 };
 
@@ -71,13 +68,13 @@ export function isDeputy({ acts }: RepairedMaster): boolean {
 }
 
 export interface RepairedSettings {
-  /** What the ring is to be, once the operator says so. */
+  /** The target member list, which applies once the operator requests it. */
   readonly to: readonly NodeId[];
-  /** The list that the operator asks for after that; null if there is no second resize. */
+  /** The list of the second resize, or null if there is none. */
   readonly secondList: readonly NodeId[] | null;
-  /** The Master, and deputies that may take over. */
+  /** The Master and its standbys. */
   readonly masters: readonly NodeId[];
-  /** A member that has not answered so many health checks in a row is dropped. */
+  /** Number of consecutive missed health checks after which a member is dropped. */
   readonly checks: number;
 }
 
@@ -92,7 +89,7 @@ export function initialMaster(
   const lists = { again: [], heard: [], present: [], fresh: [], lost: [] };
   const counts = { missed: {}, said: {}, confirmed: {} };
   const idle = { told: false, next: null, decides: null, asks: false };
-  // One that died may have been replaced meanwhile.
+  // A restarted Master may have been replaced in the meantime.
   const acts = start.acts && lives === 0;
   return {
     self: self.node,
@@ -118,7 +115,7 @@ export function unsubscribe({ subscribers }: RepairedMaster, { peer }: LinkChang
   return { subscribers: subscribers.filter((one) => one !== peer) };
 }
 
-// Answers.
+// Replies.
 
 export function hear(master: RepairedMaster, answer: Answer): Partial<RepairedMaster> {
   const { from, said, fresh } = answer;
@@ -126,7 +123,7 @@ export function hear(master: RepairedMaster, answer: Answer): Partial<RepairedMa
     missed: { ...master.missed, [from]: 0 },
     said: { ...master.said, [from]: Math.max(said, master.said[from] ?? 0) },
   };
-  if (said < (master.said[from] ?? 0)) return heard; // Overtaken by a later one.
+  if (said < (master.said[from] ?? 0)) return heard; // Overtaken by a later reply.
   const others = master.fresh.filter((one) => one !== from);
   return {
     ...heard,
@@ -136,7 +133,7 @@ export function hear(master: RepairedMaster, answer: Answer): Partial<RepairedMa
   };
 }
 
-/** It died after its answer, and is back. */
+/** True if the member crashed after it replied and has restarted. */
 function hasLostRound({ phase, epoch, heard }: RepairedMaster, answer: Answer): boolean {
   // Without serial numbers, only a member that has restarted sends a number above 0.
   if (answer.said === 0) return false;
@@ -164,7 +161,7 @@ export function haveAllAnswered({ decides, taking, heard }: RepairedMaster): boo
   return decides === null && taking.every((member) => heard.includes(member));
 }
 
-// The next round (rules 6 and 8).
+// Starting a round (rules 6 and 8).
 
 export type RepairedRules = ReturnType<typeof repairedRules>;
 
@@ -178,7 +175,7 @@ export function repairedRules({ to, masters, checks }: RepairedSettings) {
   return {
     want: (): Partial<RepairedMaster> => ({ wanted: to, told: true }),
 
-    /** Between rounds: the ring is not what it should be, or a member has lost its memory. */
+    /** Between rounds: true if the list is not the wanted one, or a member has lost its state. */
     mustBegin(master: RepairedMaster): boolean {
       const { decides, members, fresh } = master;
       const next = aim(master);
@@ -187,14 +184,16 @@ export function repairedRules({ to, masters, checks }: RepairedSettings) {
       return decides === null && next.length > 0 && (isOther || isLost);
     },
 
-    /** In a round, until its release: one that it waits for is silent, or has lost its memory. */
+    /**
+     * During a round, before its release: true if a participant is silent or has lost its state.
+     */
     mustBeginAnew(master: RepairedMaster): boolean {
       const { decides, taking, lost } = master;
       const isMissing = (member: NodeId) => lost.includes(member) || isSilent(master, member);
       return decides === null && taking.some(isMissing);
     },
 
-    /** Whom it leaves out from now on. */
+    /** Reports the members that are dropped. */
     drops(master: RepairedMaster): readonly Fact[] {
       const all = [...new Set([...master.members, ...master.taking])];
       const silent = all.filter((member) => isSilent(master, member));
@@ -207,7 +206,7 @@ export function repairedRules({ to, masters, checks }: RepairedSettings) {
       return { decides: 'begin', next, taking: [...next, ...old] };
     },
 
-    /** Rule 8: who stays silent is left out in the next round. */
+    /** Rule 8: a member that stays silent is dropped in the next round. */
     haveAllResumed(master: RepairedMaster): boolean {
       const { decides, taking, heard, lost } = master;
       const isDone = (member: NodeId) =>
@@ -221,7 +220,7 @@ export function repairedRules({ to, masters, checks }: RepairedSettings) {
       const { members, wanted, taking, confirmed, clock, beat } = master;
       const all = [...new Set([...members, ...wanted, ...taking])];
       const checked = all.flatMap((member) => {
-        // Who is dropped gets no new lease.
+        // A dropped member gets no new lease.
         const heard = taking.includes(member) ? (confirmed[member] ?? 0) : 0;
         return publish(master, [member], { phase: 0, data: { heard, jobs: clock.jobs } });
       });
@@ -245,17 +244,20 @@ export function isAsking({ asks }: RepairedMaster): boolean {
   return asks;
 }
 
-/** What it hears later is confirmed by the next health check: by then it may be Master no more. */
+/**
+ * Later replies are confirmed only by the next health check, because the Master may have been
+ * replaced by then.
+ */
 export function noteAnswers({ said }: RepairedMaster): Partial<RepairedMaster> {
   return { confirmed: said, asks: true };
 }
 
-/** For answers to what it has said. */
+/** True if the Master is waiting for replies to a SYNC. */
 export function isWaiting({ phase, decides }: RepairedMaster): boolean {
   return phase !== 0 && decides === null;
 }
 
-// Decisions (rule 9): each is on record before the Master acts on it.
+// Decisions (rule 9). Each is recorded before the Master acts on it.
 
 export function decide({ self, next, wanted, taking }: RepairedMaster): PartCall {
   return command({ op: 'begin', master: self, members: next ?? [], wanted, taking });
@@ -294,7 +296,7 @@ export function isRefused(_master: RepairedMaster, { response }: Decision): bool
   return !response.accepted;
 }
 
-/** What is on record holds, whatever this Master knew. */
+/** The record overrides whatever this Master knew. */
 export function learn(master: RepairedMaster, { response }: Decision): Partial<RepairedMaster> {
   const { term, epoch, phase, of, since, wanted, taking, again, members, sync_to, beat, jobs } =
     response.record;
@@ -330,7 +332,7 @@ export function end(): Partial<RepairedMaster> {
   return { phase: 0, next: null };
 }
 
-/** It knows nothing of the members' answers, and no silence counts that it has not heard itself. */
+/** A new Master has seen no replies, and counts only the missed checks that it observes itself. */
 export function startAfresh(): Partial<RepairedMaster> {
   return { missed: {}, said: {}, confirmed: {}, fresh: [], lost: [], asks: false };
 }
@@ -343,7 +345,7 @@ export function heedBeat(_master: RepairedMaster, { beat }: Delivered<Alive>) {
   return { beat };
 }
 
-// What it says of itself.
+// Facts.
 
 export function leads({ term }: RepairedMaster): Fact {
   return { fact: 'leads', term };
@@ -353,9 +355,9 @@ export function resigns({ term }: RepairedMaster): Fact {
   return { fact: 'resigns', term };
 }
 
-// What it says to others.
+// Outgoing messages.
 
-/** To all that have not answered in this phase: the first time to everyone (rule 8). */
+/** Sends SYNC to all participants that have not replied in this phase (rule 8). */
 export function sync(master: RepairedMaster): readonly Outgoing[] {
   const { decides: undecided, taking, heard } = master;
   if (undecided !== null) return [];

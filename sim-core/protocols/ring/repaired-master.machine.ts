@@ -1,16 +1,16 @@
 /**
- * The Master of a repaired ring. Each decision is on record before it acts on it; what is not
- * answered is said again; and who stays silent is left out.
+ * State machine of the repaired Master. It records each decision before acting on it, resends
+ * unacknowledged messages, and drops silent members.
  *
  *                              +----- a member that takes part is silent -----+
  *                              v                                              |
  *     normal ------------> stopping ---------------> cutting ------------> releasing ---> normal
  *     phase 0   resize,    phase 1    all have       phase 2   all have    phase 3
- *               silence,              answered                 answered
+ *               silence,              replied                  replied
  *               return
  *
- * A deputy hears from the Master with each health check. After some silence it asks the record to
- * take over: then it says SYNC 3 again if that was decided, and else begins a new round.
+ * A standby gets a heartbeat with each health check. After a timeout, it asks the record to take
+ * over. It then resends SYNC 3 if that was decided, and otherwise starts a new round.
  */
 import { call, chartOf, fact, send, setTimer, update, when } from '../../kernel/chart.ts';
 import type { PartInput } from '../../kernel/part.ts';
@@ -49,7 +49,7 @@ const say = [send(rules.sync), setTimer(() => AGAIN)];
 
 const accepted = (op: RecordCommand['op']) => when(rules.isAccepted(op));
 
-/** Another Master acts, or another round was begun. */
+/** Another Master has taken over, or another round has started. */
 const refused = {
   guard: when(rules.isRefused),
   target: '.deputy',
@@ -68,7 +68,7 @@ export function repairedMasterChart(settings: RepairedSettings, start: RepairedS
   return createMachine({
     id: 'master',
     context: ({ input }: { input: PartInput }) => rules.initialMaster(input, start),
-    // The operator tells all Masters.
+    // The operator's request reaches all Masters.
     entry: setTimer(() => RESIZE),
     initial: 'starting',
     states: {
@@ -101,7 +101,7 @@ export function repairedMasterChart(settings: RepairedSettings, start: RepairedS
         ...releasing(own, settings),
         on: { answered: [{ guard: accepted('release'), actions: [update(rules.learn), ...say] }] },
       },
-      // It has taken over: what was decided is said again, and not decided anew.
+      // After a takeover, resend the recorded decision instead of deciding again.
       resuming: { entry: say, ...releasing(own, settings) },
       deputy: deputy(),
     },
@@ -150,7 +150,7 @@ function deputy() {
         { guard: accepted('take over'), target: 'stopping', actions: acts },
         { actions: update(rules.learnOfCheck) },
       ],
-      // Of the time when it was Master.
+      // Ignore timers left over from when this node was the Master.
       check: {},
       again: {},
     },

@@ -1,7 +1,6 @@
 /**
- * What a member of a repaired ring does. It comes from job to job as each member does
- * (`member-rules.ts`); here are the rules that make faults harmless, by the numbers that
- * `repaired.ts` gives them.
+ * Rules of a repaired member. Job processing is as in `member-rules.ts`, and this file adds the
+ * rules that tolerate faults. The rule numbers refer to `repaired.ts`.
  */
 import { address } from '../../base/names.ts';
 import type { KeyedTimer, Outgoing, PartCall } from '../../kernel/effects.ts';
@@ -12,17 +11,19 @@ import type { Answered, NumberedAnswer, NumberedSync } from './messages.ts';
 import type { RecordCommand, Reported } from './record.ts';
 
 export type RepairedMember = Member & {
-  /** The round that it heeded last, and up to which phase. */
+  /** The last round and phase that the member handled. */
   readonly epoch: number;
   readonly heeded: 0 | 1 | 2 | 3;
-  /** The round that released the list by which it works; `NO_LIST` if it has none. */
+  /** The round that released the member's list, or `NO_LIST` if it has none. */
   readonly since: number;
-  /** Jobs of dropped members that are its own now, before all others. */
+  /** Jobs taken over from dropped members. They run before all others. */
   readonly again: readonly number[];
-  /** Results that are not known to be on record. */
+  /** Number of results that are not known to be recorded. */
   readonly unconfirmed: number;
-  /** Answers to health checks: how many it gave, the last that the Master heard, the last that is
-   * too old to count. */
+  /**
+   * Serial numbers of replies: the last sent, the last that the Master confirmed, and the last
+   * whose lease has expired.
+   */
   readonly said: number;
   readonly confirmed: number;
   readonly expired: number;
@@ -30,7 +31,7 @@ export type RepairedMember = Member & {
 
 const NO_LIST = -1;
 
-/** More than a member answers in one life. */
+/** Exceeds the number of replies that a member sends between restarts. */
 const MANY = 1_000_000;
 
 type Sync = NumberedSync;
@@ -42,7 +43,7 @@ export function initialRepaired(
   const isBack = lives > 0;
   const isNew = isBack || !start.members.includes(self.node);
   const member = initialMember(self.node, isNew ? { ...start, members: [] } : start);
-  // Answers of a later life have higher numbers.
+  // Replies after a restart have higher serial numbers.
   const said = lives * MANY;
   const answers = { said, confirmed: said, expired: said - 1 };
   const since = isNew ? NO_LIST : 0;
@@ -57,13 +58,13 @@ export function initialRepaired(
   };
 }
 
-// From job to job.
+// Job processing.
 
 export function hasWork({ again, upNext }: RepairedMember): boolean {
   return again.length > 0 || upNext !== 0;
 }
 
-/** What others have left comes first. */
+/** Jobs taken over from dropped members run first. */
 export function takeUp(member: RepairedMember): Partial<RepairedMember> {
   const [first, ...again] = member.again;
   if (first !== undefined) return { job: first, again };
@@ -71,7 +72,10 @@ export function takeUp(member: RepairedMember): Partial<RepairedMember> {
   return { job: upNext, upNext: ownAfter(member, upNext) };
 }
 
-/** A job that it has taken up and not begun. At work, what lies before the cut is of others. */
+/**
+ * Requeues a job that was selected but not started. In phase 0, a job up to the cut was taken over
+ * from another member.
+ */
 export function putBack({ job, again, phase, syncTo }: RepairedMember): Partial<RepairedMember> {
   if (job === 0) return {};
   return phase === 0 && job <= syncTo
@@ -79,7 +83,7 @@ export function putBack({ job, again, phase, syncTo }: RepairedMember): Partial<
     : { job: 0, upNext: job };
 }
 
-/** Its result goes on record by the list that it was run by. */
+/** Reports a result to the record, with the round of the list that the job ran under. */
 export function report({ self, since, job }: RepairedMember): PartCall {
   const command: RecordCommand = { op: 'done', member: self, since, job };
   return { part: 'client', type: 'command', payload: { command } };
@@ -91,7 +95,7 @@ export function finish({ job, unconfirmed }: RepairedMember): Partial<RepairedMe
 
 type Report = Answered<Extract<RecordCommand, { readonly op: 'done' }>, Reported>;
 
-/** It waits for the record only, and has another job. */
+/** True if the member waits only for the record and has another job. */
 export function mayGoOn(member: RepairedMember): boolean {
   return isLast(member) && hasWork(member);
 }
@@ -100,7 +104,9 @@ export function mayCatchUpOn(member: RepairedMember): boolean {
   return isLast(member) && isBehind(member);
 }
 
-/** Of the results that are not on record. One may be older than the job in hand. */
+/**
+ * True if one result is unconfirmed and no job is running. A result may predate the current job.
+ */
 export function isLast({ job, unconfirmed }: RepairedMember): boolean {
   return job === 0 && unconfirmed === 1;
 }
@@ -109,18 +115,18 @@ export function confirm({ unconfirmed }: RepairedMember): Partial<RepairedMember
   return { unconfirmed: unconfirmed - 1 };
 }
 
-/** Rule 6. An old result says nothing of a newer list. */
+/** Rule 6. A rejection under an older list says nothing about the current one. */
 export function isDropped({ since }: RepairedMember, { command, response }: Report): boolean {
   return response.outcome === 'refused' && command.since === since;
 }
 
-/** Rule 6: it stops, and comes back as a newcomer. */
+/** Rule 6: the member stops and rejoins as a new member. */
 export function forget(member: RepairedMember): Partial<RepairedMember> {
   const nothing = { members: [], next: null, job: 0, upNext: 0, done: 0, again: [] };
   return { ...confirm(member), ...nothing, since: NO_LIST, ran: { members: [], upTo: 0 } };
 }
 
-// Rule 1: it compares (epoch, phase), and heeds what comes next.
+// Rule 1: the member compares (epoch, phase) and handles only the next step.
 
 export function begins({ epoch }: RepairedMember, message: Sync): boolean {
   return message.phase === 1 && epoch < message.epoch;
@@ -138,12 +144,12 @@ function isNext({ epoch, heeded }: RepairedMember, message: Sync, phase: 2 | 3):
   return message.phase === phase && message.epoch === epoch && heeded === phase - 1;
 }
 
-/** It has heeded that already. */
+/** True if the member has already handled this SYNC. */
 export function isRepeated({ epoch, heeded }: RepairedMember, message: Sync): boolean {
   return message.phase !== 0 && message.epoch === epoch && message.phase === heeded;
 }
 
-/** Another Master may have taken over: it answers the one that asks. */
+/** Replies go to the sender, because another Master may have taken over. */
 export function turnTo(_member: RepairedMember, { name }: Sync): Partial<RepairedMember> {
   return { master: name };
 }
@@ -152,7 +158,7 @@ export function isReleasedAgain(member: RepairedMember, message: Sync): boolean 
   return message.phase === 3 && isRepeated(member, message);
 }
 
-/** It may have missed that the round before was released: then it has that list aside. */
+/** If the member missed the previous round's release, it installs that round's pending list now. */
 export function heedStop(member: RepairedMember, message: Sync): Partial<RepairedMember> {
   const { name, epoch, data } = message;
   const heeding = { master: name, epoch, heeded: 1, phase: 1 } as const;
@@ -163,14 +169,17 @@ export function heedStop(member: RepairedMember, message: Sync): Partial<Repaire
   return { ...withoutList(stopped), ...heeding };
 }
 
-/** It was dropped, and does not know. What it has run it need not run again. */
+/**
+ * The member was dropped without knowing it. It remembers its finished jobs so as not to rerun
+ * them.
+ */
 function withoutList(member: RepairedMember): Partial<RepairedMember> {
   const { members, done } = member;
   const ran = members.length === 0 ? member.ran : { members, upTo: done };
   return { ...member, members: [], next: null, upNext: 0, since: NO_LIST, ran };
 }
 
-/** Rule 2: the new list is kept aside until SYNC 3. */
+/** Rule 2: the new list stays pending until SYNC 3. */
 export function heedCut(_member: RepairedMember, { name, data }: Sync): Partial<RepairedMember> {
   const { sync_to: syncTo = 0, members: next = [] } = data;
   return { master: name, heeded: 2, phase: 2, syncTo, next };
@@ -184,12 +193,12 @@ export function isCaughtUp({ phase }: RepairedMember): boolean {
   return phase === 2;
 }
 
-/** What it has run is safe even if it dies now. */
+/** True if all results are recorded, so that they survive a crash. */
 export function isOnRecord({ unconfirmed }: RepairedMember): boolean {
   return unconfirmed === 0;
 }
 
-/** Rule 5: jobs that a dropped member has left are shared out by the new list. */
+/** Rule 5: the new list assigns the unfinished jobs of dropped members. */
 export function heedRelease(member: RepairedMember, message: Sync): Partial<RepairedMember> {
   const { self, clock } = member;
   const { name, data } = message;
@@ -222,7 +231,7 @@ export function renewsLease(member: RepairedMember, message: Sync): boolean {
   return isCheck(member, message) && !isTooOld({ ...member, ...heedCheck(member, message) });
 }
 
-/** The Master tells the last answer that it has heard. */
+/** The Master reports the last reply that it has received. */
 export function heedCheck(
   member: RepairedMember,
   { name, epoch, data }: Sync,
@@ -237,7 +246,7 @@ export function heedCheck(
   };
 }
 
-/** Every answer has a number, and with it a new lease, if the Master hears of it in time. */
+/** Every reply has a serial number, and renews the lease if the Master confirms it in time. */
 export function speak({ said }: RepairedMember): Partial<RepairedMember> {
   return { said: said + 1 };
 }
@@ -255,17 +264,17 @@ export function expire({ expired }: RepairedMember, { key }: LeaseEnds): Partial
   return { expired: Math.max(expired, Number(key)) };
 }
 
-/** The Master has heard of no later answer than this. */
+/** True if the Master has confirmed no later reply than this one. */
 export function endsLease({ confirmed }: RepairedMember, { key }: LeaseEnds): boolean {
   return confirmed <= Number(key);
 }
 
-/** Its lease is over: what the Master last heard from it is too old. */
+/** True if the lease has expired, because the last confirmed reply is too old. */
 export function isTooOld({ confirmed, expired }: RepairedMember): boolean {
   return confirmed <= expired;
 }
 
-// What it says.
+// Replies.
 
 export function answerCheck(member: RepairedMember): Outgoing {
   return answer(member, 0, {});

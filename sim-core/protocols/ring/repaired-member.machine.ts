@@ -1,14 +1,14 @@
 /**
- * A member of a repaired ring. It reads SYNC between two jobs, also while it catches up.
+ * State machine of a repaired member. It reads SYNC between jobs, even while it catches up.
  *
  *               SYNC 1            SYNC 2                          results are on record
  *     working ---------> stopped --------> catchingUp ----> settling ----------> synchronised
  *      |   ^                                                                          |
  *      |   +------------------------------ SYNC 3 ------------------------------------+--> out
- *      | lease is over
+ *      | lease expires
  *      +-----------> suspended ---- the Master has heard from it again ----> as before
  *
- * A result that is refused tells it that it was dropped: then it is `out`, from any state.
+ * A rejected result means that the member was dropped, and moves it to `out` from any state.
  */
 import {
   call,
@@ -36,12 +36,12 @@ const { createMachine, createStateConfig } = chartOf<RepairedMember, Input>()();
 const WORK = { name: 'work', key: '' } as const;
 const SUBSCRIBE = { name: 'subscribe', key: '' } as const;
 
-/** The next job, once all that has arrived meanwhile is read. */
+/** Starts the next job once all pending messages are read. */
 const begin = [update(rules.takeUp), setTimer(() => WORK)];
-/** It works on when the record has the result. */
+/** The member continues once the record has the result. */
 const finish = [fact(plain.executed), call(rules.report), update(rules.finish)];
 
-/** Rule 6: wherever it is, it stops, and comes back as a newcomer. */
+/** Rule 6: in any state, the member stops and rejoins as a new member. */
 const dropped = {
   guard: when(rules.isDropped),
   target: 'out',
@@ -49,7 +49,7 @@ const dropped = {
 } as const;
 
 interface MemberSettings {
-  /** Rule 7: it works only as long as the Master has heard from it lately. */
+  /** Rule 7: the member works only while the Master has recently heard from it. */
   readonly lease: boolean;
   readonly serialNumbers: boolean;
 }
@@ -60,7 +60,8 @@ export function repairedMemberChart(settings: MemberSettings) {
   const answerCheck = [update(rules.heedCheck), ...says(rules.answerCheck)];
   const untilHeard = [
     { guard: when(rules.renewsLease), target: 'resuming', actions: answerCheck },
-    // It may have to catch up yet: then it has nothing to say to SYNC 2.
+    // Only SYNC 3 is acknowledged again. The member may still have to catch up before it
+    // acknowledges SYNC 2.
     { guard: when(rules.isReleasedAgain), actions: [update(rules.turnTo), ...says(rules.ack)] },
   ];
   return createMachine({
@@ -124,9 +125,9 @@ export function repairedMemberChart(settings: MemberSettings) {
   });
 }
 
-/** What it does in many states. */
+/** Creates the transitions and actions that several states share. */
 function ways({ lease, serialNumbers }: MemberSettings) {
-  /** With each answer a new lease begins. */
+  /** Each reply starts a new lease. */
   const says = (what: typeof rules.ack) => [
     ...(serialNumbers ? [update(rules.speak)] : []),
     ...(lease ? [setTimer(rules.leaseTimer)] : []),
@@ -139,7 +140,7 @@ function ways({ lease, serialNumbers }: MemberSettings) {
   } as const;
   return {
     says,
-    /** It has heeded that already, and says so again. */
+    /** Replies again to a SYNC that was already handled. */
     repeated: (what: typeof rules.ack) => {
       return { guard: when(rules.isRepeated), actions: [update(rules.turnTo), ...says(what)] };
     },

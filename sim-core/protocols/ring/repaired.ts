@@ -1,20 +1,21 @@
 /**
- * The ring resize, repaired. What the author calls "one glaring issue that I didnt have time to
- * engineer a solution to", a member that dies meanwhile, takes more than health checks. Each of
- * these rules has a run that breaks without it; behind it stands the function that keeps it.
+ * The repaired ring resize. The author calls a member that crashes during a resize "one glaring
+ * issue that I didnt have time to engineer a solution to". Fixing it takes more than health checks.
+ * Each rule below has a run that fails without it, and is listed with the function that implements
+ * it.
  *
- *  1. A member compares (epoch, phase), and heeds only what comes next.             `isNext`
- *  2. The new list is kept aside until SYNC 3.                                      `heedCut`
- *  3. A repeated SYNC 2 does not restart the catching up.                           `isNext`
- *  4. A member answers health checks between two jobs, also while it catches up.    `answerCheck`
- *  5. What a dropped member has left goes out again, less what is on record.        `cut`
- *  6. Results of a dropped member are refused. It comes back as a newcomer.         `forget`
- *  7. A lease: it stops by itself if the Master has not heard from it lately.       `endsLease`
- *  8. After SYNC 3 there is no way back: it is said until all have answered.       `haveAllResumed`
- *  9. The Master acts on a decision once it is on record.                           `decide`
+ *  1. A member compares (epoch, phase), and handles only the next step.        `isNext`
+ *  2. The new list stays pending until SYNC 3.                                 `handleCut`
+ *  3. A repeated SYNC 2 does not restart the catch-up.                         `isNext`
+ *  4. A member replies to health checks between jobs, even while catching up.  `replyToCheck`
+ *  5. A dropped member's jobs that have no recorded result get reassigned.     `cut`
+ *  6. A dropped member's results are rejected. It rejoins as a new member.     `resetMembership`
+ *  7. Lease: a member stops if the Master has not heard from it recently.      `endsLease`
+ *  8. SYNC 3 is never rolled back. It is resent until all members reply.       `haveAllResumed`
+ *  9. The Master acts on a decision only after it is recorded.                 `decide`
  *
- * The limit: a job in the hands of a member that dies, or is dropped, may be run twice. Only its
- * result is single.
+ * Limitation: the current job of a member that crashes or is dropped may run twice. Only its result
+ * is unique.
  */
 import { assert } from '../../base/assert.ts';
 import type { Range } from '../../base/integers.ts';
@@ -31,32 +32,37 @@ import { repairedMasterChart } from './repaired-master.machine.ts';
 import { repairedMemberChart } from './repaired-member.machine.ts';
 
 export interface Repairs {
-  /** Where decisions and results are on record: a Raft server, or several. Usual: `Record`. */
+  /** Servers that store decisions and results. Several servers use Raft. Defaults to `Record`. */
   readonly record?: readonly NodeId[];
-  /** Masters that can take over. Usual: none. */
+  /** Standby Masters. Defaults to none. */
   readonly deputies?: readonly NodeId[];
-  /** Between two health checks. Usual: 200 ms. */
+  /** Health check interval. Defaults to 200 ms. */
   readonly check?: Micros;
-  /** A member that has not answered so many in a row is dropped. Usual: 6, so after a second. */
+  /** Consecutive missed checks after which a member is dropped. Defaults to 6, or one second. */
   readonly checks?: number;
-  /** Rule 7: how long a member works without the Master's word. Usual: 600 ms; null: for ever. */
+  /**
+   * Rule 7: time that a member works without confirmation. Defaults to 600 ms. Null means forever.
+   */
   readonly lease?: Micros | null;
-  /** Rule 6. Usual: true. */
+  /** Rule 6. Defaults to true. */
   readonly refuses?: boolean;
   /**
-   * Answers have serial numbers, which the lease needs. The Master ignores an answer that a later
-   * one has overtaken, so it rarely needs the epoch to recognise an old one. Default: true.
+   * True if replies have serial numbers, which the lease needs. The Master then ignores a reply
+   * that a later one has overtaken, so it rarely needs the epoch to detect a stale one. Defaults to
+   * true.
    */
   readonly serialNumbers?: boolean;
-  /** The operator asks for another list, this long after the first resize. Default: none. */
+  /**
+   * A second list that the operator requests this long after the first resize. Defaults to none.
+   */
   readonly secondResize?: { readonly to: readonly NodeId[]; readonly after: Micros };
 }
 
-/** Between repetitions of what is not answered. */
+/** Interval for resending an unacknowledged SYNC. */
 const AGAIN = ms(100);
-/** So long a deputy hears nothing from the Master before it wants to take over. */
+/** Time without a heartbeat after which a standby tries to take over. */
 const SILENCE = ms(300);
-/** So long each waits for the record before it asks another server of it. */
+/** Time that a client of the record waits before it tries another server. */
 const PATIENCE = ms(100);
 
 export function repairedMasters(ring: Ring, repairs: Repairs): readonly NodeSpec[] {
@@ -79,25 +85,25 @@ export function repairedMasters(ring: Ring, repairs: Repairs): readonly NodeSpec
   });
 }
 
-/** What a member's node is made of, but for how long it works. */
+/** Creates the parts of a member's node, except for its job duration. */
 export function repairedMember({
   lease = ms(600),
   serialNumbers = true,
   ...repairs
 }: Repairs): (start: MemberStart) => readonly Part[] {
-  assert(serialNumbers || lease === null, 'a lease needs answers with serial numbers');
+  assert(serialNumbers || lease === null, 'a lease needs replies with serial numbers');
   const part = definePart({
     name: 'member',
     machine: repairedMemberChart({ lease: lease !== null, serialNumbers }),
     timers: { work: exactly(0), subscribe: exactly(0), lease: exactly(lease ?? 0) },
     durable: [],
   });
-  // Its results go on record while it works on the next job.
+  // A separate thread records results while the member runs its next job.
   const library = { ...recordLibrary(repairs), thread: 'record' };
   return (start) => [{ ...part, options: start }, library];
 }
 
-/** One server keeps it in its memory; several keep it by Raft. */
+/** A single server keeps the record in memory. Several servers replicate it with Raft. */
 export function recordServers(ring: Ring, repairs: Repairs): readonly NodeSpec[] {
   const { record = [RECORD], refuses = true } = repairs;
   const { clock, members } = ring;

@@ -1,4 +1,4 @@
-/** Rules of the repaired ring that hardly any run needs, each with one that does. */
+/** Rarely needed rules of the repaired ring, each tested with a run that needs it. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import type { TraceEvent } from '../../kernel/event.ts';
@@ -12,13 +12,13 @@ import { problemsOf } from './testing/laws.ts';
 import { outcomeOf, resized } from './testing/outcome.ts';
 import { randomRun } from './testing/random-faults.ts';
 
-it('a member that catches up for long is not taken for dead, since it answers meanwhile', () => {
+it('a member replies during a long catch-up, so it is not declared dead', () => {
   const run = resized('4 to 3', { repairs: { lease: null } });
   expect(outcomeOf(run, '4 to 3')).toBe('normal, ABC work');
   expect(run.events.filter(({ text }) => text.includes('"about":"silence"'))).toEqual([]);
 });
 
-it('a member heeds SYNC 2 and SYNC 3 only with the epoch of its current round', () => {
+it('a member handles SYNC 2 and SYNC 3 only with the epoch of its current round', () => {
   const sync = (epoch, phase) => ({ type: 'SYNC', name: MASTER, epoch, phase, data: {} });
   const cuts = [1, 2].map((epoch) => synchronises({ epoch: 2, heeded: 1 }, sync(epoch, 2)));
   const ends = [1, 2].map((epoch) => releases({ epoch: 2, heeded: 2 }, sync(epoch, 3)));
@@ -26,10 +26,10 @@ it('a member heeds SYNC 2 and SYNC 3 only with the epoch of its current round', 
   expect(ends).toEqual([false, true]);
 });
 
-describe('a member that was dropped, and hears the Master again,', () => {
+describe('a dropped member that hears from the Master again', () => {
   const wall = partition(['A'], [MASTER]);
 
-  it('does not work by its old list until SYNC 1 comes', () => {
+  it('does not use its old list while it waits for SYNC 1', () => {
     const script = between(300, wall, 1500);
     const calm = resized('3 to 4', { repairs: {} }, { script }).events;
     const stop = calm.find((event) => isSync1ToA(event) && ms(1500) < event.at);
@@ -38,7 +38,7 @@ describe('a member that was dropped, and hears the Master again,', () => {
     expect(outcomeOf(run, '3 to 4')).toMatch(/^normal, ABCD work(, twice [\d ]+)?$/);
   });
 
-  it('gets no new lease while it is not on record yet that it is dropped', () => {
+  it('gets no new lease while its removal is not yet recorded', () => {
     const script = between(2000, wall, 3150);
     const options = { repairs: {}, jobs: 60 };
     const calm = resized('3 to 4', options, { script }).events;
@@ -50,20 +50,20 @@ describe('a member that was dropped, and hears the Master again,', () => {
     expect(outcomeOf(run, '3 to 4', 60)).toMatch(/^normal, ABCD work(, twice [\d ]+)?$/);
   });
 
-  it('is not dropped again by an old refusal: there is a round without it, and one with it', () => {
+  it('is not dropped again by an old rejection: one round without it, one with it', () => {
     const run = resized('3 to 4', { repairs: {} }, { script: between(2250, isolate('C'), 3600) });
     const rounds = run.events.filter((event) => isBelief(event, 'the ring', 'has stopped'));
     expect(rounds).toHaveLength(1 + 2);
   });
 
-  it('does not take jobs for done whose results were refused', () => {
-    // The first of 700 runs that needs this: all members are behind a wall, and work on.
+  it('does not treat jobs with rejected results as done', () => {
+    // The first of 700 runs that needs this rule. All members are partitioned and keep working.
     const run = randomRun(224);
     expect(problemsOf(resized(run.change, run.options, run.more), run)).toEqual([]);
   });
 });
 
-/** In milliseconds. */
+/** Injects a fault and heals it. The times are in milliseconds. */
 function between(from: number, fault: Fault, upTo: number) {
   return [at(ms(from), fault), at(ms(upTo), heal())];
 }

@@ -1,6 +1,6 @@
 /**
- * Which results go on record: told by the record itself, or read off what Raft has applied. Raft
- * knows nothing of jobs, so there the commands are applied once more, each once.
+ * Observer of recorded results. A single-server record reports them as facts. Raft knows nothing
+ * about jobs, so with Raft the observer replays each applied command once.
  */
 import type { Json } from '../../base/json.ts';
 import type { Look } from '../../checkers/look.ts';
@@ -14,7 +14,7 @@ export interface RecordedResult {
   readonly member: string;
 }
 
-/** @param record what Raft replicates; null where the record is on one server */
+/** @param record the state machine that Raft replicates, or null for a single server */
 export function resultsRecorded(record: StateMachine | null): Look<RecordedResult | null> {
   let state: Json = record?.initial ?? null;
   let last = 0;
@@ -27,7 +27,7 @@ export function resultsRecorded(record: StateMachine | null): Look<RecordedResul
       if (committed?.store === 'results')
         return { job: jobNumber(committed.key), member: String(committed.value) };
       const applied = record && stated(event, 'applied');
-      // Every server applies every entry: the first that does is enough.
+      // Every server applies every entry, so use only the first application.
       if (!applied || applied.index <= last) return null;
       last = applied.index;
       const request = applied.command as ClientRequest | null;

@@ -1,11 +1,10 @@
 /**
- * The thread of a member that reads SYNC, where another one runs its jobs. It installs a new list
- * of members under the write lock, and keeps that until the ring is released: so no job begins
- * meanwhile.
+ * SYNC thread of a two-threaded member. It installs a new member list under the write lock, and
+ * holds the lock until the ring is released so that no job starts in the meantime.
  *
  *               SYNC 2               acquired                 SYNC 3
  *   listening -----------> locking -----------> synchronised -----------> releasing --> listening
- *      SYNC 1 / how far it is
+ *      SYNC 1 / report progress
  */
 import { call, chartOf, fact, send, update, when } from '../../kernel/chart.ts';
 import type { PartCall } from '../../kernel/effects.ts';
@@ -15,7 +14,7 @@ import type { Member, MemberStart } from './member-rules.ts';
 import type { Delivered, MasterSync } from './messages.ts';
 import { LIST } from './list.ts';
 
-/** From the thread that runs jobs. */
+/** Call from the job thread. */
 interface Finished {
   readonly type: 'finished';
   readonly job: number;
@@ -84,7 +83,7 @@ function isResult(_member: object, { type }: { readonly type: string }): boolean
   return type === 'result';
 }
 
-/** The other thread waits for its read lock, and will see this list. */
+/** The job thread is waiting for its read lock, and will see this list. */
 function install({ members, syncTo }: Member): PartCall {
   return { part: 'jobs', type: 'install', payload: { members, syncTo } };
 }

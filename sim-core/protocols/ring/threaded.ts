@@ -1,6 +1,6 @@
 /**
- * A member with two threads: one reads SYNC, the other one runs jobs. Both use its list of members,
- * under an RWLock. The document's member has one thread; this is how a second one is often added.
+ * Two-threaded member: one thread reads SYNC and the other runs jobs. They share the member list
+ * under an RWLock. The document's member has one thread. This is a common way to add a second.
  */
 import type { Range } from '../../base/integers.ts';
 import { definePart, type Part } from '../../kernel/part.ts';
@@ -12,7 +12,10 @@ import { syncChart } from './sync.machine.ts';
 
 export interface Threaded {
   readonly lock: Extract<LockKind, 'RWLock' | 'reentrant reads'>;
-  /** After a quarter of a job it asks who has the follow-up job, and reads the list again. */
+  /**
+   * True if, a quarter of the way through a job, the member rereads the list to find the next
+   * owner.
+   */
   readonly readsAgain: boolean;
 }
 

@@ -1,8 +1,8 @@
 /**
- * The client, of which the document has only the name ("Barely started"): our reading. It hands in
- * one job after the other, and asks for each result until there is one.
+ * Client program. The document only names the client ("Barely started"), so this is our
+ * interpretation. It submits jobs one at a time and polls for each result.
  *
- *     thinking --> handing in --> asking <--> waiting
+ *     thinking --> submitting --> asking <--> waiting
  *                                   |  result
  *        ^--------------------------+
  */
@@ -15,9 +15,9 @@ import type { Answered } from '../messages.ts';
 import type { RecordCommand, Stored } from '../record.ts';
 
 type Memory = {
-  /** Of the job that it handed in last. */
+  /** Number of the last submitted job. */
   readonly job: number;
-  /** Jobs with a result. */
+  /** Number of jobs with a result. */
   readonly done: number;
 };
 
@@ -27,9 +27,9 @@ type Input =
 
 export interface HandIn {
   readonly jobs: number;
-  /** Before each job. */
+  /** Delay before each job. */
   readonly think: Range;
-  /** Before it asks again for a result. */
+  /** Delay between polls for a result. */
   readonly pause: Range;
 }
 

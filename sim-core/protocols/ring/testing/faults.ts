@@ -1,6 +1,6 @@
 /**
- * The faults of the known answers, each at one exact point of a resize: `SYNC 2 to A`, `A's answer
- * 1`. Where that is, is read off the same run without a fault.
+ * Faults of the known-answer tests. Each targets one exact point of a resize, such as `SYNC 2 to A`
+ * or `A's reply 1`. That point is found in the same run without the fault.
  */
 import { ms } from '../../../base/time.ts';
 import type { TraceEvent } from '../../../kernel/event.ts';
@@ -14,10 +14,10 @@ export interface Fault extends More {
   readonly options?: Partial<RingOptions>;
 }
 
-/** @param calm what happens without the fault */
+/** @param calm the events of the run without the fault */
 export function faultNamed(name: string, calm: readonly TraceEvent[]): Fault {
   const fault = FAULTS[name];
-  if (!fault) throw new Error(`there is no fault "${name}"`);
+  if (!fault) throw new Error(`unknown fault "${name}"`);
   return fault(calm);
 }
 
@@ -26,9 +26,9 @@ const FAULTS: Readonly<Record<string, (calm: readonly TraceEvent[]) => Fault>> =
   'SYNC 1 to A is lost': (calm) => ({ interventions: [drop(toA(calm, 1))] }),
   'SYNC 2 to A is lost': (calm) => ({ interventions: [drop(toA(calm, 2))] }),
   'SYNC 3 to A is lost': (calm) => ({ interventions: [drop(toA(calm, 3))] }),
-  "A's answer 1 is lost": (calm) => ({ interventions: [drop(fromA(calm, 1))] }),
-  "A's answer 2 is lost": (calm) => ({ interventions: [drop(fromA(calm, 2))] }),
-  "A's answer 3 is lost": (calm) => ({ interventions: [drop(fromA(calm, 3))] }),
+  "A's reply 1 is lost": (calm) => ({ interventions: [drop(fromA(calm, 1))] }),
+  "A's reply 2 is lost": (calm) => ({ interventions: [drop(fromA(calm, 2))] }),
+  "A's reply 3 is lost": (calm) => ({ interventions: [drop(fromA(calm, 3))] }),
   'SYNC 2 to A comes 300 ms late, later ones behind it': (calm) => ({
     interventions: [delay(toA(calm, 2), 300)],
     network: { links: 'ordered', rules: [FIVE_MILLIS] },
@@ -36,22 +36,22 @@ const FAULTS: Readonly<Record<string, (calm: readonly TraceEvent[]) => Fault>> =
   'SYNC 2 to A comes 600 ms late and is overtaken': (calm) => ({
     interventions: [delay(toA(calm, 2), 600)],
   }),
-  "A's answer 1 comes twice": (calm) => ({
+  "A's reply 1 is duplicated": (calm) => ({
     interventions: [{ do: 'duplicate', ...nameOf(fromA(calm, 1)) }],
   }),
-  "A's answer 1 comes 1.1 s late": (calm) => ({ interventions: [delay(fromA(calm, 1), 1100)] }),
-  'A dies with a job in hand, before SYNC 1': () => ({ script: [at(ms(450), crash('A'))] }),
-  'A dies after its answer 1': () => diesBehind(1),
-  'A dies after its answer 2': () => diesBehind(2),
-  'Master dies when SYNC 1 is out': () => ({
+  "A's reply 1 comes 1.1 s late": (calm) => ({ interventions: [delay(fromA(calm, 1), 1100)] }),
+  'A crashes during a job, before SYNC 1': () => ({ script: [at(ms(450), crash('A'))] }),
+  'A crashes after its reply 1': () => diesBehind(1),
+  'A crashes after its reply 2': () => diesBehind(2),
+  'Master crashes when SYNC 1 is out': () => ({
     script: [when({ kind: 'send', node: MASTER, data: { phase: 1 } }, crash(MASTER))],
   }),
-  'Master dies when only A has been sent SYNC 2': (calm) => diesAfter(calm, toA(calm, 2)),
-  'Master dies when only A has been sent SYNC 3': (calm) => diesAfter(calm, toA(calm, 3)),
+  'Master crashes when only A has been sent SYNC 2': (calm) => diesAfter(calm, toA(calm, 2)),
+  'Master crashes when only A has been sent SYNC 3': (calm) => diesAfter(calm, toA(calm, 3)),
   'D does not listen until 300 ms after SYNC 1': () => ({
     options: { listens: { D: exactly(805) } },
   }),
-  'A is walled off from before SYNC 1, for 4 s': () => ({
+  'A is partitioned from before SYNC 1, for 4 s': () => ({
     script: [at(ms(450), partition(['A'], [MASTER])), at(ms(4450), heal())],
   }),
 };
@@ -82,7 +82,7 @@ function phaseOf({ data }: TraceEvent): unknown {
   return (data as { readonly phase?: unknown }).phase;
 }
 
-/** When its answer is there, and so is the result that it sent with it. */
+/** Crashes A once its reply, and the result sent with it, have arrived. */
 function diesBehind(phase: number): Fault {
   const answers = { kind: 'send', node: 'A', type: 'SYNC', data: { phase } } as const;
   return { script: [when(answers, crash('A'), { after: ms(5) })] };
@@ -100,7 +100,7 @@ function delay(message: TraceEvent, by: number): Intervention {
   return { do: 'delay', by: ms(by), ...nameOf(message) };
 }
 
-/** In the middle of sending to all: what stands behind this message is never sent. */
+/** Crashes the Master during a broadcast, so that the messages after this one are never sent. */
 function diesAfter(calm: readonly TraceEvent[], last: TraceEvent): Fault {
   const before = calm.filter(
     ({ kind, node, part, index }) =>

@@ -1,4 +1,4 @@
-/** What a repaired ring keeps to, whatever one or two faults do to it. */
+/** Properties that a repaired ring must satisfy under any one or two faults. */
 import { judge } from '../../../checkers/claim.ts';
 import { TWELVE_HOURS } from '../clock.ts';
 import { twoMemberListsAtWork } from '../claims.ts';
@@ -8,7 +8,7 @@ import { resultsRecorded } from '../results.ts';
 import { CHANGES, JOBS, type Resized } from './outcome.ts';
 import type { RandomRun } from './random-faults.ts';
 
-/** A sentence for each law that is broken. */
+/** Returns a message for each violated property. */
 export function problemsOf(resized: Resized, { change, dead, options }: RandomRun): string[] {
   const { events } = resized;
   const problems: string[] = [];
@@ -41,7 +41,7 @@ export function problemsOf(resized: Resized, { change, dead, options }: RandomRu
   return problems;
 }
 
-/** With a majority of the record, and a Master. */
+/** True if a majority of the record servers and one Master survive. */
 function canGoOn(dead: readonly string[]): boolean {
   const servers = dead.filter((node) => node.startsWith('R'));
   const masters = dead.filter((node) => node === MASTER || node === 'Deputy');

@@ -1,5 +1,5 @@
 /**
- * How a resize ended, in one line: "waits in 2, BC work, A stands, never 12 19 24, twice 14".
+ * One-line summary of a resize, such as "waits in 2, BC work, A stopped, never 12 19 24, twice 14".
  *
  *     3 to 4   D joins A, B and C         24 jobs, ready from the start
  *     4 to 3   D leaves them              a job takes A 200 ms, B 300, C 250, D 200
@@ -33,7 +33,7 @@ export const CHANGES = {
 
 export type Change = keyof typeof CHANGES;
 
-/** Each message takes 5 ms; one that is lost is lost alone, and may be overtaken. */
+/** Each message takes 5 ms. Messages can be lost independently and reordered. */
 const DATAGRAMS: Network = {
   links: 'unordered',
   rules: [{ type: 'latency', latency: { shape: 'fixed', micros: ms(5) } }],
@@ -72,7 +72,7 @@ export function resized(
   return { events, states };
 }
 
-/** Of the part that matters: Master or member. One that is down has no state. */
+/** Returns the state of the Master or member part, or `dead` if the node is down. */
 function chartState(parts: NodeReading['parts']): string {
   const value = parts.find(({ name }) => name === 'master' || name === 'member')?.value ?? null;
   return value === null ? 'dead' : String(value);
@@ -80,11 +80,11 @@ function chartState(parts: NodeReading['parts']): string {
 
 export interface Resized {
   readonly events: readonly TraceEvent[];
-  /** How each node ended. */
+  /** Final state of each node. */
   readonly states: ReadonlyMap<string, string>;
 }
 
-/** What a run can be given besides its nodes. */
+/** Options of a run other than its nodes. */
 export type More = Partial<
   Pick<WorldSpec, 'network' | 'script' | 'interventions' | 'ends' | 'choices'>
 >;
@@ -106,7 +106,7 @@ export function outcomeOf(watched: Resized, change: Change, jobs = JOBS): string
   return [
     masterWords(watched),
     `${working.join('') || 'none'} work`,
-    ...(standing.length > 0 ? [`${standing.join('')} stand`] : []),
+    ...(standing.length > 0 ? [`${standing.join('')} stopped`] : []),
     ...listed('never', times, (run) => run === 0),
     ...listed('twice', times, (run) => run > 1),
     ...seen,
@@ -133,7 +133,7 @@ function masterWords({ states }: Resized): string {
   return phase === undefined ? state : `waits in ${phase}`;
 }
 
-/** How often each job was run, from 1. */
+/** Returns the number of times each job ran, starting with job 1. */
 export function timesRun(events: Resized['events'], jobs: number): readonly number[] {
   const times = Array.from({ length: jobs }, () => 0);
   for (const event of events) {
@@ -143,7 +143,7 @@ export function timesRun(events: Resized['events'], jobs: number): readonly numb
   return times;
 }
 
-/** "never 8 10-24": three and more in a row are written as a range. */
+/** Formats a list such as "never 8 10-24". Three or more consecutive jobs become a range. */
 function listed(word: string, times: readonly number[], isMeant: (run: number) => boolean) {
   const jobs = times.flatMap((run, place) => (isMeant(run) ? [place + 1] : []));
   const words: string[] = [];

@@ -1,6 +1,6 @@
 /**
- * One or two faults of any kind in the resize of a repaired ring, drawn by a seed: a message is
- * lost, late, overtaken or doubled; a node dies, for good or for a while; a wall stands a while.
+ * Random faults for a repaired ring. A seed selects one or two: a message is lost, delayed,
+ * reordered or duplicated, a node crashes and may restart, or the network partitions for a while.
  */
 import type { Choices } from '../../../base/choices.ts';
 import { between } from '../../../base/integers.ts';
@@ -17,7 +17,7 @@ export interface RandomRun {
   readonly change: Change;
   readonly options: Partial<RingOptions>;
   readonly more: More;
-  /** Nodes that died for good. */
+  /** Nodes that crashed and never restart. */
   readonly dead: readonly string[];
   readonly words: string;
 }
@@ -86,7 +86,7 @@ function faultOf(
       return messageFault(draw, ordered);
     case 'death':
       return {
-        words: `${node} dies at ${when}`,
+        words: `${node} crashes at ${when}`,
         dead: [node],
         script: [at(ms(when), crash(node))],
       };
@@ -103,14 +103,14 @@ function faultOf(
       const others = all.filter((one) => !some.includes(one));
       const falls = when + 1 + draw.number('falls', 4000);
       return {
-        words: `a wall from ${when} to ${falls}: ${some.join(' ')} | ${others.join(' ')}`,
+        words: `a partition from ${when} to ${falls}: ${some.join(' ')} | ${others.join(' ')}`,
         script: [at(ms(when), partition(some, others)), at(ms(falls), heal())],
       };
     }
   }
 }
 
-/** Of the messages of the resize, health checks among them, and of results. */
+/** Picks a fault for a SYNC (including health checks) or a result message. */
 function messageFault(draw: Draw, ordered: boolean): Drawn {
   const member = draw.one('member', [...'ABCD']);
   const isReport = draw.number('report', 4) === 0;
