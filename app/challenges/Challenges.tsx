@@ -1,4 +1,4 @@
-/** Challenges: all of them by level, and the one that is played. */
+/** Challenges page. Shows the list of challenges by level, or the selected challenge. */
 import { useStore } from 'zustand';
 import { CHALLENGES } from '../../scenarios/challenges/all.ts';
 import { Logo } from '../controls/icons.tsx';
@@ -12,7 +12,7 @@ import { Play } from './Play.tsx';
 import { pointsIn } from './progress.ts';
 
 export interface ChallengesProps {
-  /** What follows the `?` in the address. */
+  /** Query string of the URL, without the `?`. */
   readonly query: string;
 }
 

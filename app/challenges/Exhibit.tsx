@@ -1,4 +1,4 @@
-/** A run that shows what is wrong with an attempt: to be looked at, and not to be changed. */
+/** Read-only diagram of a run that shows why an attempt is wrong. */
 import { useMemo, useState } from 'react';
 import { argumentOf } from '../run/argument.ts';
 import { openRun } from '../run/open-run.ts';
@@ -46,7 +46,7 @@ export function Exhibit({ shown }: { readonly shown: ShownRun }) {
           describe={(event) => timedSentence(trace.event(event))}
         />
       </div>
-      <figcaption>{told?.sentence ?? 'A run of your answer.'}</figcaption>
+      <figcaption>{told?.sentence ?? 'A run with your answer.'}</figcaption>
     </figure>
   );
 }

@@ -1,4 +1,4 @@
-/** A prediction: numbers on sliders, one choice of several, or all that are true. */
+/** Prediction form, with sliders, single-choice questions and multiple-choice questions. */
 import { useId, useState } from 'react';
 import type { Guess, Option, Play } from '../../sim-core/teaching/challenge.ts';
 import { Prose } from '../panels/story/Prose.tsx';

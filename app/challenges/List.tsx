@@ -1,4 +1,4 @@
-/** All challenges, level by level, with what is solved. */
+/** List of all challenges by level, with the solved ones marked. */
 import { useStore } from 'zustand';
 import { CHALLENGES } from '../../scenarios/challenges/all.ts';
 import { quoted } from '../../sim-core/base/quoted.ts';
@@ -17,7 +17,7 @@ const HandIn = fetched(async () => (await import('../teach/HandIn.tsx')).HandIn,
 const LEVELS = [1, 2, 3, 4] as const;
 
 export interface ListProps {
-  /** A name in the address that none of them has. */
+  /** Unknown challenge id from the URL, if any. */
   readonly missing: string | null;
 }
 
@@ -26,11 +26,11 @@ export function List({ missing }: ListProps) {
     <>
       <h1>Challenges</h1>
       <p className={styles['lead']}>
-        Break a run with one change, mend a rule, put steps in order, or say what will happen. What
-        you do is run at once, here in this tab. Any way that works is right.
+        Break a run with one edit, fix a rule, put steps in order, or predict what will happen. Your
+        answer runs immediately in this tab. Any solution that works is accepted.
       </p>
       {missing !== null && (
-        <p role="alert">{`There is no challenge ${quoted(missing)}. These are all.`}</p>
+        <p role="alert">{`Unknown challenge ${quoted(missing)}. Choose one from this list.`}</p>
       )}
       {LEVELS.map((level) => (
         <section key={level} aria-labelledby={`level-${level}`}>

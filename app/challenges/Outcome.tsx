@@ -1,4 +1,7 @@
-/** What came of an attempt: solved, and what that shows; or a run that goes wrong, and a hint. */
+/**
+ * Result of an attempt. Shows the takeaway if it solved the challenge, and otherwise a failing run
+ * and a hint.
+ */
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import type { ChallengeCard } from '../../sim-core/teaching/challenge.ts';
@@ -20,7 +23,7 @@ export interface OutcomeProps {
 
 export function Outcome({ card, grading }: OutcomeProps) {
   const { grade, trouble, isRunning, isFirst } = grading;
-  if (isRunning) return <p role="status">It is being run …</p>;
+  if (isRunning) return <p role="status">Running …</p>;
   if (trouble !== null) return <p role="alert">{trouble}</p>;
   if (!grade) return null;
   return (
@@ -47,7 +50,7 @@ export function Outcome({ card, grading }: OutcomeProps) {
 }
 
 function solvedWords(points: number, isFirst: boolean): string {
-  return isFirst ? `Solved: ${points} points.` : 'Right. Only the first prediction has points.';
+  return isFirst ? `Solved: ${points} points.` : 'Correct. Only the first prediction earns points.';
 }
 
 interface HintProps {
@@ -55,7 +58,7 @@ interface HintProps {
   readonly onShow: () => void;
 }
 
-/** One next step to think about, and only when it is asked for. */
+/** A hint that stays hidden until the user asks for it. */
 function Hint({ text, onShow }: HintProps) {
   const [shown, setShown] = useState(false);
   if (shown) {
@@ -74,7 +77,7 @@ function Hint({ text, onShow }: HintProps) {
         onShow();
       }}
     >
-      Give me a hint
+      Show a hint
     </button>
   );
 }
@@ -87,7 +90,7 @@ function Next({ card }: Pick<OutcomeProps, 'card'>) {
         className={controls['primary']}
         href={next ? linkOfChallenge({ challenge: next.id }) : '#/challenges'}
       >
-        {next ? `Next: ${next.title}` : 'All are solved'}
+        {next ? `Next: ${next.title}` : 'All solved'}
       </a>
     </p>
   );

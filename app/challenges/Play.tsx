@@ -1,4 +1,4 @@
-/** One challenge: what is asked, what there is to do, and what came of it. */
+/** Page of one challenge, with the task, the answer form and the result. */
 import type { MouseEvent } from 'react';
 import type { ChallengeCard, Play as PlayWay } from '../../sim-core/teaching/challenge.ts';
 import { toolsInWords } from '../../sim-core/teaching/deeds.ts';
@@ -21,7 +21,7 @@ export function Play({ card }: { readonly card: ChallengeCard }) {
       <p className={styles['ask']}>
         <Prose text={card.ask} />
       </p>
-      {/* Whatever is turned or laid makes it another answer. */}
+      {/* Changing any switch or tile makes the previous grade obsolete. */}
       <div onChange={grading.clear} onClick={(event) => clearAt(event, grading)}>
         <Way card={card} grading={grading} />
       </div>
@@ -58,7 +58,7 @@ interface ByHandProps {
   readonly play: Extract<PlayWay, { by: 'hand' }>;
 }
 
-/** The run has the page to itself: there the challenge stands above it. */
+/** Links to the run, which opens in the lab with the challenge above it. */
 function ByHand({ id, play: { start, tools } }: ByHandProps) {
   return (
     <p>

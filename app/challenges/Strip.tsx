@@ -1,4 +1,4 @@
-/** A challenge above the run in which it is to be brought about: every change is graded at once. */
+/** Challenge banner above the run that the user edits. Every edit is graded immediately. */
 import { useEffect, useEffectEvent } from 'react';
 import { CHALLENGES } from '../../scenarios/challenges/all.ts';
 import type { ChallengeCard } from '../../sim-core/teaching/challenge.ts';
@@ -14,7 +14,7 @@ import { useGrade } from './use-grade.ts';
 
 export interface StripProps {
   readonly run: OpenRun;
-  /** `make/lost-booking` */
+  /** Challenge id, such as `make/lost-booking`. */
   readonly challenge: string;
 }
 
@@ -44,7 +44,7 @@ function StripOf({ run, card }: StripOfProps) {
         {play.by === 'hand' && (
           <>
             <small>{`You can ${toolsInWords(play.tools)}.`}</small>{' '}
-            <a href={`${play.start}&challenge=${card.id}`}>Start again</a>
+            <a href={`${play.start}&challenge=${card.id}`}>Start over</a>
           </>
         )}
       </p>
@@ -62,7 +62,7 @@ function StripOf({ run, card }: StripOfProps) {
   );
 }
 
-/** Each run once, when it has come. */
+/** Grades each run once, when it arrives. */
 function useTry(
   link: string | null,
   { id }: ChallengeCard,

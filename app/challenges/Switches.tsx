@@ -1,4 +1,4 @@
-/** A rule with a few switches: each is turned to one of its options. */
+/** Form for fixing a rule. The user sets each switch to one of its options. */
 import { useId, useState } from 'react';
 import type { Play } from '../../sim-core/teaching/challenge.ts';
 import { Prose } from '../panels/story/Prose.tsx';

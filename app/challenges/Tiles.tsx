@@ -1,4 +1,4 @@
-/** Steps that are laid one after the other: by button, by key, or dragged. */
+/** Form for ordering steps with buttons, the keyboard or drag and drop. */
 import { useState, type DragEvent } from 'react';
 import type { Option, Play } from '../../sim-core/teaching/challenge.ts';
 import { Prose } from '../panels/story/Prose.tsx';
@@ -52,7 +52,7 @@ export function Tiles({ play: { tiles }, onTry }: TilesProps) {
               </button>
             </li>
           ))}
-          {left.length === 0 && <li className={styles['none']}>All are used.</li>}
+          {left.length === 0 && <li className={styles['none']}>All steps are used.</li>}
         </ul>
       </section>
       <button
@@ -72,7 +72,7 @@ interface LaidProps {
   readonly place: number;
   readonly isLast: boolean;
   readonly onMove: (to: number) => void;
-  /** Another one was dropped on it. */
+  /** Called when another tile is dropped on this one. */
   readonly onDropped: (other: string) => void;
   readonly onRemove: () => void;
 }
@@ -109,7 +109,7 @@ function Laid({ tile, place, isLast, onMove, onDropped, onRemove }: LaidProps) {
       >
         ↓
       </button>
-      <button type="button" aria-label={`Take away: ${plain}`} onClick={onRemove}>
+      <button type="button" aria-label={`Remove: ${plain}`} onClick={onRemove}>
         ✕
       </button>
     </li>

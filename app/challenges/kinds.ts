@@ -1,9 +1,9 @@
-/** What the four kinds of challenges are called. */
+/** Display names of challenge kinds and levels. */
 import type { ChallengeKind } from '../../sim-core/teaching/challenge.ts';
 
 export const KIND_WORDS: Readonly<Record<ChallengeKind, string>> = {
   make: 'Make it happen',
-  repair: 'Repair it',
+  repair: 'Fix it',
   order: 'Order the rules',
   predict: 'Predict it',
 };

@@ -1,4 +1,4 @@
-/** What a player has solved on this device, and what comes next. */
+/** Challenge progress on this device. */
 import { CHALLENGES } from '../../scenarios/challenges/all.ts';
 import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
 import type { ChallengeCard } from '../../sim-core/teaching/challenge.ts';
@@ -9,7 +9,7 @@ export function answerTo({ answers }: Notebook, challenge: string): ChallengeAns
   return found && 'challenge' in found ? found : null;
 }
 
-/** Null: it is not solved yet. */
+/** Returns the points earned, or null if the challenge is not solved yet. */
 export function solvedFor(notes: Notebook, challenge: string): number | null {
   return answerTo(notes, challenge)?.points ?? null;
 }
@@ -18,7 +18,7 @@ export function pointsIn(notes: Notebook): number {
   return CHALLENGES.reduce((sum, { id }) => sum + (solvedFor(notes, id) ?? 0), 0);
 }
 
-/** The next one in the list that is not solved; null: there is none. */
+/** Returns the next unsolved challenge in the list, or null if there is none. */
 export function nextAfter(notes: Notebook, id: string): ChallengeCard | null {
   const place = CHALLENGES.findIndex((card) => card.id === id);
   const order = [...CHALLENGES.slice(place + 1), ...CHALLENGES.slice(0, Math.max(0, place))];

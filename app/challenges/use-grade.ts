@@ -1,4 +1,4 @@
-/** An attempt is run and graded; what is solved is remembered on this device. */
+/** Grading hook. Runs and grades an attempt, and stores solved challenges on this device. */
 import { useRef, useState } from 'react';
 import type { Attempt, ChallengeCard } from '../../sim-core/teaching/challenge.ts';
 import { askGrade, type PendingAnswer } from '../session/client.ts';
@@ -8,16 +8,16 @@ import type { Grade } from '../worker/messages.ts';
 import { answerTo } from './progress.ts';
 
 export interface Grading {
-  /** Null: nothing was tried yet, or it is being run. */
+  /** Null before the first attempt and while an attempt is running. */
   readonly grade: Grade | null;
-  /** A sentence about an attempt that cannot be graded. */
+  /** Error message if the attempt cannot be graded. */
   readonly trouble: string | null;
   readonly isRunning: boolean;
-  /** Of a prediction only the first attempt counts: after it the truth is known. */
+  /** False for a repeated prediction. Only the first counts, because it reveals the outcome. */
   readonly isFirst: boolean;
   readonly tryIt: (attempt: Attempt) => void;
   readonly showHint: () => void;
-  /** The answer is another one now: what was said of the last one is over. */
+  /** Discards the last grade because the answer has changed. */
   readonly clear: () => void;
 }
 

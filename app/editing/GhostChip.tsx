@@ -1,4 +1,4 @@
-/** What the last edit changed, and a way to take the run as it was out of the picture. */
+/** Summary of what the last edit changed, with a button that hides the previous run. */
 import { useStore } from 'zustand';
 import { player } from '../session/player.ts';
 import { current, dismissGhost } from '../session/current.ts';
@@ -18,7 +18,7 @@ export function GhostChip({ run }: { readonly run: OpenRun }) {
       <button
         type="button"
         className={controls['link']}
-        title="Hide what would have happened (H)"
+        title="Hide the previous run (H)"
         onClick={() => current.setState(dismissGhost)}
       >
         Hide

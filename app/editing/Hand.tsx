@@ -1,4 +1,4 @@
-/** The edits on the event in view: the likeliest first, all others behind a button. */
+/** Edit buttons for the inspected event. Shows the most common edits and a menu of the rest. */
 import type { OpenRun } from '../run/open-run.ts';
 import type { Edit } from './offers/edit.ts';
 import { keyOf } from './edit-keys.ts';
@@ -20,7 +20,7 @@ export function Hand({ run, event }: HandProps) {
   const what = aboutMessage ? 'this message' : node === '' ? 'the network' : node;
   const likeliest = offer?.sections[0]?.slice(0, aboutMessage ? 3 : 2) ?? [];
   return (
-    <div role="group" aria-label={`Do something to ${what}`} className={styles['hand']}>
+    <div role="group" aria-label={`Actions on ${what}`} className={styles['hand']}>
       {likeliest.map((edit) => (
         <EditButton key={edit.id} edit={edit} of={aboutMessage ? '' : node} />
       ))}
@@ -28,7 +28,7 @@ export function Hand({ run, event }: HandProps) {
         type="button"
         className={controls['button']}
         aria-haspopup="menu"
-        title="All that can be done here (Shift F10)"
+        title="All actions (Shift F10)"
         onClick={(click) => {
           holding.setState(openMenu(run, { on: 'event', event }, below(click)));
         }}
@@ -41,8 +41,8 @@ export function Hand({ run, event }: HandProps) {
 }
 
 const WHY_RESET =
-  'These links are connections: one message alone cannot be lost. A reset loses all that is on ' +
-  'its way between the two.';
+  'These links are connections, so a single message cannot be lost. A reset drops everything ' +
+  'in flight between the two nodes.';
 
 function EditButton({ edit, of }: { readonly edit: Edit; readonly of: string }) {
   const key = keyOf(edit);

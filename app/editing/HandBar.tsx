@@ -1,4 +1,4 @@
-/** The tools that can be selected, and a menu of all other edits that are possible now. */
+/** Toolbar of edit tools, with a menu of all other edits that are possible now. */
 import { useStore } from 'zustand';
 import { leaveFocus } from '../page/leave-focus.ts';
 import { holding, openMenu, takeUp } from './holding.ts';
@@ -11,7 +11,7 @@ import type { OpenRun } from '../run/open-run.ts';
 
 export interface HandBarProps {
   readonly run: OpenRun;
-  /** Under each other, with their names: for a menu, where a finger finds no tooltip. */
+  /** Stacks the tools vertically with their names, because touch screens have no tooltips. */
   readonly named?: boolean;
 }
 

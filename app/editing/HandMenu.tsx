@@ -1,4 +1,4 @@
-/** A menu of the edits that are possible at the pointer. Fetched when it is first opened. */
+/** Context menu of the edits that are possible at the pointer. Loaded on first use. */
 import { DropdownMenu } from 'radix-ui';
 import { useState } from 'react';
 import { PHONE, useMedia } from '../page/use-media.ts';
@@ -16,7 +16,7 @@ export interface HandMenuProps {
   readonly menu: OpenMenu;
 }
 
-/** The first of what is offered stands open, the others behind their names. */
+/** The first group of edits is expanded. The others are submenus. */
 export default function HandMenu({ menu: { run, target, at } }: HandMenuProps) {
   const offers = offersAt(run, seenNow(target), laneOrder(run));
   const first = target.on === 'network' ? null : (offers[0] ?? null);
@@ -37,8 +37,8 @@ export default function HandMenu({ menu: { run, target, at } }: HandMenuProps) {
       <DropdownMenu.Portal>
         <DropdownMenu.Content
           className={styles['menu'] ?? ''}
-          aria-label={first ? first.name : 'Do something to this run'}
-          // Beside the pointer it may move up or down until all of it is seen.
+          aria-label={first ? first.name : 'Actions on this run'}
+          // Beside the pointer, the menu can shift up or down until it is fully visible.
           side={phone ? 'bottom' : 'right'}
           align="start"
           sideOffset={4}
@@ -59,7 +59,7 @@ interface OffersProps {
   readonly keyed: boolean;
 }
 
-/** Beside each other where there is room; on a phone one in the place of the other. */
+/** Submenus open beside the menu. On a phone they replace it. */
 function Offers({ first, others, keyed }: OffersProps) {
   const phone = useMedia(PHONE);
   const [opened, open] = useState<Offer | null>(null);
@@ -90,11 +90,11 @@ function Offers({ first, others, keyed }: OffersProps) {
 interface TurnProps {
   readonly name: string;
   readonly onTurn: () => void;
-  /** To more, and not back. */
+  /** True if the item opens a submenu, false if it goes back. */
   readonly on?: boolean;
 }
 
-/** The menu stays open, and shows something else. */
+/** Menu item that replaces the menu's content without closing it. */
 function Turn({ name, onTurn, on }: TurnProps) {
   return (
     <DropdownMenu.Item
@@ -127,7 +127,7 @@ function More({ offer }: { readonly offer: Offer }) {
 interface SectionsProps {
   readonly offer: Offer;
   readonly titled?: boolean;
-  /** It is what the keys act on: they are shown. */
+  /** True if the keyboard shortcuts act on this target and should be shown. */
   readonly keyed?: boolean;
 }
 
@@ -150,7 +150,7 @@ function Sections({ offer: { name, sections }, titled, keyed }: SectionsProps) {
 
 interface ItemProps {
   readonly edit: Edit;
-  /** Its key. */
+  /** Keyboard shortcut to show. */
   readonly shown: string | null;
 }
 

@@ -1,4 +1,4 @@
-/** What the selected tool will do, and how it is put down. */
+/** Hint for the selected tool, with a button that deselects it. */
 import { useStore } from 'zustand';
 import { holding, putDown } from './holding.ts';
 import { toolOf } from './tools.ts';
@@ -14,10 +14,10 @@ export function HeldHint() {
       <button
         type="button"
         className={controls['link']}
-        title="Put it down (Esc)"
+        title="Deselect the tool (Esc)"
         onClick={() => holding.setState(putDown)}
       >
-        Put it down
+        Deselect
       </button>
     </div>
   );

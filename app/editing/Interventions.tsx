@@ -1,4 +1,4 @@
-/** What was done to the run, in order: gone to, changed, taken back, undone and redone. */
+/** List of the run's interventions. The user can jump to, change, remove, undo and redo them. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { notAppliedWords } from '../../sim-core/run/words.ts';
@@ -33,12 +33,12 @@ export function Interventions({ run }: { readonly run: OpenRun }) {
           />
         ))}
       </ol>
-      {interventions.length === 0 && <p className={styles['fine']}>None any more.</p>}
+      {interventions.length === 0 && <p className={styles['fine']}>None left.</p>}
       <div className={styles['hand']}>
         <Turn name="Undo" keys="Ctrl Z" can={before.length > 0} turn={undo} />
         <Turn name="Redo" keys="Ctrl Shift Z" can={after.length > 0} turn={redoLast} />
         {interventions.length > 1 && (
-          <Turn name="Take back all" can turn={() => intervene(() => [])} />
+          <Turn name="Remove all" can turn={() => intervene(() => [])} />
         )}
       </div>
     </section>
@@ -74,7 +74,7 @@ interface DoneProps {
 
 function Done({ run, one, place }: DoneProps) {
   const [changing, change] = useState(false);
-  const words = interventionWords(one, run.links);
+  const words = interventionWords(one, run.links, run.trace.data.guide?.words);
   const numbers = numbersIn(one);
   return (
     <li>
@@ -95,7 +95,7 @@ function Done({ run, one, place }: DoneProps) {
       <button
         type="button"
         className={styles['small']}
-        aria-label={`Take back: ${words}`}
+        aria-label={`Remove: ${words}`}
         onClick={() => void intervene((before) => withoutIntervention(before, one))}
       >
         <CloseIcon />
@@ -111,13 +111,13 @@ interface WordsProps {
   readonly words: string;
 }
 
-/** A way to where it acted; one in vain says so. */
+/** Links to the event where the intervention took effect, or notes that it matched nothing. */
 function Words({ run: { trace, notApplied }, one, words }: WordsProps) {
   const event = actedAt(trace, one);
   if (notApplied.includes(notAppliedWords(one))) {
     return (
       <span className={`${styles['words']} ${styles['vain']}`}>
-        <Said text={words} /> <em>(found nothing)</em>
+        <Said text={words} /> <em>(matched nothing)</em>
       </span>
     );
   }
@@ -126,7 +126,7 @@ function Words({ run: { trace, notApplied }, one, words }: WordsProps) {
     <button
       type="button"
       className={styles['words']}
-      title="Go to where it acted"
+      title="Go to where it took effect"
       onClick={() => player.setState(goTo(event, trace))}
     >
       {words}

@@ -1,4 +1,4 @@
-/** The numbers of one intervention, to be typed anew. */
+/** Input fields for the numeric parameters of one intervention. */
 import { useState, type FormEvent } from 'react';
 import { intervene } from '../session/visit.ts';
 import { parseNumber, shownNumber, type NumberIn } from './numbers.ts';
@@ -7,7 +7,7 @@ import controls from '../style/controls.module.css';
 
 export interface NumbersProps {
   readonly numbers: readonly NumberIn[];
-  /** Of the intervention in the list. */
+  /** Index of the intervention in the list. */
   readonly place: number;
 }
 

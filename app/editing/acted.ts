@@ -1,4 +1,4 @@
-/** Where in a run an intervention acted: the event that shows it first. */
+/** Effect lookup. Finds the first event of a run that shows an intervention's effect. */
 import { canonical, type Json } from '../../sim-core/base/json.ts';
 import { unreachable } from '../../sim-core/base/assert.ts';
 import type { Fault, MessageName, TimerName } from '../../sim-core/run/spec.ts';
@@ -6,7 +6,7 @@ import type { EventKind, TraceEvent } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Intervention } from '../session/history.ts';
 
-/** Null where nothing shows it: it found nothing, or is an intent that only changed an order. */
+/** Returns null if the intervention matched nothing, or is an intent that only changed an order. */
 export function actedAt(trace: Trace, one: Intervention): number | null {
   const shows = shownBy(one);
   for (let index = 0; index < trace.length; index++) {
@@ -56,7 +56,7 @@ function shownBy(one: Intervention): Shown {
   }
 }
 
-/** What tells of a fault. */
+/** The event kind that records each fault. */
 const EVENT_OF: Readonly<Record<Fault['type'], EventKind>> = {
   partition: 'partition',
   heal: 'heal',
@@ -76,7 +76,7 @@ const EVENT_OF: Readonly<Record<Fault['type'], EventKind>> = {
 };
 
 function ofFault(fault: Fault, at: number): Shown['is'] {
-  // What swizzling does first comes a little later.
+  // The first clog of a swizzle starts slightly after the fault.
   if (fault.type === 'swizzle') return (event) => event.at >= at;
   const node = 'node' in fault ? fault.node : null;
   return (event) => event.at === at && (node === null || event.node === node);
@@ -110,7 +110,7 @@ function onTimer({ node, part, timer, key }: TimerName, is: Shown['is']): Shown 
   };
 }
 
-/** The crash tells after which effect of which part it was, in the same words. */
+/** A crash event records the part and effect that it followed, under the same field names. */
 function hasAfter(data: Json, place: { part: string; effect: string; n: number }): boolean {
   const { part, effect, n } = place;
   const after = (data as { readonly after?: Json } | null)?.after;

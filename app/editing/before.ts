@@ -1,4 +1,7 @@
-/** The run as it was before the viewer's last edit, and in what it differs: reckoned once. */
+/**
+ * Previous run. Compares the run before the user's last edit with the current one, and caches the
+ * result.
+ */
 import { useStore } from 'zustand';
 import { count as counted } from '../../sim-core/base/numbers-in-words.ts';
 import { isShown } from '../axis/steps.ts';
@@ -14,8 +17,8 @@ export interface Before {
 }
 
 /**
- * Null where the edit changed nothing: no other future stands behind this one.
- * @param run null: none is drawn behind it
+ * Returns null if the edit changed nothing, so that there is no previous run to overlay.
+ * @param run null to disable the overlay
  */
 export function useBefore(run: OpenRun | null): Before | null {
   const left = useStore(current, (state) => state.ghost);
@@ -23,7 +26,7 @@ export function useBefore(run: OpenRun | null): Before | null {
   return before?.comparison.first ? before : null;
 }
 
-/** "12 events and 1 verdict differ from before" */
+/** Returns a summary such as "12 events and 1 verdict differ from before". */
 export function differWords(left: OpenRun, run: OpenRun, all: boolean): string {
   const { differsA, differsB } = beforeOf(left, run).comparison;
   const gone = differsA.reduce((count, how, event) => {
@@ -41,7 +44,7 @@ export function differWords(left: OpenRun, run: OpenRun, all: boolean): string {
   return `${parts.join(' and ')} ${events + verdicts === 1 ? 'differs' : 'differ'} from before`;
 }
 
-/** Verdicts of the new run that were others before. */
+/** Returns the verdicts of the new run whose outcome has changed. */
 export function turnedVerdicts(left: OpenRun, run: OpenRun): readonly ToldVerdict[] {
   return run.verdicts.filter(({ claim, outcome }) => {
     const was = left.verdicts.find((one) => one.claim === claim);
@@ -49,7 +52,7 @@ export function turnedVerdicts(left: OpenRun, run: OpenRun): readonly ToldVerdic
   });
 }
 
-/** By the run as it is now: it has one past at a time. */
+/** Keyed by the current run, which has one previous run at a time. */
 const known = new WeakMap<OpenRun, { readonly left: OpenRun; readonly before: Before }>();
 
 function beforeOf(left: OpenRun, run: OpenRun): Before {

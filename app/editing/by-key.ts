@@ -1,21 +1,21 @@
-/** What a key or the list of commands does to the run on the screen. */
+/** Edit commands for keyboard shortcuts and the command palette. */
 import { withRun } from '../session/navigate.ts';
 import { doThere, openMenuThere } from './do.ts';
 import { holding, showCommands, putDown } from './holding.ts';
 import { current, dismissProblem } from '../session/current.ts';
 import { player, clearSelection } from '../session/player.ts';
 
-/** Drops the message that the inspected event belongs to; a connection breaks there. */
+/** Drops the inspected event's message. On a connection, this resets the connection. */
 export function dropMessage(): void {
   withRun((run) => doThere(run, ['drop']));
 }
 
-/** The node of the inspected event crashes at the playhead; one that is down restarts. */
+/** Crashes the inspected event's node at the playhead, or restarts it if it is down. */
 export function crashNode(): void {
   withRun((run) => doThere(run, ['crash', 'restart']));
 }
 
-/** A wall between the ends of the inspected message; without one, all that can be done there. */
+/** Partitions the two ends of the inspected message. Without a message, opens the edit menu. */
 export function partition(): void {
   withRun((run) => {
     if (!doThere(run, ['partition'])) openMenuThere();
@@ -26,7 +26,7 @@ export function listCommands(): void {
   withRun(() => holding.setState(showCommands(true)));
 }
 
-/** The selected tool first, then the selected event. */
+/** Deselects the tool if one is selected, and otherwise the event. */
 export function clear(): void {
   if (holding.getState().tool !== null) return holding.setState(putDown);
   current.setState(dismissProblem);

@@ -1,4 +1,4 @@
-/** Does edits, uses tools, and opens menus where the viewer is. */
+/** Edit dispatch. Applies edits, uses the selected tool, and opens the edit menu. */
 import { current } from '../session/current.ts';
 import { type OpenRecording, takesEdits } from '../run/open-run.ts';
 import { intervene } from '../session/visit.ts';
@@ -17,7 +17,7 @@ export function doEdit({ make }: Edit): void {
   void intervene((before) => make.reduce(withIntervention, before));
 }
 
-/** Uses the selected tool; without one, lists the edits that are possible there. */
+/** Applies the selected tool to the target. Without a tool, opens the edit menu. */
 export function pointAt(run: OpenRecording, target: EditTarget, at: ClientPoint): void {
   if (!takesEdits(run)) return;
   const edit = heldEdit(run, target);
@@ -25,20 +25,20 @@ export function pointAt(run: OpenRecording, target: EditTarget, at: ClientPoint)
   if (holding.getState().tool === null) holding.setState(openMenu(run, target, at));
 }
 
-/** An event is chosen in a list: the selected tool is used on it; without one, goes to it. */
+/** Handles a click on an event in a list. Applies the selected tool, or else jumps to the event. */
 export function chooseEvent(run: OpenRecording, event: number): void {
   const edit = heldEdit(run, { on: 'event', event });
   if (edit) doEdit(edit);
   else player.setState(goTo(event, run.trace));
 }
 
-/** What the selected tool would do there, or null. */
+/** Returns the edit that the selected tool would make on the target, or null. */
 export function heldEdit(run: OpenRecording, target: EditTarget): Edit | null {
   const tool = toolOf(holding.getState().tool);
   return tool && takesEdits(run) ? toolEdit(run, tool, target, laneOrder(run)) : null;
 }
 
-/** The edit of this name on what is inspected, at the playhead; false if there is none. */
+/** Applies the first of these edits that the inspected target allows. False if it allows none. */
 export function doThere(run: OpenRecording, ids: readonly string[]): boolean {
   if (!takesEdits(run)) return false;
   const target = inspectedTarget(run);
@@ -51,7 +51,7 @@ export function doThere(run: OpenRecording, ids: readonly string[]): boolean {
   return false;
 }
 
-/** What the viewer looks at; its node, where the playhead is elsewhere by now. */
+/** Returns the inspected event, or its node if the playhead has moved away from it. */
 export function inspectedTarget(run: OpenRecording): EditTarget {
   const { trace } = run;
   const state = player.getState();
@@ -64,30 +64,30 @@ export function inspectedTarget(run: OpenRecording): EditTarget {
   return lane < 0 ? { on: 'network', at } : { on: 'lane', lane, at };
 }
 
-/** What is underway at the playhead can be delivered then, whatever is pointed at. */
+/** Adds the playhead to an event target, so that a message in flight can be delivered then. */
 export function seenNow(target: EditTarget): EditTarget {
   return target.on === 'event' ? { ...target, now: Math.floor(player.getState().at) } : target;
 }
 
-/** The whole network, at the playhead. */
+/** Returns the whole network at the playhead as a target. */
 export function networkNow(): EditTarget {
   return { on: 'network', at: Math.floor(player.getState().at) };
 }
 
-/** A menu for what is inspected: there, or beside whatever has the focus. */
+/** Opens the edit menu for the inspected target, at `at` or beside the focused element. */
 export function openMenuThere(at?: ClientPoint): void {
   const { run, place } = current.getState();
   if (!run || !takesEdits(run) || place !== 'lab') return;
   holding.setState(openMenu(run, inspectedTarget(run), at ?? besideFocus()));
 }
 
-/** Where the menu of a button opens. */
+/** Returns the position of a button's menu. */
 export function below({ currentTarget }: { readonly currentTarget: Element }): ClientPoint {
   const { left, bottom } = currentTarget.getBoundingClientRect();
   return { x: left, y: bottom };
 }
 
-/** Lanes as they are drawn, from the top. */
+/** Returns the lanes in drawing order, from the top. */
 export function laneOrder({ trace }: OpenRecording): readonly number[] {
   const arrangement: Arrangement | null = player.getState().lanes;
   const lanes = arrangement?.lanes ?? trace.nodes.map((_node, lane) => ({ lane, pinned: false }));
@@ -95,7 +95,7 @@ export function laneOrder({ trace }: OpenRecording): readonly number[] {
   return [...pinned, ...lanes.filter((one) => !one.pinned)].map(({ lane }) => lane);
 }
 
-/** In a table the row that the focus points to; of a large thing, its middle. */
+/** Returns a point inside the focused element, or inside the active row if that is a table. */
 function besideFocus(): ClientPoint {
   const focused = document.activeElement;
   const row = document.getElementById(focused?.getAttribute('aria-activedescendant') ?? '');

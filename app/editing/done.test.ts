@@ -1,4 +1,4 @@
-/** What was done, said aloud; where it acted; and the numbers in it. */
+/** Tests of edit announcements, effect lookup and the numeric fields of interventions. */
 import { describe, expect, it } from 'vitest';
 import type { Intervention } from '../../sim-core/run/spec.ts';
 import { parseSpec } from '../../sim-core/run/schema.ts';
@@ -12,34 +12,34 @@ const run = sampleRun();
 const crash: Intervention = { do: 'fault', at: 30_000, fault: { type: 'crash', node: 'server' } };
 const drop: Intervention = { do: 'drop', from: 'A', to: 'B', type: 'put', n: 0, copy: 0 };
 
-describe('what was done', () => {
-  it('is said in the past, with what came of it', () => {
+describe('an edit announcement', () => {
+  it('uses the past tense and reports the effect', () => {
     expect(doneWords([], [drop], 'unordered')).toBe('Dropped put 1 from A to B.');
-    expect(doneWords([], [drop], 'ordered')).toBe('The connection is reset at put 1 from A to B.');
-    expect(doneWords([drop], [], 'unordered')).toBe('Taken back: Drop put 1 from A to B.');
+    expect(doneWords([], [drop], 'ordered')).toBe('Reset the connection at put 1 from A to B.');
+    expect(doneWords([drop], [], 'unordered')).toBe('Removed: Drop put 1 from A to B.');
     expect(doneSentence(run, sampleRun({ interventions: [crash] }))).toMatch(
-      /^server crashes at 30 ms\. Now(?: kept)?: .*\./,
+      /^server crashes at 30 ms\. Now(?: holds)?: .*\./,
     );
   });
 
-  it('says when it made no difference', () => {
+  it('reports that the run did not change', () => {
     const late = { ...drop, n: 99 };
     expect(doneSentence(run, sampleRun({ interventions: [late] }))).toMatch(
-      /Nothing in the run is different\.$/,
+      /The run did not change\.$/,
     );
   });
 });
 
-describe('where it acted', () => {
+describe('effect lookup', () => {
   const event = run.spans.journeys[0]!.sent;
   const edits = editsOf([
     ...offersAt(run, { on: 'event', event }),
     ...offersAt(run, { on: 'lane', lane: 0, at: 20_000 }),
   ]);
-  // One of each kind; an intent that only changes an order shows nowhere.
+  // One edit of each kind. An intent that only changes an order has no event.
   const kinds = new Map(edits.map(({ id, make }) => [id, make]));
   it.each([...kinds].filter(([id]) => !['collide', 'loseReplies'].includes(id)))(
-    'is shown by an event: %s',
+    'finds an event for %s',
     (_id, make) => {
       const changed = sampleRun({ interventions: make });
       const inVain = changed.notApplied.length > 0;
@@ -49,19 +49,19 @@ describe('where it acted', () => {
   );
 });
 
-describe('its numbers', () => {
+describe('numeric fields', () => {
   const withNumbers = editsOf(offersAt(run, { on: 'lane', lane: 0, at: 20_000 }))
     .flatMap(({ make }) => make)
     .flatMap(numbersIn);
 
-  it('are put back as they were shown', () => {
+  it('parse back to the value that they show', () => {
     expect(withNumbers.length).toBeGreaterThan(10);
     for (const number of withNumbers) {
       expect(parseNumber(number, shownNumber(number))).toBe(number.value);
     }
   });
 
-  it('are typed in milliseconds, within bounds', () => {
+  it('take milliseconds and reject values out of range', () => {
     const [by] = numbersIn({ ...drop, do: 'delay', by: 10_000 });
     expect(shownNumber(by!)).toBe('10');
     expect(parseNumber(by!, '12.5')).toBe(12_500);
@@ -71,7 +71,7 @@ describe('its numbers', () => {
     }
   });
 
-  it('give interventions that a link can carry, at both of their ends', () => {
+  it('produce a valid run spec at both ends of their range', () => {
     for (const number of withNumbers) {
       for (const value of [number.least, number.most]) {
         const interventions = [number.with(value)];

@@ -1,4 +1,4 @@
-/** Keys of edits, beside them in menus. What the keys do is in the table of keys. */
+/** Keyboard shortcuts shown beside edits in menus. The key table defines the actual bindings. */
 import type { Edit } from './offers/edit.ts';
 
 const KEYS: Readonly<Record<string, string>> = {

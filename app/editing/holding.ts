@@ -1,4 +1,4 @@
-/** The selected tool, and the menu that is open: neither is in a link. */
+/** Editor state: the selected tool and the open menu. Links include neither. */
 import { createStore } from 'zustand/vanilla';
 import type { EditTarget } from './offers/place.ts';
 import type { ToolId } from './tools.ts';
@@ -6,12 +6,12 @@ import type { ClientPoint } from '../timeline/props.ts';
 import type { OpenRun, OpenRecording } from '../run/open-run.ts';
 
 export interface Holding {
-  /** A click does this, until it is put down. */
+  /** The tool that a click applies, until it is deselected. */
   readonly tool: ToolId | null;
   readonly menu: OpenMenu | null;
-  /** Whether every command is listed, to be searched. */
+  /** True while the command palette is open. */
   readonly commands: boolean;
-  /** What was typed before that list was there. */
+  /** Text typed before the command palette had loaded. */
   readonly typed: string;
 }
 
@@ -28,7 +28,7 @@ export const holding = createStore<Holding>(() => ({
   typed: '',
 }));
 
-/** A tool is taken up; the one that is held already is put down. */
+/** Selects a tool, or deselects it if it is already selected. */
 export function takeUp(tool: ToolId) {
   return (now: Holding): Partial<Holding> => ({ tool: now.tool === tool ? null : tool });
 }
@@ -41,7 +41,7 @@ export function openMenu(run: OpenRun, target: EditTarget, at: ClientPoint) {
   return (): Partial<Holding> => ({ menu: { run, target, at } });
 }
 
-/** A menu of a run that has gone is no menu: its event may not be in the next one. */
+/** Ignores the menu of a replaced run, because its event may not exist in the new run. */
 export function menuOver({ menu }: Holding, run: OpenRecording): OpenMenu | null {
   return menu?.run === run ? menu : null;
 }

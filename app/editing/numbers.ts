@@ -1,23 +1,23 @@
-/** The numbers in an intervention that can be changed in the list: times, mostly. */
+/** Editable numeric parameters of an intervention. Most of them are times. */
 import type { Micros } from '../../sim-core/base/time.ts';
 import type { Fault } from '../../sim-core/run/spec.ts';
 import type { Intervention } from '../session/history.ts';
 
-/** A number as it is typed: a time in milliseconds, or a share in millionths. */
+/** A numeric field. The user types a time in milliseconds or a rate in parts per million. */
 export interface NumberIn {
   readonly name: string;
   readonly unit: 'ms' | 'ppm';
-  /** In microseconds, or millionths. */
+  /** In microseconds or parts per million. */
   readonly value: number;
   readonly least: number;
   readonly most: number;
   readonly with: (value: number) => Intervention;
 }
 
-/** As many microseconds as a spec takes: the bound of `run/bounded.ts`. */
+/** Largest time that a run spec accepts, in microseconds. Matches `run/bounded.ts`. */
 const MOST: Micros = 36_000_000_000;
 const MOST_DRIFT = 500_000;
-/** From the least to the most of a range: a draw has 32 bits. */
+/** Maximum width of a range, because a random draw has 32 bits. */
 const WIDEST: Micros = 4_294_967_295;
 
 export function numbersIn(one: Intervention): readonly NumberIn[] {
@@ -44,7 +44,9 @@ export function numbersIn(one: Intervention): readonly NumberIn[] {
   }
 }
 
-/** What was typed, in the number's own unit; null where it is no such number. */
+/**
+ * Converts typed text to the field's stored unit. Returns null if it is invalid or out of range.
+ */
 export function parseNumber({ unit, least, most }: NumberIn, typed: string): number | null {
   if (!/^\s*-?\d+(\.\d+)?\s*$/.test(typed)) return null;
   const value = Math.round(Number(typed) * (unit === 'ms' ? 1000 : 1));

@@ -1,4 +1,4 @@
-/** The tools: each does one edit to what is clicked next. */
+/** Edit tools. The selected tool applies one edit to whatever the user clicks next. */
 import type { OpenRun } from '../run/open-run.ts';
 import type { Aim } from '../timeline/aim.ts';
 import type { Edit } from './offers/edit.ts';
@@ -9,12 +9,12 @@ export type ToolId = 'drop' | 'delay' | 'duplicate' | 'crash' | 'pause' | 'wall'
 
 export interface Tool {
   readonly id: ToolId;
-  /** With what it is used on: "Crash a node". */
+  /** Label, including the kind of target: "Crash a node". */
   readonly name: string;
-  /** What it can be used on: what the picture lights under the pointer. */
+  /** Kind of target. The diagram highlights such targets under the pointer. */
   readonly aim: Aim;
   readonly hint: string;
-  /** The first of these that can be done there is done. */
+  /** Edit ids. The tool applies the first that the target allows. */
   readonly edits: readonly string[];
 }
 
@@ -30,7 +30,7 @@ export const TOOLS: readonly Tool[] = [
     id: 'delay',
     name: 'Delay a message',
     aim: 'message',
-    hint: 'Choose a message: 10 ms later each time.',
+    hint: 'Choose a message. Each click adds 10 ms.',
     edits: ['delay'],
   },
   {
@@ -44,21 +44,21 @@ export const TOOLS: readonly Tool[] = [
     id: 'crash',
     name: 'Crash a node',
     aim: 'lane',
-    hint: 'Choose where on a lane.',
+    hint: 'Choose a point on a lane.',
     edits: ['crash', 'restart'],
   },
   {
     id: 'pause',
     name: 'Pause a node',
     aim: 'lane',
-    hint: 'Choose where on a lane.',
+    hint: 'Choose a point on a lane.',
     edits: ['pause', 'resume'],
   },
   {
     id: 'wall',
-    name: 'Draw a wall',
+    name: 'Partition the network',
     aim: 'gap',
-    hint: 'Choose where between two lanes.',
+    hint: 'Choose a point between two lanes.',
     edits: ['partition', 'isolate'],
   },
 ];
@@ -67,7 +67,7 @@ export function toolOf(id: ToolId | null): Tool | null {
   return TOOLS.find((tool) => tool.id === id) ?? null;
 }
 
-/** What the tool would do there, or null: nothing. */
+/** Returns the edit that the tool would make on the target, or null. */
 export function toolEdit(
   run: OpenRun,
   tool: Tool,

@@ -1,25 +1,25 @@
-/** What a picture of a run argues with: a verdict's witness, an order that it rests on, a cone. */
+/** Diagram highlights: a verdict's witness, one of its supporting orders, and a light cone. */
 import type { OrderShown } from '../../sim-core/checkers/evidence.ts';
 import { lightCone, type LightCone } from '../../sim-core/trace/causality.ts';
 import type { OpenRun } from './open-run.ts';
 import type { Tone } from '../words/tone.ts';
 
 export interface Argument {
-  /** Events that show the verdict that is open. */
+  /** Witness events of the open verdict. */
   readonly witness: readonly number[];
-  /** That verdict's tone. */
+  /** Tone of the open verdict. */
   readonly tone: Tone | null;
   readonly order: OrderShown | null;
-  /** The selected event's. */
+  /** Light cone of the selected event. */
   readonly cone: LightCone | null;
 }
 
-/** What the viewer asks to see of the run. */
+/** The user's selection, which determines the highlights. */
 export interface ViewerQuestion {
-  /** An event. */
+  /** Index of the selected event. */
   readonly selected: number | null;
   readonly claim: string | null;
-  /** Which of the orders that its verdict rests on, from 0. */
+  /** Index into the orders that support the verdict. */
   readonly order: number;
   readonly cone: boolean;
 }
@@ -31,9 +31,9 @@ export function argumentOf(
   const lit = verdicts.find((verdict) => verdict.claim === claim);
   const { witness = NOTHING, tone = null } = lit ?? {};
   const path = lit?.evidence?.orders[order] ?? null;
-  // An order is argument enough, until an event is selected.
+  // While an order is shown, the cone appears only if the user selects another event.
   const isAsked = cone && (path === null || selected !== witness.at(-1));
-  // What happens to the whole network is on no node's line: it has no past, and no light cone.
+  // A network-wide event is on no lane, so it has no causal past and no light cone.
   const hasCone = isAsked && selected !== null && trace.lane(selected) >= 0;
   return { witness, tone, order: path, cone: hasCone ? lightCone(trace, selected) : null };
 }

@@ -14,20 +14,20 @@ const traceOf = (groups: readonly string[], unfolds: readonly string[] = []) => 
 };
 const TRACE = traceOf(['a', 'a', 'a']);
 
-describe('an arrangement of lanes', () => {
-  it('is plain at first', () => {
+describe('a lane arrangement', () => {
+  it('is plain by default', () => {
     expect(isAsAtFirst(plainArrangement(3), TRACE)).toBe(true);
     expect(writeArrangement(plainArrangement(3))).toBe('0-1-2');
   });
 
-  it('has a lane for each thread where the run is about them', () => {
+  it('has a lane per thread for the groups that the guide unfolds', () => {
     const trace = traceOf(['clients', 'processes'], ['processes']);
     expect(writeArrangement(firstArrangement(trace))).toBe('0-1u');
     expect(isAsAtFirst(readArrangement('0-1u', 2), trace)).toBe(true);
     expect(isAsAtFirst(plainArrangement(2), trace)).toBe(false);
   });
 
-  it('is written with its flags, and read back', () => {
+  it('round-trips through text with its flags', () => {
     const [a, b, c] = plainArrangement(3).lanes;
     const lanes = [{ ...c!, pinned: true }, a!, { ...b!, hidden: true, folded: true }];
     const arrangement: Arrangement = { lanes };
@@ -36,7 +36,7 @@ describe('an arrangement of lanes', () => {
     expect(isAsAtFirst(arrangement, TRACE)).toBe(false);
   });
 
-  it('has every lane of the run once, whatever a link says', () => {
+  it('has each lane exactly once, even if the link is invalid', () => {
     expect(writeArrangement(readArrangement('2-2-9h-x', 3))).toBe('2-0-1');
     expect(writeArrangement(readArrangement('', 2))).toBe('0-1');
   });

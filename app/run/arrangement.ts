@@ -1,23 +1,23 @@
 /**
- * Which lanes a picture has, from the top, and how each is shown. A lane is known by the number of
- * its node, so that an arrangement fits every run of its scenario.
+ * Lane arrangement: the order of the diagram's lanes and how each is shown. A lane is identified by
+ * its node index, so an arrangement fits every run of its scenario.
  */
 import type { Trace } from '../../sim-core/trace/trace.ts';
 
 export interface Arrangement {
-  /** Every node once. */
+  /** One entry per node, from the top. */
   readonly lanes: readonly ArrangedLane[];
 }
 
 export interface ArrangedLane {
   readonly lane: number;
-  /** Not in the picture; a line says so. */
+  /** Omitted from the diagram. A note says that the lane is hidden. */
   readonly hidden: boolean;
-  /** Kept in sight at the top, however far the others are scrolled. */
+  /** Stays visible at the top while the other lanes scroll. */
   readonly pinned: boolean;
-  /** As a thin line, without words. */
+  /** Drawn as a thin line without labels. */
   readonly folded: boolean;
-  /** Each of its threads has a lane of its own. */
+  /** Drawn with one lane per thread. */
   readonly unfolded: boolean;
 }
 
@@ -28,7 +28,10 @@ const FLAGS = [
   ['unfolded', 'u'],
 ] as const satisfies readonly (readonly [keyof ArrangedLane, string])[];
 
-/** As this run is shown at first: where it is about threads, each of them has a lane. */
+/**
+ * Returns the default arrangement. Nodes in the groups that the guide unfolds get a lane per
+ * thread.
+ */
 export function firstArrangement({ nodes, data }: Pick<Trace, 'nodes' | 'data'>): Arrangement {
   const unfolds = data.guide?.unfolds ?? [];
   const { lanes } = plainArrangement(nodes.length);
@@ -40,19 +43,19 @@ export function firstArrangement({ nodes, data }: Pick<Trace, 'nodes' | 'data'>)
   };
 }
 
-/** A lane for each node. @param nodes how many there are */
+/** Returns one plain lane per node. @param nodes the number of nodes */
 export function plainArrangement(nodes: number): Arrangement {
   return { lanes: Array.from({ length: nodes }, (_none, lane) => plainLane(lane)) };
 }
 
-/** For a link: `2p-0-1h`. */
+/** Serialises an arrangement for a link: `2p-0-1h`. */
 export function writeArrangement({ lanes }: Arrangement): string {
   return lanes
     .map((one) => `${one.lane}${FLAGS.map(([flag, sign]) => (one[flag] ? sign : '')).join('')}`)
     .join('-');
 }
 
-/** Lanes that a link does not name come after those it does; what is not there is left out. */
+/** Parses an arrangement. Lanes that the text omits go last, and unknown lanes are ignored. */
 export function readArrangement(text: string, nodes: number): Arrangement {
   const named = new Map<number, ArrangedLane>();
   for (const written of text.split('-')) {
@@ -65,7 +68,7 @@ export function readArrangement(text: string, nodes: number): Arrangement {
   return { lanes: [...named.values(), ...others] };
 }
 
-/** Whether it is as this run is shown at first: then it need not be remembered. */
+/** True for the run's default arrangement, which does not need to be stored. */
 export function isAsAtFirst(
   arrangement: Arrangement,
   trace: Pick<Trace, 'nodes' | 'data'>,

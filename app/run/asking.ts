@@ -1,6 +1,8 @@
 /**
- * A run whose end is held back: the visitor sees its beginning and is asked how it goes on. Until
- * there is an answer nothing on the page comes from the rest of it.
+ * Pending question. The user sees the start of a run and predicts how it continues.
+ *
+ * Until the user answers, the page gets only a truncated run (`sim-core/trace/cut.ts`). The tables,
+ * the state tree and the URL therefore cannot reveal the answer.
  */
 import { cutTrace } from '../../sim-core/trace/cut.ts';
 import { openMoments } from '../../sim-core/trace/moment.ts';
@@ -16,21 +18,21 @@ import type { OpenRun } from './open-run.ts';
 export interface Asking {
   readonly question: PosedQuestion;
   readonly whole: OpenRun;
-  /** What the visitor has predicted; null: nothing yet. */
+  /** The user's prediction, or null if there is none yet. */
   readonly given: GivenChoice | null;
-  /** The run has been played on to where the answer is there to be seen. */
+  /** True once the run has played far enough to show the answer. */
   readonly told: boolean;
 }
 
 export interface GivenChoice {
-  /** From 0; null: a whole room has voted, and not on this device. */
+  /** Index of the choice, or null if a class voted by show of hands. */
   readonly choice: number | null;
   readonly sure: Sureness;
-  /** The stored choice, if the user had answered this question before. That one counts. */
+  /** The stored choice, if the user has answered this question before. Only that choice counts. */
   readonly firstChoice?: number;
 }
 
-/** The same run as far as it had come before this event. */
+/** Returns the run truncated just before event `stop`. */
 export function beginningOf(run: OpenRun, stop: number): OpenRun {
   const trace = openTrace(cutTrace(run.trace.data, stop));
   const spans = spansOf(trace);
@@ -48,7 +50,7 @@ export function beginningOf(run: OpenRun, stop: number): OpenRun {
   };
 }
 
-/** The same stretch, or as much more as is needed to see the answer. */
+/** Returns the view, extended if necessary to show the answer. */
 export function stretchTold({ question, whole }: Asking, view: TimeView, axis: Axis): TimeView {
   const { decides, shows } = question.answer;
   const { trace } = whole;
@@ -57,14 +59,14 @@ export function stretchTold({ question, whole }: Asking, view: TimeView, axis: A
   return fitTo([Math.min(view.from, first), last], paceOf(trace, axis));
 }
 
-/** So much of what led to the question can be read at once. */
+/** Number of events before the question that fit in a readable view. */
 const EVENTS_BEFORE = 90;
-/** How much of the picture is left for what comes, in lengths of what came before. */
+/** Space reserved for the rest of the run, as a multiple of the part before the question. */
 const ROOM = { least: 0.45, most: 1.2 } as const;
 
 /**
- * The stretch of the run that the question is about: it stays on the screen while the answer is
- * played, so that nothing moves but the answer.
+ * Returns the time range to show with the question. The view stays fixed while the answer plays, so
+ * that only the answer moves.
  */
 export function stretchAsked({ question, whole }: Asking, axis: Axis): TimeView {
   const { trace } = whole;

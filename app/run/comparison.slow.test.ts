@@ -1,4 +1,4 @@
-/** Laws of comparing two runs, and the cases that a viewer meets. */
+/** Property tests and examples of run comparison. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
@@ -21,7 +21,7 @@ describe('comparing two runs', () => {
     );
   });
 
-  it('says the same from either side', () => {
+  it('is symmetric', () => {
     fc.assert(
       fc.property(specs(), specs(), (one, other) => {
         const [a, b] = [
@@ -38,7 +38,7 @@ describe('comparing two runs', () => {
     );
   });
 
-  it('finds everything before the first difference the same, and that one not', () => {
+  it('marks the first difference and nothing before it', () => {
     fc.assert(
       fc.property(specs(), fc.nat(99), (spec, seed) => {
         const [a, b] = [made(spec), made({ ...spec, seed })];
@@ -52,7 +52,7 @@ describe('comparing two runs', () => {
     );
   });
 
-  it('pairs no two events with one, and only such as are of a kind', () => {
+  it('pairs events one to one, and only events of the same kind', () => {
     fc.assert(
       fc.property(specs(), fc.nat(99), (spec, seed) => {
         const [a, b] = [made(spec), made({ ...spec, seed })];
@@ -67,7 +67,7 @@ describe('comparing two runs', () => {
     );
   });
 
-  it('finds a dropped message to differ in nothing outside its future cone', () => {
+  it('confines the effects of a dropped message to its future cone', () => {
     fc.assert(
       fc.property(specs(), fc.nat(), (spec, choice) => {
         const before = made(spec);
@@ -84,8 +84,8 @@ describe('comparing two runs', () => {
   });
 });
 
-describe('a message that comes later', () => {
-  it('is the same message, and so is what it brings about', () => {
+describe('a delayed message', () => {
+  it('is paired with the original, and so are its effects', () => {
     const [a, b] = [sampleRun().trace, sampleRun({ interventions: [DELAYED] }).trace];
     const { differsA, pairs } = compareRuns(a, b);
     const put = deliveriesOf(a).find((event) => a.type(event) === 'update')!;
@@ -97,8 +97,8 @@ describe('a message that comes later', () => {
   });
 });
 
-describe('a variant that writes in another way', () => {
-  it('parts where the first program asks for something else', () => {
+describe('a variant with a different write operation', () => {
+  it('diverges where the first program makes a different call', () => {
     const [a, b] = [sampleRun({ variant: 'both-put' }), sampleRun({ variant: 'both-update' })];
     const compared = compareRuns(a.trace, b.trace);
     const [one, other] = compared.first!;
@@ -117,7 +117,7 @@ type Spec = Required<Pick<Given, 'seed' | 'scenario' | 'variant'>>;
 const UPDATE = { from: 'B', to: 'server', type: 'update', n: 0, copy: 0 } as const;
 const DELAYED = { do: 'delay', by: ms(3), ...UPDATE } as const;
 
-/** Seeds of three lessons: two that race for a store, and one in which servers elect a leader. */
+/** Seeds of three lessons: two with races on a store and one with a leader election. */
 function specs(): fc.Arbitrary<Spec> {
   const lesson = fc.constantFrom(
     { scenario: 'store/put-versus-update', variant: 'both-update' },
@@ -155,7 +155,7 @@ function firstOther(differs: Uint8Array): number {
   return found < 0 ? Infinity : found;
 }
 
-/** Pairs from the other side. */
+/** Inverts a pairing. */
 function turned(pairs: Int32Array, length: number): readonly number[] {
   const back = new Array<number>(length).fill(-1);
   pairs.forEach((other, index) => {

@@ -1,41 +1,43 @@
 /**
- * Two runs, event by event: which events of one have their like in the other. Up to where the runs
- * part, they are paired one by one. From there on an event is known by its identity, not by when
- * it was or by its number in the run:
+ * Run comparison. Pairs each event of one run with its counterpart in the other.
  *
- *     send            its node, peer and type, and the how-manieth for its request, or on its link
- *     deliver, lose   the sending it ends, and which copy
- *     timer           its name and key, and the how-manieth setting
- *     begin, end      its client and the how-manieth operation
- *     all others      where it is, what caused it, and the how-manieth that this caused
+ * Before the runs diverge, events are paired in order. After that, an event is matched by its
+ * identity and not by its time or index:
  *
- * So what one lost message puts off is the same, later; what follows from it alone is only here.
+ *     send            its node, peer and type, and its ordinal for its request or on its link
+ *     deliver, lose   its send and its copy number
+ *     timer           its name and key, and how many times it has been set
+ *     begin, end      its client and the ordinal of the operation
+ *     all others      its location, its cause, and its ordinal among that cause's effects
+ *
+ * An event that a lost message only postpones is therefore the same event at a later time. An event
+ * that only the loss causes has no counterpart.
  */
 import type { Narrow } from '../../sim-core/trace/columns.ts';
 import { firstDifference, type Difference } from '../../sim-core/trace/difference.ts';
 import { isInTransit, isSilent, type EventKind } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 
-/** What an event is to the other run. Notes, facts and waits are never held against a run. */
+/** The event is the same in the other run. Notes, facts and waits never count as differences. */
 export const SAME = 0;
-/** None there. */
+/** The event has no counterpart. */
 export const ABSENT = 1;
-/** There, but at another time, with other data or for another reason. */
+/** The counterpart has a different time, different data or a different cause. */
 export const CHANGED = 2;
 
 export interface Comparison {
-  /** Where the runs part: the event of each, or its length where it is already over. */
+  /** Index in each run at which they diverge. For a run that has ended by then, its length. */
   readonly first: readonly [a: number, b: number] | null;
-  /** The same in full, for the sentence. */
+  /** Details of the first difference, used to describe it. */
   readonly difference: Difference | null;
-  /** By event of each run: SAME, ABSENT or CHANGED. */
+  /** SAME, ABSENT or CHANGED for each event of the run. */
   readonly differsA: Uint8Array;
   readonly differsB: Uint8Array;
-  /** By event of a: its like in b, or -1. */
+  /** For each event of `a`, the index of its counterpart in `b`, or -1. */
   readonly pairs: Int32Array;
 }
 
-/** O(events), and little for those before the runs part. */
+/** O(events). Events before the divergence cost little. */
 export function compareRuns(a: Trace, b: Trace): Comparison {
   const difference = firstDifference(a, b);
   const first =
@@ -57,7 +59,7 @@ export function compareRuns(a: Trace, b: Trace): Comparison {
 
 type Ends = readonly [a: number, b: number];
 
-/** Up to where the runs part all that counts is the same; what does not may be said by one only. */
+/** Pairs the events before the divergence. Only silent events can be missing from one run. */
 function pairBefore(a: Trace, b: Trace, [i, j]: Ends, pairs: Int32Array): void {
   let [one, other] = [0, 0];
   while (one < i && other < j) {
@@ -84,7 +86,9 @@ function pairAfter(a: Trace, b: Trace, [i, j]: Ends, pairs: Int32Array): void {
   });
 }
 
-/** Texts, and couples of numbers, as numbers that both runs share: below 2^26, so couples fit. */
+/**
+ * Interns strings and number pairs as ids that both runs share. Ids stay below 2^26, so pairs fit.
+ */
 class Numbers {
   private readonly texts = new Map<string, number>();
   private readonly couples = new Map<number, number>();
@@ -105,8 +109,8 @@ class Numbers {
 }
 
 /**
- * Who each event from `start` on is, as a number that both runs share. No identity is met twice in
- * a run. @param before who an earlier event is
+ * Returns the identity of each event from `start` on, as an id that both runs share. Identities are
+ * unique within a run. @param before returns the identity of an earlier event
  */
 function identitiesOf(
   trace: Trace,
@@ -135,15 +139,17 @@ function identitiesOf(
   return found;
 }
 
-/** More than the network makes of any message. */
+/** Upper bound on the number of copies of one message. */
 const COPIES = 0x10000;
 
-/** Kinds that are counted where they happen. */
+/** Event kinds that have their own sequence number. */
 const COUNTED: ReadonlySet<EventKind> = new Set<EventKind>([
   ...(['timerSet', 'timerFired', 'timerCancelled', 'begin', 'end'] as const),
 ]);
 
-/** Of what is known by a number or a request of its own; null where its origin tells. */
+/**
+ * Returns a key from the event's sequence number or request, or null if its cause identifies it.
+ */
 function whichOf(trace: Trace, index: number, numbers: Numbers): number | null {
   const kind = trace.kind(index);
   const n = trace.data.n[index] ?? 0;
@@ -153,13 +159,15 @@ function whichOf(trace: Trace, index: number, numbers: Numbers): number | null {
   return request === '' ? 2 * n : 2 * numbers.text(request) + 1;
 }
 
-/** What is told of a message underway, and its delivery, belong to its sending. */
+/** Returns the event's cause, skipping an in-transit event so that a delivery maps to its send. */
 function originOf(trace: Trace, index: number): number {
   const cause = trace.cause(index);
   return cause >= 0 && isInTransit(trace.kind(cause)) ? trace.cause(cause) : cause;
 }
 
-/** By event of a, from where the runs part. An event whose cause was otherwise is so, too. */
+/**
+ * Classifies the events of `a` from the divergence on. An event with a changed cause is CHANGED.
+ */
 function differencesFrom(a: Trace, b: Trace, start: number, pairs: Int32Array): Uint8Array {
   const differs = new Uint8Array(a.length);
   const itself = new Uint8Array(a.length);
@@ -175,7 +183,7 @@ function differencesFrom(a: Trace, b: Trace, start: number, pairs: Int32Array): 
   return differs;
 }
 
-/** Of two that are known to be alike in place and type. */
+/** Compares two events that are known to have the same location and type. */
 function isSame(a: Trace, b: Trace, index: number, other: number): boolean {
   if (a.at(index) !== b.at(other) || a.data.n[index] !== b.data.n[other]) return false;
   const [one, like] = [a.event(index), b.event(other)];

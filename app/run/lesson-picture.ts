@@ -1,8 +1,11 @@
-/** What matters in the picture of a run: what its lesson says, unless everything is asked for. */
+/**
+ * Diagram settings of a lesson. The lesson names the messages that matter and the values to show on
+ * the lanes. Other messages are background traffic until the user asks for everything.
+ */
 import type { LessonPicture } from '../../sim-core/run/lesson.ts';
 import { hasRecipe, type OpenRecording } from './open-run.ts';
 
-/** @param everything messages that the lesson is not about stand back no longer */
+/** @param everything true to draw background traffic like any other message */
 export function pictureOf(run: OpenRecording, everything: boolean): LessonPicture | null {
   const picture = hasRecipe(run) ? run.lesson.picture : undefined;
   if (!picture) return null;
@@ -12,7 +15,7 @@ export function pictureOf(run: OpenRecording, everything: boolean): LessonPictur
   return found;
 }
 
-/** The same object each time: a picture is laid out anew for another one. */
+/** Cached because a new settings object triggers a new layout. */
 const whole = new WeakMap<LessonPicture, LessonPicture>();
 
 function withoutMessages({ messages: _, ...others }: LessonPicture): LessonPicture {

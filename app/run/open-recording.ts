@@ -1,4 +1,4 @@
-/** A recording that came as a file, opened to be looked at. */
+/** Recording import. Opens a recording from a file for viewing. */
 import { unreachable } from '../../sim-core/base/assert.ts';
 import { isExercised } from '../../sim-core/checkers/claim.ts';
 import type {
@@ -11,7 +11,7 @@ import { openTrace } from '../../sim-core/trace/trace.ts';
 import { gravestFirst, type Tone } from '../words/tone.ts';
 import type { OpenRecording } from './open-run.ts';
 
-/** @param name of the file, for one without a title */
+/** @param name the file name, used if the recording has no title */
 export function openRecording(recorded: Recorded, name: string): OpenRecording {
   const { title, links, verdicts, measured } = recorded;
   const trace = openTrace(recorded.trace);

@@ -1,4 +1,10 @@
-/** What the page holds of a run: its trace opened, its spans found; and how it was made. */
+/**
+ * The page's model of a run: its trace, its spans and, if known, the spec that produced it.
+ *
+ * Views that only display a run take an `OpenRecording`. A run simulated here also has a spec
+ * (`hasSpec`). A file from another program has none, so the page offers nothing that needs a new
+ * run.
+ */
 import { assert } from '../../sim-core/base/assert.ts';
 import {
   conflictOf,
@@ -16,53 +22,53 @@ import { openTrace, type Trace } from '../../sim-core/trace/trace.ts';
 import type { BeatFound, ShownRun } from '../worker/messages.ts';
 import { tellVerdicts, type ToldVerdict } from '../words/tone.ts';
 
-/** What there is to look at. It knows no source: a run made here has one, a file's has none. */
+/** Everything needed to display a run, whether it was simulated here or loaded from a file. */
 export interface OpenRecording {
   readonly title: string;
-  /** Datagrams, or connections. */
+  /** Datagrams or connections. */
   readonly links: LinkKind;
   readonly trace: Trace;
   readonly spans: Spans;
   readonly momentAt: MomentAt;
-  /** The gravest first. */
+  /** Most severe first. */
   readonly verdicts: readonly ToldVerdict[];
   readonly measured: readonly Measured[];
-  /** What is claimed: a sentence for each verdict, where there is one. */
+  /** The statement of each verdict's claim, where one is available. */
   readonly claims: readonly ClaimWords[];
-  /** What became of a conflict; null if there was none. */
+  /** Outcome of the conflict, or null if there was none. */
   readonly conflict: ConflictOutcome | null;
-  /** The lesson's story in it; none where it came from elsewhere. */
+  /** The lesson's story beats in this run. Empty for an imported recording. */
   readonly beats: readonly BeatFound[];
-  /** Why it solves the lesson's challenge; null if it does not. */
+  /** Explanation of why the run solves the lesson's challenge, or null if it does not. */
   readonly solved: string | null;
-  /** Null where it came from elsewhere. */
+  /** Null for an imported recording. */
   readonly fingerprint: string | null;
-  /** As it came in a file; null for a run made here. */
+  /** The imported file's content, or null for a run simulated here. */
   readonly recorded: Recorded | null;
 }
 
-/** A recording with its recipe: it can be made again, and otherwise. */
+/** A recording with its spec, so that it can be rerun or edited. */
 export interface OpenRun extends OpenRecording {
   readonly spec: RunSpec;
   readonly lesson: Lesson;
   readonly variant: Variant;
   readonly fingerprint: string;
-  /** Folders of protocols in which its rules are written. */
+  /** Protocol folders that contain the run's rules. */
   readonly protocols: readonly string[];
   readonly notApplied: readonly string[];
 }
 
-/** Whether it can be made again. What needs that is not offered where it cannot. */
+/** True if the recording can be rerun. Features that need a rerun are hidden otherwise. */
 export function hasRecipe(recording: OpenRecording): recording is OpenRun {
   return 'spec' in recording;
 }
 
-/** Whether a hand can change it. Steps say all that happens: beside them nothing else does. */
+/** True if the user can edit the run. A list of steps fixes every event, so it allows no edits. */
 export function takesEdits(recording: OpenRecording): recording is OpenRun {
   return hasRecipe(recording) && stepsOf(recording.spec) === null;
 }
 
-/** What a file about it is called after. */
+/** Returns the parts of a file name for the recording. */
 export function nameOf(recording: OpenRecording): readonly (string | number)[] {
   if (!hasRecipe(recording)) return [recording.title];
   const { scenario, variant, seed } = recording.spec;
@@ -72,7 +78,7 @@ export function nameOf(recording: OpenRecording): readonly (string | number)[] {
 export function openRun(shown: ShownRun): OpenRun {
   const { lesson, spec, fingerprint, links, measured, beats, notApplied } = shown;
   const variant = lesson.variants.find(({ id }) => id === spec.variant);
-  assert(variant !== undefined, 'a run is of a variant that its lesson has');
+  assert(variant !== undefined, "the run's variant must exist in its lesson");
   const trace = openTrace(shown.trace);
   const spans = spansOf(trace);
   const momentAt = openMoments(trace, spans);

@@ -1,9 +1,11 @@
-/** How often a race strikes, in words: as the lesson states it, before anything has run. */
+/** Race rates as text. Uses the rates that the lesson states, so it needs no run. */
 import type { LessonCard } from '../../sim-core/run/lesson.ts';
 
 type CardVariant = LessonCard['variants'][number];
 
-/** The claim that a variant is about: the first that some run breaks, hopes left aside. */
+/**
+ * Returns the variant's main claim: the first that some run violates, except `eventually` claims.
+ */
 export function claimAtStake(lesson: LessonCard, variant: CardVariant): string | null {
   const found = lesson.claims.find(({ name, kind }) => {
     const expected = variant.expect[name];
@@ -12,7 +14,7 @@ export function claimAtStake(lesson: LessonCard, variant: CardVariant): string |
   return found?.name ?? null;
 }
 
-/** "4 runs in 5", "every run", "no run". */
+/** Formats the stated violation rate: "4 runs in 5", "every run", "no run". */
 export function strikes(lesson: LessonCard, variant: CardVariant): string {
   const claim = claimAtStake(lesson, variant);
   const expected = claim === null ? undefined : variant.expect[claim];
@@ -21,7 +23,7 @@ export function strikes(lesson: LessonCard, variant: CardVariant): string {
   return shareWords(expected.share.num / expected.share.of);
 }
 
-/** A share as the nearest fraction that people say. */
+/** Formats a rate as the nearest simple fraction. */
 export function shareWords(share: number): string {
   if (share < 0.02) return `1 run in ${Math.round(1 / Math.max(share, 1e-6))}`;
   const [runs, of] = FRACTIONS.reduce((best, next) =>

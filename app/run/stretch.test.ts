@@ -1,4 +1,4 @@
-/** What a first visit looks at: the story, where the run is much longer and full. */
+/** Tests of the initial view, which zooms to the story in a long and busy run. */
 import { expect, it } from 'vitest';
 import { advance, playOrPause, SCREENFUL, type Player } from '../session/player.ts';
 import { sampleRun } from '../testing/sample-run.ts';
@@ -9,13 +9,13 @@ const long = sampleRun({ scenario: 'raft/forgotten-vote', variant: 'in-memory', 
 const beats = long.beats.flatMap(({ event }) => (event < 0 ? [] : [long.trace.at(event)]));
 const stretch = storyStretch(long, 'physical')!;
 
-it('is the beats with air, where they are a small part of a run with much in it', () => {
+it('zooms to the beats, with a margin, if they are a small part of a busy run', () => {
   expect(stretch.from).toBeLessThan(Math.min(...beats));
   expect(stretch.until).toBeGreaterThan(Math.max(...beats));
   expect(stretch.until - stretch.from).toBeLessThan(0.4 * long.trace.ends);
 });
 
-it('is the whole run where that can be read, or where the story fills it', () => {
+it('shows the whole run if it is readable or the story fills it', () => {
   expect(storyStretch(sampleRun(), 'physical')).toBeNull();
   const wide = [{ event: 0 }, { event: long.trace.length - 1 }];
   const told = wide.map(({ event }) => ({ event, text: '' }));
@@ -23,7 +23,7 @@ it('is the whole run where that can be read, or where the story fills it', () =>
   expect(storyStretch({ ...long, beats: told.slice(1) }, 'physical')).toBeNull();
 });
 
-it('is where a first visit begins to play, and pauses until the viewer wants the rest', () => {
+it('plays the story on a first visit, then pauses until the user continues', () => {
   let { player } = arriveByLink(long, {}, false);
   expect(player).toMatchObject({ playing: true, view: stretch });
   expect(player.at).toBeGreaterThanOrEqual(stretch.from - 1);
@@ -35,7 +35,7 @@ it('is where a first visit begins to play, and pauses until the viewer wants the
   expect(played(player, SCREENFUL / 10)).toMatchObject({ playing: true, pauseAt: null });
 });
 
-it('leaves the word to a link that says where to look', () => {
+it('prefers the view that a link specifies', () => {
   const { player } = arriveByLink(long, { from: 0, until: 1_000_000 }, false);
   expect(player.view?.until).toBeCloseTo(1_000_000, -1);
   expect(arriveByLink(long, { at: 700 }, false).player).toMatchObject({ view: null });

@@ -1,4 +1,4 @@
-/** When a run has shown what its lesson is about, and which variant is put beside it. */
+/** Tests of race detection and of the choice of a safe variant for comparison. */
 import { describe, expect, it } from 'vitest';
 import { CATALOGUE } from '../../scenarios/catalogue.ts';
 import { sampleRun } from '../testing/sample-run.ts';
@@ -6,13 +6,13 @@ import { hasStruck, sparedVariant, whySpared } from './struck.ts';
 
 const SEEDS = Array.from({ length: 20 }, (_, place) => place + 1);
 
-/** @param id of a variant: `store/aba/versioned` */
+/** @param id a variant id, such as `store/aba/versioned` */
 function strikes(id: string, seed: number, parameters = {}): boolean {
   const [family, name, variant = ''] = id.split('/');
   return hasStruck(sampleRun({ scenario: `${family}/${name}`, variant, seed, parameters }));
 }
 
-/** Whether a lesson's parameters, each turned to its ends, can spare a run what the race does. */
+/** True if setting some parameter to its minimum or maximum prevents the race. */
 function isSparedAtAnEnd(id: string): boolean {
   const { parameters } = CATALOGUE.find((lesson) => id.startsWith(`${lesson.id}/`))!;
   return parameters.some(({ name, least, most }) =>
@@ -25,17 +25,17 @@ it.each([
   ['store/put-versus-update/both-update', 4, false],
   ['store/counter/compare-and-swap', 1, true],
   ['store/counter/compare-and-swap', 3, false],
-])('%s strikes with seed %i: %s', (id, seed, struck) => {
+])('the race in %s occurs with seed %i: %s', (id, seed, struck) => {
   expect(strikes(id, seed)).toBe(struck);
 });
 
-it('takes no refusal for the harm that the variant may do', () => {
+it("does not count a rejected write as the variant's race", () => {
   const refused = sampleRun({ scenario: 'store/aba', variant: 'value-only', seed: 1 });
   expect(refused.conflict).toBe('refused');
   expect(hasStruck(refused)).toBe(false);
 });
 
-it('closes a run that luck spared, and none that was changed by hand', () => {
+it('explains why the race did not occur, unless the run was edited', () => {
   const look = { scenario: 'store/last-seat', variant: 'look-think-update' };
   const crash = { type: 'crash', node: 'A' } as const;
   const killed = { do: 'fault', at: 240_000, fault: crash } as const;
@@ -46,11 +46,11 @@ it('closes a run that luck spared, and none that was changed by hand', () => {
   expect([spared, struck, changed].map(whySpared)).toEqual([spared.variant.otherwise, null, null]);
 });
 
-it('takes nothing that happens in every run for the race', () => {
+it('does not count behaviour common to all runs as the race', () => {
   expect(SEEDS.some((seed) => !strikes('kvs/slow-handler/inline', seed))).toBe(true);
 });
 
-describe('where luck breaks no claim, a run has struck once its story has begun', () => {
+describe('if no claim depends on the seed, the race is the start of the story', () => {
   const variants = CATALOGUE.flatMap(({ id, variants }) => {
     const calm = variants.filter(({ expect, otherwise }) => {
       return otherwise && Object.values(expect).every(({ is }) => is === 'holds');
@@ -58,7 +58,7 @@ describe('where luck breaks no claim, a run has struck once its story has begun'
     return calm.map((variant) => `${id}/${variant.id}`);
   });
 
-  it.each(variants)('%s does in some runs and not in others', (id) => {
+  it.each(variants)('%s has the race in some runs and not in others', (id) => {
     expect(SEEDS.some((seed) => strikes(id, seed))).toBe(true);
     expect(SEEDS.some((seed) => !strikes(id, seed)) || isSparedAtAnEnd(id)).toBe(true);
   });
@@ -72,7 +72,7 @@ it.each([
   ['store/reply-means-done', 'write-cache', 'sync'],
   ['store/streaming', 'goes-on', 'stops'],
   ['store/aba', 'versioned', undefined],
-])('beside %s, %s, it puts %s', (id, from, to) => {
+])('in %s, compares %s with %s', (id, from, to) => {
   const lesson = CATALOGUE.find((one) => one.id === id)!;
   const variant = lesson.variants.find((one) => one.id === from)!;
   expect(sparedVariant({ lesson, variant })?.id).toBe(to);

@@ -1,4 +1,6 @@
-/** Whether a run shows what its lesson is about. */
+/**
+ * Race detection for lessons. Decides whether a run shows the behaviour that its lesson is about.
+ */
 import type { ClaimWords, Verdict } from '../../sim-core/checkers/claim.ts';
 import type { Lesson, Variant } from '../../sim-core/run/lesson.ts';
 import { claimAtStake } from './shares.ts';
@@ -12,7 +14,7 @@ interface Judged {
   readonly beats: readonly BeatFound[];
 }
 
-/** Where luck decides nothing, a run shows what there is as soon as its story begins. */
+/** True if the race occurred. If no claim depends on the seed, true once the story has begun. */
 export function hasStruck({ lesson, variant, verdicts, beats }: Judged): boolean {
   const race = raceIn(lesson, variant);
   if (race.length === 0) return beats.some(({ event }) => event >= 0);
@@ -23,29 +25,29 @@ export function hasStruck({ lesson, variant, verdicts, beats }: Judged): boolean
 }
 
 /**
- * The lesson's closing sentence where luck spared the run; null where it did not. After a change by
- * hand it is left out: the run may have been spared for another reason than the lesson gives.
+ * Returns the lesson's closing sentence for a run in which the race did not occur, or else null.
+ * Also returns null after an edit, because the lesson's explanation may no longer apply.
  */
 export function whySpared(run: Judged & Pick<OpenRun, 'spec'>): string | null {
   const isChanged = run.spec.interventions.length > 0;
   return isChanged || hasStruck(run) ? null : (run.variant.otherwise ?? null);
 }
 
-/** The harm that luck may do; where it does none, what is refused or noticed by luck. */
+/** Returns the safety claims that depend on the seed or, if there are none, all claims that do. */
 function raceIn({ claims }: Lesson, { expect }: Variant): readonly ClaimWords[] {
   const byLuck = claims.filter(({ name }) => expect[name]?.is === 'sometimes');
   const harm = byLuck.filter(({ kind }) => kind !== 'eventually');
   return harm.length > 0 ? harm : byLuck;
 }
 
-/** The gravest of the lesson's claims that the run violates; null if it violates none. */
+/** Returns the most severe of the lesson's claims that the run violates, or null. */
 export function failedClaim({ lesson, verdicts }: OpenRun): string | null {
   const listed = lesson.claims.map(({ name }) => name);
   const failed = verdicts.find(({ claim, tone }) => tone === 'violated' && listed.includes(claim));
   return failed?.claim ?? null;
 }
 
-/** What is violated although the lesson says that it holds in every run: by hand, then. */
+/** Returns the violations of claims that should hold in every run. Only edits can cause them. */
 export function brokenPromises({
   variant,
   verdicts,
@@ -56,8 +58,8 @@ export function brokenPromises({
 }
 
 /**
- * The variant that the race cannot touch, to be put beside this one; null if this is one. A variant
- * that is spared this harm and suffers another is the last resort.
+ * Returns a variant without this race for comparison, or null if this variant has no race. A
+ * variant that violates a different claim is the last resort.
  */
 export function sparedVariant({ lesson, variant }: Pick<Judged, 'lesson' | 'variant'>) {
   const stake = claimAtStake(lesson, variant);

@@ -1,40 +1,41 @@
 /**
- * What became of one request, counted: how often it was asked, carried out and answered. A retry
- * asks again; a copy that the network made does not. A job that a server takes by itself is
- * only carried out.
+ * Request attempts. Counts how often a request was sent, executed and replied to.
+ *
+ * A retry counts as a send, but a network duplicate does not. A job that a server starts by itself
+ * has only executions.
  */
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { executionsOf } from './executions.ts';
 
 export interface Attempts {
-  /** `C#1` */
+  /** Request id, such as `C#1`. */
   readonly request: string;
-  /** The lane that asks, or else that of the first event. */
+  /** Lane of the requester, or else of the first event. */
   readonly lane: number;
-  /** 0: it was done unasked. */
+  /** Number of sends. 0 if a server started the work by itself. */
   readonly asked: number;
-  /** Copies that the network made of what was asked. */
+  /** Number of network duplicates of the request. */
   readonly doubled: number;
-  /** Null where servers do not say so. */
+  /** Number of executions, or null if the servers do not report them. */
   readonly executed: number | null;
-  /** By so many: replicas carry out what they have agreed on, each by itself. */
+  /** Number of servers that executed the request. Each replica executes a committed request. */
   readonly servers: number;
   readonly recalled: number;
-  /** Answers that arrived. */
+  /** Number of replies that arrived. */
   readonly answered: number;
 }
 
-/** @param events all of one request, in order; null where nothing of it was sent */
+/** @param events all events of one request, in order. Returns null if none of them is a send. */
 export function attemptsIn(trace: Trace, events: readonly number[]): Attempts | null {
   const first = events.find((event) => trace.kind(event) === 'send');
   if (first === undefined) return null;
   const { request } = trace.event(first);
   const lane = trace.lane(first);
   const told = executionsOf(trace).filter((one) => one.request === request);
-  // What is said of it after it was done, and not before, is a result.
+  // A message that is first sent after the execution is a result and not a request.
   const isAsked = (told[0]?.event ?? first) >= first;
   const own = isAsked ? events.filter((event) => trace.lane(event) === lane) : [];
-  // What a log carries out again after a crash is no second time, and its number says so.
+  // Replaying a log after a crash is not a second execution. `nth` accounts for that.
   const done = new Map<number, number>();
   for (const { event, nth, kind } of told) {
     const server = trace.lane(event);
@@ -55,30 +56,30 @@ export function attemptsIn(trace: Trace, events: readonly number[]): Attempts | 
   };
 }
 
-/** "asked 3×, done 2×, answered 1×": where there is little room. */
+/** Returns the short form: "sent 3×, executed 2×, replied 1×". */
 export function attemptsInShort({ asked, executed, answered }: Attempts): string {
-  const done = executed === null ? [] : [`done ${executed}×`];
+  const done = executed === null ? [] : [`executed ${executed}×`];
   if (asked === 0) return done.join();
-  return [`asked ${asked}×`, ...done, `answered ${answered}×`].join(', ');
+  return [`sent ${asked}×`, ...done, `replied ${answered}×`].join(', ');
 }
 
-/** "C#1: asked 3 times, carried out twice, answered once" */
+/** "C#1: sent 3 times, executed twice, replied to once" */
 export function attemptWords(attempts: Attempts): string {
   const { request, asked, doubled, recalled, answered } = attempts;
   const said = [
-    asked === 0 ? '' : timesWords('asked', asked),
-    doubled === 0 ? '' : `doubled ${times(doubled)} on the way`,
+    asked === 0 ? '' : timesWords('sent', asked),
+    doubled === 0 ? '' : `duplicated ${times(doubled)} in flight`,
     doneWords(attempts),
-    recalled === 0 ? '' : `remembered ${times(recalled)}`,
-    asked === 0 ? '' : timesWords('answered', answered),
+    recalled === 0 ? '' : `served from cache ${times(recalled)}`,
+    asked === 0 ? '' : timesWords('replied to', answered),
   ];
   return `${request}: ${said.filter((words) => words !== '').join(', ')}`;
 }
 
 function doneWords({ executed, servers }: Attempts): string {
   if (executed === null) return '';
-  if (servers < 2) return timesWords('carried out', executed);
-  return `carried out ${executed === servers ? '' : `${times(executed)} `}on ${servers} servers`;
+  if (servers < 2) return timesWords('executed', executed);
+  return `executed ${executed === servers ? '' : `${times(executed)} `}on ${servers} servers`;
 }
 
 function timesWords(what: string, number: number): string {

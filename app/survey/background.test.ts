@@ -6,8 +6,8 @@ import { surveyOf } from './survey.ts';
 const { trace, spans } = sampleRun({ scenario: 'raft/replication', variant: 'after-one' });
 const survey = surveyOf(trace, spans);
 
-describe('what stands back in a lesson’s picture', () => {
-  it('is every message of a type that the lesson does not name', () => {
+describe('background traffic', () => {
+  it('is every message of a type that the lesson does not list', () => {
     const background = backgroundOf(survey, { messages: ['AppendEntries'] });
     const types = spans.journeys.flatMap(({ sent }, journey) =>
       background?.journeys[journey] === 1 ? trace.type(sent) : [],
@@ -17,13 +17,13 @@ describe('what stands back in a lesson’s picture', () => {
     expect(types.length).toBeLessThan(spans.journeys.length);
   });
 
-  it('is nothing where the lesson names no types, or none that the run has', () => {
+  it('is absent if the lesson lists no types, or none that the run has', () => {
     expect(backgroundOf(survey, null)).toBeNull();
     expect(backgroundOf(survey, { holds: [] })).toBeNull();
     expect(backgroundOf(survey, { messages: ['put'] })).toBeNull();
   });
 
-  it('leaves the messages that tell something', () => {
+  it('keeps the listed messages that are not idle', () => {
     const background = backgroundOf(survey, { messages: ['AppendEntries'] });
     const told = background?.telling.longest({ from: 0, until: trace.ends }, 10_000) ?? [];
     expect(told.length).toBeGreaterThan(0);

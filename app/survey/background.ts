@@ -1,6 +1,6 @@
 /**
- * Messages that a lesson is not about: they stand back in its picture, with what says nothing new.
- * Found once for a run.
+ * Background traffic: messages that the lesson is not about. The diagram dims them along with
+ * heartbeats. Computed once per run.
  */
 import type { LessonPicture } from '../../sim-core/run/lesson.ts';
 import { once } from '../page/once.ts';
@@ -8,17 +8,17 @@ import { subsetOf, type Intervals } from '../axis/intervals.ts';
 import type { Survey } from './survey.ts';
 
 export interface Background {
-  /** By journey: 1 if the lesson is not about its message. */
+  /** For each message span, 1 if it is background traffic. */
   readonly journeys: Uint8Array;
-  /** By event: 1 if it sent such a message, or ended its way. */
+  /** For each event, 1 if it starts or ends such a span. */
   readonly events: Uint8Array;
-  /** The other journeys of which something came. */
+  /** The message spans that are neither background traffic nor idle. */
   readonly telling: Intervals;
 }
 
 const known = new WeakMap<Survey, WeakMap<readonly string[], Background | null>>();
 
-/** Null: it is about all of them. */
+/** Returns null if no message is background traffic. */
 export function backgroundOf(survey: Survey, picture: LessonPicture | null): Background | null {
   const messages = picture?.messages;
   if (!messages) return null;
@@ -32,7 +32,7 @@ function found({ trace, spans, idle, journeys: all }: Survey, named: ReadonlySet
   const journeys = Uint8Array.from(spans.journeys, ({ sent }) => {
     return isNamed[type[sent] ?? 0] ? 0 : 1;
   });
-  // Of a variant without any of them the lesson says nothing.
+  // The lesson's list does not apply to a variant that sends none of the listed messages.
   if (!journeys.includes(0)) return null;
   const events = new Uint8Array(length);
   spans.journeys.forEach(({ sent, until }, journey) => {

@@ -1,9 +1,9 @@
-/** What handlers got together, and from where. */
+/** Tests of message batches and their sources. */
 import { expect, it } from 'vitest';
 import { sampleRun } from '../testing/sample-run.ts';
 import { arrivalOf, batchesOf } from './batches.ts';
 
-it('finds where each message of a batch arrived, before its handler was called', () => {
+it('finds the delivery of each batched message, before the handler call', () => {
   const run = sampleRun({ scenario: 'proxy/fast-worker', variant: 'count', seed: 4 });
   const { trace, spans } = run;
   const batches = batchesOf(run);
@@ -24,6 +24,6 @@ it('finds where each message of a batch arrived, before its handler was called',
   expect(arrivalOf(run, 0, 'worker_1-1', 0)).toBe(-1);
 });
 
-it('finds none where no operation has messages', () => {
+it('finds no batches if no operation has messages', () => {
   expect(batchesOf(sampleRun())).toEqual([]);
 });

@@ -1,6 +1,7 @@
 /**
- * Messages that were handed to a handler together, once there were enough of them: operations that
- * have `messages`, each with its id. A message that travels has the same id in its body.
+ * Message batches. A batch is an operation with a `messages` argument: the messages that a handler
+ * received together once enough had arrived. A message sent over the network has the same id in its
+ * body.
  */
 import type { Json } from '../../sim-core/base/json.ts';
 import type { Spans } from '../../sim-core/trace/spans.ts';
@@ -9,7 +10,7 @@ import { once } from '../page/once.ts';
 import { fieldsOf } from '../words/words.ts';
 
 export interface Batch {
-  /** Its number among the operations of the run. */
+  /** Index among the run's operations. */
   readonly operation: number;
   readonly messages: readonly BatchedMessage[];
 }
@@ -17,7 +18,7 @@ export interface Batch {
 interface BatchedMessage {
   readonly source: string;
   readonly tag: string;
-  /** Its delivery; -1 where it did not travel. */
+  /** Index of the delivery event, or -1 if the message did not cross the network. */
   readonly arrived: number;
 }
 
@@ -25,7 +26,7 @@ type Told = { readonly trace: Trace; readonly spans: Spans };
 
 const known = new WeakMap<Spans, readonly Batch[]>();
 
-/** In order; found once per run. */
+/** Returns the drops in event order. Computed once per run. */
 export function batchesOf({ trace, spans }: Told): readonly Batch[] {
   return once(known, spans, () =>
     spans.operations.flatMap(({ args, lane, begun }, operation): Batch[] => {
@@ -45,7 +46,7 @@ function hasId(message: Json): boolean {
   return typeof fieldsOf(message)['id'] === 'string';
 }
 
-/** The last time that a message with this id reached a node before an event; -1: it never did. */
+/** Returns the last delivery of this message id to a lane before an event, or -1. */
 export function arrivalOf(told: Told, lane: number, id: string, before: number): number {
   const all = arrivalsOf(told).get(`${lane} ${id}`);
   return all?.findLast((event) => event < before) ?? -1;
@@ -53,7 +54,7 @@ export function arrivalOf(told: Told, lane: number, id: string, before: number):
 
 const arrivals = new WeakMap<Spans, ReadonlyMap<string, readonly number[]>>();
 
-/** Deliveries by lane and id: looked through only where somebody asks for one. */
+/** Indexes deliveries by lane and message id. Computed on first use. */
 function arrivalsOf({ trace, spans }: Told): ReadonlyMap<string, readonly number[]> {
   return once(arrivals, spans, () => {
     const found = new Map<string, number[]>();

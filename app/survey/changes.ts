@@ -1,9 +1,9 @@
 /**
- * A node's state once it has dealt with what an event belongs to, with what that changed in it.
- * What a node is handed, its parts pass on among themselves before anything else happens:
+ * State changes. Returns a node's state after it has handled an input, and what changed. The node's
+ * parts finish passing an input among themselves before anything else happens:
  *
  *     deliver  step   end   call   step   fact      one time, one lane
- *     ├──────────────────────────────────────┤      from the handing over until all is dealt with
+ *     ├──────────────────────────────────────┤      from the input until it is fully handled
  */
 import { canonical, type Json } from '../../sim-core/base/json.ts';
 import { isInTransit, type EventKind } from '../../sim-core/trace/event.ts';
@@ -15,21 +15,19 @@ import { fieldsOf } from '../words/words.ts';
 export interface PartView {
   readonly name: string;
   readonly value: string;
-  /** The state it was in before, where that was another one; '' where it was not. */
+  /** The previous state if it was different, and otherwise ''. */
   readonly was: string;
-  /** Its context, with what became of every field. */
+  /** The part's context, with the change to each field. */
   readonly fields: DifferenceBranch;
 }
 
-/** Events of a lane, from the one that handed the node something to the last that came of it. */
+/** The events of a lane from an input to the last event that the input caused there. */
 export interface Handling {
   readonly first: number;
   readonly last: number;
 }
 
-/**
- * The parts of the node that an event is on, after all that it belongs to. None before its start.
- */
+/** Returns the parts of the event's node after it has handled the input. Empty before it starts. */
 export function partsAfter(trace: Trace, event: number): readonly PartView[] {
   const lane = trace.lane(event);
   const { first, last } = handlingOf(trace, event);
@@ -38,7 +36,7 @@ export function partsAfter(trace: Trace, event: number): readonly PartView[] {
   return (after?.parts ?? []).map((part) => {
     if (part.value === null) return onDisk(part);
     const old = before?.parts.find(({ name }) => name === part.name);
-    // What is down has lost its context: what it has when it is up again is no change of it.
+    // A crash erases the context, so the context after a restart does not count as a change.
     const known = old !== undefined && old.value !== null;
     const moved = known && canonical(old.value) !== canonical(part.value);
     return {
@@ -50,13 +48,15 @@ export function partsAfter(trace: Trace, event: number): readonly PartView[] {
   });
 }
 
-/** What a process that is down has left of a part: no chart runs, and the disk keeps. */
+/** Returns the durable state of a part whose process is down. */
 function onDisk({ name, durable }: PartSnapshot): PartView {
   const kept = fieldsOf(durable);
   return { name, value: 'on its disk', was: '', fields: differenceOf(name, kept, kept) };
 }
 
-/** What an event belongs to; itself, where a node was handed nothing. */
+/**
+ * Returns the range of events that handle the same input, or the event alone if there is no input.
+ */
 export function handlingOf(trace: Trace, event: number): Handling {
   const alone = { first: event, last: event };
   const lane = trace.lane(event);
@@ -74,7 +74,7 @@ export function handlingOf(trace: Trace, event: number): Handling {
   return { first, last };
 }
 
-/** The steps that parts of a node took, of all that an event belongs to. */
+/** Returns the steps that the node's parts took while handling the event's input. */
 export function stepsOf(trace: Trace, event: number): readonly number[] {
   const lane = trace.lane(event);
   const { first, last } = handlingOf(trace, event);
@@ -85,7 +85,7 @@ export function stepsOf(trace: Trace, event: number): readonly number[] {
   return steps;
 }
 
-/** A chart's state: `waiting`, `running · idle` in nested ones. */
+/** Formats a state value: `waiting`, or `running · idle` for nested states. */
 export function chartWords(value: Json): string {
   if (typeof value === 'string') return value;
   if (value === null || typeof value !== 'object') return String(value);
@@ -94,7 +94,7 @@ export function chartWords(value: Json): string {
     .join(', ');
 }
 
-/** What comes to a node from outside its parts. */
+/** Event kinds that are inputs from outside the node's parts. */
 const HANDED: ReadonlySet<EventKind> = new Set<EventKind>([
   ...(['start', 'crash', 'restart', 'deliver', 'timerFired', 'synced'] as const),
   ...(['linkDown', 'linkUp'] as const),
@@ -105,7 +105,7 @@ function isHanded(trace: Trace, index: number, lane: number): boolean {
   return HANDED.has(trace.kind(index)) || isLate(trace, index);
 }
 
-/** An input that waited, or was worked on for a while: it came earlier, and is dealt with now. */
+/** True for a step whose input arrived earlier, and was queued or took time to process. */
 function isLate(trace: Trace, index: number): boolean {
   const cause = trace.cause(index);
   return trace.kind(index) === 'step' && cause >= 0 && trace.at(cause) < trace.at(index);

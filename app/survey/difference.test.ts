@@ -1,4 +1,4 @@
-/** Two states as one tree: what it tells is all there is, and it marks only what differs. */
+/** Tests that a context diff contains both states and marks only what differs. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Json } from '../../sim-core/base/json.ts';
@@ -17,7 +17,7 @@ const context = fc.dictionary(
   })).json,
 ) as fc.Arbitrary<Json>;
 
-it('holds both states: each can be put together out of its leaves', () => {
+it('can rebuild both states from the leaves', () => {
   fc.assert(
     fc.property(context, context, (before, after) => {
       const branch = differenceOf('context', before, after);
@@ -37,12 +37,12 @@ it('marks nothing between equal states', () => {
   );
 });
 
-it('marks what came at the end of a list, and what went from its beginning, alone', () => {
+it('marks only the item appended to a list or removed from its front', () => {
   expect(marked(differenceOf('log', [1, 2], [1, 2, 3]))).toEqual(['log changed', '2 added']);
   expect(marked(differenceOf('inbox', [1, 2, 3], [2, 3]))).toEqual(['inbox changed', '0 removed']);
 });
 
-it('opens what changed down to the leaf, and leaves closed what did not', () => {
+it('expands changed branches down to the leaf and collapses the others', () => {
   const long = { a: 'a long word', b: 'another one', c: 'and a third one' };
   const rows = rowsOf(
     differenceOf('', { x: { in: { n: 1 } }, y: long }, { x: { in: { n: 2 } }, y: long }),
@@ -57,7 +57,7 @@ it('opens what changed down to the leaf, and leaves closed what did not', () => 
   ]);
 });
 
-it('cuts a long list after its beginning, says how much is left, and gives it when asked', () => {
+it('truncates a long list, counts the hidden items and shows them on request', () => {
   const long = Array.from({ length: 500 }, (_, n) => n);
   const root = differenceOf('', { long }, { long });
   const first = rowsOf(root, { '/long': true }, {});
@@ -67,14 +67,14 @@ it('cuts a long list after its beginning, says how much is left, and gives it wh
   expect(all).toHaveLength(501);
 });
 
-it('shows a change far down a long list although its beginning is all that is shown', () => {
+it('shows a change beyond the visible start of a long list', () => {
   const long = Array.from({ length: 500 }, (_, n) => n);
   const root = differenceOf('', { long }, { long: [...long, 'new'] });
   const shown = rowsOf(root, {}, {}).filter(({ branch }) => branch.became === 'added');
   expect(shown.map(({ path }) => path)).toEqual(['/long/500']);
 });
 
-/** "name became" of everything that is not the same. */
+/** Lists every changed branch as its name and kind of change. */
 function marked(branch: DifferenceBranch): readonly string[] {
   const own = branch.became === 'same' ? [] : [`${branch.name} ${branch.became}`];
   return [...own, ...branch.branches.flatMap(marked)];

@@ -1,27 +1,28 @@
 /**
- * Two states of a context as one tree, with what became of each leaf. Of two lists what they begin
- * and end with alike is the same; what stands between is paired in order, and the rest came or
- * went.
+ * Context diff. Merges two states of a context into one tree that marks the change to each leaf.
+ *
+ * In two lists, the common prefix and suffix are unchanged. The items between them are paired in
+ * order, and any that remain count as added or removed.
  */
 import { canonical, type Json } from '../../sim-core/base/json.ts';
 
 type DifferenceKind = 'same' | 'changed' | 'added' | 'removed';
 
 export interface DifferenceBranch {
-  /** The field, or the place in its list; a place counts as the list is now. */
+  /** Field name, or index in the new list. */
   readonly name: string;
-  /** For a container: changed where anything within it is. */
+  /** A container is `changed` if anything inside it has changed. */
   readonly became: DifferenceKind;
-  /** As it is; of what was removed, as it was. */
+  /** The new value, or the old value if it was removed. */
   readonly value: Json;
-  /** As it was, where it is another now. */
+  /** The old value, if it has changed. */
   readonly was: Json;
   readonly holds: 'leaf' | 'list' | 'record';
-  /** Of a container that was one of its kind before, too, or was not there. */
+  /** Children of a container. Empty if the container replaced a value of another kind. */
   readonly branches: readonly DifferenceBranch[];
 }
 
-/** `undefined` stands for what is not there. */
+/** `undefined` means that the value is absent. */
 export type Maybe = Json | undefined;
 
 export function differenceOf(name: string, before: Maybe, after: Maybe): DifferenceBranch {
@@ -37,12 +38,12 @@ export function differenceOf(name: string, before: Maybe, after: Maybe): Differe
   return { name, became, value: after, was: before, holds, branches };
 }
 
-/** Puts the new state together out of the leaves alone: what they tell is all there is. */
+/** Rebuilds the new state from the leaves alone. */
 export function afterOf(branch: DifferenceBranch): Maybe {
   return branch.became === 'removed' ? undefined : side(branch, 'value', afterOf);
 }
 
-/** ... and the old one. */
+/** Rebuilds the old state from the leaves alone. */
 export function beforeOf(branch: DifferenceBranch): Maybe {
   if (branch.became === 'added') return undefined;
   return side(branch, branch.became === 'changed' ? 'was' : 'value', beforeOf);
@@ -64,7 +65,7 @@ function side(
   return holds === 'list' ? parts.map(([, part]) => part) : Object.fromEntries(parts);
 }
 
-/** All that is in it came or went with it, or stayed. */
+/** Marks a value and everything inside it with the same kind of change. */
 function whole(name: string, became: DifferenceKind, value: Json): DifferenceBranch {
   const holds = kindOf(value);
   const fields = holds === 'leaf' ? [] : Object.entries(value as Fields);
@@ -72,7 +73,9 @@ function whole(name: string, became: DifferenceKind, value: Json): DifferenceBra
   return { name, became, value, was: value, holds, branches };
 }
 
-/** One value for another: of containers of different kinds the inside is not compared. */
+/**
+ * Compares two values as leaves. The contents of containers of different kinds are not compared.
+ */
 function replaced(name: string, before: Json, after: Json): DifferenceBranch {
   const became = canonical(before) === canonical(after) ? 'same' : 'changed';
   return { name, became, value: after, was: before, holds: 'leaf', branches: [] };

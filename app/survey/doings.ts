@@ -1,6 +1,6 @@
 /**
- * What threads were up to, beside the states of their charts: at work on an input, blocked until
- * they hear what they await, and what waited in their inboxes meanwhile. Found once per run.
+ * Thread activity: when each thread was busy or blocked, and which inputs were queued meanwhile.
+ * Computed once per run.
  */
 import type { Json } from '../../sim-core/base/json.ts';
 import type { Stretch } from '../../sim-core/trace/spans.ts';
@@ -19,24 +19,24 @@ export interface Doings {
   readonly waitIntervals: Intervals;
 }
 
-/** A thread worked on an input. Times in microseconds, here and below. */
+/** An interval in which a thread processed an input. All times in this file are in microseconds. */
 export interface Work {
-  /** The event of taking it. */
+  /** The event at which the thread took the input. */
   readonly event: number;
   readonly from: number;
   readonly until: number;
-  /** The input's. */
+  /** Type of the input. */
   readonly type: string;
 }
 
-/** A thread took nothing but what its state awaits. */
+/** An interval in which a thread accepted only the input that its state was waiting for. */
 export interface Block {
   readonly event: number;
   readonly from: number;
   readonly until: number;
-  /** The state that lets nothing else through; '' where it waits for room on a link. */
+  /** The blocking state, or '' if the thread is waiting for capacity on a link. */
   readonly state: string;
-  /** The guide has a word for it, which says enough. */
+  /** True if `state` is a display name from the guide and needs no further explanation. */
   readonly isNamed: boolean;
 }
 
@@ -83,7 +83,9 @@ function over(things: readonly Timed[]): Intervals {
   );
 }
 
-/** The kernel tells the chart's state; only a plain one has a name that is short enough. */
+/**
+ * Returns the state that the kernel recorded. Nested states are omitted because they are too long.
+ */
 function stateIn(data: Json): string {
   const { state } = (data ?? {}) as { readonly state?: Json };
   return typeof state === 'string' ? state : '';

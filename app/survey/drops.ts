@@ -1,14 +1,17 @@
-/** Messages that a program sent and that never left, or were thrown out of a queue. */
+/**
+ * Local drops: messages that a program sent but that never left the node or were evicted from a
+ * queue.
+ */
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { once } from '../page/once.ts';
 import { fieldsOf } from '../words/words.ts';
 
 export interface Drop {
-  /** The fact. */
+  /** Index of the fact event. */
   readonly event: number;
-  /** Where it was: `node/part`. */
+  /** Location of the drop: `node/part`. */
   readonly by: string;
-  /** The receiver, as the sender calls it; '' where there was none. */
+  /** The sender's name for the receiver, or '' if there was no receiver. */
   readonly to: string;
   /** `full`, `no peer`, `no subscriber`, `peer left`, `no condition`. */
   readonly why: string;
@@ -16,7 +19,7 @@ export interface Drop {
 
 const known = new WeakMap<Trace, readonly Drop[]>();
 
-/** In order; found once per run. */
+/** Returns the drops in event order. Computed once per run. */
 export function dropsOf(trace: Trace): readonly Drop[] {
   return once(known, trace, () => {
     const drops: Drop[] = [];

@@ -3,32 +3,32 @@ import { executionsOf } from './executions.ts';
 import { requestEvents } from './requests.ts';
 import { recorded, type WrittenEvent } from '../timeline/testing/recorded.ts';
 
-it('notices what a server carries out again, and how often it was', () => {
+it('detects and counts repeated executions on one server', () => {
   expect(toldIn([says(1), says(2), says(3)])).toEqual(['#1 again 2', '#2 again 3']);
 });
 
-it('does not mind that every server carries out what all have agreed on', () => {
+it('does not count executions on different replicas as repeats', () => {
   expect(toldIn([says(1), { ...says(2), node: 'S2' }])).toEqual([]);
 });
 
-it('does not mind a log that is read again after a crash', () => {
+it('does not count a log replay after a crash as a repeat', () => {
   const crash: WrittenEvent = { ms: 2, kind: 'crash', node: 'S1', data: {} };
   expect(toldIn([says(1), crash, says(3)])).toEqual([]);
   expect(toldIn([says(1), crash, says(3), says(4)])).toEqual(['#3 again 2']);
 });
 
-it('notices after a crash, too, what a message asked for', () => {
+it('counts a repeat after a crash if a message requested it', () => {
   const crash: WrittenEvent = { ms: 2, kind: 'crash', node: 'S1', data: {} };
   const asked: WrittenEvent = { ms: 5, kind: 'deliver', node: 'S1', peer: 'A', request: 'A#1' };
   const step: WrittenEvent = { ms: 5, kind: 'step', node: 'S1', cause: 2 };
   expect(toldIn([says(1), crash, asked, step, { ...says(5), cause: 3 }])).toEqual(['#4 again 2']);
 });
 
-it('notices every answer from memory', () => {
+it('detects every cached reply', () => {
   expect(toldIn([says(1), { ...says(2), type: 'recalled' }])).toEqual(['#1 recalled 1']);
 });
 
-it('finds all that belongs to one request, from whichever end it is asked', () => {
+it('finds all events of a request from any one of them', () => {
   const there: WrittenEvent = { ms: 2, kind: 'send', node: 'A', peer: 'S1', request: 'A#1' };
   const events: WrittenEvent[] = [
     { ms: 1, kind: 'begin', node: 'A', type: 'put', request: 'A#1', data: { args: {} } },
@@ -47,7 +47,7 @@ it('finds all that belongs to one request, from whichever end it is asked', () =
   expect(requestEvents(trace, null)).toEqual([]);
 });
 
-it('counts a call that waits for several requests to each of them', () => {
+it('assigns a call that waits for several requests to each of them', () => {
   const ids = ['A#1', 'A#2'];
   const trace = recorded(
     ['A', 'S1'],

@@ -1,23 +1,25 @@
 /**
- * What servers say about requests: that one was carried out, for the first time or again, or was
- * answered from memory. A log that is read again after a crash carries out what the crash undid;
- * that is no second time, unless a message asked for it.
+ * Request executions. Servers report whether they executed a request, executed it again, or replied
+ * from a cache.
+ *
+ * Replaying a log after a crash only redoes what the crash undid. It does not count as a second
+ * execution unless a message requested it.
  */
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { once } from '../page/once.ts';
 
 export interface Execution {
-  /** The event of the fact. */
+  /** Index of the fact event. */
   readonly event: number;
   readonly kind: 'first' | 'again' | 'recalled';
   readonly request: string;
-  /** 2 for the second time. */
+  /** Ordinal of the execution: 2 for the second. */
   readonly nth: number;
 }
 
 const known = new WeakMap<Trace, readonly Execution[]>();
 
-/** In order; found once per run. */
+/** Returns the drops in event order. Computed once per run. */
 export function executionsOf(trace: Trace): readonly Execution[] {
   return once(known, trace, () => executionsIn(trace));
 }
@@ -57,7 +59,7 @@ function requestIn(trace: Trace, event: number): string {
 }
 
 /**
- * Whether a message that bears the request led to it: at once, or by way of the server's own parts
+ * True if a message with this request id caused the event, directly or through the server's parts
  * and timers.
  */
 function isAskedFor(trace: Trace, event: number, request: string): boolean {

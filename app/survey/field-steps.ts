@@ -1,4 +1,6 @@
-/** Which step gave a part's field the value that it has: where a picture of states leads to. */
+/**
+ * Field history. Finds the step that gave a field its value, so that state views can link to it.
+ */
 import { chartChanges, type ChartChange } from '../../sim-core/trace/states.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { once } from '../page/once.ts';
@@ -10,7 +12,7 @@ export interface PartPlace {
 
 const known = new WeakMap<Trace, Map<string, readonly ChartChange[]>>();
 
-/** Every change of one field, in order. @param field '' for the state of the chart */
+/** Returns every change of one field, in order. @param field '' for the machine's state */
 export function changesOf(trace: Trace, place: PartPlace, field: string): readonly ChartChange[] {
   const fields = once(known, trace, () => new Map<string, readonly ChartChange[]>());
   const all = once(fields, field, () =>
@@ -19,7 +21,7 @@ export function changesOf(trace: Trace, place: PartPlace, field: string): readon
   return all.filter(({ lane, part }) => lane === place.lane && part === place.part);
 }
 
-/** Null where there was none yet. */
+/** Returns the last step up to `until` that changed the field, or null if there is none. */
 export function lastChange(
   trace: Trace,
   place: PartPlace,

@@ -5,8 +5,8 @@ import { heldOf, nowHeld } from './held.ts';
 const CAR = { name: 'car', part: 'part', path: ['car'] };
 const OWNER = { name: '', part: 'part', path: ['owner'] };
 
-describe('what nodes hold', () => {
-  it('lasts from the step that left it to the one that left another', () => {
+describe('a lane value', () => {
+  it('lasts from the step that set it to the step that replaced it', () => {
     const survey = surveyed(
       recorded(['S1'], [keeps(2, { car: 'roadster' }), keeps(9, { car: 'sedan' }), end(20)]),
     );
@@ -16,13 +16,13 @@ describe('what nodes hold', () => {
     ]);
   });
 
-  it('is nothing while the node is down', () => {
+  it('is absent while the node is down', () => {
     const crash: WrittenEvent = { ms: 9, kind: 'crash', node: 'S1', state: null };
     const survey = surveyed(recorded(['S1'], [keeps(2, { car: 'van' }), crash, end(20)]));
     expect(told(heldOf(survey, { holds: [CAR] }))).toEqual(['S1 2..9 car = van (van), look 0']);
   });
 
-  it('looks alike on all lanes that hold the same', () => {
+  it('has the same style on all lanes with the same value', () => {
     const events = [
       keeps(1, { car: 'van' }),
       keeps(2, { car: 'sedan' }, 'S2'),
@@ -37,7 +37,7 @@ describe('what nodes hold', () => {
     ]);
   });
 
-  it('is told together where a lesson names several values, each time one of them changes', () => {
+  it('combines several values and updates when any of them changes', () => {
     const events = [
       keeps(1, { car: 'van', owner: 'A' }),
       keeps(5, { car: 'van', owner: 'B' }),
@@ -52,7 +52,7 @@ describe('what nodes hold', () => {
     ]);
   });
 
-  it('has no look of its own on lanes whose colour is a term', () => {
+  it('has no style of its own on lanes that are coloured by term', () => {
     const events: WrittenEvent[] = [
       { ...keeps(1, { car: 'van', currentTerm: 1 }), state: 'leader' },
       { ms: 1, kind: 'fact', node: 'S1', type: 'leads', cause: 0, data: { term: 1 } },
@@ -62,7 +62,7 @@ describe('what nodes hold', () => {
     expect(stays.map(({ text, look }) => [text, look])).toEqual([['car = van', null]]);
   });
 
-  it('is told with the event that changed it, and with no other', () => {
+  it('is reported only with the event that changed it', () => {
     const handed: WrittenEvent = { ms: 5, kind: 'deliver', node: 'S1', peer: 'A', type: 'put' };
     const events = [keeps(2, { car: 'van' }), handed, { ...keeps(5, { car: 'sedan' }), cause: 1 }];
     const survey = surveyed(recorded(['A', 'S1'], [...events, end(9)]));
@@ -70,7 +70,7 @@ describe('what nodes hold', () => {
     expect(said).toEqual(['; now car = van', '; now car = sedan', '', '']);
   });
 
-  it('is looked for once in a run', () => {
+  it('is computed once per run', () => {
     const survey = surveyed(recorded(['S1'], [keeps(2, { car: 'van' }), end(9)]));
     const picture = { holds: [CAR] };
     expect(heldOf(survey, picture)).toBe(heldOf(survey, { ...picture }));

@@ -1,6 +1,6 @@
 /**
- * What a lesson wants to be read off the lanes: what nodes held, from the step that left it to the
- * one that left another. Found once for a run.
+ * Lane values: the stored values that a lesson shows on the lanes. Each lasts from the step that
+ * set it to the step that replaced it. Computed once per run.
  */
 import type { HeldValue, LessonPicture } from '../../sim-core/run/lesson.ts';
 import { heldIn } from '../../sim-core/trace/held.ts';
@@ -14,26 +14,26 @@ import type { Survey } from './survey.ts';
 export interface Held {
   readonly stays: readonly HeldStay[];
   readonly intervals: Intervals;
-  /** Nodes that hold something at any time. */
+  /** Lanes that have a value at any time. */
   readonly lanes: ReadonlySet<number>;
 }
 
 export interface HeldStay {
   readonly lane: number;
-  /** The strand alone; null: all of the node. */
+  /** The strand, or null for the whole node. */
   readonly strand: string | null;
-  /** Microseconds. */
+  /** In microseconds. */
   readonly from: number;
   readonly until: number;
-  /** The step that left it. */
+  /** The step that set the value. */
   readonly step: number;
-  /** `car = roadster`; of several values all. */
+  /** `car = roadster`. Lists all values if there are several. */
   readonly text: string;
-  /** Where that has no room: `roadster`; of several values what has just changed, or ''. */
+  /** Short form: `roadster`. With several values, the one that has just changed, or ''. */
   readonly brief: string;
   /**
-   * Equal values look alike on all lanes: 0 is the first that the run has, 1 the next. Null where
-   * the look of the lane is that of its term.
+   * Style index, in order of first appearance. Equal values have the same style on all lanes. Null
+   * if the lane is coloured by term.
    */
   readonly look: number | null;
 }
@@ -48,7 +48,7 @@ export function heldOf(survey: Survey, picture: LessonPicture | null): Held {
   return once(ofRun, holds, () => found(survey, holds));
 }
 
-/** What an event changed of it, to be read after its sentence: `; now car = sedan`. Else ''. */
+/** Returns a suffix for the event's description, such as `; now car = sedan`, or ''. */
 export function nowHeld(survey: Survey, picture: LessonPicture | null, event: number): string {
   const held = heldOf(survey, picture);
   const words = once(told, held, () => {
@@ -60,7 +60,7 @@ export function nowHeld(survey: Survey, picture: LessonPicture | null, event: nu
 
 const told = new WeakMap<Held, ReadonlyMap<number, string>>();
 
-/** A step is told by what the node was handed, which has a dot and a row of its own. */
+/** Attributes a step to the input that caused it, because the input has a mark and a table row. */
 function shownFor(trace: Trace, step: number): number {
   let event = step;
   while (event >= 0 && !isShown(trace.kind(event), false)) event = trace.cause(event);
@@ -103,15 +103,15 @@ function found({ trace, stays: doing }: Survey, holds: readonly HeldValue[]): He
   };
 }
 
-/** One of the values of a lane is another from this step on, or there is none any more. */
+/** A step at which one of a lane's values changes or disappears. */
 interface Change {
   readonly lane: number;
   readonly part: string;
   readonly step: number;
-  /** The place of its value among those of the lesson. */
+  /** Index of the value in the lesson's list. */
   readonly order: number;
   readonly text: string;
-  /** Without its name. */
+  /** The value without its name. */
   readonly value: string;
 }
 
@@ -128,11 +128,11 @@ function changesOf(data: Survey['trace']['data'], place: HeldValue, order: numbe
 }
 
 interface Stretch extends Pick<HeldStay, 'lane' | 'strand' | 'step' | 'text' | 'brief'> {
-  /** The step that left another; -1: none did. */
+  /** The step that replaced the value, or -1. */
   readonly left: number;
 }
 
-/** Several values of one lane are told together, each time one of them changes. */
+/** Combines the values of one lane, and starts a new interval whenever one of them changes. */
 function stretchesOf(changes: readonly Change[]): Stretch[] {
   const inOrder = [...changes].sort((a, b) => a.step - b.step || a.text.length - b.text.length);
   const now = new Map<number, Change>();
@@ -148,7 +148,7 @@ function stretchesOf(changes: readonly Change[]): Stretch[] {
       .sort((a, b) => a.order - b.order)
       .map((one) => one.text)
       .join(' · ');
-    // Of several values the names say which is which.
+    // With several values, the short form keeps the name to tell them apart.
     const changed = said.find((one) => one.step === step)?.text ?? '';
     const brief = said.length === 1 ? (said[0]?.value ?? '') : changed;
     stretches.push({ lane, strand: null, step, left, text, brief });

@@ -1,4 +1,4 @@
-/** Which messages of a run are heartbeats and the like, and which are not although they look so. */
+/** Tests of which messages are idle, including some that only look like heartbeats. */
 import { expect, it } from 'vitest';
 import { spansOf } from '../../sim-core/trace/spans.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
@@ -6,7 +6,7 @@ import { sampleRun } from '../testing/sample-run.ts';
 import { idleIn } from './idle.ts';
 import { recorded, type WrittenEvent } from '../timeline/testing/recorded.ts';
 
-it('finds most of what a leader says idle, and nothing that made a log grow', () => {
+it("marks most of a leader's messages as idle, but none that grew a log", () => {
   const { trace } = sampleRun({ scenario: 'raft/leader-in-the-minority', variant: 'keeps-on' });
   const { idle, telling } = typesIn(trace);
   expect(new Set(idle)).toEqual(new Set(['AppendEntries', 'AppendEntriesReply']));
@@ -17,19 +17,19 @@ it('finds most of what a leader says idle, and nothing that made a log grow', ()
   expect(grown.filter((step) => events[trace.cause(step)] === 1)).toHaveLength(0);
 });
 
-it('finds a refused vote worth telling: it is the first of its kind', () => {
+it('does not mark a rejected vote as idle, since it is not a repeat', () => {
   const { trace } = sampleRun({ scenario: 'raft/election', variant: 'nearly-equal', seed: 3 });
   expect(typesIn(trace).idle.filter((type) => type.startsWith('RequestVote'))).toEqual([]);
 });
 
-it('finds no call of a client idle, and no answer to one', () => {
+it('does not mark client requests or their replies as idle', () => {
   for (const variant of ['get-and-update', 'compare-and-swap']) {
     const { trace } = sampleRun({ scenario: 'store/counter', variant });
     expect(typesIn(trace).idle).toEqual([]);
   }
 });
 
-it('finds a message worth telling that says what was said before, and changes something', () => {
+it('does not mark a repeated message as idle if it changes state', () => {
   const beat = (ms: number, first: number, state: string): WrittenEvent[] => [
     { ms, kind: 'send', node: 'S1', peer: 'S2', type: 'beat' },
     { ms: ms + 2, kind: 'deliver', node: 'S2', peer: 'S1', type: 'beat', cause: first },
@@ -43,7 +43,7 @@ it('finds a message worth telling that says what was said before, and changes so
   expect([...idleIn(trace, spansOf(trace)).journeys]).toEqual([0, 1, 0, 1]);
 });
 
-it('lets stand back what the guide says is of the transport, and never a request', () => {
+it("marks the guide's transport messages as idle, but never a request", () => {
   const { trace } = sampleRun({ scenario: 'rpc/blocked-forever', variant: 'lazy-pirate', seed: 5 });
   const { idle, telling } = typesIn(trace);
   expect(new Set(idle)).toEqual(new Set(['zmtp.ready', 'tcp.fin']));

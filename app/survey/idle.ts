@@ -1,12 +1,12 @@
 /**
- * Heartbeats and the like: what was said again as it had been said before, and after which nothing
- * was different. A long run is full of it, and it stands between the eye and what happened.
+ * Idle traffic: heartbeats and other messages that repeat the previous one and change nothing. They
+ * dominate a long run and hide what happened, so the diagram dims them first.
  *
- *     timer fired ── AppendEntries ── reply    idle: the same words as last time, nothing changed
- *     timer fired ── AppendEntries ── reply    not: the log grew, and so its sending mattered
+ *     timer fired ── AppendEntries ── reply    idle: same content as last time, no state change
+ *     timer fired ── AppendEntries ── reply    not idle: the log grew
  *
- * What only keeps connections going stands back as well, whatever came of it: the trace's guide
- * says what that is.
+ * Transport messages that the guide lists are always idle, whatever their effect. So are polls that
+ * get an unchanged reply (`polls.ts`).
  */
 import type { Journey, Spans } from '../../sim-core/trace/spans.ts';
 import { EVENT_KINDS, type EventKind } from '../../sim-core/trace/event.ts';
@@ -14,15 +14,15 @@ import type { Trace } from '../../sim-core/trace/trace.ts';
 import { pollsIn } from './polls.ts';
 
 export interface Idle {
-  /** By event: 1 for a sending, a delivery or a timer of which nothing came. */
+  /** For each event, 1 if it is a send, a delivery or a timer that had no effect. */
   readonly events: Uint8Array;
-  /** By journey: 1 if nothing came of it. */
+  /** For each message span, 1 if it had no effect. */
   readonly journeys: Uint8Array;
 }
 
-/** What is something by itself, whatever a chart makes of it. */
+/** Event kinds that are significant even if no state changes. */
 const MATTERS = flagsOf('begin', 'end', 'fact', 'persist', 'open', 'close');
-/** What came of one of these came of its cause. */
+/** Event kinds whose significance propagates to their cause. */
 const PASSES_ON = flagsOf(
   'step',
   'take',
@@ -48,7 +48,7 @@ export function idleIn(trace: Trace, { journeys }: Spans): Idle {
   journeys.forEach(({ sent }, number) => {
     if (repeats[number] === 0) matters[sent] = 1;
   });
-  // From the last one back: all that came of an event is known before it.
+  // Iterates backwards, so that an event's effects are classified before the event.
   for (let event = length - 1; event >= 0; event--) {
     const [what = 0, from = -1] = [kind[event], cause[event]];
     if (MATTERS[what] === 1) matters[event] = 1;
@@ -76,7 +76,9 @@ export function idleIn(trace: Trace, { journeys }: Spans): Idle {
   };
 }
 
-/** By event: 1 for a message or a timer that the guide says is of the transport. */
+/**
+ * Returns a function that gives 1 for the messages and timers that the guide lists as transport.
+ */
 function transportIn({ data }: Trace): (event: number) => number {
   const { guide, type, types, kind } = data;
   const names = new Set(guide?.transport);
@@ -84,16 +86,16 @@ function transportIn({ data }: Trace): (event: number) => number {
   return (event) => (isNamed[type[event] ?? 0] ?? 0) & (TRAVELS[kind[event] ?? 0] ?? 0);
 }
 
-/** What stops one message stops the next one: a wall that stands, a process that is down. */
+/** Loss reasons that also affect the next message: a partition, or a process that is down. */
 const STANDING = ['', 'partition', 'down'];
 
 /**
- * By journey: 1 if the one before it on its link said the same, and went the same way. Where it
- * ended is not asked: a run may be over before a heartbeat arrives.
+ * For each message span, 1 if the previous message on its link had the same content and outcome.
+ * Arrival is not required, because a run may end while a heartbeat is in flight.
  */
 function repeatsOf(trace: Trace, journeys: readonly Journey[]): Uint8Array {
   const { place, peer, type, detail, places, types } = trace.data;
-  // Numbers for names: there may be hundreds of thousands of journeys.
+  // Uses numeric keys because there may be hundreds of thousands of messages.
   const before = new Map<number, number>();
   return Uint8Array.from(journeys, ({ sent, why, copy, delays }) => {
     const ends = (place[sent] ?? 0) * places.length + (peer[sent] ?? 0);

@@ -1,34 +1,33 @@
-/**
- * What was not as usual for a while, found once per run: processes that were down or stood still,
- * and what befell the network as a whole.
- */
+/** Fault intervals: crashed or paused processes, and network-wide faults. Computed once per run. */
 import type { Json } from '../../sim-core/base/json.ts';
 import type { Between, Rule } from '../../sim-core/run/spec.ts';
 import type { Spans, Stretch } from '../../sim-core/trace/spans.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 
-/** A process was down, or paused. */
+/** An interval in which a process was down or paused. */
 export interface Outage {
   readonly kind: 'down' | 'paused';
   readonly lane: number;
-  /** Microseconds. */
+  /** In microseconds. */
   readonly from: number;
   readonly until: number;
 }
 
-/** The network was clogged, had other habits, or was healed for good. */
+/**
+ * An interval in which the network was clogged, had changed conditions, or was permanently healed.
+ */
 export interface FaultSpan {
-  /** The event that began it. */
+  /** The event that started the fault. */
   readonly event: number;
   readonly from: number;
   readonly until: number;
-  /** From the longest to the shortest. */
+  /** Alternative labels, from longest to shortest. */
   readonly words: readonly string[];
-  /** In which row of the strip it is, from the top. */
+  /** Row in the fault strip, from the top. */
   readonly row: number;
 }
 
-/** What happens at the same time takes rows of its own; the last takes what is left over. */
+/** Overlapping faults get separate rows. The last row takes any overflow. */
 const MOST_ROWS = 3;
 
 export function outagesOf(trace: Trace, { stretches }: Spans): Outage[] {
@@ -60,7 +59,7 @@ function clogOf(trace: Trace, { from: event, until }: Stretch): FaultSpan {
   return { event, from: trace.at(event), until: endOf(trace, until), words, row: 0 };
 }
 
-/** Weather stays until there is other weather; a core stays healed. */
+/** Network conditions last until the next change. A healed core lasts to the end of the run. */
 function lastingOf(trace: Trace): FaultSpan[] {
   const spans: FaultSpan[] = [];
   let weather: FaultSpan | null = null;
@@ -85,7 +84,7 @@ function lastingOf(trace: Trace): FaultSpan[] {
   return spans;
 }
 
-/** None, when the network is as it was at first. */
+/** Returns no labels if the network is back to its initial conditions. */
 function weatherWords(data: Json): string[] {
   const { rules } = data as unknown as { readonly rules: readonly Rule[] };
   const kinds = [...new Set(rules.map(({ type }) => type))];
@@ -94,7 +93,7 @@ function weatherWords(data: Json): string[] {
 
 function livenessWords(data: Json): string[] {
   const { core } = data as unknown as { readonly core: readonly string[] };
-  return [`healed for good: ${core.join(', ')}`, 'healed for good'];
+  return [`permanently healed: ${core.join(', ')}`, 'permanently healed'];
 }
 
 function endOf(trace: Trace, event: number): number {

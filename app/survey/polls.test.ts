@@ -1,11 +1,11 @@
-/** Which questions say nothing new: those of a timer whose answer is the old one. */
+/** Tests of idle polls, which are timer-driven requests with an unchanged reply. */
 import { expect, it } from 'vitest';
 import { sampleRun } from '../testing/sample-run.ts';
 import { pollsIn } from './polls.ts';
 
 const TIMERS = ['poll', 'poll2'];
 
-it('lets a question stand back until it has another answer', () => {
+it('marks a poll as idle until its reply changes', () => {
   const run = sampleRun({ scenario: 'queries/lock-too-late', variant: 'queued', seed: 2 });
   const { trace, spans } = run;
   const { journeys } = pollsIn(trace, spans.journeys, TIMERS);
@@ -20,7 +20,7 @@ it('lets a question stand back until it has another answer', () => {
   );
 });
 
-it('has nothing to say where no timer asks', () => {
+it('finds nothing if the guide lists no polling timers', () => {
   const { trace, spans } = sampleRun({ scenario: 'queries/pool-deadlock', variant: 'any-order' });
   expect(pollsIn(trace, spans.journeys, []).journeys.size).toBe(0);
 });

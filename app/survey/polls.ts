@@ -1,15 +1,15 @@
 /**
- * Questions that a timer asks again and again: as long as the answer is the same as last time, the
- * timer, the question and its answer say nothing new.
+ * Polls: requests that a timer repeats. While the reply stays the same, the timer, the request and
+ * the reply are idle.
  *
- *     poll fired ── look D ── queued      the first to say so
+ *     poll fired ── look D ── queued      not idle: first reply
  *     poll fired ── look D ── queued      idle
- *     poll fired ── look D ── completed   not: now the program can go on
+ *     poll fired ── look D ── completed   not idle: the program can continue
  */
 import type { Journey } from '../../sim-core/trace/spans.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 
-/** The events and the journeys, by their places, that say nothing new. */
+/** Indexes of the idle events and message spans. */
 export interface Polls {
   readonly events: ReadonlySet<number>;
   readonly journeys: ReadonlySet<number>;
@@ -17,12 +17,12 @@ export interface Polls {
 
 interface Question {
   readonly journey: number;
-  /** The timer that asked it; -1 if the program did by itself. */
+  /** The timer event that caused the request, or -1 if the program sent it by itself. */
   readonly timer: number;
   readonly says: string;
 }
 
-/** @param timers their names, from the trace's guide */
+/** @param timers names of the polling timers, from the trace's guide */
 export function pollsIn(
   trace: Trace,
   journeys: readonly Journey[],
@@ -55,7 +55,7 @@ export function pollsIn(
   return { events, journeys: idle };
 }
 
-/** The one that led to an event on its own node; -1 if something else did. */
+/** Returns the listed timer that caused an event on the same node, or -1. */
 function timerBefore(trace: Trace, event: number, timers: readonly string[]): number {
   let before = event;
   while (before >= 0 && trace.kind(before) !== 'deliver' && trace.kind(before) !== 'start') {

@@ -1,6 +1,6 @@
 /**
- * All that belongs to one request: its operation, every copy and every retry of its messages, and
- * what servers say of it. They share an id, which is all that is asked for here.
+ * Request lookup. Finds all events with one request id: the operation, every copy and retry of its
+ * messages, and the facts that servers report about it.
  */
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
@@ -12,12 +12,12 @@ interface Found {
   readonly events: readonly number[];
 }
 
-/** The last request that was asked for: a selection stays while the viewer pans and zooms. */
+/** Caches the last request, because the selection stays the same while the user pans and zooms. */
 const last = new WeakMap<Trace, Found>();
 
 const NONE: readonly number[] = [];
 
-/** The events of the request that this event belongs to, in order; none if it belongs to none. */
+/** Returns all events of this event's request in order, or none if it has no request. */
 export function requestEvents(trace: Trace, event: number | null): readonly number[] {
   const request = event === null ? '' : requestOf(trace, event);
   if (request === '') return NONE;
@@ -28,7 +28,7 @@ export function requestEvents(trace: Trace, event: number | null): readonly numb
   return events;
 }
 
-/** An operation's end does not say; its beginning does. */
+/** An operation's `end` event has no request id, so the id comes from its `begin` event. */
 function requestOf(trace: Trace, event: number): string {
   const { request, kind, type, node, n } = trace.event(event);
   if (kind === 'fact') return executionsOf(trace).find((one) => one.event === event)?.request ?? '';
@@ -41,14 +41,14 @@ function requestOf(trace: Trace, event: number): string {
   return '';
 }
 
-/** A call may wait for several requests: then it names them. */
+/** A call that waits for several requests lists their ids. */
 function isOf({ request, kind, data }: TraceEvent, wanted: string): boolean {
   if (request === wanted || kind !== 'begin') return request === wanted;
   const { ids } = fieldsOf(fieldsOf(data)['args'] ?? null);
   return Array.isArray(ids) && ids.includes(wanted);
 }
 
-/** Equal details are one row of the trace, so that most events are told apart by a number. */
+/** Equal details share a row of the trace, so each distinct row is decoded only once. */
 function eventsOf(trace: Trace, request: string): number[] {
   const { detail } = trace.data;
   const rows = new Map<number, boolean>();

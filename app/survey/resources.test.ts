@@ -1,4 +1,4 @@
-/** Who had a lock and who waited for it, as the lock says. */
+/** Tests of the holders and waiters that a lock reports. */
 import { expect, it } from 'vitest';
 import { recorded, surveyed, type WrittenEvent } from '../timeline/testing/recorded.ts';
 import { resourcesOf } from './resources.ts';
@@ -24,7 +24,7 @@ function toldOf(...events: readonly WrittenEvent[]) {
   };
 }
 
-it('a lock goes from hand to hand, and the others queue', () => {
+it('a lock passes between holders while the others queue', () => {
   const got = toldOf(
     says(1, 'holds', 'A'),
     says(5, 'wants', 'B'),
@@ -37,7 +37,7 @@ it('a lock goes from hand to hand, and the others queue', () => {
   expect(got.waits).toEqual(['B 5-10 in 0', 'C 6-12 in 1']);
 });
 
-it('those who share it are told together, and a change of them is a new stretch', () => {
+it('shared holders have one interval, which ends when the set changes', () => {
   const shared = { mode: 'shared' };
   const got = toldOf(
     says(1, 'holds', 'R1', shared),
@@ -47,7 +47,7 @@ it('those who share it are told together, and a change of them is a new stretch'
   expect(got.has).toEqual(['R1 share 1-5', 'R1 R2 share 5-9', 'R2 share 9-50']);
 });
 
-it('a thread that waits for itself has it and waits for it; it may give up the wait alone', () => {
+it('a thread that waits for itself can stop waiting and still hold the lock', () => {
   const again = { again: true };
   const got = toldOf(
     says(1, 'holds', 'A'),
@@ -57,7 +57,7 @@ it('a thread that waits for itself has it and waits for it; it may give up the w
   expect(got).toEqual({ has: ['A 1-50'], waits: ['A 5-9 in 0'] });
 });
 
-it('what a node says of itself is not told again', () => {
+it('a node’s facts about itself are ignored', () => {
   const own = { ...says(1, 'holds', ''), data: { resource: 'lock', mode: 'exclusive' } };
   expect(toldOf(own)).toEqual({ has: [], waits: [] });
 });

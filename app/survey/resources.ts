@@ -1,6 +1,6 @@
 /**
- * Who had a resource, and who waited for it: along the lane of the part that says so, as a lock
- * does of its threads. What a node says of itself is on its own lane already.
+ * Resource holders and waiters, shown on the lane of the part that reports them, such as a lock
+ * that reports its threads. A node's facts about itself are omitted because its lane shows them.
  */
 import { stated, type Stated } from '../../sim-core/checkers/stated.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
@@ -9,13 +9,13 @@ import { once } from '../page/once.ts';
 import { intervalsOf, type Intervals } from '../axis/intervals.ts';
 import type { Survey } from './survey.ts';
 
-/** The same holders all the time. Times in microseconds, here and below. */
+/** An interval with a constant set of holders. All times in this file are in microseconds. */
 export interface Holding {
-  /** The fact with which it began. */
+  /** Index of the fact that started the interval. */
   readonly event: number;
   readonly from: number;
   readonly until: number;
-  /** In the order in which they got it. */
+  /** In order of acquisition. */
   readonly holders: readonly string[];
   readonly isShared: boolean;
 }
@@ -25,7 +25,7 @@ export interface Queueing {
   readonly from: number;
   readonly until: number;
   readonly by: string;
-  /** From 0, the lowest that was free when it came. */
+  /** The lowest slot that was free when the waiter arrived, from 0. */
   readonly slot: number;
 }
 
@@ -52,7 +52,7 @@ function resourcesIn(trace: Trace): Pick<Resources, 'holdings' | 'queueings'> {
     if (trace.kind(event) !== 'fact' || !SAID.has(trace.type(event))) continue;
     const told = trace.event(event);
     const share = shareIn(told);
-    // Without `by` it is of the node itself.
+    // A fact without `by` is about the node itself.
     if (!share?.by) continue;
     const id = `${told.node}/${told.part} ${share.resource}`;
     const resource = resources.get(id) ?? new Resource();

@@ -1,11 +1,11 @@
-/** What the sockets of a lane are doing, in a few words: "REQ waiting". Of most runs, nothing. */
+/** Socket state labels for lanes, such as "REQ waiting". Most runs have no sockets. */
 import { chartChanges } from '../../sim-core/trace/states.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { countUpTo } from '../axis/steps.ts';
 import { once } from '../page/once.ts';
 import { socketsOf, type Socket } from './sockets.ts';
 
-/** Of a lane, one after the other: the steps that changed a socket, and the words from then on. */
+/** The steps that changed a lane's sockets, and the label after each step. */
 interface Course {
   readonly steps: number[];
   readonly words: string[];
@@ -13,7 +13,7 @@ interface Course {
 
 const known = new WeakMap<Trace, readonly Course[]>();
 
-/** @param until the last event that has happened; '' where the lane has no socket then */
+/** @param until the last event to include. The label is '' if the lane has no socket then. */
 export function socketWords(trace: Trace, lane: number, until: number): string {
   const course = once(known, trace, () => coursesOf(trace))[lane];
   return course?.words[countUpTo(course.steps, until) - 1] ?? '';
@@ -35,7 +35,7 @@ function coursesOf(trace: Trace): readonly Course[] {
   return courses;
 }
 
-/** There is room for one socket: the one whose turn it is not, if any. */
+/** The label has room for one socket. Prefers one that is waiting, working or closing. */
 function wordsOf(states: ReadonlyMap<Socket, string>): string {
   const open = [...states].filter(([, state]) => state !== '');
   const [first] = open.toSorted(([, a], [, b]) => weightOf(b) - weightOf(a));

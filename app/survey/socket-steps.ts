@@ -1,4 +1,4 @@
-/** The steps that made the queues between sockets what they are. */
+/** Queue history. Finds the steps that changed the queues between sockets. */
 import { canonical, type Json } from '../../sim-core/base/json.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { once } from '../page/once.ts';
@@ -6,7 +6,7 @@ import { fieldsOf } from '../words/words.ts';
 import { changesOf } from './field-steps.ts';
 import type { Queue, Socket } from './sockets.ts';
 
-/** The last step that changed it, at either end, or the last message that it dropped. */
+/** Returns the last event that changed the queue at either end or dropped one of its messages. */
 export function lastOfQueue(trace: Trace, queue: Queue, until: number): number | null {
   const { from, to, dropped } = queue;
   const steps = [...stepsBetween(trace, from, to), ...stepsBetween(trace, to, from)];
@@ -17,7 +17,7 @@ export function lastOfQueue(trace: Trace, queue: Queue, until: number): number |
 
 const pairs = new WeakMap<Trace, Map<string, readonly number[]>>();
 
-/** Those that changed one socket's end of its connections to another. */
+/** Returns the steps that changed one socket's end of its connections to another. */
 function stepsBetween(trace: Trace, one: Socket, other: Socket): readonly number[] {
   const known = once(pairs, trace, () => new Map<string, readonly number[]>());
   return once(known, `${one.address} ${other.address}`, () => {

@@ -1,4 +1,4 @@
-/** Queues between real sockets, as the page reads them out of a trace. */
+/** Tests of the socket queues that the page reads from a trace of real sockets. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
 import type { ScriptedFault } from '../../sim-core/kernel/script.ts';
@@ -23,7 +23,7 @@ describe('a request', () => {
     [at(ms(5), crash('S')), at(ms(20), restart('S'))],
   );
 
-  it('waits for a server that is down, in the client’s places alone', () => {
+  it('waits in the client’s queue while the server is down', () => {
     expect(linesOf(atMs(15))).toEqual([
       'C to S connecting: C#1 to be sent, 1 of 1000',
       'S to C connecting: 0 of 1000',
@@ -34,14 +34,14 @@ describe('a request', () => {
     ]);
   });
 
-  it('goes when it is back, waits there to be read, and keeps its place when it is', () => {
+  it('is delivered after the restart and occupies a slot even once it is read', () => {
     const came = atMs(200);
     expect(linesOf(came)[0]).toBe('C to S up: 1 of 2000');
     expect(came.sockets[1]).toMatchObject({ state: 'working', about: 'C#1' });
   });
 });
 
-describe('news for a subscriber that reads slowly', () => {
+describe('a publication for a slow subscriber', () => {
   const marks = { sndhwm: 1, rcvhwm: 2 };
   const news = (time: number) => {
     return [time, sendTo('pub', { as: 'news', body: 0, envelope: ['a'] })] as const;
@@ -55,7 +55,7 @@ describe('news for a subscriber that reads slowly', () => {
     ),
   ]);
 
-  it('goes one way only, and is dropped where there is no room or no subscriber', () => {
+  it('flows one way and is dropped if the queue is full or has no subscriber', () => {
     expect(linesOf(atMs(11.5))).toEqual(['P to S up: to be read, underway, 2 of 3']);
     const full = atMs(18);
     expect(linesOf(full)).toEqual([
@@ -64,7 +64,7 @@ describe('news for a subscriber that reads slowly', () => {
     expect(full.dropped.map(({ by, why }) => `${by} ${why}`)).toEqual(['P/pub no subscriber']);
   });
 
-  it('fills its queue exactly when the socket takes it to be full', () => {
+  it('fills the queue exactly when the socket considers it full', () => {
     let times = 0;
     for (let event = 0; event < trace.length; event++) {
       const [queue] = socketsAt(trace, momentAt(event)).links[0]?.queues ?? [];
@@ -84,7 +84,7 @@ function ask(about: string) {
   return sendTo('req', { as: 'request', body: 0, about });
 }
 
-/** Messages take a millisecond. */
+/** Messages have a latency of 1 ms. */
 function played(nodes: readonly NodeSpec[], script: readonly ScriptedFault[] = []) {
   const { trace } = watch({
     nodes,

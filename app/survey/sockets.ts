@@ -1,12 +1,12 @@
 /**
- * The sockets of a run at one moment, and the queues between them. A queue is counted from `send`
- * to `recv`, and each end knows only its part of it:
+ * Sockets and the queues between them at one moment of a run. A queue extends from `send` to
+ * `recv`, and each end knows only its own part:
  *
  *     sender                                                        receiver
- *     to be sent ──── underway ──── to be read ──── read, and not reported
+ *     to be sent ─── in flight ──── to be read ──── read, and not reported
  *     `out`           └─────────────────── `unread` ────────────────────┘
  *
- * Sockets are told by the fields that they have; what these mean is written where they are kept.
+ * Sockets are recognised by their fields. The socket implementation documents those fields.
  */
 import type { Json } from '../../sim-core/base/json.ts';
 import { hasField } from '../../sim-core/trace/columns.ts';
@@ -17,7 +17,7 @@ import { once } from '../page/once.ts';
 import { fieldsOf, type DataFields } from '../words/words.ts';
 import { dropsOf, type Drop } from './drops.ts';
 
-/** What does not change about a socket. */
+/** The constant properties of a socket. */
 export interface Socket {
   /** `node/part`. */
   readonly address: string;
@@ -26,71 +26,71 @@ export interface Socket {
   readonly part: string;
   /** `REQ`, `PUB`. */
   readonly type: string;
-  /** Addresses that it connects to; a socket without one binds. */
+  /** Addresses that the socket connects to. Empty if it binds. */
   readonly connects: readonly string[];
   readonly identity: string;
-  /** How many messages it keeps for each connection. 0: no limit. */
+  /** Queue capacity per connection, in messages. 0 means no limit. */
   readonly places: Readonly<Record<'sending' | 'reading', number>>;
 }
 
 export interface SocketNow extends Socket {
-  /** Its chart's; `down` where its node does not run. */
+  /** State of the socket's machine, or `down` if its node is not running. */
   readonly state: string;
-  /** The request that it has asked, or has to answer; '' for none. */
+  /** Id of the request that the socket has sent or must reply to, or ''. */
   readonly about: string;
-  /** Its program waits in a call: for room, or for a message. */
+  /** The call in which the program is blocked, waiting for capacity or for a message. */
   readonly blocks: 'send' | 'recv' | null;
-  /** Its ends of connections, as it keeps them. */
+  /** The socket's ends of its connections. */
   readonly pipes: readonly DataFields[];
 }
 
-/** All that two sockets have between them, whatever connections they have had. */
+/** The link between two sockets, across all their connections. */
 export interface SocketLink {
-  /** The one that connects ... */
+  /** The socket that connects. */
   readonly from: SocketNow;
-  /** ... to the one that binds. */
+  /** The socket that binds. */
   readonly to: SocketNow;
-  /** `up`, `connecting`, `refused`; `closed` where there is no connection. */
+  /** `up`, `connecting` or `refused`, or `closed` if there is no connection. */
   readonly standing: string;
-  /** There and back: only the ways on which messages may go. */
+  /** One queue for each direction in which messages can flow. */
   readonly queues: readonly Queue[];
 }
 
 export interface Queue {
   readonly from: SocketNow;
   readonly to: SocketNow;
-  /** In the order in which they are read. */
+  /** In the order in which they will be read. */
   readonly messages: readonly Queued[];
-  /** Places that are taken: by those above, and by what was read and is not reported yet. */
+  /** Slots in use, by `messages` and by messages that were read but are not reported yet. */
   readonly taken: number;
-  /** 0: no limit. */
+  /** Capacity. 0 means no limit. */
   readonly places: number;
-  /** What was for it and was dropped, in order. */
+  /** Messages for this queue that were dropped, in order. */
   readonly dropped: readonly Drop[];
 }
 
 export interface Queued {
   readonly stage: 'to be read' | 'underway' | 'to be sent';
-  /** `request`, as its program calls it. */
+  /** The program's name for the message, such as `request`. */
   readonly name: string;
-  /** `C#1`; '' for none. */
+  /** Request id, such as `C#1`, or ''. */
   readonly request: string;
 }
 
 export interface SocketsNow {
   readonly sockets: readonly SocketNow[];
   readonly links: readonly SocketLink[];
-  /** What was dropped and was for no link. */
+  /** Dropped messages that belong to no link. */
   readonly dropped: readonly Drop[];
 }
 
 const known = new WeakMap<Trace, readonly Socket[]>();
 
-/** In the order of their nodes. */
+/** Returns the sockets in node order. */
 export function socketsOf(trace: Trace): readonly Socket[] {
   return once(known, trace, () => {
     const { fields, node } = trace.data.states;
-    // Most runs have none, and are not looked through.
+    // Skips the scan for the many runs that have no sockets.
     if (!hasField(trace.data.states, 'pipes')) return [];
     const found = new Map<string, DataFields>();
     for (const { lane, part, field, value } of chartChanges(trace.data, FIXED)) {
@@ -111,7 +111,7 @@ export function socketsOf(trace: Trace): readonly Socket[] {
 
 const FIXED: ReadonlySet<string> = new Set(['type', 'options']);
 
-/** `SNDHWM` and `RCVHWM` where they are not set. */
+/** Default `SNDHWM` and `RCVHWM`. */
 const USUAL_PLACES = 1000;
 
 function socketFrom(trace: Trace, lane: number, part: string, fields: DataFields): Socket {
@@ -152,7 +152,7 @@ export function socketsAt(trace: Trace, moment: Moment): SocketsNow {
   return { sockets, links, dropped: drops.filter((drop) => !told.has(drop)) };
 }
 
-/** In its node's memory there is nothing of it while that is down. */
+/** A socket has no state while its node is down. */
 function socketAt(socket: Socket, { nodes }: Moment): SocketNow {
   const node = nodes[socket.lane];
   const part = node?.state?.parts.find(({ name }) => name === socket.part);
@@ -169,7 +169,7 @@ function socketAt(socket: Socket, { nodes }: Moment): SocketNow {
   };
 }
 
-/** Types that never send, and those that are never sent anything. */
+/** Socket types that never send, and types that never receive. */
 const READERS = new Set(['SUB', 'PULL']);
 const SENDERS = new Set(['PUB', 'XPUB', 'PUSH']);
 
@@ -199,7 +199,7 @@ export function isFilled({ taken, places }: Queue): boolean {
   return places > 0 && taken >= places;
 }
 
-/** What waits for a peer that is away has the sender's places only. */
+/** While the peer is disconnected, only the sender's capacity counts. */
 function placesOf({ places: { sending } }: Socket, to: Socket | null): number {
   const reading = to?.places.reading ?? 0;
   if (to === null) return sending;
@@ -213,7 +213,7 @@ function queuedTo(what: 'be sent' | 'be read'): (message: Json) => Queued {
   };
 }
 
-/** Of what sockets say to each other, only a program's messages have an envelope. */
+/** Only application messages have an envelope. Transport messages do not. */
 function underwayIn(trace: Trace, { underway }: Moment, from: Socket, to: Socket): Queued[] {
   return underway.flatMap(({ sent }): Queued[] => {
     if (trace.lane(sent) !== from.lane || trace.peerLane(sent) !== to.lane) return [];
@@ -224,7 +224,7 @@ function underwayIn(trace: Trace, { underway }: Moment, from: Socket, to: Socket
   });
 }
 
-/** By its address, by one of its connections (`C/req 2`), or by the name that it gave itself. */
+/** True if `name` is the socket's address, one of its connections (`C/req 2`) or its identity. */
 function isCalled({ address, identity }: Socket, name: string): boolean {
   return name === address || name.startsWith(`${address} `) || (name !== '' && name === identity);
 }

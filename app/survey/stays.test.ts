@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { staysOf } from './stays.ts';
 import { recorded, type WrittenEvent } from '../timeline/testing/recorded.ts';
 
-it('finds from when until when a node was in a state worth looking at', () => {
+it('finds the intervals of a node’s non-resting states', () => {
   const trace = recorded(
     ['A'],
     [step(0, 'thinking'), step(10, 'waiting'), step(30, 'idle'), step(40)],
@@ -10,30 +10,30 @@ it('finds from when until when a node was in a state worth looking at', () => {
   expect(staysOf(trace.data).map(inWords)).toEqual(['thinking 0..10', 'waiting 10..30']);
 });
 
-it('shows a state that the guide has a word for, also where others rest in it', () => {
+it('shows a resting state if the guide gives it a display name', () => {
   const { data } = recorded(['A'], [step(0, 'stopped'), step(10, 'idle'), step(30)]);
-  const guide = { words: { states: { stopped: 'stands still' } } };
+  const guide = { words: { states: { stopped: 'paused' } } };
   expect(staysOf(data)).toEqual([]);
-  expect(staysOf({ ...data, guide }).map(inWords)).toEqual(['stands still 0..10']);
+  expect(staysOf({ ...data, guide }).map(inWords)).toEqual(['paused 0..10']);
 });
 
-it('lets the last state last until the run is over', () => {
+it('extends the last state to the end of the run', () => {
   const trace = recorded(['A'], [step(5, 'thinking'), step(40)]);
   expect(staysOf(trace.data).map(inWords)).toEqual(['thinking 5..40']);
 });
 
-it('names the states of charts within charts, and of charts side by side', () => {
+it('names nested and parallel states', () => {
   const nested = { asking: 'first', lease: { held: 'fresh' } };
   const trace = recorded(['A'], [step(0, nested), step(10)]);
   expect(staysOf(trace.data)[0]?.states).toEqual(['asking.first, lease.held.fresh']);
 });
 
-it('takes a step back into the same state for no change', () => {
+it('ignores a transition back into the same state', () => {
   const trace = recorded(['A'], [step(0, 'waiting'), step(10, 'waiting'), step(20, 'idle')]);
   expect(staysOf(trace.data).map(inWords)).toEqual(['waiting 0..20']);
 });
 
-it('tells terms and who leads in them, once somebody stands or leads', () => {
+it('reports terms and roles once a node is candidate or leader', () => {
   const trace = recorded(
     ['A'],
     [
@@ -55,7 +55,7 @@ it('tells terms and who leads in them, once somebody stands or leads', () => {
   ]);
 });
 
-it('takes a candidate that loses in its own term for a follower', () => {
+it('treats a candidate that loses in its own term as a follower', () => {
   const trace = recorded(
     ['A'],
     [
@@ -68,12 +68,12 @@ it('takes a candidate that loses in its own term for a follower', () => {
   expect(staysOf(trace.data).map(({ stance }) => stance)).toEqual(['stands', 'follows']);
 });
 
-it('says nothing of terms where no node ever stands or leads', () => {
+it('reports no terms if no node is ever candidate or leader', () => {
   const trace = recorded(['A'], [{ ...step(0, 'busy'), context: { term: 2 } }, step(20)]);
   expect(staysOf(trace.data).map(({ term, stance }) => [term, stance])).toEqual([[null, null]]);
 });
 
-it('keeps the strands of a node apart, beside the node as a whole', () => {
+it('tracks each strand separately, as well as the whole node', () => {
   const trace = recorded(
     ['A'],
     [

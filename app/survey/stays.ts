@@ -1,7 +1,6 @@
 /**
- * How long each node, and each of its strands, was in which state of its charts: what its lane
- * shows as a band. Read once from the changes that the trace keeps, so that no state has to be put
- * together.
+ * State intervals: how long each node and each of its strands was in each state. The lanes show
+ * them as bands. They are read once from the trace's change log, without rebuilding any state.
  */
 import type { Json } from '../../sim-core/base/json.ts';
 import type { NodeInfo, TraceData } from '../../sim-core/trace/columns.ts';
@@ -12,20 +11,20 @@ import { stancesOf, TERM_FIELDS, type Stance } from './terms.ts';
 
 export interface Stay {
   readonly lane: number;
-  /** The strand alone; null: all of the node. */
+  /** The strand, or null for the whole node. */
   readonly strand: string | null;
   readonly from: number;
   readonly until: number;
-  /** The step that led into it. */
+  /** The step that entered the state. */
   readonly step: number;
-  /** What its parts are doing, the resting ones left out: `thinking`, `waiting`. */
+  /** States of the parts that are not resting: `thinking`, `waiting`. */
   readonly states: readonly string[];
-  /** Where nodes elect a leader: in which term it is, and what it is in it. */
+  /** The node's term, in protocols that elect a leader. `stance` is its role in that term. */
   readonly term: number | null;
   readonly stance: Stance | null;
 }
 
-/** States in which a part does nothing that a viewer should look at, unless there are terms. */
+/** States in which a part does nothing worth showing, unless it has a term. */
 const RESTING = new Set([
   'idle',
   'serving',
@@ -37,12 +36,12 @@ const RESTING = new Set([
   'follower',
 ]);
 
-/** Every stay in a state that is not resting, in order of time on each lane. */
+/** Returns the intervals of all non-resting states, in time order on each lane. */
 export function staysOf(data: TraceData): Stay[] {
   const stances = stancesOf(data);
   const changes = chartChanges(data, stances ? TERM_FIELDS : undefined);
   const names = data.guide?.words?.states ?? {};
-  // What a protocol has a word for matters in it: a member of a ring that has stopped.
+  // A state with a display name is never resting. For example, `stopped` matters in a ring.
   const resting = new Set([...RESTING].filter((state) => !names[state]));
   const lanes = data.nodes.map((node, lane) => new Lane(node, lane, resting));
   for (let from = 0, next = 0; from < changes.length; from = next) {
@@ -56,8 +55,8 @@ export function staysOf(data: TraceData): Stay[] {
 }
 
 /**
- * None where all of its states are named by nothing: they do not matter. In a term it is worth
- * showing all the same. Each name once.
+ * Applies display names and removes duplicates. Drops an interval whose names are all empty, unless
+ * it has a term.
  */
 function inPlainWords(stay: Stay, names: Names): Stay[] {
   const called = stay.states.map((state) => names[state] ?? state).filter((name) => name !== '');
@@ -65,15 +64,15 @@ function inPlainWords(stay: Stay, names: Names): Stay[] {
   return states.length === 0 && stay.term === null ? [] : [{ ...stay, states }];
 }
 
-/** All that one step changed on a lane. */
+/** All changes that one step made on a lane. */
 interface Changed {
   readonly at: number;
   readonly changes: readonly ChartChange[];
-  /** What the step stated. */
+  /** The role that the step reported. */
   readonly stance: Stance | null;
 }
 
-/** A node as a whole, and its strands if it has several. */
+/** Tracks a whole node, and each of its strands if it has several. */
 class Lane {
   private readonly whole: Open;
   private readonly strands = new Map<string, Open>();
@@ -106,7 +105,7 @@ type Look = Pick<Stay, 'states' | 'term' | 'stance'>;
 
 const NOTHING: Look = { states: [], term: null, stance: null };
 
-/** Some parts as they are now, and since when they look as they do. */
+/** Tracks the current states of some parts and the start of their current interval. */
 class Open {
   readonly stays: Stay[] = [];
   private readonly parts = new Map<string, PartLook>();
@@ -176,7 +175,7 @@ function isSame(a: Look, b: Look): boolean {
   return a.term === b.term && a.stance === b.stance && a.states.join() === b.states.join();
 }
 
-/** `{asking: 'first'}` is "asking.first"; parallel regions are joined by commas. */
+/** Formats `{asking: 'first'}` as "asking.first". Parallel regions are joined by commas. */
 function stateName(value: Json): string {
   if (typeof value === 'string') return value;
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return '';

@@ -1,4 +1,4 @@
-/** What stores and watchers state about themselves, picked out of a run once. */
+/** Facts that stores and watchers report. Extracted once per run. */
 import type { NodeId } from '../../sim-core/base/names.ts';
 import { stated, type Stated } from '../../sim-core/checkers/stated.ts';
 import type { FactName, TraceEvent } from '../../sim-core/trace/event.ts';
@@ -9,7 +9,7 @@ const NAMES: ReadonlySet<string> = new Set<FactName>([
   ...(['committed', 'adopted', 'watches', 'observed', 'bookmarked'] as const),
 ]);
 
-/** In the order of the run. */
+/** Returns the facts in event order. */
 export function storeFacts(trace: Trace): readonly TraceEvent[] {
   return once(known, trace, () => {
     const facts: TraceEvent[] = [];
@@ -27,17 +27,17 @@ const known = new WeakMap<Trace, readonly TraceEvent[]>();
 export interface CommitFact extends Stated<'committed'> {
   readonly event: number;
   readonly node: NodeId;
-  /** The client whose request it was; '' if it was no client's. */
+  /** The client that sent the request, or '' if no client did. */
   readonly client: NodeId;
 }
 
-/** Up to an event, in the order of the run. */
+/** Returns the commits up to an event, in event order. */
 export function commitsUpTo(trace: Trace, until: number): readonly CommitFact[] {
   return storeFacts(trace).flatMap((fact): CommitFact[] => {
     const commit = fact.index <= until ? stated(fact, 'committed') : null;
     if (!commit) return [];
     const { index: event, node, request } = fact;
-    // Requests are numbered by those who ask: `A#2`.
+    // A request id starts with the client's name: `A#2`.
     return [{ ...commit, event, node, client: request.slice(0, request.lastIndexOf('#')) }];
   });
 }

@@ -1,19 +1,22 @@
-/** What a lane unfolds into: the threads of its node, or the parts where all run on one thread. */
+/**
+ * Strands: the rows that a lane unfolds into. They are the node's threads, or its parts if all run
+ * on one thread.
+ */
 import type { NodeInfo } from '../../sim-core/trace/columns.ts';
 
-/** None where there is but one: that is the node. */
+/** Returns the node's strands, or none if it has only one. */
 export function strandsOf({ parts, threads }: NodeInfo): readonly string[] {
   const strands = [...new Set(hasThreads(threads) ? threads : parts)];
   return strands.length > 1 ? strands : [];
 }
 
-/** Instances are called `part#key`; they are where their part is. */
+/** An instance is named `part#key` and belongs to its part's strand. */
 export function strandOf({ parts, threads }: NodeInfo, part: string): string {
   const name = part.split('#')[0] ?? '';
   return hasThreads(threads) ? (threads[parts.indexOf(name)] ?? '') : name;
 }
 
-/** The thread that runs a part, or one of its instances; '' is the node's only one. */
+/** Returns the thread that runs a part or instance, or '' if the node has only one thread. */
 export function threadOf({ parts, threads }: NodeInfo, part: string): string {
   return threads[parts.indexOf(part.split('#')[0] ?? '')] ?? '';
 }

@@ -1,6 +1,10 @@
 /**
- * What a trace has to show, in an order that makes a frame cheap: found once per run, then a layout
- * of a hundred thousand events touches only what is on the screen.
+ * Trace index. Sorts a trace once per run: events by lane, and intervals by length and start
+ * (`intervals.ts`).
+ *
+ * The cost of a frame then depends on what is visible, even with 100,000 events. A layout queries
+ * what overlaps the window. If that is too much, it queries the longest intervals or a density
+ * profile, and the diagram says what it omitted.
  */
 import { parsePlace } from '../../sim-core/trace/places.ts';
 import type { Journey, Operation, Spans } from '../../sim-core/trace/spans.ts';
@@ -16,43 +20,43 @@ import { staysOf, type Stay } from './stays.ts';
 export interface Survey {
   readonly trace: Trace;
   readonly spans: Spans;
-  /** Lane by lane, and strand by strand. */
+  /** Ordered by lane, then by strand. */
   readonly tracks: readonly Track[];
-  /** By place of the trace: the number of its track, or -1 for one of the network's. */
+  /** For each location in the trace, the index of its track, or -1 for the network. */
   readonly trackOf: Int16Array;
   readonly journeys: Intervals;
-  /** Those of which something came. */
+  /** The message spans that are not idle. */
   readonly telling: Intervals;
   readonly idle: Idle;
-  /** By journey: 1 if it answers something that was first sent the other way. */
+  /** For each message span, 1 if it is a reply. */
   readonly replies: Uint8Array;
-  /** By event: the journey that it begins or ends, or -1. */
+  /** For each event, the index of the message span that it starts or ends, or -1. */
   readonly journeyOf: Int32Array;
-  /** By journey: 1 if it goes between servers, and there are clients beside them. */
+  /** For each message span, 1 if it is between servers in a run that also has clients. */
   readonly quiet: Uint8Array;
   readonly operations: Intervals;
-  /** By operation: in which row above its lane its bar is. */
+  /** For each operation, the row of its bar above the lane. */
   readonly rows: Uint8Array;
   readonly stays: readonly Stay[];
   readonly stayIntervals: Intervals;
-  /** Processes that were down or paused. */
+  /** Intervals in which processes were down or paused. */
   readonly outages: readonly Outage[];
-  /** What befell the network as a whole. */
+  /** Network-wide faults. */
   readonly faults: readonly FaultSpan[];
 }
 
-/** What happens in one strand of a node, or in a node that has but one. */
+/** The events of one strand, or of a node that has only one. */
 export interface Track {
   readonly lane: number;
-  /** '' where it is the only one. */
+  /** '' if the node has only one strand. */
   readonly strand: string;
-  /** Events with a mark of their own, in order. */
+  /** Events that have their own mark, in order. */
   readonly events: Uint32Array;
-  /** Rows of bars that the operations begun there need at once, at most three. */
+  /** Number of rows needed for the track's concurrent operations, at most `MAX_ROWS`. */
   readonly bars: number;
 }
 
-/** What happens to a node, as opposed to what it does about it. */
+/** Event kinds that get a mark. Internal steps and their bookkeeping do not. */
 const MARKED: ReadonlySet<EventKind> = new Set<EventKind>([
   ...(['start', 'send', 'deliver', 'timerFired', 'crash', 'restart', 'pause', 'resume'] as const),
   ...(['linkDown', 'linkUp', 'clock', 'slowSync'] as const),
@@ -67,7 +71,7 @@ export function surveyOf(trace: Trace, spans: Spans): Survey {
   return once(known, spans, () => surveyed(trace, spans));
 }
 
-/** The journey of the message that an event sent, kept back, lost or delivered; or of the copy. */
+/** Returns the span of the message or copy that an event sent, delayed, lost or delivered. */
 export function journeyAt(trace: Trace, spans: Spans, event: number): Journey | null {
   return spans.journeys[surveyOf(trace, spans).journeyOf[event] ?? -1] ?? null;
 }
@@ -142,7 +146,7 @@ function tracksOf({ nodes, data, length }: Trace): Tracks {
   return { tracks, trackOf };
 }
 
-/** By track, the events with a mark of their own. Counted first, so that nothing has to grow. */
+/** Returns each track's marked events. Counts them first, so that no array has to grow. */
 function markedIn(
   { data, length }: Pick<Trace, 'nodes' | 'data' | 'length'>,
   trackOf: Int16Array,
@@ -182,7 +186,10 @@ function withBars(
   return tracks.map((track, number) => ({ ...track, bars: bars[number] ?? 0 }));
 }
 
-/** The lowest row that is free when an operation begins; the last one takes what is left over. */
+/**
+ * Assigns each operation the lowest row that is free when it begins. The last row takes any
+ * overflow.
+ */
 function rowsOf(operations: readonly Operation[]): Uint8Array {
   const free = new Map<number, number[]>();
   return Uint8Array.from(operations, ({ lane, begun, ended }) => {
@@ -195,7 +202,7 @@ function rowsOf(operations: readonly Operation[]): Uint8Array {
   });
 }
 
-/** A sending that was doubled stands for the message itself, not for its copies. */
+/** The send of a duplicated message maps to the original and not to a copy. */
 function journeyOf(trace: Trace, { journeys }: Spans): Int32Array {
   const found = new Int32Array(trace.length).fill(-1);
   journeys.forEach(({ from, until, delays }, number) => {
@@ -206,7 +213,7 @@ function journeyOf(trace: Trace, { journeys }: Spans): Int32Array {
   return found;
 }
 
-/** What nodes of one group say to each other, where another group is there to be heard. */
+/** Flags messages within one group of nodes, if the run has more than one group. */
 function quietOf({ nodes, lane, peerLane }: Trace, { journeys }: Spans): Uint8Array {
   const groups = nodes.map(({ group }) => group);
   const some = new Set(groups).size > 1;
@@ -214,10 +221,10 @@ function quietOf({ nodes, lane, peerLane }: Trace, { journeys }: Spans): Uint8Ar
   return byJourney(journeys, (journey) => some && quiet(journey));
 }
 
-/** A message that is called an answer. */
+/** Matches message types that are named as replies. */
 const REPLY = /(?:^r|R)eply$/;
 
-/** The first sender of a request id asks; a message with that id the other way is the answer. */
+/** The first sender of a request id is the requester. A message back with that id is a reply. */
 function repliesOf(trace: Trace, { journeys }: Spans): Uint8Array {
   const { types, type } = trace.data;
   const named = types.map((name) => REPLY.test(name));

@@ -1,18 +1,19 @@
 /**
- * Who stood and who led, in which term. The page knows no protocol by name; it goes by the words
- * that all of them share:
+ * Terms and roles: which nodes were candidates or leaders in each term. The page knows no specific
+ * protocol and relies on these conventions:
  *
- * - A run is about terms if a part in it states the fact `stands` or `leads`.
- * - There, a part's term is the field of its context that has one of the names below.
- * - A part leads from the step that states `leads` until it states `resigns`, or has another term;
- *   it stands from the step that states `stands` until its chart is in another state.
+ * - A run has terms if one of its parts reports the fact `stands` or `leads`.
+ * - A part's term is the context field that has one of the names in `TERM_FIELDS`.
+ * - A part is leader from the step that reports `leads` until it reports `resigns` or its term
+ *   changes.
+ * - A part is a candidate from the step that reports `stands` until its state changes.
  */
 import { EVENT_KINDS } from '../../sim-core/trace/event.ts';
 import type { TraceData } from '../../sim-core/trace/columns.ts';
 import type { PartSnapshot } from '../../sim-core/trace/states.ts';
 import { fieldsOf } from '../words/words.ts';
 
-/** The names by which papers call the number that a leader's authority goes with. */
+/** Names that papers use for the number of a leadership period. */
 export const TERM_FIELDS: ReadonlySet<string> = new Set([
   'currentTerm',
   'term',
@@ -23,7 +24,7 @@ export const TERM_FIELDS: ReadonlySet<string> = new Set([
   'ballot',
 ]);
 
-/** Of a process that is down the disk still knows its term. */
+/** Returns the parts' term. Reads it from the disk if the process is down. */
 export function termOf(parts: readonly PartSnapshot[]): number | null {
   for (const { value, context, durable } of parts) {
     const fields = value === null ? fieldsOf(durable) : context;
@@ -33,10 +34,10 @@ export function termOf(parts: readonly PartSnapshot[]): number | null {
   return null;
 }
 
-/** Without a term of its own a part takes no stance. */
+/** A part's role in its term. A part without a term has no role. */
 export type Stance = 'leads' | 'stands' | 'follows';
 
-/** By step, what the step stated. Null: no node in this run ever stands or leads. */
+/** Maps each step to the role that it reported. Null if no node is ever candidate or leader. */
 export function stancesOf(data: TraceData): ReadonlyMap<number, Stance> | null {
   const fact = EVENT_KINDS.indexOf('fact');
   const stances = new Map(

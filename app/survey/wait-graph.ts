@@ -1,9 +1,9 @@
-/** Who waits for whom at one moment of a run. */
+/** Wait-for graph at one moment of a run. */
 import { WaitFor } from '../../sim-core/checkers/waiting/wait-for.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { once } from '../page/once.ts';
 
-/** @param until the last event that has happened */
+/** @param until the last event to include */
 export function waitForAt(trace: Trace, until: number): WaitFor {
   const graph = new WaitFor();
   for (const event of tellingOf(trace)) {
@@ -25,7 +25,7 @@ const FACTS: ReadonlySet<string> = new Set([
   'recalled',
 ]);
 
-/** The events from which a wait-for graph is made. */
+/** Returns the events that a wait-for graph is built from. */
 export function tellingOf(trace: Trace): readonly number[] {
   return once(known, trace, () => {
     const events: number[] = [];

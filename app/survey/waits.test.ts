@@ -3,29 +3,29 @@ import { spansOf } from '../../sim-core/trace/spans.ts';
 import { recorded, type WrittenEvent } from '../timeline/testing/recorded.ts';
 import { waitsOf } from './waits.ts';
 
-it('finds what waits from its delivery until its thread takes it', () => {
+it('finds the wait from a delivery until the thread takes the message', () => {
   expect(waitsIn([arrives(0), arrives(4), steps(10, 0), steps(12, 1)])).toEqual([
     '#0 0..10 in 0',
     '#1 4..12 in 1',
   ]);
 });
 
-it('gives the lowest slot that is free', () => {
+it('assigns the lowest free slot', () => {
   const events = [arrives(0), arrives(2), steps(5, 0), arrives(6), steps(9, 1), steps(9, 3)];
   expect(waitsIn(events)).toEqual(['#0 0..5 in 0', '#1 2..9 in 1', '#3 6..9 in 0']);
 });
 
-it('does not call it waiting when it is taken at once', () => {
+it('finds no wait if the message is taken immediately', () => {
   expect(waitsIn([arrives(3), steps(3, 0), steps(9)])).toEqual([]);
 });
 
-it('ends the waiting when work on it begins, and when the process dies', () => {
+it('ends a wait when processing starts or the process crashes', () => {
   const take: WrittenEvent = { ms: 4, kind: 'take', node: 'S1', cause: 0, data: { micros: 9000 } };
   const crash: WrittenEvent = { ms: 9, kind: 'crash', node: 'S1', data: {} };
   expect(waitsIn([arrives(0), take, arrives(6), crash])).toEqual(['#0 0..4 in 0', '#2 6..9 in 0']);
 });
 
-it('lets it wait to the end only where something holds the thread', () => {
+it('extends a wait to the end of the run only if the thread is blocked', () => {
   const block: WrittenEvent = { ms: 1, kind: 'blocked', node: 'S1', data: { state: 'waiting' } };
   expect(waitsIn([block, arrives(2), steps(20)])).toEqual(['#1 2..20 in 0']);
   expect(waitsIn([arrives(2), steps(20)])).toEqual([]);

@@ -1,7 +1,6 @@
 /**
- * What waits in inboxes: a message that has arrived and that its thread does not take, because the
- * thread is paused, works on another one, or awaits something else. Each has a slot, the lowest
- * that was free when it came:
+ * Inbox waits. A delivered message is queued while its thread is paused, busy or blocked. Each
+ * message takes the lowest slot that is free when it arrives:
  *
  *                 ┌ third ────────┐
  *          ┌ second ───────────┐
@@ -13,13 +12,16 @@ import type { Spans, Stretch } from '../../sim-core/trace/spans.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { threadOf } from './strands.ts';
 
-/** From its delivery until its thread takes it, or dies, or the run ends. Times in microseconds. */
+/**
+ * Lasts from the delivery until the thread takes the message, the process crashes or the run ends.
+ * Times are in microseconds.
+ */
 export interface Wait {
-  /** The delivery. */
+  /** Index of the delivery event. */
   readonly event: number;
   readonly from: number;
   readonly until: number;
-  /** From 0; without end. */
+  /** From 0, with no upper limit. */
   readonly slot: number;
 }
 
@@ -39,7 +41,7 @@ export function waitsOf(trace: Trace, { stretches }: Spans): Wait[] {
       for (const wait of inboxes.empty(trace.lane(event))) over(wait, trace.at(event));
     }
   }
-  // What a thread lets lie although nothing holds it was for an instance that is no more.
+  // If an unblocked thread never takes a message, it was for an instance that no longer exists.
   const held = stretches.filter(({ kind, until }) => until < 0 && HOLDS.has(kind));
   for (const lane of new Set(held.map((stretch) => stretch.lane))) {
     for (const wait of inboxes.empty(lane)) over(wait, trace.ends);
@@ -49,9 +51,9 @@ export function waitsOf(trace: Trace, { stretches }: Spans): Wait[] {
 
 const HOLDS: ReadonlySet<Stretch['kind']> = new Set(['paused', 'busy', 'blocked']);
 
-/** Each thread has one. */
+/** One inbox per thread. */
 class Inboxes {
-  /** By place of the trace. */
+  /** Indexed by location in the trace. */
   private readonly places: readonly { readonly lane: number; readonly inbox: Inbox }[];
 
   constructor(private readonly trace: Trace) {
@@ -79,7 +81,7 @@ class Inboxes {
 
 type Waiting = Omit<Wait, 'until'>;
 
-/** One thread's. Most of what arrives is taken at once, so that it holds but few. */
+/** The inbox of one thread. It stays small because most messages are taken immediately. */
 class Inbox {
   private readonly waiting = new Map<number, Waiting>();
   private readonly slots: boolean[] = [];

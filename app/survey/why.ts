@@ -1,19 +1,21 @@
-/** Why did this happen? The event that brought it about, and how others stand to it. */
+/** Causes of an event, and counts of the events in its light cone. */
 import { lightCone, relation } from '../../sim-core/trace/causality.ts';
 import { isInTransit, type EventKind } from '../../sim-core/trace/event.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { isShown } from '../axis/steps.ts';
 import { stepsOf } from './changes.ts';
 
-/** The way back from an event; null where there is none. */
+/** The immediate predecessors of an event. Each is null if there is none. */
 export interface Reasons {
-  /** The event that brought it about. */
+  /** The event that caused it. */
   readonly cause: number | null;
-  /** Of news from another node: what its receiver had done last. That decides what comes of it. */
+  /**
+   * For a message from another node, the receiver's previous event, which determines the effect.
+   */
   readonly before: number | null;
 }
 
-/** Bookkeeping between two causes is passed over, unless it is shown. */
+/** Skips bookkeeping events unless they are shown. */
 export function reasonsOf(trace: Trace, event: number, all: boolean): Reasons {
   let cause = reasonOf(trace, event);
   while (cause >= 0 && !isShown(trace.kind(cause), all) && trace.cause(cause) >= 0) {
@@ -24,13 +26,13 @@ export function reasonsOf(trace: Trace, event: number, all: boolean): Reasons {
   return { cause, before: isNews ? shownBefore(trace, event, all) : null };
 }
 
-/** A timer that is cancelled names who set it; the reason is the step that no longer wants it. */
+/** A cancelled timer records the step that set it, but the cause is the step that cancelled it. */
 function reasonOf(trace: Trace, event: number): number {
   if (trace.kind(event) !== 'timerCancelled') return trace.cause(event);
   return stepsOf(trace, event).findLast((step) => step < event) ?? trace.cause(event);
 }
 
-/** The last event on the same lane that is shown. */
+/** Returns the previous visible event on the same lane. */
 function shownBefore(trace: Trace, event: number, all: boolean): number | null {
   for (let index = event - 1; index >= 0; index--) {
     if (trace.lane(index) !== trace.lane(event) || isInTransit(trace.kind(index))) continue;
@@ -39,15 +41,15 @@ function shownBefore(trace: Trace, event: number, all: boolean): number | null {
   return null;
 }
 
-/** Said where no event is the cause. */
+/** Explains an event that has no cause. */
 export function beginningWords(kind: EventKind): string {
   switch (kind) {
     case 'bound':
-      return 'No event did this: a run stops at its bounds, whatever was still to come.';
+      return 'No event caused this. A run stops at its limits, even if events are pending.';
     default:
       return FAULTS.has(kind)
-        ? 'No event did this: it is in the scenario’s script, or by a viewer’s hand.'
-        : 'Nothing before it: it begins here.';
+        ? 'No event caused this. It comes from the scenario’s script or from an edit.'
+        : 'No earlier event caused this.';
   }
 }
 
@@ -63,8 +65,8 @@ export interface ConeCounts {
 }
 
 /**
- * How many of these events could have caused it, could be affected, or neither.
- * @param cause the one that did; it counts even if it is not among them
+ * Counts the events of `among` that are in the event's causal past, in its future, or concurrent.
+ * @param cause the direct cause, which counts even if it is not in `among`
  */
 export function standing(
   trace: Trace,

@@ -1,4 +1,6 @@
-/** What can be added to a course: a lesson, a run by its link, a heading, a question. */
+/**
+ * Form for adding a step to a course: a lesson, a linked run, a challenge, a heading or a question.
+ */
 import { useId, useState } from 'react';
 import { CARDS } from '../../scenarios/cards.ts';
 import { CHALLENGES } from '../../scenarios/challenges/all.ts';
@@ -41,14 +43,14 @@ export function AddStep() {
           className={controls['button']}
           onClick={() => addNew((question) => ({ question, ask: '', choices: ['', ''] }))}
         >
-          Add a question with choices
+          Add a multiple-choice question
         </button>
         <button
           type="button"
           className={controls['button']}
           onClick={() => addNew((question) => ({ question, ask: '' }))}
         >
-          Add a question in words
+          Add a free-text question
         </button>
       </p>
     </section>
@@ -56,7 +58,7 @@ export function AddStep() {
 }
 
 interface PickedProps {
-  /** "Lesson" */
+  /** Label, such as "Lesson". */
   readonly name: string;
   readonly groups: readonly Group[];
   onAdd(id: string): void;
@@ -96,7 +98,7 @@ function Picked({ name, groups, onAdd }: PickedProps) {
   );
 }
 
-/** A run as the teacher has prepared it: its seed, its parameters, what was done by hand. */
+/** Adds a run that the teacher has prepared, with its seed, parameters and edits. */
 function ByLink() {
   const [link, setLink] = useState('');
   const [trouble, setTrouble] = useState<string | null>(null);

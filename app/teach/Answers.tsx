@@ -1,4 +1,4 @@
-/** What a student handed in, opened in the page: each answer, and the run that it is about. */
+/** View of a student's submission. Lists each answer with a link to its run. */
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { CARDS } from '../../scenarios/cards.ts';
@@ -22,10 +22,10 @@ export function Answers({ packed }: { readonly packed: string }) {
   const { name, answers } = read.value.handed;
   return (
     <>
-      <h1>{name ?? 'Answers without a name'}</h1>
+      <h1>{name ?? 'Anonymous answers'}</h1>
       <p className={styles['lead']}>
-        {count(answers.length, 'answer')} handed in. To see which are right, save the files or links
-        of the class in one folder, and type there: <code>lightcone grade *.json</code>
+        {count(answers.length, 'answer')} submitted. To grade them, save the class’s files or links
+        in one folder and run this there: <code>lightcone grade *.json</code>
       </p>
       {read.value.notices.length > 0 && (
         <p role="status" className={styles['notice']}>
@@ -49,7 +49,7 @@ export function Answers({ packed }: { readonly packed: string }) {
   );
 }
 
-/** Marks an answer that was not restored. A free text is no prediction, so it may replace one. */
+/** Marks an answer that was not restored. Free text is not a prediction, so it can be replaced. */
 function Conflict({ answer }: { readonly answer: GivenAnswer }) {
   const { answers } = useStore(notebook);
   if (!hasConflict(answers, answer)) return null;

@@ -1,4 +1,4 @@
-/** One course: its steps, what of them is answered, and the way to the next. */
+/** Course page. Lists the steps, marks the answered ones and links to the next. */
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import type { Pack, Step } from '../../sim-core/teaching/pack.ts';
@@ -17,13 +17,13 @@ import styles from './teach.module.css';
 
 export interface CourseViewProps {
   readonly pack: Pack;
-  /** The step that the address names, from 0; none if there is no such step. */
+  /** Index of the step named in the URL. May not match any step. */
   readonly step: number;
 }
 
 export function CourseView({ pack, step }: CourseViewProps) {
   const { answers } = useStore(notebook);
-  // A visitor who looks at a course is in it: the lessons say what comes next.
+  // Viewing a course enters it, so that its lessons link to the next step.
   useEffect(() => enterCourse(pack), [pack]);
   const asking = askingSteps(pack);
   const done = asking.filter((one) => isAnswered(one, pack, answers)).length;
@@ -60,7 +60,7 @@ export function CourseView({ pack, step }: CourseViewProps) {
   );
 }
 
-/** What a later version, or a hand, has written into the pack, and this page cannot show. */
+/** Warns about pack fields that this version cannot show, such as newer or hand-written ones. */
 function Ignored({ pack }: { readonly pack: Pack }) {
   const { ignored } = useStore(packs);
   if (ignored?.id !== pack.id || ignored.notices.length === 0) return null;
@@ -91,9 +91,9 @@ interface GoOnProps {
   readonly begun: boolean;
 }
 
-/** A question of the teacher's own is on this page: there the button goes down to it. */
+/** Links to the next step, or scrolls to it if it is a teacher's question on this page. */
 function GoOn({ step, place, begun }: GoOnProps) {
-  const words = begun ? 'Go on' : 'Begin';
+  const words = begun ? 'Continue' : 'Start';
   const href = wayOf(step)?.href;
   if (href) {
     return (
@@ -114,7 +114,7 @@ interface StepProps {
   readonly pack: Pack;
   readonly step: Step;
   readonly isNext: boolean;
-  /** By the address. */
+  /** True if the URL names this step. */
   readonly isNamed: boolean;
   readonly isDone: boolean;
 }
@@ -152,7 +152,7 @@ function StepOf({ pack, step, isNext, isNamed, isDone }: StepProps) {
   );
 }
 
-/** The teacher's own words, as they were typed. */
+/** The teacher's note, shown verbatim. */
 function Beside({ step: { text, minutes } }: { readonly step: Step }) {
   if (text === undefined && minutes === undefined) return null;
   return (
@@ -163,7 +163,7 @@ function Beside({ step: { text, minutes } }: { readonly step: Step }) {
   );
 }
 
-/** A sign and a word: no colour says it alone. */
+/** Shows the status as a symbol and as text, so that colour is not the only signal. */
 function Sign({ isDone, isNext }: { readonly isDone: boolean; readonly isNext: boolean }) {
   const words = isDone ? 'answered' : isNext ? 'next' : 'not answered';
   return (
@@ -176,7 +176,7 @@ function Sign({ isDone, isNext }: { readonly isDone: boolean; readonly isNext: b
 
 function Ways({ pack }: { readonly pack: Pack }) {
   const isOpen = useStore(course, ({ open }) => open?.id === pack.id);
-  // The answers are only in the files of the course's own teacher.
+  // Only the author's copy of a course has the solutions.
   const isMine = pack.solutions !== undefined;
   const copy = () => {
     const title = `${pack.title} (copy)`;
@@ -186,7 +186,7 @@ function Ways({ pack }: { readonly pack: Pack }) {
   return (
     <p className={styles['ways']}>
       <button type="button" className={controls['button']} onClick={copy}>
-        {isMine ? 'Change this course' : 'Make your own from this'}
+        {isMine ? 'Edit this course' : 'Copy and edit'}
       </button>
       {isOpen && (
         <button

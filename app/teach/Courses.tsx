@@ -1,4 +1,4 @@
-/** The courses that there are: two that come with Lightcone, and those that were opened here. */
+/** Course list. Shows the two built-in courses and those opened on this device. */
 import { useStore } from 'zustand';
 import { COURSES } from '../../scenarios/courses/all.ts';
 import { count } from '../../sim-core/base/numbers-in-words.ts';
@@ -26,8 +26,8 @@ export function Courses({ trouble }: CoursesProps) {
       <MissingCourse />
       <h1>Courses</h1>
       <p className={styles['lead']}>
-        Lessons in an order that makes sense, with questions before the answers. Take one by
-        yourself, or teach with it.
+        A course is a sequence of lessons that ask you to predict before they explain. Take one on
+        your own, or teach with it.
       </p>
       <ul className={styles['courses']}>
         {[...opened, ...COURSES.filter(({ id }) => !opened.some((one) => one.id === id))].map(
@@ -40,13 +40,14 @@ export function Courses({ trouble }: CoursesProps) {
       <section aria-labelledby="for-teachers">
         <h2 id="for-teachers">For teachers</h2>
         <p>
-          Make a course of your own: pick lessons, put them in order, add your words and your
-          questions. Students open it as a file or a link, and hand in the same way.
+          To make your own course, pick lessons, put them in order, and add your notes and
+          questions. Students open the course from a file or a link, and submit their answers the
+          same way.
         </p>
         <p>
-          A student who reads the source of this page can find the answers to the lessons’
-          questions. Points cannot be handed in, though: <code>lightcone grade *.json</code> marks
-          each answer anew, by making the run that it is about.
+          A student who reads this page’s source can find the answers to the lessons’ questions.
+          Scores cannot be forged, though: <code>lightcone grade *.json</code> replays the run for
+          each answer.
         </p>
         <p>
           <a href="#/teach?make" className={controls['primary']}>
@@ -59,7 +60,7 @@ export function Courses({ trouble }: CoursesProps) {
   );
 }
 
-/** An open course whose pack is missing has no page of its own, so it is left from here. */
+/** An open course whose pack is missing has no page, so this notice lets the user leave it. */
 function MissingCourse() {
   const { open } = useStore(course);
   const { opened } = useStore(packs);
@@ -107,8 +108,8 @@ function Removed() {
       {removal && (
         <>
           {removal.hasSolvedCopy
-            ? 'The copy without solutions is removed. Your copy with solutions is still stored.'
-            : 'The course is removed. What was answered in it is kept.'}{' '}
+            ? 'The copy without solutions was removed. Your copy with solutions is still stored.'
+            : 'The course was removed. Your answers are still stored.'}{' '}
           <button type="button" className={controls['button']} onClick={undoRemoval}>
             Undo
           </button>

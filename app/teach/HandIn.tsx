@@ -1,4 +1,7 @@
-/** What a student hands in: a small file or a link, with a name or without. Nothing is sent. */
+/**
+ * Submission form. A student saves their answers as a file or a link, with an optional name. The
+ * page sends nothing.
+ */
 import { useEffect, useId, useState } from 'react';
 import { useStore } from 'zustand';
 import { count } from '../../sim-core/base/numbers-in-words.ts';
@@ -15,7 +18,7 @@ import controls from '../style/controls.module.css';
 import styles from './teach.module.css';
 
 export interface HandInProps {
-  /** Null: everything that was answered. */
+  /** Null to submit all answers, whatever their course. */
   readonly pack: Pack | null;
 }
 
@@ -26,7 +29,7 @@ export function HandIn({ pack }: HandInProps) {
   const isNameSaved = useStore(studentName.status, ({ problem }) => problem === null);
   const id = useId();
   const mine = pack ? answersIn(pack, answers) : answers;
-  const where = isSaved && isNameSaved ? ', kept on this device and nowhere else' : '';
+  const where = isSaved && isNameSaved ? ', stored only on this device' : '';
   return (
     <section aria-labelledby={`${id}-title`} className={styles['hand-in']}>
       <h2 id={`${id}-title`}>Hand in</h2>
@@ -34,8 +37,9 @@ export function HandIn({ pack }: HandInProps) {
       {isSaved && <StorageNotice stored={studentName} subject="Your name" />}
       {unreadable.length > 0 && (
         <p className={styles['notice']}>
-          {`This Lightcone cannot read ${count(unreadable.length, 'stored answer')}. ` +
-            'The data has not been deleted, but it is not handed in.'}
+          {'This version of Lightcone cannot read ' +
+            `${count(unreadable.length, 'stored answer')}. The data has not been deleted, but ` +
+            'it will not be submitted.'}
         </p>
       )}
       {mine.length === 0 ? (
@@ -46,8 +50,9 @@ export function HandIn({ pack }: HandInProps) {
       ) : (
         <>
           <p className={styles['soft']}>
-            {`${count(mine.length, 'answer')}${where}. You hand in a file or a link yourself. ` +
-              'Browsers can clear their storage, so save a file: it also restores your answers.'}
+            {`${count(mine.length, 'answer')}${where}. Send your teacher a file or a link to ` +
+              'submit. Browsers can clear their storage, so save a file: it also restores your ' +
+              'answers.'}
           </p>
           <label htmlFor={id}>Your name or number, if your teacher wants one</label>
           <input
@@ -79,10 +84,10 @@ function WaysToHandIn({ handed }: { readonly handed: HandedIn }) {
         <Copied
           name="Link"
           text={`${location.href.replace(/#.*/s, '')}${link}`}
-          hint="The same, for a mail or a form."
+          hint="The same answers, for an email or a form."
         />
       ) : (
-        <p className={styles['soft']}>This is too much for a link: hand in the file.</p>
+        <p className={styles['soft']}>These answers are too large for a link. Submit the file.</p>
       )}
     </>
   );
@@ -90,7 +95,7 @@ function WaysToHandIn({ handed }: { readonly handed: HandedIn }) {
 
 const NOTHING = { answers: [] as readonly GivenAnswer[], name: '' };
 
-/** For a device that others use too. */
+/** Deletes all answers, for use on a shared device. */
 function Forget({ answers }: { readonly answers: readonly GivenAnswer[] }) {
   const [forgotten, setForgotten] = useState(NOTHING);
   const forgetAll = () => {
@@ -109,12 +114,12 @@ function Forget({ answers }: { readonly answers: readonly GivenAnswer[] }) {
     <p role="status" className={styles['undo']}>
       {answers.length > 0 && (
         <button type="button" className={controls['link']} onClick={forgetAll}>
-          Forget everything I answered
+          Delete all my answers
         </button>
       )}
       {answers.length === 0 && forgotten.answers.length > 0 && (
         <>
-          {count(forgotten.answers.length, 'answer')} forgotten.{' '}
+          {count(forgotten.answers.length, 'answer')} deleted.{' '}
           <button type="button" className={controls['button']} onClick={undo}>
             Undo
           </button>

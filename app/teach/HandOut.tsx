@@ -1,4 +1,4 @@
-/** The ways to hand out a course: two files, a link if it is small, or a web server. */
+/** Course distribution: as two files, as a link if the course is small, or from a web server. */
 import { useMemo } from 'react';
 import type { Result } from '../../sim-core/base/result.ts';
 import { LONGEST_PACKED, packText } from '../../sim-core/teaching/in-link.ts';
@@ -13,13 +13,13 @@ import controls from '../style/controls.module.css';
 import styles from './teach.module.css';
 
 export function HandOut({ draft }: { readonly draft: Draft }) {
-  // As it will be read: what would be refused then is said now.
+  // Reads the pack back, so that validation errors appear before it is distributed.
   const read = useMemo(() => readPack(writePack(packOf(draft), 'with solutions')), [draft]);
   return (
     <section aria-labelledby="hand-out">
       <h2 id="hand-out">Hand it out</h2>
       {draft.rows.length === 0 ? (
-        <p className={styles['soft']}>As soon as it has a step.</p>
+        <p className={styles['soft']}>Add a step first.</p>
       ) : (
         <Ready read={read} />
       )}
@@ -31,7 +31,7 @@ function Ready({ read }: { readonly read: Result<ReadPack> }) {
   if (!read.ok) {
     return (
       <p role="status" className={styles['trouble']}>
-        Not yet. {read.error}
+        Not ready yet. {read.error}
       </p>
     );
   }
@@ -64,31 +64,32 @@ function Files({ pack }: { readonly pack: Pack }) {
               saveJson(name.replace('.json', '-answers.json'), writePack(pack, 'with solutions'));
             }}
           >
-            Save with the answers, for you
+            Save with solutions
           </button>
         )}
         <button type="button" className={controls['button']} onClick={show}>
-          See it as a course
+          Preview the course
         </button>
       </p>
       {hasQuestions && (
         <p className={styles['soft']}>
-          The answers to your own questions are in your file only. Keep it: it is also the one to
-          change later, and <code>lightcone grade</code> asks for it.
+          Only your file has the solutions to your questions. Keep it: you need it to edit the
+          course later, and <code>lightcone grade</code> needs it too.
         </p>
       )}
       {link.length <= LONGEST_PACKED ? (
         <Copied
           name="Link"
           text={`${location.href.replace(/#.*/s, '')}${link}`}
-          hint="The whole course is in it."
+          hint="The link contains the whole course."
         />
       ) : (
-        <p className={styles['soft']}>This course is too large for a link: hand out the file.</p>
+        <p className={styles['soft']}>This course is too large for a link. Share the file.</p>
       )}
       <p className={styles['soft']}>
-        On a web server of your own? Put the file beside this page, in a folder <code>courses</code>
-        , and hand out the page’s address with <code>#/teach?pack=courses/{name}</code> at its end.
+        To use your own web server, put the file next to this page in a folder named{' '}
+        <code>courses</code>. Students then add <code>#/teach?pack=courses/{name}</code>{' '}
+        to the page’s URL.
       </p>
     </>
   );

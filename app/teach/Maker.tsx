@@ -1,4 +1,4 @@
-/** A course in the making: its title, its steps in order, and the ways to hand it out. */
+/** Course editor. Edits the title and the steps, and offers ways to share the course. */
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { count } from '../../sim-core/base/numbers-in-words.ts';
@@ -47,10 +47,10 @@ export function Maker() {
           disabled={isEmpty}
           onClick={() => change(emptyDraft)}
         >
-          Start anew
+          Start over
         </button>
         {!isEmpty && problem === null && (
-          <span className={styles['soft']}>Your draft is kept on this device.</span>
+          <span className={styles['soft']}>Your draft is stored on this device.</span>
         )}
       </p>
       <div className={styles['pinned']}>
@@ -116,7 +116,7 @@ function About({ draft }: { readonly draft: Draft }) {
         />
       </label>
       <label>
-        <span>What students read first</span>
+        <span>Introduction for students</span>
         <textarea
           className={controls['field']}
           rows={2}

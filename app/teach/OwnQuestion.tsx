@@ -1,4 +1,4 @@
-/** A question of the teacher's own: answered here, and kept at once. */
+/** A teacher's own question. The answer is stored immediately. */
 import { useId, useState, type KeyboardEvent } from 'react';
 import { createStore, useStore } from 'zustand';
 import type { OwnAnswer } from '../../sim-core/teaching/answer.ts';
@@ -53,7 +53,9 @@ interface ChoicesProps extends OwnQuestionProps {
   readonly given: string | undefined;
 }
 
-/** If the pack has the solution, the first choice reveals it and counts. If not, the last does. */
+/**
+ * If the pack has the solution, the first choice reveals it and counts. Otherwise the last counts.
+ */
 function Choices({ pack, question, given }: ChoicesProps) {
   const { ask, choices = [] } = question;
   const solution = pack.solutions?.[question.question];
@@ -86,7 +88,7 @@ function Choices({ pack, question, given }: ChoicesProps) {
         <p role="status" />
       ) : (
         <p role="status" className={styles['solved']}>
-          {shown === right ? 'That is right.' : `It is: ${right}.`} {solution?.text}{' '}
+          {shown === right ? 'Correct.' : `The correct answer is: ${right}.`} {solution?.text}{' '}
           {shown !== given && <strong>{`Your first answer counts: ${given}`}</strong>}
         </p>
       )}
@@ -101,7 +103,7 @@ const ARROW_STEPS: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
 };
 
-/** Arrow keys select a radio button, which would answer on the way to a choice. Space selects. */
+/** Arrow keys normally select a radio button, which would answer too early. Only Space selects. */
 function moveFocusOnly(event: KeyboardEvent<HTMLFieldSetElement>): void {
   const step = ARROW_STEPS[event.key];
   if (step === undefined || event.altKey || event.metaKey) return;

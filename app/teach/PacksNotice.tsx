@@ -24,8 +24,8 @@ export function PacksNotice() {
       )}
       {unreadable > 0 && (
         <p role="status" className={styles['notice']}>
-          {`This Lightcone cannot read ${count(unreadable, 'stored course')}. ` +
-            'The data has not been deleted.'}
+          {`This version of Lightcone cannot read ${count(unreadable, 'stored course')}. The ` +
+            'data has not been deleted.'}
         </p>
       )}
     </>

@@ -1,4 +1,6 @@
-/** What can be set of a step: its run, what it hides, the teacher's words, a question's answers. */
+/**
+ * Settings of a course step: its run, what it hides, the teacher's note and a question's solution.
+ */
 import { useState } from 'react';
 import { CARDS } from '../../scenarios/cards.ts';
 import {
@@ -23,14 +25,14 @@ export function titleOf(step: Step): string {
 
 export function RowFields({ row }: { readonly row: Row }) {
   const { key, step } = row;
-  // What has just been added and says nothing yet is open.
+  // A new, blank step starts expanded.
   const [isNew] = useState(() => isBlank(step));
   const set = (next: Step, field: string) => {
     change((draft) => rewritten(draft, { ...row, step: next }), `${key} ${field}`);
   };
   return (
     <details open={isNew}>
-      <summary>Words and settings</summary>
+      <summary>Text and settings</summary>
       <div className={styles['fields']}>
         {'heading' in step && (
           <Words
@@ -43,7 +45,7 @@ export function RowFields({ row }: { readonly row: Row }) {
         {'lesson' in step && <RunFields step={step} set={set} />}
         {'question' in step && <QuestionFields row={row} step={step} set={set} />}
         <Words
-          name="Your words about it"
+          name="Your note"
           most={LONGEST.text}
           rows={2}
           value={step.text ?? ''}
@@ -65,7 +67,7 @@ interface WordsProps {
   readonly name: string;
   readonly value: string;
   readonly most: number;
-  /** Left out: a single line. */
+  /** Omit for a single-line input. */
   readonly rows?: number;
   onChange(value: string): void;
 }
@@ -103,7 +105,7 @@ function RunFields({ step, set }: FieldsOf<LessonStep>) {
     set(next.length === 0 ? bare : { ...bare, hide: next }, `hide ${what}`);
   };
   const vary = (variant: string) => {
-    // Of another run the fingerprint would be another.
+    // The fingerprint does not apply to another variant.
     const { fingerprint: _, variant: __, ...bare } = step;
     set(variant === variants[0]?.id ? bare : { ...bare, variant }, 'variant');
   };
@@ -155,7 +157,7 @@ function QuestionFields({ row, step, set }: QuestionFieldsProps) {
       />
       {choices && <ChoiceFields row={row} step={step} set={set} choices={choices} />}
       <Words
-        name={choices ? 'Why it is right' : 'What a good answer says'}
+        name={choices ? 'Explanation' : 'Model answer'}
         most={LONGEST.text}
         rows={2}
         value={solution.text ?? ''}
@@ -185,13 +187,13 @@ function ChoiceFields({ row, step, set, choices }: ChoiceFieldsProps) {
   };
   return (
     <fieldset className={styles['question']}>
-      <legend>Choices, with the right one marked</legend>
+      <legend>Choices (mark the correct one)</legend>
       {choices.map((text, place) => (
         <div key={place} className={styles['choice']}>
           <input
             type="radio"
             name={`right ${row.key}`}
-            aria-label={`Choice ${place + 1} is right`}
+            aria-label={`Choice ${place + 1} is correct`}
             checked={right === place}
             onChange={() => choose(place)}
           />

@@ -1,4 +1,7 @@
-/** The steps of a course in the making: moved by mouse, by buttons, and by Alt with an arrow. */
+/**
+ * Steps of a course draft. They can be reordered by dragging, with buttons, or with Alt and an
+ * arrow key.
+ */
 import { useLayoutEffect, useRef, useState, type DragEvent, type KeyboardEvent } from 'react';
 import { change, moved, removed, type Row } from './draft.ts';
 import { RowFields, titleOf } from './RowFields.tsx';
@@ -7,13 +10,13 @@ import styles from './teach.module.css';
 
 export interface RowsProps {
   readonly rows: readonly Row[];
-  /** To a screen reader. */
+  /** Announces a message to screen readers. */
   say(sentence: string): void;
 }
 
 type By = 'up' | 'down';
 
-/** What is being dragged, and the place that it is over. */
+/** The key of the dragged row and the index that it is over. */
 interface Drag {
   readonly key: number;
   readonly over: number;
@@ -23,7 +26,7 @@ export function Rows({ rows, say }: RowsProps) {
   const list = useRef<HTMLOListElement>(null);
   const [drag, setDrag] = useState<Drag | null>(null);
   const held = useRef<readonly [key: number, by: By] | null>(null);
-  // A button that moves with its row loses the focus.
+  // Restores the focus, which a button loses when its row moves.
   useLayoutEffect(() => {
     if (!held.current) return;
     focusIn(list.current, ...held.current);
@@ -105,7 +108,7 @@ function OneRow({ row, place, isLast, drag, setDrag, drop, move }: OneRowProps) 
         <span
           className={styles['grip']}
           draggable
-          title="Drag to another place"
+          title="Drag to reorder"
           aria-hidden="true"
           onDragStart={take}
           onDragEnd={() => setDrag(null)}

@@ -1,4 +1,4 @@
-/** Courses: all of them, one that is open, one that is being made; and what is handed in. */
+/** Teaching page. Shows the course list, one course, the course editor or a submission. */
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Result } from '../../sim-core/base/result.ts';
@@ -18,7 +18,7 @@ import { beginAtTop, hearLink } from './scrolling.ts';
 import styles from './teach.module.css';
 
 export interface TeachProps {
-  /** What follows the `?` in the address. */
+  /** Query string of the URL, without the `?`. */
   readonly query: string;
 }
 
@@ -56,13 +56,13 @@ function Asked({ query }: TeachProps) {
   return (
     <Courses
       trouble={
-        id === null ? null : 'That course is not on this device. Open its file, or its link, again.'
+        id === null ? null : 'That course is not on this device. Open its file or link again.'
       }
     />
   );
 }
 
-/** A pack on its way: out of the address, or from the page's own host. */
+/** Loads a pack from the URL or from the page's own host. */
 function Opening({ query }: TeachProps) {
   const [trouble, setTrouble] = useState<string | null>(null);
   useEffect(() => {
@@ -93,7 +93,7 @@ async function packIn(query: string): Promise<Result<ReadPack>> {
   return packed === null ? fetchPack(fields.get('pack') ?? '') : packInLink(packed);
 }
 
-/** The address that brought it gives way to a short one, which Back does not return to. */
+/** Replaces the URL with a short one, so that Back does not load the pack again. */
 function enter({ pack, notices }: ReadPack): void {
   keepPack(pack, notices);
   location.replace(`#/teach?course=${pack.id}`);

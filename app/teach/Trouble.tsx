@@ -1,4 +1,4 @@
-/** What is wrong with something from outside, in a sentence above all that still works. */
+/** Error message about invalid input, shown above the content that still works. */
 import { Said } from '../controls/Said.tsx';
 import styles from './teach.module.css';
 

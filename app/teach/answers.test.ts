@@ -1,4 +1,4 @@
-/** Stored answers: which one counts, across tabs and when a saved file is restored. */
+/** Tests of which stored answer counts, across tabs and when a saved file is restored. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LessonAnswer } from '../../sim-core/teaching/answer.ts';
 import {
@@ -47,7 +47,7 @@ function storedAnswers(): unknown[] {
   return (JSON.parse(storage.getItem('lightcone.answers')!) as { answers: unknown[] }).answers;
 }
 
-test('the first prediction and the first guess of how often count, also from another tab', () => {
+test('the first prediction and first rate guess count, even from another tab', () => {
   storeElsewhere(FIRST);
   expect(notePrediction(SECOND)).toEqual(FIRST);
   noteOften(SECOND, 40);

@@ -1,4 +1,4 @@
-/** A course in the making: steps keep their answers where they go, and changes are undone. */
+/** Tests of editing, merging and undoing course drafts. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readPack } from '../../sim-core/teaching/read-pack.ts';
 import { writePack, type Step } from '../../sim-core/teaching/pack.ts';
@@ -34,7 +34,7 @@ beforeEach(() => {
 
 const steps = () => packOf(drafts.getState().draft).steps;
 
-test('a step is moved with its answer, and not beyond the ends', () => {
+test('a step moves with its solution, and not beyond the ends', () => {
   change((draft) => added(added(draft, QUESTION), { lesson: 'store/counter' }));
   const [row] = drafts.getState().draft.rows;
   change((draft) => rewritten(draft, { ...row!, solution: { choice: 1 } }));
@@ -46,7 +46,7 @@ test('a step is moved with its answer, and not beyond the ends', () => {
   expect(drafts.getState()).toBe(before);
 });
 
-test('what is removed comes back, and letters typed into one field go together', () => {
+test('undo restores a removed step and reverts typing in one field at once', () => {
   change((draft) => added(draft, QUESTION));
   change((draft) => removed(draft, draft.rows[0]!.key));
   expect(steps()).toEqual([]);
@@ -63,13 +63,13 @@ test('a new question never has the name of another', () => {
   expect(newQuestion(draft)).toBe('q3');
 });
 
-test('a course that is changed later is the same course, with the same questions', () => {
+test('a course that is edited later keeps its id and its questions', () => {
   const pack = { id: 'mine', title: 'Mine', steps: [QUESTION], solutions: { q1: { choice: 0 } } };
   expect(packOf(draftOf(pack, 'mine'))).toEqual(pack);
   expect(readPack(writePack(packOf(draftOf(pack)), 'without')).ok).toBe(true);
 });
 
-/** Another tab's edit, which this tab has not heard of yet. */
+/** Simulates an edit by another tab that this tab has not seen yet. */
 function changeElsewhere(how: (draft: Draft) => Draft): void {
   const stored = storage.getItem('lightcone.draft');
   const draft = stored === null ? emptyDraft() : (JSON.parse(stored) as Draft);

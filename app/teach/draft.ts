@@ -1,4 +1,4 @@
-/** A course that is being made. Every change can be undone, and it waits for the next visit. */
+/** Course drafts. Every change can be undone, and the draft is stored for the next visit. */
 import { createStore } from 'zustand/vanilla';
 import type { Pack, Solution, Step } from '../../sim-core/teaching/pack.ts';
 import { isSameData } from '../page/merge.ts';
@@ -6,7 +6,7 @@ import { StoredValue } from '../page/storage.ts';
 import { hasSameContent, mergeDrafts, withDraft } from './merge-drafts.ts';
 
 export interface Row {
-  /** Its own as long as the draft lives, wherever it stands. */
+  /** Stable for the life of the draft, even if the row moves. */
   readonly key: number;
   readonly step: Step;
   readonly solution?: Solution;
@@ -24,7 +24,7 @@ export interface Draft {
 export interface Drafts {
   /** The draft that every tab edits. */
   readonly draft: Draft;
-  /** Drafts that another course replaced, the newest first. */
+  /** Drafts that another course replaced, newest first. */
   readonly earlier: readonly Draft[];
 }
 
@@ -47,10 +47,10 @@ export const drafts = new StoredValue<Drafts>({
   merge: mergeDrafts,
 });
 
-/** This tab's edits, the newest last. Undo never reverts another tab's edit. */
+/** This tab's edits, newest last. Undo never reverts another tab's edit. */
 export const draftEdits = createStore<readonly Edit[]>(() => []);
 
-/** @param field names a field that is typed into; left out, the change is one by itself */
+/** @param field the field being typed into. If omitted, the change is its own undo step. */
 export function change(how: (draft: Draft) => Draft, field = ''): void {
   const shown = drafts.getState();
   const edited = { ...shown, draft: how(shown.draft) };
@@ -135,7 +135,7 @@ export function removed(draft: Draft, key: number): Draft {
   return { ...draft, rows: draft.rows.filter((row) => row.key !== key) };
 }
 
-/** @param to its place then, from 0; beyond the ends it stays where it is */
+/** @param to the new index. The row does not move if the index is out of range. */
 export function moved(draft: Draft, key: number, to: number): Draft {
   const from = draft.rows.findIndex((row) => row.key === key);
   const row = draft.rows[from];
@@ -147,7 +147,7 @@ export function rewritten(draft: Draft, next: Row): Draft {
   return { ...draft, rows: draft.rows.map((row) => (row.key === next.key ? next : row)) };
 }
 
-/** Of its own: answers name the course by it, whatever its title is by then. */
+/** Returns a random course id. Answers refer to the id, so the title can change. */
 function newId(): string {
   const letters = Array.from({ length: 8 }, () => Math.floor(Math.random() * 36).toString(36));
   return `course-${letters.join('')}`;

@@ -35,7 +35,7 @@ export function isBlank({ title, text, rows }: Draft): boolean {
   return title === '' && text === '' && rows.length === 0;
 }
 
-/** A name that no question of the draft has. */
+/** Returns a question name that the draft does not use yet. */
 export function newQuestion({ rows, next }: Draft): string {
   const taken = rows.map(questionName);
   let number = next + 1;
@@ -82,7 +82,7 @@ function questionName({ step }: Row): string | null {
 
 const TEXT_FIELDS: readonly unknown[] = ['heading', 'ask', 'text'];
 
-/** Merges a row, its step or its solution. Of two different settings, mine wins. */
+/** Merges a row, its step or its solution. If two settings conflict, `mine` wins. */
 function mergePart<Part extends object>(base: Partial<Part>, mine: Part, theirs: Part): Part {
   return mergeFields(base, mine, theirs, (name) => {
     const values = [base[name], mine[name], theirs[name]];

@@ -1,4 +1,4 @@
-/** Which addresses a pack is fetched from. Nothing is fetched here. */
+/** Tests of which pack URLs are allowed. They fetch nothing. */
 import { expect, test } from 'vitest';
 import { onOwnHost } from './own-host.ts';
 
@@ -21,7 +21,7 @@ test.each([
   'data:application/json,{}',
   'blob:https://example.com/1',
   'https://',
-])('%s is not', (path) => {
+])('%s is rejected', (path) => {
   expect(onOwnHost(path, PAGE)).toBeNull();
 });
 

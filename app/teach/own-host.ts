@@ -1,9 +1,9 @@
-/** Where a pack may be fetched from: beside the page, or elsewhere on its host. */
+/** Same-origin check for pack URLs. */
 
 /**
- * Null where it names another host, or no address at all: the page's policy would refuse that too,
- * and say nothing.
- * @param base the page's address
+ * Returns null for another origin or an invalid URL. The content security policy would also block
+ * such a request, but without an explanation.
+ * @param base the page's URL
  */
 export function onOwnHost(path: string, base: string): URL | null {
   if (!URL.canParse(path, base)) return null;

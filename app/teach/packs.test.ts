@@ -1,4 +1,4 @@
-/** Courses that were opened here, what of them is answered, and that one can get rid of them. */
+/** Tests of storing and removing courses, and of matching answers to their steps. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LessonAnswer } from '../../sim-core/teaching/answer.ts';
 import { writePack, type Pack } from '../../sim-core/teaching/pack.ts';
@@ -78,7 +78,7 @@ test('a teacher’s newer copy without one of the questions replaces the older c
   expect(storedFiles()).toEqual([writePack(newer, 'with solutions')]);
 });
 
-test('a course that is removed hides nothing any more, and another one stays open', () => {
+test('removing a course unhides its lessons and leaves another course open', () => {
   const other = { ...PACK, id: 'other' };
   keepPack(other);
   keepPack(PACK);
@@ -91,7 +91,7 @@ test('a course that is removed hides nothing any more, and another one stays ope
   expect(asInCourse(shown)).toBe(shown);
 });
 
-test('an answer is to one step of a course, however often its lesson is there', () => {
+test('an answer belongs to one step, even if the course repeats its lesson', () => {
   const answer = (seed: number, choice = 0): LessonAnswer => {
     return { lesson, variant, seed, parameters: {}, choice, sure: 'guess' };
   };
@@ -110,7 +110,7 @@ test('an answer is to one step of a course, however often its lesson is there', 
   expect(ticks([{ ...answer(2), variant: 'both-put' }])).toEqual([false, false, true]);
   const both = [answer(1), answer(2)];
   expect(answersIn(pack, [...both, answer(3)])).toEqual(both);
-  // A question may be asked with parameters of its own, and a lesson under any luck.
+  // A question may have its own parameters, and a step without a seed accepts any seed.
   const once = { ...PACK, steps: [{ lesson }] };
   expect(isAnswered({ lesson }, once, [{ ...answer(3), parameters: { think: 5 } }])).toBe(true);
 });

@@ -1,4 +1,4 @@
-/** The courses that were opened on this device: kept as files, and read like files. */
+/** Courses opened on this device. Each is stored as the text of its file and parsed like one. */
 import { createStore } from 'zustand/vanilla';
 import { COURSES } from '../../scenarios/courses/all.ts';
 import { encodingOf } from '../../sim-core/base/encoding.ts';
@@ -12,7 +12,7 @@ import { leaveCourse } from '../session/course.ts';
 import { onOwnHost } from './own-host.ts';
 
 export interface Packs {
-  /** The newest first, and only the newest copy of each course. */
+  /** Newest first, with only the newest copy of each course. */
   readonly opened: readonly Pack[];
   /** The last removal, while it can be undone. */
   readonly removal: Removal | null;
@@ -23,7 +23,7 @@ export interface Packs {
 interface Removal {
   readonly before: Files;
   readonly after: Files;
-  /** A copy of the course with more solutions remains. */
+  /** True if a copy of the course with more solutions remains. */
   readonly hasSolvedCopy: boolean;
 }
 
@@ -70,7 +70,7 @@ export function keepPack(pack: Pack, notices: readonly string[] = []): void {
   packs.setState({ removal: null, ignored: { id: pack.id, notices } });
 }
 
-/** Its visitor leaves it, too: else lessons would go on hiding what it hides. */
+/** Also leaves the course, so that its lessons stop hiding text and verdicts. */
 export function removePack(pack: Pack): void {
   leaveCourse(pack.id);
   packFiles.update((before) => {
@@ -93,7 +93,7 @@ export function undoRemoval(): void {
   packs.setState({ removal: null });
 }
 
-/** The packs that exist only in this tab, because storage is full or blocked. */
+/** Returns the packs that exist only in this tab, because storage is full or blocked. */
 export function unsavedPacks(): readonly Pack[] {
   return parseFiles(packFiles.getState().filter((file) => !packFiles.getSaved().includes(file)));
 }
@@ -103,7 +103,7 @@ export function packInLink(packed: string): Result<ReadPack> {
   return text.ok ? readPack(text.value) : text;
 }
 
-/** @param path from the page on: `courses/databases.json` */
+/** @param path relative to the page: `courses/databases.json` */
 export async function fetchPack(path: string): Promise<Result<ReadPack>> {
   const url = onOwnHost(path, document.baseURI);
   if (!url) return wrong(ELSEWHERE);
@@ -116,12 +116,12 @@ export async function fetchPack(path: string): Promise<Result<ReadPack>> {
     );
     return readPack(text.decode(bytes));
   } catch {
-    return wrong(`The pack at ${url.pathname} did not arrive: the connection may be lost.`);
+    return wrong(`The pack at ${url.pathname} could not be loaded. Check your connection.`);
   }
 }
 
 const ELSEWHERE =
-  'This page opens packs only from its own host. Download that one, and drop it onto the page.';
+  'This page opens packs only from its own host. Download the pack and drop it onto the page.';
 
 /** Counts the stored entries that this version cannot read. */
 export function countUnreadable(files: Files): number {

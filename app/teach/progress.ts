@@ -1,4 +1,4 @@
-/** What of a course has been answered, and which answers belong to it. */
+/** Course progress. Matches stored answers to the steps of a course. */
 import { CARDS } from '../../scenarios/cards.ts';
 import { CHALLENGES } from '../../scenarios/challenges/all.ts';
 import type { GivenAnswer } from '../../sim-core/teaching/answer.ts';
@@ -11,14 +11,14 @@ import {
   type Step,
 } from '../../sim-core/teaching/pack.ts';
 
-/** Where a step leads, and whether one has been there. */
+/** The lesson or challenge that a step links to. */
 export interface Way {
   readonly title: string;
-  /** Null: this Lightcone does not have it. */
+  /** Null if this version of Lightcone does not have the target. */
   readonly href: string | null;
-  /** In a few words, where it cannot be gone to. */
+  /** Short note to show if there is no link. */
   readonly instead: string;
-  /** What the lesson asks. */
+  /** The lesson's question. */
   readonly question: string;
 }
 
@@ -28,26 +28,31 @@ export function wayOf(step: Step): Way | null {
     const plain = { title: card?.title ?? step.challenge, question: '' };
     return card
       ? { ...plain, href: linkOfChallenge(step), instead: '' }
-      : { ...plain, href: null, instead: 'not in this Lightcone' };
+      : { ...plain, href: null, instead: 'not in this version of Lightcone' };
   }
   if (!('lesson' in step)) return null;
   const card = CARDS.find(({ id }) => id === step.lesson);
   if (card) {
     return { title: card.title, href: linkOfStep(step), instead: '', question: card.question };
   }
-  return { title: step.lesson, href: null, instead: 'not in this Lightcone', question: '' };
+  return {
+    title: step.lesson,
+    href: null,
+    instead: 'not in this version of Lightcone',
+    question: '',
+  };
 }
 
 export function isAnswered(step: Step, pack: Pack, answers: readonly GivenAnswer[]): boolean {
   return answerTo(step, pack, answers) !== null;
 }
 
-/** Steps that ask something, and can be gone to. */
+/** Returns the steps that can be answered in this version. */
 export function askingSteps(pack: Pack): readonly Step[] {
   return pack.steps.filter((step) => 'question' in step || (wayOf(step)?.href ?? null) !== null);
 }
 
-/** Those to the steps of a course: what else a student has tried is not handed in. */
+/** Returns the answers to a course's steps. A student's other answers are not submitted. */
 export function answersIn(pack: Pack, answers: readonly GivenAnswer[]): readonly GivenAnswer[] {
   const theirs = new Set(pack.steps.map((step) => answerTo(step, pack, answers)));
   return answers.filter((answer) => theirs.has(answer));

@@ -65,7 +65,7 @@ export function restoreAnswers({ name, answers }: HandedIn, grade: PointsGrader)
   return { added, graded: gradeAll(), undo };
 }
 
-/** Whether the question has another stored answer, apart from points and `often`. */
+/** True if the question has a different stored answer, ignoring points and `often`. */
 export function hasConflict(stored: Answers, answer: GivenAnswer): boolean {
   const other = findAnswer(stored, answer);
   const content = (one: GivenAnswer) => canonical({ ...one, points: undefined, often: undefined });
@@ -75,7 +75,7 @@ export function hasConflict(stored: Answers, answer: GivenAnswer): boolean {
 function addAnswer(stored: Answers, answer: GivenAnswer): Answers {
   const other = findAnswer(stored, answer);
   if (!other) return [...stored, answer];
-  // The same prediction may have gained its guess of how often on another device.
+  // The same prediction may have gained a rate guess on another device.
   const isCompleted = 'often' in answer && !('often' in other) && !hasConflict(stored, answer);
   return isCompleted ? stored.with(stored.indexOf(other), answer) : stored;
 }

@@ -1,10 +1,10 @@
 /**
- * What a link leads to begins at its top. Browsers do so for pages, and not within one; where a
- * visitor goes Back, they know where that was.
+ * Scroll reset. Following a link scrolls to the top, which browsers do not do for hash navigation.
+ * After Back, the browser restores the previous position.
  */
 import type { MouseEvent } from 'react';
 
-/** At first: the visitor comes from another place. */
+/** True initially, because the user arrives from another route. */
 let isNew = true;
 
 export function goTo(hash: string): void {

@@ -1,27 +1,30 @@
-/** Begins the worker. It is small, because the page's first script has it. */
+/**
+ * Worker startup. This file is small because it is part of the page's first script. The worker can
+ * then simulate the linked run while the page is still loading.
+ */
 
 let begun: Worker | null = null;
 
-/** A sandbox may leave the page without an origin: then it may not start its own worker. */
+/** True if a sandbox gives the page an opaque origin, which prevents it from starting a worker. */
 export function isForbidden(): boolean {
   return globalThis.origin === 'null';
 }
 
 /**
- * @param link whose run it will be asked for first, '' where that is not known. It is the worker's
- *   name: a message would wait until the page has been read.
+ * @param link the first run that the page will request, or '' if unknown. It is passed as the
+ *   worker's name, because a message would wait until the page has loaded.
  */
 export function begin(link: string): void {
   if (isForbidden()) return;
   const worker = makeWorker(link);
   begun = worker;
-  // Its error comes once. If the page is not there to hear it yet, it gets to try a new worker.
+  // The error event fires only once. If the page is not listening yet, it will try a new worker.
   worker.addEventListener('error', () => {
     if (begun === worker) begun = null;
   });
 }
 
-/** The one that was begun, and after that a new one each time. */
+/** Returns the worker that was started early, and a new worker on each later call. */
 export function nextWorker(): Worker {
   const worker = begun ?? makeWorker('');
   begun = null;

@@ -1,10 +1,10 @@
-/** What the worker answers about charts, and that it checks what it is asked. */
+/** Tests of the worker's responses about state machines, and of its validation. */
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../scenarios/all.ts';
 import { sampleRun, SAMPLE } from '../testing/sample-run.ts';
 import { tellCharts, tellSteps } from './charts.ts';
 
-it('answers with the chart of every part of every node', () => {
+it('returns the state machine of every part of every node', () => {
   const told = tellCharts(SCENARIOS, { ask: 'charts', id: 7, spec: SAMPLE });
   expect(told).toMatchObject({ tell: 'charts', id: 7 });
   const charts = told.tell === 'charts' ? told.charts : [];
@@ -18,7 +18,7 @@ it('answers with the chart of every part of every node', () => {
   expect(structuredClone(told)).toEqual(told);
 });
 
-it('answers with what the steps did that were asked for, in their order', () => {
+it('returns the transitions of the requested steps, in order', () => {
   const { trace } = sampleRun();
   const all = Array.from({ length: trace.length }, (_, event) => event);
   const events = all.filter((event) => trace.kind(event) === 'step').slice(2, 5);
@@ -27,7 +27,7 @@ it('answers with what the steps did that were asked for, in their order', () => 
   expect(structuredClone(told)).toEqual(told);
 });
 
-it('answers with a sentence where there is no such run', () => {
+it('returns an error if the run does not exist', () => {
   const spec = { ...SAMPLE, variant: 'none' };
   expect(tellCharts(SCENARIOS, { ask: 'charts', id: 1, spec })).toMatchObject({ tell: 'wrong' });
   const asked = { ask: 'steps', id: 1, spec, events: [1] } as const;

@@ -1,4 +1,7 @@
-/** Answers about the charts of a run: how they are made, and what one step of the run did. */
+/**
+ * State machine requests. The page gets machines as plain data: their structure, and the
+ * transitions that a selected step took.
+ */
 import type { Result } from '../../sim-core/base/result.ts';
 import { chartsOf, stepsTaken } from '../../sim-core/run/charts.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
@@ -22,7 +25,7 @@ export function tellSteps(scenarios: readonly Scenario[], { id, spec, events }: 
   return { tell: 'steps', id, steps: stepsTaken(built, complete, events) };
 }
 
-/** Checked as if it had come in a link, as every spec from the page is. */
+/** Validates the spec like one from a link. Every spec from the page is untrusted. */
 function prepare(scenarios: readonly Scenario[], spec: StepsAsk['spec']) {
   const parsed: Result<Parameters<typeof prepareRun>[1]> = parseSpec(spec);
   return parsed.ok ? prepareRun(scenarios, parsed.value) : parsed;

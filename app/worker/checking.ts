@@ -1,4 +1,4 @@
-/** A scenario's expectations over seeds, seed by seed, so that the page can show how far it is. */
+/** Check requests. Checks a scenario's expectations in batches of seeds and reports progress. */
 import { withFootings } from '../../sim-core/run/footings.ts';
 import { findScenario } from '../../sim-core/run/prepare.ts';
 import { listed } from '../../sim-core/run/resolve.ts';
@@ -10,7 +10,7 @@ import type { Ask, Tell } from './messages.ts';
 type CheckAsk = Extract<Ask, { ask: 'check' }>;
 type Without<T> = T extends unknown ? Omit<T, 'id'> : never;
 
-/** Pieces between two of which other questions get their turn. */
+/** Batch size. Other requests are served between batches. */
 const SEEDS_AT_ONCE = 20;
 const MOST_SEEDS = 10_000;
 
@@ -45,17 +45,17 @@ interface ToCheck {
   readonly variants: readonly string[];
 }
 
-/** What is meant, or a sentence. */
+/** Resolves the request to a scenario and its variants, or returns an error message. */
 function toCheck(scenarios: readonly Scenario[], asked: CheckAsk): ToCheck | string {
   const scenario = findScenario(asked.scenario, scenarios);
   if (!scenario.ok) return scenario.error;
   const { variant, seeds } = asked;
   if (!Number.isInteger(seeds) || seeds < 1 || seeds > MOST_SEEDS) {
-    return `The number of seeds should be a whole number from 1 to ${MOST_SEEDS}.`;
+    return `The number of seeds must be an integer from 1 to ${MOST_SEEDS}.`;
   }
   const known = scenario.value.lesson.variants.map(({ id }) => id);
   if (variant !== undefined && !known.includes(variant)) {
-    return `${asked.scenario} has no variant “${variant}”; its variants are ${listed(known)}.`;
+    return `${asked.scenario} has no variant “${variant}”. Its variants are ${listed(known)}.`;
   }
   return { scenario: scenario.value, variants: variant === undefined ? known : [variant] };
 }

@@ -1,4 +1,4 @@
-/** The worker's answer about a link to a corrected run. Its seed search runs piece by piece. */
+/** Correction requests. Explains a link to a corrected run, and searches for a seed in chunks. */
 import { explainInPieces } from '../../sim-core/run/explain-correction.ts';
 import { prepareRun } from '../../sim-core/run/prepare.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';

@@ -1,4 +1,6 @@
-/** Other orders and other luck of a run, in pieces: each tells what is known so far. */
+/**
+ * Race and probability analysis of a run. Runs in chunks, each of which reports the results so far.
+ */
 import { canonical, type Loose } from '../../sim-core/base/json.ts';
 import { chanceAlong } from '../../sim-core/explore/chance.ts';
 import { turnRaces } from '../../sim-core/explore/races.ts';
@@ -26,7 +28,7 @@ export function* exploreInPieces(
   for (const report of reportsOf(chances.value)) yield { tell: 'chances', id, report };
 }
 
-/** A worker of a crew is asked about one spec, hand after hand: its charts are built once. */
+/** A pool worker gets many seed batches for one spec, so it builds the state machines only once. */
 export function tellEndings(
   scenarios: readonly Scenario[],
   { id, spec, claim, seeds }: Extract<Ask, { ask: 'endings' }>,
@@ -44,7 +46,7 @@ export function tellEndings(
 
 let last: { readonly about: string; readonly endings: ReturnType<typeof endingsOf> } | null = null;
 
-/** In milliseconds: between two pieces other questions get their turn. */
+/** Chunk duration in milliseconds. Other requests are served between chunks. */
 const PIECE = 200;
 
 function* reportsOf<Report>(work: Stepwise<Report>): Generator<Report> {

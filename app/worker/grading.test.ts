@@ -1,4 +1,4 @@
-/** What the page hears of an attempt at a challenge. */
+/** Tests of the worker's responses to challenge attempts. */
 import { expect, it } from 'vitest';
 import { ok } from '../../sim-core/base/result.ts';
 import { notYet } from '../../sim-core/teaching/grade.ts';
@@ -14,7 +14,7 @@ const SPEC = {
   interventions: [],
 };
 
-it('grades what was handed in', async () => {
+it('grades a submitted attempt', async () => {
   const link = '#/store/last-seat?variant=look-think-update&seed=1';
   const attempt = { challenge: 'make/lost-booking', link };
   expect(await tellGrade({ ask: 'grade', id: 7, attempt })).toMatchObject({
@@ -24,13 +24,13 @@ it('grades what was handed in', async () => {
   });
 });
 
-it('tells in a sentence what is wrong with what fits no challenge', async () => {
+it('returns an error for an unknown challenge', async () => {
   const told = await tellGrade({ ask: 'grade', id: 7, attempt: { challenge: 'mine', tiles: [] } });
   expect(told).toMatchObject({ tell: 'wrong', id: 7 });
   expect(told.error).toMatch(/^There is no challenge “mine”/);
 });
 
-it('shows a run whose scenario is no lesson, and can tell more of it', async () => {
+it('shows a run that is not from a lesson and serves requests about it', async () => {
   const lesson = { ...putVersusUpdate.lesson, id: SPEC.scenario, title: 'Mine' };
   const shownBy = { scenario: { ...putVersusUpdate, lesson }, spec: SPEC };
   const told = toldGrade(7, ok(notYet('It went wrong.', 'Why?', shownBy)));
@@ -45,7 +45,7 @@ it('shows a run whose scenario is no lesson, and can tell more of it', async () 
   expect(charts).toMatchObject({ tell: 'charts', id: 8 });
 });
 
-it('leaves a lesson as it is, whatever run of it was shown', async () => {
+it('does not replace a lesson with the scenario of a graded run', async () => {
   const spec = { ...SPEC, scenario: putVersusUpdate.lesson.id };
   const shownBy = { scenario: { ...putVersusUpdate }, spec };
   expect(toldGrade(7, ok(notYet('It went wrong.', 'Why?', shownBy))).tell).toBe('grade');

@@ -1,6 +1,6 @@
 /**
- * Grades attempts at challenges. What grades is fetched with the first; the run that shows what is
- * wrong with an attempt goes to the page as any other, though its scenario is no lesson.
+ * Challenge grading. The graders are loaded on first use. A run that shows why an attempt is wrong
+ * is sent to the page like any other, although its scenario may not be a lesson.
  */
 import { scenariosAround } from '../../scenarios/load.ts';
 import { LOADERS } from '../../scenarios/loaders.ts';
@@ -12,7 +12,7 @@ import { showRun } from './shown-run.ts';
 
 type GradeAsk = Extract<Ask, { ask: 'grade' }>;
 
-/** Of the newest run that shows what is wrong; null where that is a lesson's. */
+/** Scenario of the latest such run, or null if it is a lesson. */
 let shown: Scenario | null = null;
 
 export async function tellGrade({ id, attempt }: GradeAsk): Promise<Tell> {
@@ -28,7 +28,7 @@ export function toldGrade(id: number, graded: Result<Graded>): Tell {
   return { tell: 'grade', id, grade: { ...grade, shownBy: run.value } };
 }
 
-/** The scenarios among which this one is to be looked for: also that of a run that was shown. */
+/** Returns the scenarios to search for this id, including that of the latest graded run. */
 export async function scenariosFor(id: string): Promise<readonly Scenario[]> {
   return shown?.lesson.id === id ? [shown] : scenariosAround(id);
 }

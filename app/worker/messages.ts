@@ -1,4 +1,4 @@
-/** What the page and the worker say to each other. Everything in it is plain data. */
+/** Messages between the page and the worker. All of them are plain data. */
 import type { Recording } from '../../sim-core/exchange/recording/recording.ts';
 import type { TraceData } from '../../sim-core/trace/columns.ts';
 import type { Measured } from '../../sim-core/checkers/measure.ts';
@@ -25,33 +25,35 @@ export type Ask =
       readonly ask: 'run';
       readonly id: number;
       readonly spec: RunSpec;
-      /** The lesson's question, and its answer in this run, are wanted too. */
+      /** True to also return the lesson's question and its answer for this run. */
       readonly asks?: boolean;
     }
-  /** How the runs of these seeds end, in the words of the lesson's question. */
+  /** The outcome of each seed's run, as an answer to the lesson's question. */
   | SeedsAsk<'often'>
-  /** In how many of them each claim is violated. */
+  /** The number of runs that violate each claim. */
   | SeedsAsk<'tally'>
-  /** How one claim ends in each of them. */
+  /** The outcome of one claim in each run. */
   | (SeedsAsk<'endings'> & { readonly claim: string })
-  /** Which pairs of deliveries decide a verdict. Answered again and again, until it is over. */
+  /**
+   * The pairs of deliveries that decide a verdict. The worker responds repeatedly until it is done.
+   */
   | ExploreAsk<'races'>
-  /** The chance that a claim is violated, along the run. Likewise. */
+  /** The probability of a violation along the run. The worker also responds repeatedly. */
   | (ExploreAsk<'chances'> & { readonly claim: string })
   | {
       readonly ask: 'check';
       readonly id: number;
       readonly scenario: string;
-      /** Left out: every variant. */
+      /** Omit to check every variant. */
       readonly variant?: string;
-      /** Seeds 1 .. seeds. */
+      /** Checks seeds 1 to `seeds`. */
       readonly seeds: number;
     }
-  /** The charts of every node, as data. */
+  /** The state machines of every node, as data. */
   | { readonly ask: 'charts'; readonly id: number; readonly spec: RunSpec }
-  /** What the *nevers* of its variant stand on. */
+  /** The coverage of the variant's safety claims. */
   | { readonly ask: 'footings'; readonly id: number; readonly spec: RunSpec }
-  /** Which transitions these steps of this run took. */
+  /** The transitions that these steps took. */
   | {
       readonly ask: 'steps';
       readonly id: number;
@@ -60,13 +62,13 @@ export type Ask =
     }
   /** The corrections that changed the run of this link, and a seed that shows the bug. */
   | ({ readonly ask: 'correction'; readonly id: number } & ParsedLink)
-  /** The recording in a file. */
+  /** Parses a recording file. */
   | { readonly ask: 'recording'; readonly id: number; readonly file: Blob }
-  /** Whether this solves its challenge. */
+  /** Grades an attempt at a challenge. */
   | { readonly ask: 'grade'; readonly id: number; readonly attempt: ChallengeAnswer }
-  /** A search, which is answered piece by piece. It is asked of a worker of its own. */
+  /** A search, which responds in chunks. It runs in a dedicated worker. */
   | { readonly ask: 'search'; readonly id: number; readonly search: SearchAsk }
-  /** No answer to this question is wanted any more. */
+  /** Cancels the request with this id. */
   | { readonly ask: 'stop'; readonly id: number };
 
 interface SeedsAsk<Kind> {
@@ -80,7 +82,7 @@ interface ExploreAsk<Kind> {
   readonly ask: Kind;
   readonly id: number;
   readonly spec: RunSpec;
-  /** About how many events its runs may have in all. */
+  /** Approximate limit on the total number of events in all runs. */
   readonly most: number;
 }
 
@@ -109,41 +111,44 @@ export type Tell =
       readonly found: Found;
       readonly isOver: boolean;
     }
-  /** A sentence for the visitor: what was asked for cannot be done. */
+  /** An error message for the user. The request is invalid or cannot be served. */
   | { readonly tell: 'wrong'; readonly id: number; readonly error: string }
-  /** A broken invariant, which is a bug of ours; or charts that could not be fetched. */
+  /** An internal error: a broken invariant, or a protocol module that failed to load. */
   | { readonly tell: 'broken'; readonly id: number; readonly error: string };
 
-/** A run as the page shows it. */
+/** A run with everything that the page needs to display it. */
 export interface ShownRun {
-  /** Its texts come with its first run: the page has only a card of it. */
+  /** The full lesson. Before the first run, the page has only its card. */
   readonly lesson: Lesson;
   readonly spec: RunSpec;
   readonly fingerprint: string;
   readonly verdicts: readonly Verdict[];
   readonly measured: readonly Measured[];
   readonly trace: TraceData;
-  /** Folders of protocols in which its rules are written. */
+  /** Protocol folders that contain the run's rules. */
   readonly protocols: readonly string[];
-  /** Datagrams, or connections: which edits a message can have depends on it. */
+  /** Datagrams or connections. Determines which edits a message allows. */
   readonly links: LinkKind;
-  /** The story: each beat's event in this run, or -1 where it did not come to that. */
+  /** Each story beat with its event in this run, or -1 if it did not occur. */
   readonly beats: readonly BeatFound[];
-  /** Whether it solves the lesson's challenge. */
+  /** True if the run solves the lesson's challenge. */
   readonly solved: boolean;
-  /** Sentences about interventions that found nothing. */
+  /** Messages about interventions that matched nothing. */
   readonly notApplied: readonly string[];
   /** Notices about edits of a released link that were skipped. Omitted if there are none. */
   readonly skipped?: readonly string[];
-  /** What to ask before the end is shown; null where it was not wanted, or there is no moment. */
+  /**
+   * The question to ask before the end is shown. Null if not requested or if the run has no point
+   * to ask it.
+   */
   readonly question: PosedQuestion | null;
 }
 
-/** What came of an attempt at a challenge. */
+/** Result of an attempt at a challenge. */
 export interface Grade extends Omit<Graded, 'shownBy'> {
   /**
-   * The shortest run that is known to show what is wrong with it. The worker can tell more of it,
-   * as of the runs of lessons, until it has graded another attempt; no link leads to it.
+   * The shortest known run that shows why the attempt is wrong. It has no link. The worker serves
+   * requests about it until it grades another attempt.
    */
   readonly shownBy: ShownRun | null;
 }

@@ -1,14 +1,14 @@
-/** Long work, cut by the clock into pieces after which there is something new to tell. */
+/** Time slicing. Splits long work into chunks so that the worker can report progress. */
 
-/** Often enough for a number that is seen to grow, and seldom enough to cost nothing. */
+/** Short enough for smooth progress updates, and long enough that they cost almost nothing. */
 const MILLISECONDS = 100;
 
-/** Between two looks at the clock. */
+/** Number of states to search between two clock reads. */
 export const STATES_AT_ONCE = 100;
 
 /**
- * Yields after each piece, the last one too.
- * @param advance does a little, and says whether there is more to do
+ * Yields after each chunk, including the last.
+ * @param advance does a small amount of work and returns true if there is more
  */
 export function* inPieces(advance: () => boolean): Generator<void> {
   for (let goesOn = true; goesOn;) {

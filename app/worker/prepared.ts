@@ -1,6 +1,6 @@
 /**
- * The run that the page's address leads to, made while the page itself is still being read. It is
- * the same run that the page will ask for, or it is not used.
+ * Run prefetch. Simulates the run in the page's URL while the page is still loading. The result is
+ * used only if the page requests exactly that run.
  */
 import { scenariosAround } from '../../scenarios/load.ts';
 import { canonical, type Loose } from '../../sim-core/base/json.ts';
@@ -19,7 +19,7 @@ interface Prepared {
   readonly run: Result<ShownRun>;
 }
 
-/** What is wrong with the link is told when the page asks. */
+/** Ignores an invalid link. The error is reported when the page requests the run. */
 export async function prepare(link: string): Promise<void> {
   const parsed = parseLink(link);
   if (!parsed.ok) return;
@@ -36,8 +36,8 @@ export async function prepare(link: string): Promise<void> {
 }
 
 /**
- * Handed over once: what is in it goes to the page. Where its question is not wanted it is the same
- * run, unless the question wants it otherwise than usual.
+ * Returns the prefetched run at most once, because its buffers are transferred to the page. A
+ * request without the question can use it too, unless the question changed the spec.
  */
 export function takePrepared(spec: RunSpec, asks: boolean): Result<ShownRun> | null {
   const text = textOf(spec);

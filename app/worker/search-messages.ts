@@ -1,6 +1,6 @@
 /**
- * What the page asks of a worker that searches, and what it is told. An answer comes in pieces:
- * each has the fields that have changed.
+ * Requests and responses of a search worker. Results arrive in chunks, each with only the changed
+ * fields.
  */
 import type { ClaimWords } from '../../sim-core/checkers/claim.ts';
 import type { Shortest } from '../../sim-core/explore/shortest.ts';
@@ -13,28 +13,28 @@ import type { Budgets } from '../../sim-core/run/budgets.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 import type { ShownRun } from './messages.ts';
 
-/** Each is asked about a run's spec. */
+/** Search kinds. Every request also has a run spec. */
 export interface Searches {
-  /** The fewest steps that violate this claim, as the run does. */
+  /** A minimal counterexample for a claim that the run violates. */
   readonly shortest: {
-    /** `isThorough`: the search for a shorter run ends only where memory does. */
+    /** With `isThorough`, only the memory limit ends the search for a shorter run. */
     readonly asked: { readonly claim: string; readonly isThorough: boolean };
-    /** `short` comes when shrinking is over, and again if the search finds a shorter one. */
+    /** `short` is sent when shrinking ends, and again if the search finds a shorter run. */
     readonly found: { readonly report: Shortest; readonly short: ShortRun };
   };
-  /** The first seed up to this one that violates the claim. */
+  /** The first seed up to `seeds` that violates the claim. */
   readonly failure: {
     readonly asked: { readonly claim: string; readonly seeds: number };
     readonly found: { readonly tried: number; readonly seed: number };
   };
-  /** What would be searched of each variant of its lesson. */
+  /** The model that would be checked for each variant of the lesson. */
   readonly configurations: {
     readonly asked: object;
     readonly found: { readonly configurations: readonly Configuration[] };
   };
-  /** The states of its variant. */
+  /** Model checking of the variant. */
   readonly states: { readonly asked: { readonly options: SearchOptions }; readonly found: States };
-  /** What the runs of its variant see, with the seeds from 1 to this one. */
+  /** State coverage of the variant's runs with seeds 1 to `seeds`. */
   readonly coverage: {
     readonly asked: { readonly seeds: number };
     readonly found: { readonly report: CoverageReport };
@@ -48,46 +48,49 @@ export type SearchAsk<Kind extends keyof Searches = keyof Searches> = {
 export type Found<Kind extends keyof Searches = keyof Searches> = Partial<Searches[Kind]['found']>;
 
 /**
- * Bytes for the states of one search, unless the visitor gives it more. A phone ends a tab of a few
- * hundred megabytes, and a table that grows is there twice for a moment.
+ * Default memory limit of one search, in bytes. Phones kill a tab at a few hundred megabytes, and a
+ * growing table briefly exists twice.
  */
 export const BYTES_IN_A_TAB = 128 * 1024 * 1024;
 
-/** A run that goes by steps, and violates a claim. */
+/** A counterexample: a run defined by steps that violates a claim. */
 export interface ShortRun {
   readonly claim: string;
   readonly run: ShownRun;
   readonly steps: readonly { readonly event: number; readonly sentence: string }[];
-  /** The event before which they end: some runs go on by themselves. */
+  /** The first event after the steps. Some runs continue by themselves. */
   readonly until: number;
-  /** The text of a test file that holds it. */
+  /** Source of a test file that reproduces the run. */
   readonly test: string;
 }
 
 export interface Configuration {
   readonly variant: string;
-  /** False: it has no smallest one, and this is what the lesson builds. */
+  /** False if the variant has no minimal model, so that the lesson's own cluster is used. */
   readonly isSmallest: boolean;
   readonly nodes: readonly string[];
   readonly budgets: Budgets;
-  /** What never happens in it, whatever the budgets; and what only if nothing else can. */
+  /**
+   * Inputs that are disabled, whatever the budgets. `patient` ones occur only when all else is
+   * idle.
+   */
   readonly endless: readonly string[];
   readonly patient: readonly string[];
-  /** Whether it has faults of its own. */
+  /** True if the model has scripted faults. */
   readonly hasScript: boolean;
   /** The claims that are not safety properties of this variant. */
   readonly observations: readonly string[];
-  /** By claim, a sentence: why the lesson does not rest its *never* on these states. */
+  /** For each claim, the reason why the lesson does not rely on this model for it. */
   readonly doubts: { readonly [claim: string]: string };
-  /** By claim, a sentence: why no smallest configuration judges it. */
+  /** For each claim, the reason why no minimal model checks it. */
   readonly leftOut: { readonly [claim: string]: string };
   readonly claims: readonly Pick<ClaimWords, 'name' | 'kind'>[];
 }
 
 interface States {
   readonly report: SearchReport;
-  /** Since the search began, by the worker's clock. */
+  /** Time since the search started, by the worker's clock. */
   readonly milliseconds: number;
-  /** One for each claim that has been found violated. */
+  /** One counterexample for each violated claim. */
   readonly violations: readonly ShortRun[];
 }

@@ -1,6 +1,6 @@
 /**
- * Searches, in pieces between which the page is told how far they are. Each has a worker to itself,
- * and so need not let other questions pass. This file is fetched with the first.
+ * Searches that run in chunks and report progress between them. Each search has a dedicated worker,
+ * so it does not yield to other requests. This file is loaded on first use.
  */
 import { assert, unreachable } from '../../sim-core/base/assert.ts';
 import { testText } from '../../sim-core/explore/as-test.ts';
@@ -26,7 +26,7 @@ import { BYTES_IN_A_TAB } from './search-messages.ts';
 import type { Configuration, Found, SearchAsk, ShortRun } from './search-messages.ts';
 import { showRun } from './shown-run.ts';
 
-/** What has been found, piece by piece; in the end a sentence, if it cannot be done. */
+/** Yields partial results, and returns an error message if the search is impossible. */
 type Pieces<Kind extends SearchAsk['for']> = Generator<Found<Kind>, string | void>;
 
 export function* searchInPieces(
@@ -149,7 +149,7 @@ function* coveragePieces(
 
 function shortRun(scenario: Scenario, spec: RunSpec, claim: string): ShortRun {
   const run = showRun([scenario], spec);
-  assert(run.ok, 'the steps that were found can be run');
+  assert(run.ok, 'the steps of a counterexample must be runnable');
   const trace = openTrace(run.value.trace);
   const length = stepsOf(spec)?.steps.length ?? 0;
   const told = stepsTold(trace, length + 1);

@@ -1,4 +1,7 @@
-/** Makes the run that a page shows: recorded, judged, and with its story found in it. */
+/**
+ * Simulation of the run that the page displays. Records it, checks its claims and locates its story
+ * beats.
+ */
 import { ok, type Result } from '../../sim-core/base/result.ts';
 import { assert } from '../../sim-core/base/assert.ts';
 import { frozen, frozenEvents } from '../../sim-core/kernel/frozen.ts';
@@ -22,7 +25,7 @@ import type { TraceData } from '../../sim-core/trace/columns.ts';
 import { openTrace } from '../../sim-core/trace/trace.ts';
 import type { BeatFound, ShownRun } from './messages.ts';
 
-/** A script on the page may ask for anything: it is checked as if it had come in a link. */
+/** Validates the spec like one from a link, because a script on the page can request anything. */
 export function showRun(
   scenarios: readonly Scenario[],
   asked: RunSpec,
@@ -47,12 +50,12 @@ export function showRun(
   };
   const result = runBuilt(built, spec, {
     record: true,
-    // While we develop, who writes into what is shared finds out where.
+    // In development, shared data is frozen so that a write to it throws at its source.
     ...(import.meta.env.DEV
       ? { stepper: frozen(standardStepper()), recorder: frozenEvents(watcher) }
       : { recorder: watcher }),
   });
-  assert(result.trace !== null, 'a recorded run has a trace');
+  assert(result.trace !== null, 'a recorded run must have a trace');
   const trace = { ...result.trace, ...(scenario.family && { guide: scenario.family.guide }) };
   const found = watch.found(result.verdicts);
   const { verdicts, measured } = result;
@@ -78,7 +81,7 @@ export function showRun(
   });
 }
 
-/** Not of a run that was changed by hand, or by a text that was typed. */
+/** Returns the lesson's question, unless the run has edits or a text parameter. */
 function questionIn(
   scenarios: readonly Scenario[],
   { scenario: id, interventions, parameters }: LooseSpec,
@@ -88,7 +91,9 @@ function questionIn(
   return scenarios.find(({ lesson }) => lesson.id === id)?.question;
 }
 
-/** A lesson's story is about runs with its script. That of a run by steps is these steps. */
+/**
+ * A lesson's story applies only to its script. A run defined by steps uses the steps as its story.
+ */
 function stepsAsBeats(trace: TraceData, spec: RunSpec): BeatFound[] | null {
   const steps = stepsOf(spec)?.steps;
   if (!steps) return null;

@@ -1,6 +1,6 @@
 /**
- * Where runs are made, beside the page and never on it. Questions wait in a queue; between two
- * pieces of work the worker hears what it was told meanwhile, so that a question can be taken back.
+ * Simulation worker. All runs are simulated here, off the main thread. Requests wait in a queue.
+ * The worker reads new messages between chunks of work, so a request can be cancelled.
  */
 import { unreachable } from '../../sim-core/base/assert.ts';
 import { outcomesOf } from '../../sim-core/explore/often.ts';
@@ -18,24 +18,24 @@ import { scenariosFor, tellGrade } from './grading.ts';
 import { prepare, takePrepared } from './prepared.ts';
 import { showRun } from './shown-run.ts';
 
-/** The global object of a worker; the page's types do not know it. */
+/** The worker's global scope, which the DOM types do not declare. */
 interface WorkerScope {
-  /** The link whose run will be asked for first, or ''. */
+  /** Link of the first run that the page will request, or ''. */
   readonly name: string;
   postMessage(tell: Tell, transfer: readonly ArrayBufferLike[]): void;
   addEventListener(type: 'message', listener: (event: { readonly data: Ask }) => void): void;
 }
 
-/** What was asked, done piece by piece; the last piece is the answer. */
+/** The work for one request, in chunks. The last chunk yields the final response. */
 type Work = Iterator<Tell>;
 
 const scope = globalThis as unknown as WorkerScope;
 const queue = new Map<number, Work>();
-/** Questions whose scenarios are still being loaded. */
+/** Requests whose scenarios are still loading. */
 const loading = new Set<number>();
 const turn = new MessageChannel();
 
-// What cannot be loaded is told when it is asked for.
+// A load failure is reported when the page requests the run.
 if (scope.name !== '') prepare(scope.name).catch(() => undefined);
 
 scope.addEventListener('message', ({ data }) => {
@@ -48,7 +48,7 @@ scope.addEventListener('message', ({ data }) => {
   void begin(data);
 });
 
-/** What is asked about a scenario. */
+/** A request about a scenario. */
 type Question = Exclude<Ask, { ask: 'stop' | 'recording' | 'grade' | 'search' }>;
 
 async function begin(asked: Exclude<Ask, { ask: 'stop' }>): Promise<void> {
@@ -61,7 +61,7 @@ async function begin(asked: Exclude<Ask, { ask: 'stop' }>): Promise<void> {
       return;
     }
     const work = await loaded(asked);
-    // Meanwhile it may have been taken back.
+    // The request may have been cancelled while loading.
     if (!loading.has(id)) return;
     queue.set(id, work);
     if (queue.size === 1) nextTurn();
@@ -72,20 +72,20 @@ async function begin(asked: Exclude<Ask, { ask: 'stop' }>): Promise<void> {
   }
 }
 
-/** With all that it needs. */
+/** Loads the modules that a request needs and returns its work. */
 async function loaded(asked: Question | Extract<Ask, { ask: 'search' }>): Promise<Work> {
   if (asked.ask === 'search') {
     const { searchInPieces } = await import('./searching.ts');
     return searchInPieces(await scenariosFor(asked.search.spec.scenario), asked);
   }
   const wanted = asked.ask === 'check' ? asked.scenario : asked.spec.scenario;
-  // A script on the page may name anything.
+  // A script on the page can send a value of any type.
   return workOf(asked, await scenariosFor(String(wanted)));
 }
 
 type RecordingAsk = Extract<Ask, { ask: 'recording' }>;
 
-/** What reads recordings is fetched with the first. */
+/** The recording parser is loaded on first use. */
 async function read({ id, file }: RecordingAsk): Promise<void> {
   const { readRecording } = await import('../../sim-core/exchange/recording/read.ts');
   const recording = readRecording(await file.text());
@@ -128,7 +128,7 @@ function workOf(asked: Question, scenarios: readonly Scenario[]): Work {
 turn.port1.onmessage = () => {
   const next = queue.entries().next().value;
   if (!next) return;
-  // A question that was served goes to the end of the queue: a long check lets short runs pass.
+  // Round-robin scheduling, so that a long check does not block short runs.
   const [id, work] = next;
   queue.delete(id);
   if (servePiece(id, work)) queue.set(id, work);
@@ -139,7 +139,7 @@ function nextTurn(): void {
   turn.port2.postMessage(null);
 }
 
-/** Whether there is more to do. */
+/** Runs one chunk. Returns true if there is more work. */
 function servePiece(id: number, work: Work): boolean {
   try {
     const piece = work.next();

@@ -12,6 +12,8 @@ import { STANDING_STILL, type Fault } from '../network/faults.ts';
 import { describeMessage } from '../network/interventions.ts';
 import type { Between } from '../network/rules.ts';
 import type { DrawnWall, Wall } from '../network/walls.ts';
+import type { PlainWords } from '../trace/guide.ts';
+import { displayTimer } from '../trace/plain-words.ts';
 import { describePattern, nodeWords } from './pattern-words.ts';
 import { listed } from './resolve.ts';
 import { describeRule, rangeWords, ratioWords } from './rule-words.ts';
@@ -41,7 +43,7 @@ export function describeFault(fault: Fault): string {
 }
 
 /** "drop put 1 from A to server", "S1 crashes at 400 ms" */
-export function describeIntervention(one: Intervention): string {
+export function describeIntervention(one: Intervention, words?: PlainWords): string {
   switch (one.do) {
     case 'drop':
     case 'duplicate':
@@ -55,9 +57,9 @@ export function describeIntervention(one: Intervention): string {
     case 'loseReplies':
       return `drop every reply${one.to === undefined ? '' : ` to ${one.to}`} ${stretch(one)}`;
     case 'hurry':
-      return `${describeTimer(one)} fires at ${timeWords(one.at)}`;
+      return `${describeTimer(one, words)} fires at ${timeWords(one.at)}`;
     case 'collide':
-      return `${one.timers.map(describeTimer).join(' and ')} fire at the same time`;
+      return `${one.timers.map((timer) => describeTimer(timer, words)).join(' and ')} fire at the same time`;
     case 'swarm':
       return swarmWords(one);
     case 'steps':
@@ -89,8 +91,8 @@ export function describeScripted(scripted: ScriptedFault): string {
 /**
  * "S2’s electionTimeout", followed by a number if it is not the first time that the timer was set.
  */
-export function describeTimer({ node, timer, n }: TimerName): string {
-  return `${nodeWords(node)}’s ${timer}${n === 0 ? '' : ` ${n + 1}`}`;
+export function describeTimer({ node, timer, n }: TimerName, words?: PlainWords): string {
+  return `${nodeWords(node)}’s ${displayTimer(timer, words)}${n === 0 ? '' : ` ${n + 1}`}`;
 }
 
 /** Capitalises a description, unless it begins with a node name. */

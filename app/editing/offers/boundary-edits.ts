@@ -1,4 +1,4 @@
-/** Crashes in the middle of a step, and whenever something happens: where an event says so. */
+/** Crashes triggered by an event, either in the middle of a step or whenever a pattern matches. */
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Intervention } from '../../../sim-core/run/spec.ts';
 import type { EventKind } from '../../../sim-core/trace/event.ts';
@@ -8,16 +8,16 @@ import type { EditPlace } from './place.ts';
 
 type Effect = Extract<Intervention, { readonly do: 'crashAfter' }>['crashAfter']['effect'];
 
-/** Events of which there is exactly one for each effect of a kind, and how that is called. */
+/** Event kinds that correspond one to one to an effect, with a description for the menu. */
 const EFFECTS: Partial<Record<EventKind, { readonly effect: Effect; readonly words: string }>> = {
   persist: { effect: 'persist', words: 'this write' },
   begin: { effect: 'begin', words: 'this call begins' },
-  call: { effect: 'call', words: 'this is handed over' },
+  call: { effect: 'call', words: 'this internal call' },
   timerSet: { effect: 'setTimer', words: 'this timer is set' },
   open: { effect: 'open', words: 'this opens' },
 };
 
-/** Kinds that come again in a changed run, and so can be waited for. */
+/** Event kinds that recur in an edited run and can therefore trigger a fault. */
 const AWAITED: ReadonlySet<EventKind> = new Set<EventKind>([
   ...(['send', 'deliver', 'step', 'timerFired', 'begin', 'end', 'fact'] as const),
 ]);
@@ -27,7 +27,9 @@ export function boundaryEdits({ run: { trace }, event }: EditPlace, node: NodeId
   return [...afterEffect(trace, event, node), ...whenever(trace, event, node)];
 }
 
-/** The process dies just after this effect: what its step would have done next is never done. */
+/**
+ * Crashes the process just after this effect. The remaining effects of the step are not executed.
+ */
 function afterEffect(trace: Trace, event: number, node: NodeId): readonly Edit[] {
   const { kind, part } = trace.event(event);
   const known = EFFECTS[kind];
@@ -39,7 +41,7 @@ function afterEffect(trace: Trace, event: number, node: NodeId): readonly Edit[]
   return [edit('crashAfter', `Crash just after ${known.words}`, { do: 'crashAfter', crashAfter })];
 }
 
-/** Wherever in time it falls, the how-manieth it is. */
+/** Crashes the node at the nth occurrence of this event, whatever its time. */
 function whenever(trace: Trace, event: number, node: NodeId): readonly Edit[] {
   const { kind, type, peer, why } = trace.event(event);
   if (!AWAITED.has(kind)) return [];
@@ -59,7 +61,7 @@ function whenever(trace: Trace, event: number, node: NodeId): readonly Edit[] {
   };
   const pattern = { ...said, ...(nth === 1 ? {} : { nth }) };
   return [
-    edit('when', 'Crash whenever it comes to this', {
+    edit('when', 'Crash whenever this happens', {
       do: 'when',
       when: pattern,
       fault: { type: 'crash', node },

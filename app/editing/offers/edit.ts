@@ -1,32 +1,34 @@
-/** An edit that a viewer can make to a run: its name, and the interventions that it makes. */
+/** Edits that the user can make to a run. Each has a label and a list of interventions. */
 import type { Micros } from '../../../sim-core/base/time.ts';
 import type { Fault, Intervention } from '../../../sim-core/run/spec.ts';
 import { capital, describeIntervention } from '../../../sim-core/run/words.ts';
 
 export interface Edit {
-  /** What kind of edit, for keys and tools: `drop`, `crash`. */
+  /** Kind of edit, used by shortcuts and tools: `drop`, `crash`. */
   readonly id: string;
-  /** Where it stands under what it is done to: "Delay by 10 ms". */
+  /** Label in a menu that already names the target: "Delay by 10 ms". */
   readonly short: string;
-  /** Alone: "Crash S1 at 12.4 ms". */
+  /** Standalone label: "Crash S1 at 12.4 ms". */
   readonly title: string;
   readonly make: readonly Intervention[];
 }
 
-/** Edits on one thing, in a menu under its name. */
+/** A named group of edits on one target, as shown in a menu. */
 export interface Offer {
   readonly about: 'message' | 'node' | 'link' | 'network';
   readonly name: string;
-  /** What is likeliest to be wanted first. */
+  /** Most common edits first. */
   readonly sections: readonly (readonly Edit[])[];
 }
 
-/** Of one intervention, said as the list will say it. */
+/**
+ * Creates an edit with one intervention. The title defaults to its text in the intervention list.
+ */
 export function edit(id: string, short: string, one: Intervention, title?: string): Edit {
   return { id, short, title: title ?? capital(describeIntervention(one)), make: [one] };
 }
 
-/** A fault at a moment. */
+/** Creates an edit that injects a fault at the given time. */
 export function faultEdit(short: string, at: Micros, fault: Fault, id: string = fault.type): Edit {
   return edit(id, short, { do: 'fault', at, fault });
 }

@@ -1,4 +1,4 @@
-/** What was done by hand, as a list: what joins it, what takes another's place, and in words. */
+/** Tests of adding, replacing and describing interventions. */
 import { expect, it } from 'vitest';
 import type { OpenRun } from '../../run/open-run.ts';
 import { dropAt, sampleRun } from '../../testing/sample-run.ts';
@@ -13,7 +13,7 @@ import { editAt } from './offers.ts';
 
 const { trace, spans } = sampleRun();
 
-it('names a message alike from its sending and its delivery', () => {
+it('gives a message the same name at its send and its delivery', () => {
   const { sent, until } = spans.journeys[0]!;
   expect(messageAt(trace, sent)).toEqual(messageAt(trace, until));
   const drop = dropAt(trace, sent);
@@ -22,7 +22,7 @@ it('names a message alike from its sending and its delivery', () => {
   expect(messageAt(trace, 0)).toBeNull();
 });
 
-it('does one thing to a message by hand, and the same thing once', () => {
+it('keeps one intervention per message and ignores a repeat', () => {
   const drop = dropAt(trace, spans.journeys[0]!.sent);
   const other = dropAt(trace, spans.journeys[1]!.sent);
   const once = withIntervention([other], drop);
@@ -33,7 +33,7 @@ it('does one thing to a message by hand, and the same thing once', () => {
   expect(withoutIntervention(once, { ...drop })).toEqual([other]);
 });
 
-it('keeps every other intervention in the list beside it, and each once', () => {
+it('keeps unrelated interventions, without duplicates', () => {
   const { sent } = spans.journeys[0]!;
   const drop = dropAt(trace, sent);
   const crash = { do: 'fault', at: 5000, fault: { type: 'crash', node: 'A' } } as const;
@@ -44,7 +44,7 @@ it('keeps every other intervention in the list beside it, and each once', () => 
   expect(interventionWords(crash, 'ordered')).toBe('A crashes at 5 ms');
 });
 
-it('delays a message by more each time', () => {
+it('increases the delay of a message each time', () => {
   const { sent } = spans.journeys[0]!;
   const delay = (run: OpenRun) => editAt(run, { on: 'event', event: sent }, 'delay')!.make;
   const once = delay(sampleRun());

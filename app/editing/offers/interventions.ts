@@ -1,16 +1,17 @@
-/** The list of what was done by hand: one more, one less, another number; and each in words. */
+/** Intervention list. Adds, removes and describes the user's interventions. */
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { LinkKind, MessageIntervention, MessageName } from '../../../sim-core/run/spec.ts';
 import { capital, describeIntervention } from '../../../sim-core/run/words.ts';
+import type { PlainWords } from '../../../sim-core/trace/guide.ts';
 import type { Intervention, Interventions } from '../../session/history.ts';
 
-/** "Delay" by button moves a message by this much. */
+/** Delay that one click on "Delay" adds to a message. */
 export const DELAY = ms(10);
 
 /**
- * The list with one more. The kernel lets each intervention act once, in their order; but a new
- * edit of a message is meant to replace the earlier one.
+ * Adds an intervention. The kernel applies each intervention once and in order, so an earlier edit
+ * of the same message is removed here.
  */
 export function withIntervention(before: Interventions, one: Intervention): Interventions {
   const others = before.filter((done) => !isInPlaceOf(one, done));
@@ -22,20 +23,20 @@ export function withoutIntervention(before: Interventions, one: Intervention): I
   return before.filter((done) => !isSame(done, one));
 }
 
-/** For how long a message is held up by hand. */
+/** Returns the delay that the user has added to a message. */
 export function delayOf(interventions: Interventions, message: MessageName): number {
   const before = interventions.findLast((done) => isAbout(done, message));
   return before?.do === 'delay' ? before.by : 0;
 }
 
-/** "Drop put 1 from A to server", counting from one as people do. */
-export function interventionWords(intervention: Intervention, links: LinkKind): string {
+/** "Drop put 1 from A to server". Messages are numbered from 1. */
+export function interventionWords(intervention: Intervention, links: LinkKind, words?: PlainWords): string {
   return links === 'ordered' && intervention.do === 'drop'
     ? `Reset the connection at ${describeIntervention(intervention).slice('drop '.length)}`
-    : capital(describeIntervention(intervention));
+    : capital(describeIntervention(intervention, words));
 }
 
-/** What is done twice, or something else done to one message: the newer one counts. */
+/** True if `next` repeats `existing` or edits the same message. */
 function isInPlaceOf(one: Intervention, done: Intervention): boolean {
   return isSame(one, done) || (isMessageHand(one) && isAbout(done, one));
 }
@@ -44,9 +45,9 @@ function isSame(a: Intervention, b: Intervention): boolean {
   return textOf(a) === textOf(b);
 }
 
-/** Equal ones have equal texts. */
+/** Returns a canonical key. Equal interventions have equal keys. */
 export function textOf(one: Intervention): string {
-  // Every intervention is plain data.
+  // Every intervention is plain JSON.
   return canonical(one as unknown as Json);
 }
 

@@ -29,7 +29,7 @@ function usualEdits({ run, at }: EditPlace, { name, journey }: MessageAt): reado
   return [...(free ? [drops] : []), delayEdit({ run, at }, name), duplicateEdit(name)];
 }
 
-/** Each time it is asked for, so much more. */
+/** Each use adds to the previous delay. */
 function delayEdit({ run }: Pick<EditPlace, 'run' | 'at'>, name: MessageName): Edit {
   const before = delayOf(run.spec.interventions, name);
   const more = before > 0 ? ' more' : '';
@@ -41,7 +41,9 @@ function duplicateEdit(name: MessageName): Edit {
   return edit('duplicate', 'Duplicate', { do: 'duplicate', ...name });
 }
 
-/** Delivered now while it is underway; else as soon as it is sent. */
+/**
+ * Offers delivery at the playhead if the message is in flight, and otherwise just after its send.
+ */
 function timeEdits(
   { run: { trace }, now }: EditPlace,
   { name, journey }: MessageAt,
@@ -53,7 +55,7 @@ function timeEdits(
   const short = underway ? 'Deliver now' : 'Deliver as soon as it is sent';
   return [
     edit('deliver', `${short}, at ${timeWords(when)}`, { do: 'deliver', at: when, ...name }),
-    edit('last', 'Let it go last', { do: 'last', ...name }),
+    edit('last', 'Deliver last', { do: 'last', ...name }),
     edit('delay long', 'Delay by 100 ms', { do: 'delay', by: ms(100), ...name }),
   ];
 }

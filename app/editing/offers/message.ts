@@ -1,11 +1,11 @@
-/** The message that an event is about, by its name. */
+/** Message lookup by event. */
 import type { MessageName } from '../../../sim-core/run/spec.ts';
 import type { Journey } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { OpenRun } from '../../run/open-run.ts';
 import { journeyAt } from '../../survey/survey.ts';
 
-/** The message that an event sent, delivered or lost; null where there is none. */
+/** Returns the name of the message that an event sent, delivered or lost, or null. */
 export function messageAt(trace: Trace, index: number): MessageName | null {
   if (index < 0) return null;
   const { kind, node, peer, type, n, copy, cause } = trace.event(index);
@@ -13,13 +13,13 @@ export function messageAt(trace: Trace, index: number): MessageName | null {
     case 'send':
       return { from: node, to: peer, type, n, copy };
     case 'deliver':
-      // Between threads of a node nothing is underway.
+      // A call between threads of one node does not cross the network.
       if (peer === node && cause >= 0 && trace.kind(cause) === 'call') return null;
       return { from: peer, to: node, type, n, copy };
     case 'lose':
     case 'delay':
       return { from: peer, to: node, type, n, copy };
-    // A copy is doubled out of the message itself.
+    // A duplicate event refers to the original message.
     case 'duplicate':
       return { from: peer, to: node, type, n, copy: 0 };
     default:
@@ -27,9 +27,9 @@ export function messageAt(trace: Trace, index: number): MessageName | null {
   }
 }
 
-/** The journey of the message that an event is about. */
+/** Returns the span of the event's message. */
 export function journeyOf({ trace, spans }: OpenRun, event: number): Journey | null {
-  // A copy is doubled out of the message itself.
+  // A duplicate event refers to the original message.
   const isDoubling = event >= 0 && trace.kind(event) === 'duplicate';
   return journeyAt(trace, spans, isDoubling ? trace.cause(event) : event);
 }

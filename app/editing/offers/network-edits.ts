@@ -1,4 +1,4 @@
-/** Edits of the network as a whole. */
+/** Edits of the whole network. */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms } from '../../../sim-core/base/time.ts';
 import type { DrawnWall, Intervention } from '../../../sim-core/run/spec.ts';
@@ -17,7 +17,7 @@ export function weatherOffer(place: EditPlace): Offer {
 }
 
 export function swarmOffer(place: EditPlace): Offer {
-  const name = 'Faults at random, all along';
+  const name = 'Random faults, whole run';
   return { about: 'network', name, sections: [swarmEdits(place)] };
 }
 
@@ -25,26 +25,26 @@ function mendingEdits({ run, moment, at }: EditPlace): readonly Edit[] {
   const nodes = everyNode(run);
   const clogged = moment.stretches.some(({ kind }) => kind === 'clogged');
   return [
-    ...(moment.walls.length > 0 ? [faultEdit('Let all walls fall', at, { type: 'heal' })] : []),
-    ...(clogged ? [faultEdit('Let through what is held', at, { type: 'unclog' })] : []),
+    ...(moment.walls.length > 0 ? [faultEdit('Heal all partitions', at, { type: 'heal' })] : []),
+    ...(clogged ? [faultEdit('Release held messages', at, { type: 'unclog' })] : []),
     faultEdit('Hold every message', at, { type: 'clog' }),
-    faultEdit('Hold and release one node after the other', at, {
+    faultEdit('Hold and release each node in turn', at, {
       type: 'swizzle',
       nodes,
       over: ms(100),
     }),
-    faultEdit('Heal for good: it must converge', at, { type: 'liveness', core: nodes }),
+    faultEdit('Heal permanently and require convergence', at, { type: 'liveness', core: nodes }),
   ];
 }
 
 const SHAPES: Readonly<Record<Exclude<DrawnWall['shape'], 'reaches'>, string>> = {
-  isolate: 'Cut off one node at random',
-  halves: 'Two halves at random',
-  bridge: 'One bridge between two sides, at random',
-  majorityRing: 'A ring of majorities at random',
+  isolate: 'Isolate a random node',
+  halves: 'Split into random halves',
+  bridge: 'Random split with one bridge node',
+  majorityRing: 'Random ring of majorities',
 };
 
-/** Nodes that a shape needs to be anything of its own. */
+/** Minimum number of nodes at which each shape differs from the simpler ones. */
 const LEAST = { isolate: 2, halves: 2, bridge: 3, majorityRing: 4 } as const;
 
 function wallsByLuck({ run, at }: EditPlace): readonly Edit[] {
@@ -60,13 +60,13 @@ function wallsByLuck({ run, at }: EditPlace): readonly Edit[] {
         SHAPES[shape],
         at,
         { type: 'partition', wall: { type: 'drawn', shape, of } },
-        `wall by luck ${shape}`,
+        `random partition ${shape}`,
       ),
     ),
     ...(of.length >= LEAST.majorityRing
       ? [
           faultEdit(
-            'Each sees a majority of its own',
+            'Each node sees a different majority',
             at,
             { type: 'partition', wall: ring },
             'ring',
@@ -76,10 +76,10 @@ function wallsByLuck({ run, at }: EditPlace): readonly Edit[] {
     ...(node !== undefined && of.length > 1
       ? [
           faultEdit(
-            `${node} reaches only some, at random`,
+            `${node} reaches only a random subset`,
             at,
             { type: 'partition', wall: { type: 'drawn', shape: 'reaches', of, node } },
-            'wall by luck reaches',
+            'random partition reaches',
           ),
         ]
       : []),
@@ -98,24 +98,24 @@ function weatherEdits({ run, at }: EditPlace): readonly Edit[] {
   } as const;
   const changed = run.spec.interventions.some(isWeather);
   return [
-    weather('One in five lost', at, { type: 'loss', chance }),
-    weather('One in five doubled', at, { type: 'duplication', chance }),
-    weather('One in five overtaken', at, { type: 'reordering', chance, by }),
-    weather('Slow: 20 to 80 ms', at, { type: 'latency', latency: slow }),
-    weather('A long tail: one in ten late', at, { type: 'latency', latency: tail }),
+    weather('20% lost', at, { type: 'loss', chance }),
+    weather('20% duplicated', at, { type: 'duplication', chance }),
+    weather('20% reordered', at, { type: 'reordering', chance, by }),
+    weather('Latency: 20 to 80 ms', at, { type: 'latency', latency: slow }),
+    weather('Long tail: 10% delayed', at, { type: 'latency', latency: tail }),
     weather('Uneven links: up to 50 ms apart', at, { type: 'offset', range: by }),
-    weather('Narrow: 10 kB/s', at, { type: 'bandwidth', bytesPerSecond: 10_000 }),
-    weather('Links full after two: the newest lost', at, {
+    weather('Bandwidth: 10 kB/s', at, { type: 'bandwidth', bytesPerSecond: 10_000 }),
+    weather('Link capacity 2: drop the newest', at, {
       type: 'capacity',
       messages: 2,
       whenFull: 'drop newest',
     }),
-    weather('Connections that give up after 20 ms', at, {
+    weather('Connections time out after 20 ms', at, {
       type: 'connection',
       connect: { low: ms(1), high: ms(5) },
       patience: ms(20),
     }),
-    ...(changed ? [weather('As it was at first', at)] : []),
+    ...(changed ? [weather('Restore initial conditions', at)] : []),
   ];
 }
 
@@ -138,14 +138,14 @@ const SWARM_WORDS: Readonly<Record<SwarmKind, string>> = {
   slowSync: 'slow disks',
 };
 
-/** Every kind, each on or off as it is drawn; or one kind for certain. */
+/** Offers a swarm that enables each fault kind at random, and one swarm for each single kind. */
 function swarmEdits({ run }: EditPlace): readonly Edit[] {
   const kinds = Object.keys(SWARM_WORDS) as SwarmKind[];
   const until = Math.max(1, run.trace.ends);
   const swarm = (short: string, some: readonly SwarmKind[], on: ReturnType<typeof ratio>) =>
     edit('swarm', short, { do: 'swarm', kinds: some, on, until });
   return [
-    swarm('Of every kind', kinds, ratio(1, 2)),
+    swarm('All kinds', kinds, ratio(1, 2)),
     ...kinds.map((kind) => swarm(`Only ${SWARM_WORDS[kind]}`, [kind], ratio(1, 1))),
   ];
 }

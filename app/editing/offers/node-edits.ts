@@ -1,13 +1,16 @@
-/** Edits of one node at a moment: its process, its timers, its clock and its disk. */
+/** Edits of one node at a given time: its process, timers, clock and disk. */
 import { ms, timeWords } from '../../../sim-core/base/time.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Fault, Intervention } from '../../../sim-core/run/spec.ts';
 import { edit, faultEdit, type Edit, type Offer } from './edit.ts';
+import { interventionWords } from './interventions.ts';
 import { boundaryEdits } from './boundary-edits.ts';
 import { nodeOn, type EditPlace } from './place.ts';
 import { armedTimers, timerWords } from './timers.ts';
 
-/** The process first; who reaches it, and what it goes by, behind names of their own. */
+/**
+ * Returns the process edits first, then separate groups for messages and for the clock and disk.
+ */
 export function nodeOffers(place: EditPlace, lane: number): readonly Offer[] {
   const node = nodeOn(place.run, lane);
   const inside = [...timerEdits(place, lane), ...boundaryEdits(place, node)];
@@ -21,7 +24,7 @@ export function nodeOffers(place: EditPlace, lane: number): readonly Offer[] {
   ];
 }
 
-/** How long a process is away, a node cut off, replies lost, where one edit does both ends. */
+/** Duration of a temporary fault, such as a crash, a partition or dropped replies. */
 export const A_WHILE = ms(50);
 
 /** A node that is down can only restart. */
@@ -70,12 +73,15 @@ function forAWhile(short: string, type: keyof typeof ENDS, node: NodeId, at: num
 }
 
 function timerEdits(place: EditPlace, lane: number): readonly Edit[] {
-  return armedTimers(place, lane).map((timer) =>
-    edit('hurry', `Let ${timerWords(timer)} fire now`, { do: 'hurry', at: place.at, ...timer }),
-  );
+  const words = place.run.trace.data.guide?.words;
+  return armedTimers(place, lane).map((timer) => {
+const hurry = { do: 'hurry', at: place.at, ...timer } as const;
+const title = interventionWords(hurry, place.run.links, words);
+return edit('hurry', `Fire ${timerWords(timer, words)} now`, hurry, title);
+});
 }
 
-/** Which nodes can reach it, and which it can reach. */
+/** Returns the edits that restrict messages to and from the node. */
 function reachEdits({ run: { trace }, at }: EditPlace, node: NodeId): readonly Edit[] {
   const others = trace.nodes.map(({ name }) => name).filter((name) => name !== node);
   if (others.length === 0) return [];
@@ -85,15 +91,15 @@ function reachEdits({ run: { trace }, at }: EditPlace, node: NodeId): readonly E
   const sides = [others.slice(0, half), others.slice(half)] as const;
   const replies: Intervention = { do: 'loseReplies', from: at, until: at + A_WHILE, to: node };
   return [
-    wall('Cut it off', { type: 'isolate', node }, 'isolate'),
-    wall('Let nothing out', { type: 'oneWay', from: [node], to: others }, 'mute'),
-    wall('Let nothing in', { type: 'oneWay', from: others, to: [node] }, 'deaf'),
+    wall('Isolate', { type: 'isolate', node }, 'isolate'),
+    wall('Block outgoing', { type: 'oneWay', from: [node], to: others }, 'mute'),
+    wall('Block incoming', { type: 'oneWay', from: others, to: [node] }, 'deaf'),
     ...(others.length > 1
       ? [wall('Make it the only bridge', { type: 'bridge', node, sides }, 'bridge')]
       : []),
-    faultEdit('Hold what it sends', at, { type: 'clog', from: node }, 'clog out'),
-    faultEdit('Hold what is sent to it', at, { type: 'clog', to: node }, 'clog in'),
-    edit('loseReplies', `Lose every reply to it for ${timeWords(A_WHILE)}`, replies),
+    faultEdit('Hold outgoing', at, { type: 'clog', from: node }, 'clog out'),
+    faultEdit('Hold incoming', at, { type: 'clog', to: node }, 'clog in'),
+    edit('loseReplies', `Drop every reply to it for ${timeWords(A_WHILE)}`, replies),
   ];
 }
 
@@ -103,16 +109,16 @@ function clockEdits({ at }: EditPlace, node: NodeId): readonly Edit[] {
   const drift = (short: string, ppm: number) =>
     faultEdit(short, at, { type: 'clockDrift', node, ppm }, 'drift');
   return [
-    jump('Clock 100 ms ahead', ms(100)),
-    jump('Clock 100 ms back', -ms(100)),
-    drift('Clock a tenth too fast', 100_000),
-    drift('Clock a tenth too slow', -100_000),
-    drift('Clock runs true', 0),
+    jump('Clock jumps 100 ms forward', ms(100)),
+    jump('Clock jumps 100 ms back', -ms(100)),
+    drift('Clock runs 10% fast', 100_000),
+    drift('Clock runs 10% slow', -100_000),
+    drift('Clock stops drifting', 0),
   ];
 }
 
 function diskEdits({ at }: EditPlace, node: NodeId): readonly Edit[] {
   const sync = (short: string, micros: number) =>
     faultEdit(short, at, { type: 'slowSync', node, range: { low: micros, high: micros } });
-  return [sync('Slow disk: 10 ms to sync', ms(10)), sync('Disk syncs at once', 0)];
+  return [sync('Slow disk: 10 ms to sync', ms(10)), sync('Disk syncs instantly', 0)];
 }

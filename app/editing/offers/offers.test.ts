@@ -1,4 +1,4 @@
-/** The edits on offer: everything that the engine takes, and nothing that it refuses. */
+/** Tests that the edits cover everything that the engine accepts, and nothing that it rejects. */
 import { expect, it } from 'vitest';
 import type { Fault, Intervention, Rule } from '../../../sim-core/run/spec.ts';
 import { SCENARIOS } from '../../../scenarios/all.ts';
@@ -64,7 +64,7 @@ it('has an edit for every kind of fault', () => {
   expect(namesOf(faults.map(({ type }) => type))).toEqual(Object.keys(kinds).sort());
 });
 
-it('has an edit for every shape of wall, drawn by hand or by luck', () => {
+it('has an edit for every partition shape, fixed or random', () => {
   const shapes = walls.map((wall) => (wall.type === 'drawn' ? `drawn ${wall.shape}` : wall.type));
   expect(namesOf(shapes)).toEqual([
     'bridge',
@@ -80,7 +80,7 @@ it('has an edit for every shape of wall, drawn by hand or by luck', () => {
   ]);
 });
 
-it('has an edit for every rule of the network', () => {
+it('has an edit for every network rule', () => {
   const kinds: Record<Rule['type'], true> = {
     latency: true,
     offset: true,
@@ -99,14 +99,14 @@ it.each([
   ['a message', { on: 'event', event: firstOf(store, 'send') }],
   ['a node', { on: 'lane', lane: 0, at: 20_000 }],
   ['a gap', { on: 'gap', lanes: [0, 1], at: 20_000 }],
-] as const)('offers nothing on %s that the engine refuses', (_what, target) => {
+] as const)('offers no edit on %s that the engine rejects', (_what, target) => {
   for (const { title, make } of editsOf(nearOffersAt(store, target))) {
     const interventions = make.reduce(withIntervention, []);
     expect(prepareRun(SCENARIOS, { ...SAMPLE, interventions }), title).toMatchObject({ ok: true });
   }
 });
 
-it('changes nothing that was seen before: what is done at an event comes after it', () => {
+it('applies an edit after its event, so earlier events do not change', () => {
   const event = firstOf(store, 'deliver');
   const { at } = placeOf(store, { on: 'event', event });
   expect(at).toBe(store.trace.at(event) + 1);
@@ -118,7 +118,7 @@ it('changes nothing that was seen before: what is done at an event comes after i
   expect(trace.kind(firstOf({ trace }, 'crash'))).toBe('crash');
 });
 
-it('offers who is down a restart, and who is paused to go on', () => {
+it('offers to restart a crashed node and to resume a paused one', () => {
   const { trace } = healed;
   const down = { on: 'lane', lane: laneOf(healed, 'server'), at: trace.ends } as const;
   const [restart, emptied, ...others] = nearOffersAt(healed, down)[0]!.sections[0]!;
@@ -131,7 +131,7 @@ it('offers who is down a restart, and who is paused to go on', () => {
   expect(ids).not.toContain('pause');
 });
 
-it('delivers a message now while it is underway, else as soon as it is sent', () => {
+it('delivers a message now if it is in flight, else as soon as it is sent', () => {
   const journey = raft.spans.journeys.find(({ fate }) => fate === 'delivered')!;
   const [sent, ends] = [raft.trace.at(journey.sent), raft.trace.at(journey.until)];
   const deliver = (now: number) =>
@@ -142,7 +142,7 @@ it('delivers a message now while it is underway, else as soon as it is sent', ()
   expect(deliver(ends).short).toMatch(/^Deliver as soon as it is sent/);
 });
 
-it('does to all of a run that is over what is done to its network then', () => {
+it('applies a network edit at the end of a run to the whole run', () => {
   const over = { on: 'network', at: store.trace.ends } as const;
   const [network] = offersAt(store, over);
   expect(network!.name).toBe('The whole network, from the start');
@@ -154,12 +154,16 @@ it('does to all of a run that is over what is done to its network then', () => {
 });
 
 it.each([
-  ['lost replies', store, ['loseReplies']],
-  ['and, where messages could overtake each other, the last', raft, ['loseReplies', 'last']],
-])('has bad luck on purpose that makes a difference, at any time: %s', (_, run, ids) => {
+  ['dropped replies', store, ['loseReplies']],
+  [
+    'dropped replies and, if messages can be reordered, deliver last',
+    raft,
+    ['loseReplies', 'last'],
+  ],
+])('offers targeted faults that change the run at any time: %s', (_, run, ids) => {
   for (const at of [0, Math.floor(run.trace.ends / 3), run.trace.ends]) {
     const offers = offersAt(run, { on: 'network', at });
-    const intents = editsOf(offers.filter(({ name }) => name.startsWith('Bad luck')));
+    const intents = editsOf(offers.filter(({ name }) => name.startsWith('Targeted faults')));
     expect(intents.map(({ id }) => id)).toEqual(expect.arrayContaining(ids));
     for (const { id, title, make } of intents) {
       if (id === 'collide') continue;
@@ -169,7 +173,7 @@ it.each([
   }
 });
 
-it('draws a wall between what is above a gap and what is below, as lanes are arranged', () => {
+it('partitions the lanes above a gap from those below, in display order', () => {
   const target = { on: 'gap', lanes: [2, 0], at: 1000 } as const;
   const [wall] = toolEdit(store, toolOf('wall')!, target, [2, 0, 1])!.make;
   const names = store.trace.nodes.map(({ name }) => name);
@@ -177,20 +181,23 @@ it('draws a wall between what is above a gap and what is below, as lanes are arr
   expect(wall).toMatchObject({ fault: { wall: { type: 'groups', groups } } });
 });
 
-it.each(TOOLS.map((tool) => [tool.name, tool] as const))('%s does something there', (_, tool) => {
-  const targets = {
-    message: { on: 'event', event: firstOf(store, 'send') },
-    lane: { on: 'lane', lane: 0, at: 10_000 },
-    gap: { on: 'gap', lanes: [0, 1], at: 10_000 },
-    any: { on: 'network', at: 0 },
-  } as const satisfies Record<string, EditTarget>;
-  expect(toolEdit(store, tool, targets[tool.aim])).not.toBeNull();
-});
+it.each(TOOLS.map((tool) => [tool.name, tool] as const))(
+  '%s has an edit for its target',
+  (_, tool) => {
+    const targets = {
+      message: { on: 'event', event: firstOf(store, 'send') },
+      lane: { on: 'lane', lane: 0, at: 10_000 },
+      gap: { on: 'gap', lanes: [0, 1], at: 10_000 },
+      any: { on: 'network', at: 0 },
+    } as const satisfies Record<string, EditTarget>;
+    expect(toolEdit(store, tool, targets[tool.aim])).not.toBeNull();
+  },
+);
 
 function everyTarget({ trace }: OpenRun): EditTarget[] {
   const middle = Math.floor(trace.ends / 2);
   const lanes = trace.nodes.map((_node, lane) => lane);
-  // Of the kinds that a run has, a few of each.
+  // Takes the first two events of each kind.
   const kinds = new Map<string, number>();
   const events = Array.from({ length: trace.length }, (_none, event) => event).filter((event) => {
     const count = kinds.get(trace.kind(event)) ?? 0;

@@ -1,4 +1,4 @@
-/** All edits that are possible at a place, the nearest first; and single edits by their names. */
+/** Available edits. Lists the edits for a target, most specific first, and finds an edit by id. */
 import type { OpenRun } from '../../run/open-run.ts';
 import type { Edit, Offer } from './edit.ts';
 import { gapOffers, linkOffers, sidesOf } from './link-edits.ts';
@@ -8,18 +8,18 @@ import { networkOffer, swarmOffer, weatherOffer } from './network-edits.ts';
 import { nodeOffers } from './node-edits.ts';
 import { placeOf, type EditPlace, type EditTarget } from './place.ts';
 
-/** @param order lanes as they are drawn, from the top; left out: as in the run */
+/** @param order lanes in drawing order, from the top. Defaults to the order in the run. */
 export function offersAt(run: OpenRun, target: EditTarget, order?: readonly number[]): Offer[] {
   const place = placeOf(run, target);
   return [...nearOffers(place, target, order ?? everyLane(run)), ...farOffers(place)];
 }
 
-/** The same, without what is about the whole network. */
+/** Like `getEditGroups`, but without the edits of the whole network. */
 export function nearOffersAt(run: OpenRun, target: EditTarget, order?: readonly number[]): Offer[] {
   return nearOffers(placeOf(run, target), target, order ?? everyLane(run));
 }
 
-/** The edit of this name that is nearest to what was pointed at, or null. */
+/** Returns the most specific edit with this id for the target, or null. */
 export function editAt(
   run: OpenRun,
   target: EditTarget,
@@ -50,7 +50,7 @@ function nearOffers(place: EditPlace, target: EditTarget, order: readonly number
   ];
 }
 
-/** Beside something else only the first of each: the rest is one step away, on their lanes. */
+/** Beside other targets, each node gets only its first group. The rest is available on its lane. */
 function offersOnNodes(place: EditPlace, lanes: readonly number[], beside = lanes.length > 1) {
   return lanes.flatMap((lane) => nodeOffers(place, lane).slice(0, beside ? 1 : 3));
 }

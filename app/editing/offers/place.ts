@@ -1,4 +1,4 @@
-/** The place of an edit, looked up in the run: the event, the nodes, and their state then. */
+/** Edit context. Resolves the target of an edit to its event, its nodes and their state. */
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import { timeWords, type Micros } from '../../../sim-core/base/time.ts';
 import type { MessageName } from '../../../sim-core/run/spec.ts';
@@ -9,25 +9,25 @@ import type { OpenRun } from '../../run/open-run.ts';
 import { journeyOf, messageAt } from './message.ts';
 import type { ToolTarget } from '../../timeline/props.ts';
 
-/** Where an edit may happen: at an event, on a lane, between two, or in the network as a whole. */
+/** Target of an edit: an event, a lane, the gap between two lanes, or the whole network. */
 export type EditTarget =
   | ToolTarget
-  /** With the playhead, for what is underway there. */
+  /** `now` is the playhead, at which a message in flight can be delivered. */
   | { readonly on: 'event'; readonly event: number; readonly now: Micros }
   | { readonly on: 'network'; readonly at: Micros };
 
 export interface EditPlace {
   readonly run: OpenRun;
-  /** When what is done there happens: no event that was seen before it is undone. */
+  /** Time at which the edit applies. Events that the user has already seen do not change. */
   readonly at: Micros;
-  /** The playhead where it is known, else the same. */
+  /** The playhead if it is known, and otherwise `at`. */
   readonly now: Micros;
-  /** How the world stands then. */
+  /** State of the system at that time. */
   readonly moment: Moment;
-  /** The event that was pointed at, or -1. */
+  /** Index of the target event, or -1. */
   readonly event: number;
   readonly message: MessageAt | null;
-  /** Nodes that it is about, by lane: whose line it is on, or those on both sides of a gap. */
+  /** The target's lane, or the lanes on both sides of a gap. */
   readonly lanes: readonly number[];
 }
 
@@ -40,7 +40,7 @@ export function placeOf(run: OpenRun, target: EditTarget): EditPlace {
   const { trace } = run;
   const when = target.on === 'event' ? trace.at(target.event) : target.at;
   const after = momentAfter(trace, when);
-  // Nothing comes of what is done to a network whose run is over: it is meant for all of the run.
+  // A network edit after the last event would have no effect, so it applies to the whole run.
   const whole = target.on === 'network' && trace.lastBefore(after) === trace.length - 1;
   const at = whole ? 0 : after;
   const event = target.on === 'event' ? target.event : -1;
@@ -56,7 +56,9 @@ export function placeOf(run: OpenRun, target: EditTarget): EditPlace {
   };
 }
 
-/** What the viewer sees at a time has happened: a fault at that instant would come before it. */
+/**
+ * Returns a time after any event at `time`, because a fault at the same instant would precede it.
+ */
 function momentAfter(trace: Trace, time: Micros): Micros {
   const at = Math.max(0, Math.min(Math.floor(time), trace.ends));
   const last = trace.lastBefore(at);

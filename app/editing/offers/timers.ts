@@ -1,19 +1,22 @@
-/** Armed timers by their names, so that an edit can let them fire. */
+/** Names of armed timers, for the edits that fire a timer early. */
 import type { TimerName } from '../../../sim-core/run/spec.ts';
+import type { PlainWords } from '../../../sim-core/trace/guide.ts';
+import { displayTimer } from '../../../sim-core/trace/plain-words.ts';
 import type { TimerSpan } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { EditPlace } from './place.ts';
 
-/** Timers that run at this moment, of one lane or of all. */
+/** Returns the timers that are armed at the time of the edit, on one lane or on all. */
 export function armedTimers({ run: { trace }, moment }: EditPlace, lane?: number): TimerName[] {
   const armed = moment.timers.filter((timer) => lane === undefined || timer.lane === lane);
   return armed.map((timer) => nameOf(trace, timer));
 }
 
-/** "electionTimeout", with its key where several of that name can run. */
-export function timerWords({ timer, key }: TimerName): string {
-  // The path of a state says less than the timer's own name; a key of its own tells it apart.
-  return /^\d+$/.test(key) ? `${timer} ${key}` : timer;
+/** Returns the display name, with the key if several timers of that name can be armed. */
+export function timerWords({ timer, key }: TimerName, words?: PlainWords): string {
+  const name = displayTimer(timer, words);
+  // A numeric key distinguishes timers. Any other key is a state path, which adds nothing.
+  return /^\d+$/.test(key) ? `${name} ${key}` : name;
 }
 
 function nameOf(trace: Trace, { set }: TimerSpan): TimerName {

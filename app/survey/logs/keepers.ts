@@ -1,6 +1,6 @@
 /**
- * Which parts of nodes keep a replicated log: those whose state has a `log` of entries with terms,
- * as Raft's Figure 2 calls them. Small, for the page asks it of every run.
+ * Replicated log detection. A part has a log if its state has a `log` of entries with terms, as in
+ * Figure 2 of the Raft paper. This file is small because the page loads it for every run.
  */
 import type { Json } from '../../../sim-core/base/json.ts';
 import { hasField } from '../../../sim-core/trace/columns.ts';
@@ -9,12 +9,12 @@ import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { once } from '../../page/once.ts';
 import { fieldsOf, type DataFields } from '../../words/words.ts';
 
-/** Whether any log has had an entry at the end of the run: then there is a table of them. */
+/** True if any log has had an entry by the end of the run. The page then shows the log table. */
 export function hasLogs(trace: Trace): boolean {
   return lastLogs(trace).some((fields) => firstIndexIn(fields) + entriesIn(fields).length > 1);
 }
 
-/** Whether any of them then has had a command, and not only what leaders begin a term with. */
+/** True if any log has had a command, apart from the no-op entries that start a term. */
 export function hasCommands(trace: Trace): boolean {
   return lastLogs(trace).some((fields) => {
     return firstIndexIn(fields) > 1 || entriesIn(fields).some(({ command }) => command);
@@ -23,7 +23,7 @@ export function hasCommands(trace: Trace): boolean {
 
 const known = new WeakMap<Trace, readonly DataFields[]>();
 
-/** What those that keep a log know at the end of the run. */
+/** Returns the final state of each part that has a log. */
 function lastLogs(trace: Trace): readonly DataFields[] {
   return once(known, trace, () => {
     if (!hasField(trace.data.states, 'log')) return [];
@@ -34,9 +34,9 @@ function lastLogs(trace: Trace): readonly DataFields[] {
   });
 }
 
-/** The index of the first entry that a log still has; of an empty one, of the next to come. */
+/** Returns the index of a log's first remaining entry, or of the next entry if the log is empty. */
 export function firstIndexIn({ firstIndex, lastIncludedIndex }: DataFields): number {
-  // Recordings may say it as Figure 13 does: how far the snapshot goes.
+  // A recording may give the end of the snapshot instead, as Figure 13 does.
   if (typeof lastIncludedIndex === 'number') return lastIncludedIndex + 1;
   return typeof firstIndex === 'number' ? firstIndex : 1;
 }
@@ -51,7 +51,7 @@ function isLog(log: Json | undefined): boolean {
   );
 }
 
-/** What it knows; what its disk keeps, where no chart runs. */
+/** Returns the part's context, or its durable state if its process is down. */
 export function fieldsIn({ value, context, durable }: PartSnapshot): DataFields {
   return value === null ? fieldsOf(durable) : context;
 }

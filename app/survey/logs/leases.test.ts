@@ -1,4 +1,4 @@
-/** How long servers that lead had a lease, as they say. */
+/** Tests of the lease intervals that leaders report. */
 import { expect, it } from 'vitest';
 import { recorded, surveyed, type WrittenEvent } from '../../timeline/testing/recorded.ts';
 import { leasesOf } from './leases.ts';
@@ -21,7 +21,7 @@ const toldOf = (events: readonly WrittenEvent[]) => {
 
 const TERMS = [leads(1, 'S1', 1), { ...says(1, 'S1', 'leads', { term: 1 }), cause: 0 }];
 
-it('two leaders may have one at the same time', () => {
+it('two leaders can hold a lease at the same time', () => {
   const second = { ...says(20, 'S2', 'leads', { term: 2 }), cause: 3 };
   const events = [...TERMS, lease(2, 'S1', 'holds'), leads(20, 'S2', 2), second];
   expect(toldOf([...events, lease(21, 'S2', 'holds'), lease(30, 'S1', 'releases')])).toEqual([
@@ -30,12 +30,12 @@ it('two leaders may have one at the same time', () => {
   ]);
 });
 
-it('is renewed without an end, and ends with the process', () => {
+it('a lease continues through a renewal and ends with a crash', () => {
   const renewed = [lease(2, 'S1', 'holds'), lease(9, 'S1', 'holds')];
   const crash: WrittenEvent = { ms: 12, kind: 'crash', node: 'S1', state: null };
   expect(toldOf([...TERMS, ...renewed, crash])).toEqual(['lease 2-12']);
 });
 
-it('is not told of a node that does not lead', () => {
+it('the lease of a node that is not leader is ignored', () => {
   expect(toldOf([...TERMS, lease(2, 'S2', 'holds')])).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /**
- * What a server that leads says to have itself for a time: a lease. What other nodes have is said
- * by the states on their lanes, and not told again.
+ * Leader leases. Other nodes' leases are omitted, because the states on their lanes already show
+ * them.
  */
 import { stated } from '../../../sim-core/checkers/stated.ts';
 import { once } from '../../page/once.ts';
@@ -9,11 +9,11 @@ import { over } from '../resources.ts';
 import type { Survey } from '../survey.ts';
 
 interface Lease {
-  /** The fact with which it began. */
+  /** Index of the fact that started the interval. */
   readonly event: number;
-  /** `lease` */
+  /** Name of the resource, such as `lease`. */
   readonly name: string;
-  /** Microseconds. */
+  /** In microseconds. */
   readonly from: number;
   readonly until: number;
 }
@@ -32,7 +32,7 @@ export function leasesOf(survey: Survey): Leases {
   });
 }
 
-/** One at a time on each lane. It ends with the process. */
+/** Each lane has at most one lease at a time. A crash ends it. */
 function leasesIn({ trace, stays }: Survey): readonly Lease[] {
   const leases: Lease[] = [];
   const open = new Map<number, Lease>();

@@ -8,13 +8,13 @@ import { toldLogs } from './testing/told-logs.ts';
 const REPLICATION = sampleRun({ scenario: 'raft/replication', variant: 'after-one' });
 const { trace } = REPLICATION;
 
-describe('the logs of servers', () => {
-  it('just after an entry arrived are as they were written down', async () => {
+describe('the log table', () => {
+  it('matches the golden file just after an entry arrives', async () => {
     const event = appended(3);
     await expect(toldLogs(logTableAt(trace, event))).toMatchFileSnapshot('testdata/logs.txt');
   });
 
-  it('of a process that is down are those on its disk, none of them known to be committed', () => {
+  it('shows the durable log of a crashed server, with nothing committed', () => {
     const crash = REPLICATION.spans.stretches.find(({ kind }) => kind === 'down')!;
     const row = logTableAt(trace, crash.from).rows.find(
       ({ lane }) => lane === trace.lane(crash.from),
@@ -24,7 +24,7 @@ describe('the logs of servers', () => {
     expect(row.cells.filter((cell) => cell !== null).length).toBeGreaterThan(0);
   });
 
-  it('mark what an event changed, and nothing at the next one', () => {
+  it('marks what an event changed, and nothing at the next event', () => {
     const event = appended(3);
     const changed = (at: number) =>
       logTableAt(trace, at).rows.flatMap(({ name, cells }) =>
@@ -35,7 +35,7 @@ describe('the logs of servers', () => {
     expect(changed(later)).toEqual([]);
   });
 
-  it('have the leader’s marks in the rows of the others', () => {
+  it('shows the leader’s nextIndex in the other rows', () => {
     const { rows, leader } = logTableAt(trace, appended(3));
     const marked = rows.filter(({ nextIndex }) => nextIndex !== null);
     expect(leader).not.toBeNull();
@@ -44,13 +44,13 @@ describe('the logs of servers', () => {
     );
   });
 
-  it('are there in a lesson that has some, and in no other', () => {
+  it('exists only in lessons that have logs', () => {
     expect(hasLogs(trace)).toBe(true);
     expect(hasLogs(sampleRun().trace)).toBe(false);
   });
 });
 
-it('reads wait for a majority that answers the round of heartbeats after them', () => {
+it('reads wait for a majority to acknowledge the next heartbeat round', () => {
   const told = (acknowledged: { readonly [server: string]: number }, reads: number, round = 3) => {
     const waiting = Array.from({ length: reads }, () => ({
       request: 'A#1',
@@ -64,14 +64,14 @@ it('reads wait for a majority that answers the round of heartbeats after them', 
   };
   expect([told({ S2: 2 }, 0), told({ S2: 2 }, 2), told({ S2: 3, S3: 2 }, 1)]).toEqual([
     null,
-    'round 3 of heartbeats: no server has answered; 2 reads wait for a majority',
-    'round 3 of heartbeats: S2 has answered; 1 read waits for a majority',
+    'heartbeat round 3: no server has replied; 2 reads wait for a majority',
+    'heartbeat round 3: S2 has replied; 1 read waits for a majority',
   ]);
-  expect(told({}, 1, 0)).toBe('first entry is not committed yet: 1 read waits for that');
+  expect(told({}, 1, 0)).toBe('1 read waits for the leader’s first entry to commit');
 });
 
-describe('logs that begin later', () => {
-  /** S1 has the first entry, S2 a snapshot up to the second, S3 one up to the third; S4 nothing. */
+describe('compacted logs', () => {
+  /** S1 has entry 1, S2 a snapshot up to entry 2, S3 one up to entry 3, and S4 nothing. */
   const begun = [has('S1', 'abcde', 1), has('S2', 'cde', 3), has('S3', 'de', 4), has('S4', '', 1)];
   const told = (events: WrittenEvent[]) => {
     const table = logTableAt(recorded(['S1', 'S2', 'S3', 'S4'], events), events.length - 1);
@@ -83,7 +83,7 @@ describe('logs that begin later', () => {
     return { columns: table.columns, packed: table.packed, rows };
   };
 
-  it('have a snapshot where other servers have entries of their own', () => {
+  it('show a snapshot where other servers still have entries', () => {
     expect(told(begun)).toEqual({
       columns: [1, 2, 3, 4, 5],
       packed: 0,
@@ -91,7 +91,7 @@ describe('logs that begin later', () => {
     });
   });
 
-  it('have one column for all entries that no server has any more', () => {
+  it('share one column for the entries that every server has compacted', () => {
     expect(told(begun.slice(1))).toEqual({
       columns: [2, 3, 4, 5],
       packed: 2,
@@ -107,7 +107,7 @@ describe('logs that begin later', () => {
   }
 });
 
-/** The first event at which a server states that it has an entry at this place. */
+/** Returns the first event at which a server reports an entry at this index. */
 function appended(index: number): number {
   for (let event = 0; event < trace.length; event++) {
     if (trace.kind(event) !== 'fact' || trace.type(event) !== 'appended') continue;

@@ -1,6 +1,6 @@
 /**
- * Replicated logs as a table: a node whose state has a `log` of entries with terms has a row. The
- * names are those of Raft's Figure 2, which other protocols with logs share; no more is assumed.
+ * Log table. Has one row for each node whose state has a `log` of entries with terms. It assumes
+ * only the field names of Figure 2 of the Raft paper, which other log-based protocols share.
  */
 import { canonical } from '../../../sim-core/base/json.ts';
 import type { TraceData } from '../../../sim-core/trace/columns.ts';
@@ -23,39 +23,39 @@ import { snapshotIn, type LogSnapshot } from './snapshots.ts';
 import { termOf } from '../terms.ts';
 
 export interface LogTable {
-  /** Indexes of the columns, from the first that is shown. */
+  /** Log index of each visible column. */
   readonly columns: readonly number[];
-  /** Where no server has the first entries any more: the last of them, whose column is for all. */
+  /** Last index that every server has compacted, or 0. One column represents all those entries. */
   readonly packed: number;
   readonly rows: readonly LogRow[];
-  /** As this leader sees the others: its marks are in their rows. Null: there is no leader. */
+  /** The leader whose `matchIndex` and `nextIndex` appear in the other rows, or null. */
   readonly leader: string | null;
-  /** The column to look at: the last that changed, or else the last that is committed. */
+  /** The column to scroll to: the last that changed, or else the last that is committed. */
   readonly focus: number;
-  /** Entries before the first column. */
+  /** Number of entries omitted before the first column. */
   readonly leftOut: number;
 }
 
 export interface LogRow {
   readonly lane: number;
   readonly name: string;
-  /** `leader`, or `on its disk` of a process that is down. */
+  /** The state, such as `leader`, or `down, on its disk`. */
   readonly state: string;
   readonly isDown: boolean;
   readonly facts: readonly LogFact[];
-  /** Of a leader: what reads wait for; null where none waits. */
+  /** Description of a leader's pending reads, or null if there are none. */
   readonly reading: string | null;
-  /** What it has in the place of its first entries. */
+  /** The snapshot that replaces the first entries. */
   readonly snapshot: RowSnapshot | null;
-  /** By column; null where the log has nothing. */
+  /** One cell per column. Null where the log has no entry. */
   readonly cells: readonly (LogCell | null)[];
-  /** What the leader takes for this row's; null where it says nothing. */
+  /** The leader's value for this server, or null if it has none. */
   readonly matchIndex: number | null;
   readonly nextIndex: number | null;
 }
 
 export interface RowSnapshot extends LogSnapshot {
-  /** So many it takes, from the first that is shown. */
+  /** Number of columns that the snapshot covers, from the first visible one. */
   readonly columns: number;
 }
 
@@ -68,27 +68,27 @@ interface LogFact {
 export interface LogCell {
   readonly term: number;
   readonly words: string;
-  /** What it brings alone: `3` of `write 3`. */
+  /** Short form: `3` for `write 3`. */
   readonly name: string;
   readonly committed: boolean;
   readonly changed: boolean;
 }
 
-/** A part that keeps a log, as it is in memory or on its disk. */
+/** A part that has a log, in memory or on disk. */
 interface Keeper {
   readonly lane: number;
   readonly name: string;
   readonly part: PartSnapshot;
   readonly fields: DataFields;
   readonly log: readonly DataFields[];
-  /** As it was before the event. */
+  /** The fields before the event. */
   readonly before: DataFields | null;
 }
 
-/** More columns than this are cut at the front: the end of a log is where things happen. */
+/** Earlier columns beyond this limit are omitted, because changes happen at the end of a log. */
 const MOST_COLUMNS = 64;
 
-/** The last event, up to this one, after which any log was another; or any server was down. */
+/** Returns the last event up to `event` that changed a log or a server's state, such as a crash. */
 export function logStepAt(trace: Trace, event: number): number {
   const steps = once(changes, trace, () => logSteps(trace.data));
   return steps[after(steps, event) - 1] ?? -1;
@@ -111,7 +111,7 @@ function logSteps({ states }: TraceData): Uint32Array {
   return states.step.filter((_step, row) => isOfLogs[states.slot[row] ?? 0]);
 }
 
-/** Just after an event and all that came of it there. */
+/** Returns the table after the node has fully handled the event. */
 export function logTableAt(trace: Trace, event: number): LogTable {
   const { first, last } = event < 0 ? { first: -1, last: -1 } : handlingOf(trace, event);
   const keepers = trace.nodes.flatMap(({ name }, lane): Keeper[] => {
@@ -134,7 +134,7 @@ export function logTableAt(trace: Trace, event: number): LogTable {
   };
 }
 
-/** Up to the last that any server has, or is to get next. */
+/** The columns extend to the last entry that any server has or is due to receive next. */
 function columnsOf(
   keepers: readonly Keeper[],
   leader: Keeper | null,
@@ -149,7 +149,7 @@ function columnsOf(
   return { columns: packed > 0 ? [packed, ...columns] : columns, packed };
 }
 
-/** The first entry that any server still has; one that has had none yet does not count. */
+/** Returns the first index that any server still has. Ignores servers that never had an entry. */
 function beginningOf(keepers: readonly Keeper[]): number {
   const firsts = keepers.flatMap(({ fields, log }) => {
     const first = firstIndexIn(fields);
@@ -158,7 +158,7 @@ function beginningOf(keepers: readonly Keeper[]): number {
   return firsts.length === 0 ? 1 : Math.min(...firsts);
 }
 
-/** Of several that take themselves for leaders the one of the newest term. */
+/** If several servers believe that they are leader, returns the one with the highest term. */
 function leaderOf(keepers: readonly Keeper[]): Keeper | null {
   const leaders = keepers.filter(({ part, fields }) => {
     return part.value === 'leader' && Object.keys(fieldsOf(fields['nextIndex'] ?? null)).length > 0;

@@ -2,28 +2,28 @@ import { describe, expect, it } from 'vitest';
 import { recorded, type WrittenEvent } from '../../timeline/testing/recorded.ts';
 import { lossesIn } from './losses.ts';
 
-describe('what servers lost out of their logs', () => {
-  it('is what another leader’s entries replaced, with whether it was committed', () => {
+describe('lost log entries', () => {
+  it('include overwritten entries, with whether they were committed', () => {
     const trace = recorded(['S1'], [has(1, ['1a', '1b'], 1), has(2, ['1a', '2c']), end]);
     expect(told(trace)).toEqual(['S1 lost b of term 1 at 2']);
     const committed = recorded(['S1'], [has(1, ['1a'], 1), has(2, ['2c']), end]);
     expect(told(committed)).toEqual(['S1 lost a of term 1 at 1, committed']);
   });
 
-  it('is what was cut off', () => {
+  it('include truncated entries', () => {
     expect(told(recorded(['S1'], [has(1, ['1a', '1b', '1c']), has(2, ['1a']), end]))).toEqual([
       'S1 lost b of term 1 at 2',
       'S1 lost c of term 1 at 3',
     ]);
   });
 
-  it('is what a crash took, once the server is up again', () => {
+  it('include entries lost in a crash, once the server restarts', () => {
     const crash: WrittenEvent = { ms: 2, kind: 'crash', node: 'S1', state: null };
     const trace = recorded(['S1'], [has(1, ['1a', '1b']), crash, has(3, ['1a']), end]);
     expect(told(trace)).toEqual(['S1 lost b of term 1 at 2']);
   });
 
-  it('is nothing of what only grew, or went into a snapshot', () => {
+  it('exclude appended and compacted entries', () => {
     expect(told(recorded(['S1'], [has(1, ['1a']), has(2, ['1a', '1b']), end]))).toEqual([]);
     const packed = has(2, ['1b', '1c'], 2, 2);
     expect(told(recorded(['S1'], [has(1, ['1a', '1b'], 1), packed, end]))).toEqual([]);
@@ -31,7 +31,7 @@ describe('what servers lost out of their logs', () => {
     expect(told(recorded(['S1'], [has(1, ['1a', '1b'], 2), all, end]))).toEqual([]);
   });
 
-  it('is nothing where a recording says how far the snapshot goes, as the paper does', () => {
+  it('exclude compacted entries if a recording uses lastIncludedIndex', () => {
     const first = has(1, ['1a', '1b'], 1);
     const { log } = has(2, ['1b', '1c']).context;
     const { log: before } = first.context;
@@ -41,7 +41,7 @@ describe('what servers lost out of their logs', () => {
     expect(told(recorded(['S1'], [old, packed, end]))).toEqual([]);
   });
 
-  it('is what did not fit a snapshot that another server sent', () => {
+  it('include entries that conflict with an installed snapshot', () => {
     const own = has(1, ['1a', '1b', '1c'], 1);
     const installed = [own, has(2, [], 4, 5, 2), end];
     expect(told(recorded(['S1'], installed))).toEqual([
@@ -55,12 +55,12 @@ describe('what servers lost out of their logs', () => {
     ]);
   });
 
-  it('is nothing where the snapshot ends in the term of what was there', () => {
+  it('exclude entries if the snapshot ends in their term', () => {
     const installed = [has(1, ['1a', '2b', '2c'], 1), has(2, [], 4, 5, 2), end];
     expect(told(recorded(['S1'], installed))).toEqual([]);
   });
 
-  it('is what stood behind a snapshot that was installed once more', () => {
+  it('include entries after a snapshot that is installed again', () => {
     const later = has(1, ['1f'], 6, 6, 1);
     expect(told(recorded(['S1'], [later, has(2, [], 5, 6, 1), end]))).toEqual([
       'S1 lost f of term 1 at 6, committed',
@@ -75,7 +75,7 @@ function told(trace: ReturnType<typeof recorded>): string[] {
   });
 }
 
-/** Entries as `1a`: `write a` of term 1. What is before the first is in a snapshot. */
+/** Entry `1a` is `write a` in term 1. Entries before `firstIndex` are in a snapshot. */
 function has(ms: number, entries: string[], commitIndex = 0, firstIndex = 1, lastTerm = 1) {
   const log = entries.map((one) => {
     return { term: Number(one[0]), command: { op: 'write', value: one.slice(1) } };

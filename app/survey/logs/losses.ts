@@ -1,7 +1,6 @@
 /**
- * Entries that servers had in their logs and have no more: another leader put its own in their
- * place, a crash took what was not on the disk yet, or another server's snapshot came and did not
- * fit. Found once for a run.
+ * Lost log entries. A server loses an entry when another leader overwrites it, when it crashes
+ * before the entry is on disk, or when it installs a conflicting snapshot. Computed once per run.
  */
 import { stated } from '../../../sim-core/checkers/stated.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
@@ -13,24 +12,24 @@ import { hasLogs } from './keepers.ts';
 
 export interface LogLoss {
   readonly lane: number;
-  /** The step after which it was gone. */
+  /** The step that removed the entry. */
   readonly step: number;
   readonly index: number;
   readonly term: number;
-  /** What it asked for: `a`. */
+  /** Short name of the command: `a`. */
   readonly name: string;
-  /** The server had taken it for committed. */
+  /** True if the server considered the entry committed. */
   readonly committed: boolean;
 }
 
 const known = new WeakMap<Trace, readonly LogLoss[]>();
 
-/** In the order of the steps. */
+/** Returns the losses in step order. */
 export function lossesIn(trace: Trace): readonly LogLoss[] {
   return once(known, trace, () => (hasLogs(trace) ? found(trace) : []));
 }
 
-/** Where a recording says how far a snapshot goes, as Figure 13 does. */
+/** Field in which a recording may give the end of the snapshot, as Figure 13 does. */
 const INCLUDED = 'lastIncludedIndex';
 
 const FIELDS: ReadonlySet<string> = new Set([
@@ -41,13 +40,13 @@ const FIELDS: ReadonlySet<string> = new Set([
   INCLUDED,
 ]);
 
-/** What a server knows of its log. */
+/** The log state of one server. */
 interface Kept {
   readonly log: readonly Json[];
   readonly commitIndex: number;
-  /** Of `log[0]`. */
+  /** Index of `log[0]`. */
   readonly firstIndex: number;
-  /** What stands for all up to an index. */
+  /** Snapshot that replaces all entries up to some index. */
   readonly snapshot: Json;
 }
 
@@ -56,7 +55,7 @@ const NOTHING: Kept = { log: [], commitIndex: 0, firstIndex: 1, snapshot: null }
 function found(trace: Trace): LogLoss[] {
   const servers = new Map<number, Kept>();
   const losses: LogLoss[] = [];
-  // What is down has no state; when it is up again, it shows what it lost.
+  // A crashed server has no state. Its losses appear when it restarts.
   const changes = chartChanges(trace.data, FIELDS).filter(({ field, value }) => {
     return FIELDS.has(field) && value !== null;
   });
@@ -67,7 +66,8 @@ function found(trace: Trace): LogLoss[] {
     const changed = changes.slice(from, next).map(({ field, value }) => {
       return field === INCLUDED ? ['firstIndex', Number(value) + 1] : [field, value];
     });
-    const after = { ...before, ...Object.fromEntries(changed) } as Kept; // By the fields' names.
+    // The field names match `LogState`.
+    const after = { ...before, ...Object.fromEntries(changed) } as Kept;
     servers.set(lane, after);
     for (const loss of lostBetween(trace, before, after)) losses.push({ lane, step, ...loss });
   }
@@ -76,7 +76,7 @@ function found(trace: Trace): LogLoss[] {
 
 type Lost = Omit<LogLoss, 'lane' | 'step'>;
 
-/** From behind: two logs with the same entry at an index are the same up to there. */
+/** Scans backwards. By the Log Matching Property, the logs are equal up to the first match. */
 function lostBetween(trace: Trace, before: Kept, after: Kept): Lost[] {
   const lost: Lost[] = [];
   for (let place = before.log.length - 1; place >= 0; place--) {
@@ -97,8 +97,8 @@ function lostBetween(trace: Trace, before: Kept, after: Kept): Lost[] {
 }
 
 /**
- * Whether an entry went into the snapshot. It did if that ends in the same term, for one leader
- * wrote both; if it is older, then if any server ever applied it.
+ * True if the snapshot includes the entry. It does if it ends in the entry's term, because one
+ * leader wrote both. An entry of an older term is included if any server applied it.
  */
 function isPacked(
   trace: Trace,
@@ -110,7 +110,7 @@ function isPacked(
 
 const applied = new WeakMap<Trace, ReadonlySet<string>>();
 
-/** Every `index term` of which a server said that it applied it. */
+/** Returns `index term` for every entry that a server reported as applied. */
 function appliedIn(trace: Trace): ReadonlySet<string> {
   return once(applied, trace, () => {
     const all = new Set<string>();

@@ -1,9 +1,9 @@
-/** The rounds of heartbeats for which reads waited. */
+/** Tests of the heartbeat rounds that reads wait for. */
 import { expect, it } from 'vitest';
 import { recorded, surveyed } from '../../timeline/testing/recorded.ts';
 import { readRoundsOf } from './read-rounds.ts';
 
-/** S1 in this round, with reads that wait for those. */
+/** Returns a step of S1 in `round`, with reads that wait for the `awaited` rounds. */
 const reading = (ms, round, ...awaited) => {
   const context = { reading: { round, waiting: awaited.map((one) => ({ round: one })) } };
   return { ms, kind: 'step', node: 'S1', state: round > 0 ? 'leader' : 'follower', context };
@@ -16,7 +16,7 @@ function toldOf(...events) {
   });
 }
 
-it('each lasts until a majority has answered it, and then the next is waited for', () => {
+it('a round lasts until a majority replies, and then the next one starts', () => {
   const events = [reading(2, 1, 1), reading(4, 2, 1, 2), reading(6, 2, 2), reading(9, 2)];
   expect(toldOf(...events)).toEqual([
     [1, 2, 6, true],
@@ -24,13 +24,13 @@ it('each lasts until a majority has answered it, and then the next is waited for
   ]);
 });
 
-it('is not answered if the leader steps down, dies, or waits to the end', () => {
+it('a round fails if the leader steps down, crashes or waits to the end', () => {
   const crash = { ms: 8, kind: 'crash', node: 'S1', state: null };
   expect(toldOf(reading(2, 1, 1), reading(7, 0))).toEqual([[1, 2, 7, false]]);
   expect(toldOf(reading(2, 1, 1), crash)).toEqual([[1, 2, 8, false]]);
   expect(toldOf(reading(2, 1, 1))).toEqual([[1, 2, 50, false]]);
 });
 
-it('a read that waits for the leader’s first entry has none yet', () => {
+it('a read that waits for the leader’s first entry has no round yet', () => {
   expect(toldOf(reading(2, 1, 0))).toEqual([]);
 });

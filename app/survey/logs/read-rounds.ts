@@ -1,6 +1,6 @@
 /**
- * Rounds of heartbeats for which reads waited at a leader, from the step that sent one to the step
- * in which a majority had answered it, or the leader gave up (Ongaro's thesis, section 6.4).
+ * Heartbeat rounds that reads waited for (Ongaro's thesis, section 6.4). A round lasts from the
+ * step that sent it until a majority has acknowledged it or the leader gives up.
  */
 import type { Json } from '../../../sim-core/base/json.ts';
 import { chartChanges } from '../../../sim-core/trace/states.ts';
@@ -11,13 +11,13 @@ import { over } from '../resources.ts';
 import type { Survey } from '../survey.ts';
 
 interface ReadRound {
-  /** The step that began it. */
+  /** The step that started the round. */
   readonly event: number;
   readonly round: number;
-  /** Microseconds. */
+  /** In microseconds. */
   readonly from: number;
   readonly until: number;
-  /** By a majority. Else its leader stepped down or died first, or still waits at the end. */
+  /** True if a majority replied. False if the leader stepped down, crashed or is still waiting. */
   readonly isAnswered: boolean;
 }
 
@@ -35,7 +35,7 @@ export function readRoundsOf(survey: Survey): ReadRounds {
   });
 }
 
-/** The rounds that reads wait for in a leader's `reading`. One with round 0 waits for none. */
+/** Returns the rounds that a leader's pending reads wait for. Round 0 means no round. */
 export function awaitedIn(reading: Json): readonly number[] {
   const { waiting } = fieldsOf(reading);
   const reads = Array.isArray(waiting) ? (waiting as readonly Json[]) : [];
@@ -46,7 +46,7 @@ function isReading(field: string): boolean {
   return field.endsWith('reading');
 }
 
-/** Of the rounds that a leader waits for at one time, only the oldest. */
+/** Reports only the oldest round if a leader waits for several at once. */
 function roundsIn({ trace }: Survey): readonly ReadRound[] {
   const rounds: ReadRound[] = [];
   const open = new Map<number, ReadRound>();
@@ -55,7 +55,7 @@ function roundsIn({ trace }: Survey): readonly ReadRound[] {
     if (field !== 'reading' && !isDown) continue;
     const [at, before, [round]] = [trace.at(step), open.get(lane), awaitedIn(value)];
     if (before?.round === round) continue;
-    // The count of rounds begins anew when a leader steps down.
+    // The round counter resets when a leader steps down.
     const isAnswered = Number(fieldsOf(value)['round']) > 0;
     if (before) rounds.push({ ...before, until: at, isAnswered });
     if (round === undefined) open.delete(lane);

@@ -1,6 +1,5 @@
 /**
- * Where logs begin. What a server has cut off is in its snapshot: one state in the place of all
- * entries up to an index.
+ * Log snapshots. A snapshot is one state that replaces all entries up to an index.
  *
  *     index    1   2   3   4   5 │ 6   7
  *     S1      [ snapshot        ] x   y     firstIndex 6, snapshot.lastIndex 5
@@ -11,14 +10,14 @@ import { fieldsOf, type DataFields } from '../../words/words.ts';
 import { firstIndexIn } from './keepers.ts';
 
 export interface LogSnapshot {
-  /** It stands for the entries from 1 to this one. */
+  /** Index of the last entry that the snapshot replaces. */
   readonly last: number;
-  /** Of that entry; null where the server does not say. */
+  /** Term of that entry, or null if the server does not record it. */
   readonly term: number | null;
   readonly changed: boolean;
 }
 
-/** What stands before a log's first entry; null where that is the first of all. */
+/** Returns the snapshot before the log's first entry, or null if the log starts at index 1. */
 export function snapshotIn(fields: DataFields, before: DataFields | null): LogSnapshot | null {
   const last = firstIndexIn(fields) - 1;
   if (last < 1) return null;

@@ -1,4 +1,4 @@
-/** A table of logs as a text that can be read beside the run. */
+/** Text rendering of a log table, for golden files. */
 import type { LogTable } from '../log-table.ts';
 
 export function toldLogs({ columns, rows, leader }: LogTable): string {
