@@ -16,11 +16,14 @@ const REFUSED: Readonly<Record<string, string>> = {
     server seems to be down.`,
 };
 
+const WRONG_KEY = 'A second FlowAPI has a key with one wrong character.';
+const STRANGER = 'A stranger has found the address of FlowMachine, the server behind FlowAPI.';
+
 export const question: Question = {
   stop: (run) => run.first({ kind: 'send', node: guestIn(run.variant) }),
 
   ask: ({ variant }) => ({
-    text: prose`${variant === 'wrong-key' ? 'A second FlowAPI has a key with one wrong character.' : 'A stranger has found the address of FlowMachine, the server behind FlowAPI.'}
+    text: prose`${variant === 'wrong-key' ? WRONG_KEY : STRANGER}
       It sends FlowMachine a request. What does it get?`,
     choices: [
       { text: 'an error: access denied', because: 'A server reports a forbidden request.' },

@@ -196,7 +196,7 @@ export function workersWaitForEver(pool: Pool): Claim {
           const jobs = `${count(given, 'job')} to its workers`;
           if (given > 0) return holds(`${since} and has given ${jobs}.`, asked.length);
           const requests = count(asked.length, 'request');
-          const sentence = `${since}. It has received ${requests} since then, but knows of no worker.`;
+          const sentence = `${since}. It then received ${requests}, but knows of no worker.`;
           return violated(sentence, [back.index, first.index], asked.length);
         },
       };

@@ -1,6 +1,6 @@
 /**
- * What each repair does, where the guide's queue and worker go wrong; and what the Simple Pirate
- * does. Times in milliseconds.
+ * Tests of each option that fixes a bug in the guide's queue or worker, and of the Simple Pirate.
+ * Times are in milliseconds.
  */
 import { describe, expect, it } from 'vitest';
 import { ms, seconds } from '../../base/time.ts';
@@ -21,7 +21,7 @@ const worker = (name, ...acts) => {
   return puppet(name, [socket('it', 'DEALER', options)], acts);
 };
 
-/** It asks through a new socket each time. */
+/** A client that uses a new socket for each attempt. */
 const client = (name, ...times) => {
   const body = { client: name, number: 1 };
   const ask = sendTo('it', { as: 'request', body, about: `${name}#1` });
@@ -34,7 +34,7 @@ const client = (name, ...times) => {
   return puppet(name, [socket('it', 'REQ', options)], [...acts, [times.at(-1), recvFrom('it')]]);
 };
 
-/** Who got which request, in this order. */
+/** Lists which worker was sent which request, in order. */
 function given({ events }) {
   return events
     .filter(({ kind, node, peer }) => kind === 'send' && node === 'Q' && peer.startsWith('W'))
@@ -42,17 +42,17 @@ function given({ events }) {
     .map(({ peer, request }) => `${request} to ${peer}`);
 }
 
-describe('a heartbeat of a worker that has a job', () => {
+describe('a heartbeat from a busy worker', () => {
   const nodes = [worker('W', [10, ready], [30, heartbeat]), client('A', 20), client('B', 40)];
 
   it.each([
-    ['lists it again', {}, ['A#1 to W', 'B#1 to W']],
-    ['does not, if heartbeats only renew', { heartbeatsList: false }, ['A#1 to W']],
+    ['relists the worker', {}, ['A#1 to W', 'B#1 to W']],
+    ['does not relist it if heartbeats only renew', { heartbeatsList: false }, ['A#1 to W']],
   ])('%s', (_name, options, expected) => {
     expect(given(play([pirateQueue('Q', options), ...nodes], [], 100))).toEqual(expected);
   });
 
-  it('keeps a ready one listed even then', () => {
+  it('still keeps an idle worker listed if heartbeats only renew', () => {
     const beats = [1000, 2000, 3000].map((when) => [when, heartbeat]);
     const played = play(
       [
@@ -97,7 +97,7 @@ describe('a job for a worker that has closed its socket', () => {
     expect(given(play([queue, ...late], [], 100))).toEqual(['A#1 to W2']);
   });
 
-  it('is not given to it if ROUTER_MANDATORY has told of a lost heartbeat', () => {
+  it('avoids that worker once ROUTER_MANDATORY has reported a failed heartbeat', () => {
     const beats = worker('W2', [15, ready], [1100, heartbeat]);
     const queue = pirateQueue('Q', { mandatory: true });
     const { events } = play([queue, leaves, beats, client('A', 1200)], [], 1300);
@@ -106,7 +106,7 @@ describe('a job for a worker that has closed its socket', () => {
   });
 });
 
-describe('a request that is asked again', () => {
+describe('a retried request', () => {
   const answer = (when) => {
     const body = { client: 'A', number: 1, result: 'done' };
     return [when, sendTo('it', { as: 'reply', body, about: 'A#1', envelope: ['A/it 1', ''] })];
@@ -115,16 +115,16 @@ describe('a request that is asked again', () => {
   const nodes = [slow, worker('W2', [15, ready])];
   const isAnswered = ({ told }) => told.some(({ node, body }) => node === 'A' && body !== null);
 
-  it('is given to another worker, and the first answer finds no client', () => {
+  it('is given to another worker, and the first reply is dropped', () => {
     const played = play([pirateQueue('Q'), ...nodes, client('A', 30, 40)], [], 100);
     expect(given(played)).toEqual(['A#1 to W1', 'A#1 to W2']);
     expect(isAnswered(played)).toBe(false);
   });
 
   it.each([
-    ['while the first worker is at it', 40],
-    ['when that is done', 80],
-  ])('is known by its key, %s', (_when, again) => {
+    ['while the first worker is busy', 40],
+    ['after the first worker has finished', 80],
+  ])('is recognised by its key %s', (_when, again) => {
     const played = play(
       [pirateQueue('Q', { keys: true }), ...nodes, client('A', 30, again)],
       [],
@@ -134,7 +134,7 @@ describe('a request that is asked again', () => {
     expect(isAnswered(played)).toBe(true);
   });
 
-  it('is not taken for the next one of the same client', () => {
+  it('is not confused with the same client’s next request', () => {
     const asks = rpcClient('A', { servers: ['Q/frontend'], requests: 2, think: exactly(ms(20)) });
     const works = pirateWorker('W', { queue: 'Q', work: { takes: [exactly(ms(5))] } });
     const played = play([pirateQueue('Q', { keys: true }), works, asks], [], 100);
@@ -152,8 +152,8 @@ describe('a worker', () => {
     ).events;
 
   it.each([
-    ['works, and then answers', {}, true],
-    ['answers first, as in the guide', { answersFirst: true }, false],
+    ['does the work and then replies', {}, true],
+    ['replies first, as in the guide', { answersFirst: true }, false],
   ])('%s', (_name, options, isLast) => {
     const told = events(options, [], 200);
     const done = told.findIndex(({ type }) => type === 'executed');
@@ -167,7 +167,7 @@ describe('a worker', () => {
     ['new identity', ['W', 'W-2']],
     ['same identity', ['W', 'W']],
     ['same socket', ['W']],
-  ])('that has given the queue up, and goes on with a %s', (afterSilence, identities) => {
+  ])('continues with the %s after giving up on the queue', (afterSilence, identities) => {
     const away = [at(ms(100), crash('Q')), at(seconds(5), restart('Q'))];
     const calls = events({ afterSilence }, away, 4900).filter(
       ({ kind, node }) => kind === 'call' && node === 'W',
@@ -178,7 +178,7 @@ describe('a worker', () => {
   });
 });
 
-it('the Simple Pirate passes on a request, and its answer', () => {
+it('the Simple Pirate forwards a request and its reply', () => {
   const simple = { pattern: 'simple' };
   const works = pirateWorker('W', { queue: 'Q', work: { takes: [exactly(ms(5))] }, ...simple });
   const { told } = play([pirateQueue('Q', simple), works, client('A', 20)], [], 100);

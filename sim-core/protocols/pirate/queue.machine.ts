@@ -1,15 +1,14 @@
 /**
- * The pirates' queue: a ROUTER for clients, a ROUTER for workers, and between them a list of the
- * workers that are ready.
+ * Pirate queue. It has a ROUTER for clients, a ROUTER for workers, and a list of ready workers.
  *
- *              READY, an answer, a heartbeat / its worker is listed last, the answer passed on
+ *              READY, reply or heartbeat / list the worker last, forward the reply
  *            +--------+
  *            v        |
- *            polling -+   a request [a worker is listed] / to the first, who is listed no more
+ *            polling -+   request [a worker is listed] / send it to the first, unlist that one
  *            ^        |
- *            +--------+   nothing for 1 s / those that have expired are taken out
+ *            +--------+   no message for 1 s / remove expired workers
  *
- * A job whose worker dies is given to no other: only its client's retry saves it.
+ * The job of a crashed worker is not reassigned. Only the client's retry recovers it.
  */
 import type { AnyStateMachine } from 'xstate';
 import { call, chartOf, fact, setTimer, update, when } from '../../kernel/chart.ts';
@@ -29,7 +28,7 @@ const giveAndListen = [
 
 const hearWorker = [update(queueing.list), call(queueing.passOn), update(keys.noteAnswer)];
 
-/** What only the Paranoid Pirate does: it keeps time. */
+/** Only the Paranoid Pirate sends heartbeats and expires workers. */
 const heartbeats = [call(queueing.heartbeats), update(queueing.countHeartbeats)];
 const endPoll = [update(queueing.purge), setTimer(() => ({ name: 'poll', key: '' }))];
 
@@ -77,7 +76,7 @@ function queueOf(pattern: Pattern): AnyStateMachine {
 
 const CHARTS = { simple: queueOf('simple'), paranoid: queueOf('paranoid') };
 
-/** One chart serves all queues of a kind: their settings are told to each. */
+/** All queues of a pattern share one state machine, and get their settings as input. */
 export function queueChart(pattern: Pattern): AnyStateMachine {
   return CHARTS[pattern];
 }

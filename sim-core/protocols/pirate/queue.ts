@@ -1,4 +1,4 @@
-/** What the pirates' queue knows: which workers are ready, and what it has in hand. */
+/** Pirate queue state: the ready workers and the jobs that it holds. */
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
 import type { PartInput } from '../../kernel/part.ts';
@@ -7,42 +7,45 @@ import type { Job, Pattern } from './messages.ts';
 
 export type QueueSettings = {
   readonly pattern: Pattern;
-  /** Whether a heartbeat lists its worker, as in the guide, or only renews the expiry of one. */
+  /**
+   * If true, a heartbeat lists its worker, as in the guide. If false, it only renews an existing
+   * listing.
+   */
   readonly heartbeatsList: boolean;
-  /** `ROUTER_MANDATORY`: a job whose worker is not there goes to the next one. */
+  /** `ROUTER_MANDATORY`: a job for an unreachable worker goes to the next worker. */
   readonly mandatory: boolean;
-  /** Whether it knows a request that is asked again, and gives it to no second worker. */
+  /** If true, the queue recognises a retried request and does not give it to a second worker. */
   readonly keys: boolean;
 };
 
 export type Queue = {
   readonly settings: QueueSettings;
-  /** Workers that it takes to be ready, longest waiting first. */
+  /** Workers believed to be ready, longest idle first. */
   readonly listed: readonly Listed[];
-  /** When it next sends heartbeats, by its clock. */
+  /** Time of the next heartbeats, on the local clock. */
   readonly heartbeatAt: Micros;
-  /** It waits for a client's message. */
+  /** True while a receive on the frontend socket is pending. */
   readonly reads: boolean;
-  /** Read, and there is no worker for it: the last one expired meanwhile, or was gone. */
+  /** Jobs that were read but have no worker, because the last one expired or was unreachable. */
   readonly held: readonly Job[];
-  /** `ROUTER_MANDATORY`: given just now; its worker may not be there. */
+  /** `ROUTER_MANDATORY`: the latest assignments, whose workers may turn out to be unreachable. */
   readonly given: readonly Assignment[];
-  /** By request, if it keeps keys. */
+  /** Known requests by key, if deduplication is on. */
   readonly known: { readonly [request: string]: Known };
 };
 
 export type Listed = {
   readonly worker: string;
-  /** By the queue's clock. A Simple Pirate never expires. */
+  /** On the queue's clock. Simple Pirate workers never expire. */
   readonly expiry?: Micros;
 };
 
 export type Assignment = { readonly worker: string; readonly job: Job };
 
 export type Known = {
-  /** Where its client wants the answer: the last socket that asked. */
+  /** Return address: the socket of the client's latest attempt. */
   readonly envelope: readonly string[];
-  /** Null: a worker has the job. */
+  /** Null while a worker has the job. */
   readonly answer: Json;
 };
 

@@ -1,6 +1,6 @@
 /**
- * The rules of the queue, in the order of `spqueue.py` and `ppqueue.py`: who is ready, who gets the
- * next job, who has not been heard of for too long.
+ * Queue rules, in the order of `spqueue.py` and `ppqueue.py`: listing ready workers, dispatching
+ * jobs and expiring silent workers.
  */
 import type { PartCall } from '../../kernel/effects.ts';
 import { recvFrom, sendTo, type Received, type Sent } from '../zeromq/index.ts';
@@ -9,18 +9,18 @@ import { addressee } from './keys.ts';
 import { HEARTBEAT, jobIn, type Clocked, type Job } from './messages.ts';
 import type { Assignment, Listed, Queue } from './queue.ts';
 
-/** Both sockets are waited for at once, as a poll does. */
+/** The queue waits on both sockets at once, as a poll does. */
 export function listenToWorkers(): PartCall {
   return recvFrom('backend');
 }
 
-// A worker is heard.
+// Messages from workers.
 
 export function isFromWorker(_queue: Queue, { socket }: Received): boolean {
   return socket === 'backend';
 }
 
-/** Whatever it says, it is ready and alive, and stands behind all others. */
+/** Any message marks its worker as alive and ready, and moves it to the end of the list. */
 export function list(queue: Queue, received: Received & Partial<Clocked>): Partial<Queue> {
   const { listed, settings } = queue;
   const [worker = ''] = received.envelope;
@@ -40,7 +40,10 @@ function without(listed: readonly Listed[], worker: string): readonly Listed[] {
   return listed.filter((one) => one.worker !== worker);
 }
 
-/** An answer has its client's name behind the worker's; READY and HEARTBEAT have none. */
+/**
+ * Forwards a reply. Its envelope has the client's identity after the worker's. READY and HEARTBEAT
+ * have no client identity.
+ */
 export function passOn({ settings, known }: Queue, received: Received): readonly PartCall[] {
   const envelope = received.envelope.slice(settings.pattern === 'simple' ? 2 : 1);
   if (envelope.length === 0) return [];
@@ -48,7 +51,10 @@ export function passOn({ settings, known }: Queue, received: Received): readonly
   return [sendTo('frontend', { ...answer, envelope: addressee(known, answer) })];
 }
 
-/** Only now, when a worker was heard: a queue that hears nothing says nothing (`ppqueue.py`). */
+/**
+ * Sends heartbeats only after a message from a worker. As in `ppqueue.py`, a queue that receives
+ * nothing sends nothing.
+ */
 export function heartbeats({ listed, heartbeatAt }: Queue, { clock }: Clocked): PartCall[] {
   if (clock < heartbeatAt) return [];
   return listed.map(({ worker }) => {
@@ -60,7 +66,7 @@ export function countHeartbeats({ heartbeatAt }: Queue, { clock }: Clocked): Par
   return clock < heartbeatAt ? {} : { heartbeatAt: clock + HEARTBEAT_INTERVAL };
 }
 
-// A client is heard.
+// Messages from clients.
 
 export function stopReading(): Partial<Queue> {
   return { reads: false };
@@ -70,7 +76,7 @@ export function take({ held }: Queue, received: Received): Partial<Queue> {
   return { reads: false, given: [], held: [...held, jobIn(received)] };
 }
 
-// Jobs go to the workers that have waited longest.
+// Sends jobs to the workers that have been idle longest.
 
 export function give({ held, listed, settings }: Queue): readonly PartCall[] {
   const delimiter = settings.pattern === 'simple' ? [''] : [];
@@ -79,7 +85,7 @@ export function give({ held, listed, settings }: Queue): readonly PartCall[] {
   );
 }
 
-/** A worker that has a job is not ready any more. */
+/** Removes the workers that got a job from the list. */
 export function unlist({ held, listed, given, settings }: Queue): Partial<Queue> {
   const made = assignments(held, listed);
   if (made.length === 0) return {};
@@ -97,7 +103,9 @@ function assignments(held: readonly Job[], listed: readonly Listed[]): readonly 
   });
 }
 
-/** `poll_both`; without a ready worker `poll_workers`, and requests wait in their socket. */
+/**
+ * `poll_both`, or `poll_workers` if no worker is ready. Requests then wait in the frontend socket.
+ */
 export function listenToClients(queue: Queue): readonly PartCall[] {
   return mayRead(queue) ? [recvFrom('frontend')] : [];
 }
@@ -110,15 +118,15 @@ function mayRead({ reads, listed }: Queue): boolean {
   return !reads && listed.length > 0;
 }
 
-// A worker is gone.
+// Dead workers.
 
-/** Later than its expiry, and not at it: `ppqueue.py` compares so. */
+/** Removes a worker strictly after its expiry, as `ppqueue.py` does. */
 export function purge({ listed }: Queue, { clock }: Clocked): Partial<Queue> {
   const isAlive = ({ expiry = clock }: Listed) => clock <= expiry;
   return listed.every(isAlive) ? {} : { listed: listed.filter(isAlive) };
 }
 
-/** `ROUTER_MANDATORY` says so where a ROUTER would drop the message silently. */
+/** True if `ROUTER_MANDATORY` reported a message that a ROUTER would otherwise drop silently. */
 export function isUnreachable(_queue: Queue, { error }: Sent): boolean {
   return error === 'EHOSTUNREACH';
 }

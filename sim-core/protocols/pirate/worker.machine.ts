@@ -1,14 +1,14 @@
 /**
- * A worker of the pirates. A Simple one hears nothing but jobs, and waits for them for ever.
+ * Pirate worker. A Simple Pirate worker receives only jobs, and waits for them forever.
  *
- *            a job                                     silence, the third time
+ *            a job                                     third poll timeout
  *   ready ----------> busy                     ready ---------------------------> asleep
  *     ^                |                         ^                                  |
  *     +----------------+                         +----------------------------------+
- *       done / answer                              slept / new socket, READY
- *                                                  it will sleep twice as long the next time
+ *       done / reply                               slept / new socket, READY
+ *                                                  the next sleep is twice as long
  *
- * It has one thread: while it works or sleeps it hears nothing and sends no heartbeat.
+ * The worker has one thread. While it works or sleeps, it receives nothing and sends no heartbeats.
  */
 import type { AnyStateMachine } from 'xstate';
 import { call, chartOf, fact, update, when } from '../../kernel/chart.ts';
@@ -69,7 +69,7 @@ function workerOf(pattern: Pattern): AnyStateMachine {
 
 const CHARTS = { simple: workerOf('simple'), paranoid: workerOf('paranoid') };
 
-/** One chart serves all workers of a kind: their settings are told to each. */
+/** All workers of a pattern share one state machine, and get their settings as input. */
 export function workerChart(pattern: Pattern): AnyStateMachine {
   return CHARTS[pattern];
 }

@@ -1,4 +1,4 @@
-/** The rules of a worker, in the order of `spworker.py` and `ppworker.py`. */
+/** Worker rules, in the order of `spworker.py` and `ppworker.py`. */
 import type { Range } from '../../base/integers.ts';
 import type { Micros } from '../../base/time.ts';
 import type { PartCall } from '../../kernel/effects.ts';
@@ -11,37 +11,40 @@ import { HEARTBEAT, jobIn, READY, type Clocked, type Job, type Pattern } from '.
 
 export type WorkerSettings = {
   readonly pattern: Pattern;
-  /** `ppworker.py` answers, and then works: it is listed as ready while it is deaf. */
+  /** `ppworker.py` replies before it works, so it is listed as ready while it is not receiving. */
   readonly answersFirst: boolean;
   readonly afterSilence: AfterSilence;
 };
 
 /**
- * What a worker does that has not heard from the queue for too long, and has slept. *new identity*:
- * it throws its socket away and opens one under another name, as in the guide. *same identity*: the
- * new one has the old name. *same socket*: it keeps it, since ZeroMQ connects again by itself.
+ * Reconnect strategy after the queue has been silent for too long and the worker has slept.
+ * - *new identity*: replace the socket and use a new identity, as in the guide.
+ * - *same identity*: replace the socket and keep the identity.
+ * - *same socket*: keep the socket, because ZeroMQ reconnects automatically.
  */
 export type AfterSilence = 'new identity' | 'same identity' | 'same socket';
 
 export type Worker = {
   readonly self: string;
   readonly settings: WorkerSettings;
-  /** After so many intervals without a word it gives the queue up. */
+  /** Number of silent intervals left before the worker gives up on the queue. */
   readonly liveness: number;
-  /** How long it will sleep then. */
+  /** Length of the next sleep. */
   readonly interval: Micros;
-  /** When it next sends a heartbeat, by its clock. */
+  /** Time of the next heartbeat, on the local clock. */
   readonly heartbeatAt: Micros;
-  /** How many sockets it has opened. */
+  /** Number of sockets opened so far. */
   readonly sockets: number;
-  /** In hand. */
+  /** The current job. */
   readonly job: Job | null;
-  /** Drawn for it, and how many came before it: by these it takes longer or shorter. */
+  /**
+   * The job's random draw, and the number of earlier jobs. Together they determine its duration.
+   */
   readonly luck: number;
   readonly earlier: number;
 };
 
-/** No worker opens a socket as often as this in one life. */
+/** More sockets than any worker opens between two restarts. */
 const LIVES = 1000;
 
 export function newWorker({ self, opened, clock = 0, lives = 0 }: PartInput): Worker {
@@ -58,7 +61,7 @@ export function newWorker({ self, opened, clock = 0, lives = 0 }: PartInput): Wo
   };
 }
 
-/** `worker_socket()`: a socket with an identity of its own, and READY. */
+/** `worker_socket()`: opens a socket with its own identity, and sends READY. */
 export function openSocket({ self, sockets, settings }: Worker): readonly PartCall[] {
   const isNamedAnew = sockets > 1 && settings.afterSilence === 'new identity';
   const identity = isNamedAnew ? `${self}-${sockets}` : self;
@@ -69,14 +72,14 @@ function ready(): PartCall {
   return sendTo('socket', { as: 'READY', body: READY });
 }
 
-/** A Simple Pirate waits for ever, a Paranoid one until the next heartbeat is due. */
+/** A Simple Pirate waits forever. A Paranoid Pirate waits for one heartbeat interval. */
 export function listen({ settings }: Worker): PartCall {
   return recvFrom('socket', settings.pattern === 'simple' ? {} : { timeout: HEARTBEAT_INTERVAL });
 }
 
-// A job.
+// Jobs.
 
-/** It has its client's name in the envelope; what the queue says of itself has none. */
+/** A job has the client's identity in its envelope. The queue's own messages have no envelope. */
 export function isJob(_worker: Worker, { envelope }: Received): boolean {
   return envelope.length > 0;
 }
@@ -87,7 +90,7 @@ export function take(_worker: Worker, received: Received & Luck): Partial<Worker
 
 type Luck = { readonly luck: number };
 
-/** How long its job takes. */
+/** Returns the duration of the current job. */
 export function takes({ job, earlier, luck }: Worker, work: Work): Range {
   return timeFor(work, earlier, luck, job === null ? '' : requestOf(job).client);
 }
@@ -100,7 +103,7 @@ export function executed({ job }: Worker): readonly Fact[] {
   return job === null ? [] : [{ fact: 'executed', request: requestId(requestOf(job)) }];
 }
 
-/** Before the work, where the settings say so. */
+/** Replies before the work if `answersFirst` is set. */
 export function answerFirst(worker: Worker): readonly PartCall[] {
   return worker.settings.answersFirst ? answer(worker) : [];
 }
@@ -122,8 +125,8 @@ export function putDown({ earlier }: Worker): Partial<Worker> {
 // Heartbeats.
 
 /**
- * When it is due, or later. `ppworker.py` says *later*, which real clocks cannot tell from this;
- * with exact ones it would send every second heartbeat.
+ * Sends a heartbeat at or after its due time. `ppworker.py` requires strictly *after*. Real clocks
+ * cannot tell the difference, but with exact clocks it would skip every second heartbeat.
  */
 export function heartbeat({ heartbeatAt }: Worker, { clock }: Clocked): readonly PartCall[] {
   return clock < heartbeatAt ? [] : [sendTo('socket', { as: 'HEARTBEAT', body: HEARTBEAT })];
@@ -133,7 +136,7 @@ export function countHeartbeat({ heartbeatAt }: Worker, { clock }: Clocked): Par
   return clock < heartbeatAt ? {} : { heartbeatAt: clock + HEARTBEAT_INTERVAL };
 }
 
-/** Any message: the queue is there. */
+/** Any message shows that the queue is alive. */
 export function hear(): Partial<Worker> {
   return { liveness: HEARTBEAT_LIVENESS, interval: INTERVAL_INIT };
 }
@@ -150,7 +153,7 @@ export function countSilence({ liveness }: Worker): Partial<Worker> {
   return { liveness: liveness - 1 };
 }
 
-/** After it has slept. */
+/** Resets the liveness and doubles the next sleep, after the worker has slept. */
 export function startAnew({ interval, sockets, settings }: Worker): Partial<Worker> {
   return {
     liveness: HEARTBEAT_LIVENESS,

@@ -1,4 +1,4 @@
-/** A process that listens to news and has more to do: where it blocks, and what becomes of that. */
+/** Tests of a subscriber that also has other work, for each place in which it can block. */
 import { expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { judge } from '../../checkers/claim.ts';
@@ -13,18 +13,18 @@ const FINE = { isTakenForDead: false, hangs: false };
 
 it.each([
   [
-    'its main loop waits for ever: it is taken for dead, and goes on',
+    'a blocked main loop is declared dead and does not stop',
     loop(null),
     { isTakenForDead: true, hangs: true, lastBeat: 0.2 },
   ],
-  ['its main loop waits a while at a time: all is well', loop(ms(50)), { ...FINE, lastBeat: 1 }],
+  ['a polling main loop sends heartbeats and stops', loop(ms(50)), { ...FINE, lastBeat: 1 }],
   [
-    'a thread waits, and looks at a flag in between: it goes on',
+    'a thread that checks a flag between messages does not stop',
     thread('by a flag'),
     { ...FINE, hangs: true, lastBeat: 1 },
   ],
   [
-    'a thread waits until its context ends: all is well',
+    'a thread stops when its context is terminated',
     thread('with the context'),
     { ...FINE, lastBeat: 1 },
   ],
@@ -32,7 +32,7 @@ it.each([
   expect(healthOf(listening)).toEqual(expected);
 });
 
-/** After three numbers there is no news. After a second it is told to stop. */
+/** P publishes only three numbers. M asks B to stop after one second. */
 function healthOf(listening) {
   const handshake = { by: 'subscriptions' };
   const events = playNodes(

@@ -1,4 +1,4 @@
-/** How a program calls the Publisher or the Subscriber of its node, and how it is answered. */
+/** Calls from a program to its node's Publisher or Subscriber, and their results. */
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
 import type { PartCall } from '../../kernel/effects.ts';
@@ -8,7 +8,7 @@ export function openPublisher(): PartCall {
   return { part: 'publisher', type: 'open' };
 }
 
-/** @param value left out: the topic says it all */
+/** @param value may be omitted if the topic is the whole message */
 export function publish(topic: string, value: Json = ''): PartCall {
   return { part: 'publisher', type: 'publish', payload: { topic, value } };
 }
@@ -25,7 +25,7 @@ export function closeSubscriber(): PartCall {
   return { part: 'subscriber', type: 'close' };
 }
 
-/** Blocks: what else its thread has to do waits with it. */
+/** Blocks the calling thread, including its other work. */
 export function receive(timeout?: Micros): PartCall {
   return {
     part: 'subscriber',
@@ -34,7 +34,7 @@ export function receive(timeout?: Micros): PartCall {
   };
 }
 
-/** What a program is told when its call is over. */
+/** Creates the result that completes a program's call. */
 export function resultFor(
   part: string,
   { topic = '', value = '', error = '' }: Partial<Omit<Result, 'type'>> = {},

@@ -1,12 +1,12 @@
 /**
- * The words of the claims about news: what a catalogue shows of them. How they are judged is in
+ * Descriptions of the claims about message delivery, as shown in the catalogue. The monitors are in
  * `claims.ts`.
  */
 import type { ClaimWords } from '../../checkers/claim.ts';
 
 const GUIDE = 'ZeroMQ guide, chapter 2';
 
-const SOMETHING_HAPPENS = 'so that no claim holds because nothing happened';
+const SOMETHING_HAPPENS = 'ensures that the other claims do not hold vacuously';
 
 export const FIRST_MESSAGES_MISSED: ClaimWords = {
   name: 'first-messages-missed',
@@ -18,8 +18,8 @@ export const FIRST_MESSAGES_MISSED: ClaimWords = {
 export const NOTHING_LEFT_OUT: ClaimWords = {
   name: 'nothing-left-out',
   kind: 'always',
-  sentence: 'From the first message that it gets, a subscriber gets all of them, in order.',
-  source: 'zmq_socket(3), ZMQ_PUB: messages are dropped only where a queue is full',
+  sentence: 'After its first message, a subscriber receives all the rest, in order.',
+  source: 'zmq_socket(3), ZMQ_PUB: messages are dropped only if a queue is full',
 };
 
 export const PUBLISHING_BEGINS: ClaimWords = {
@@ -32,6 +32,6 @@ export const PUBLISHING_BEGINS: ClaimWords = {
 export const LAST_IS_HEARD: ClaimWords = {
   name: 'last-is-heard',
   kind: 'eventually',
-  sentence: 'A subscriber that gets any messages also gets the last one.',
+  sentence: 'A subscriber that receives any message also receives the last one.',
   source: SOMETHING_HAPPENS,
 };

@@ -1,4 +1,4 @@
-/** Every claim and measure about news, held and violated, on runs made by hand. */
+/** Tests of every pub/sub claim and measure on hand-written traces, both holding and violated. */
 import { describe, expect, it } from 'vitest';
 import { caused, crashes, states } from '../../testing/posted.ts';
 import { event, judged, measured } from '../../testing/told.ts';
@@ -16,7 +16,7 @@ import {
 
 let calls = 0;
 
-/** Two events: a call, and its end. */
+/** Creates the begin and end events of a call. */
 function called(node, type, { value = null, result = null, key = 'news', why = 'ok' }) {
   const request = `${node}#${++calls}`;
   const args = value === null ? {} : { value };
@@ -33,7 +33,7 @@ const waits = (node) => called(node, 'receive', {}).slice(0, 1);
 describe('the first message', () => {
   const claim = firstMessagesMissed(['A', 'B']);
 
-  it('is there for all, whatever was said before', () => {
+  it('counts as received by all, ignoring earlier hellos', () => {
     const hello = [...called('P', 'publish', {}), ...gets('A', 'hello')];
     const told = [...hello, ...publishes(1, 2), ...gets('A', 1), ...gets('B', 1, 2)];
     expect(judged(claim, told)).toMatchObject({ outcome: 'holds', premises: 2 });
@@ -44,7 +44,7 @@ describe('the first message', () => {
     [[4], 'The first number that B got was 4. It missed 1 to 3.', [1, 11]],
     [[2, 3], 'The first number that B got was 2. It missed 1.', [1, 11]],
     [[], 'B got none of the numbers.', [1]],
-  ])('is missed by one that gets %j', (numbers, sentence, witness) => {
+  ])('is missed by a subscriber that receives %j', (numbers, sentence, witness) => {
     const told = [
       ...publishes(1, 2, 3, 4),
       ...gets('A', 1),
@@ -54,7 +54,7 @@ describe('the first message', () => {
     expect(judged(claim, told)).toMatchObject({ outcome: 'violated', sentence, witness });
   });
 
-  it('is not missed by one that was down', () => {
+  it('does not count as missed by a subscriber that was down', () => {
     const told = [...waits('B'), crashes('B'), ...publishes(1), ...gets('A', 1)];
     expect(judged(claim, told)).toMatchObject({
       outcome: 'holds',
@@ -68,7 +68,7 @@ describe('the first message', () => {
 describe('a subscriber', () => {
   const some = [...publishes(1, 2, 3, 4, 5), ...gets('A', 2, 3)];
 
-  it('misses what is left out in between', () => {
+  it('has a gap if it skips a number', () => {
     expect(judged(nothingLeftOut(['A']), some).outcome).toBe('holds');
     const gap = [...some, ...gets('A', 5)];
     const sentence = 'A got 5 after 3, and missed 4.';
@@ -76,7 +76,7 @@ describe('a subscriber', () => {
     expect(judged(nothingLeftOut(['A']), gap)).toMatchObject(found);
   });
 
-  it('is told which ones it misses, at the end as well', () => {
+  it('has its missing numbers listed, including the last ones', () => {
     const claim = hasGaps(FAST_READER_HAS_GAPS, 'A');
     const one = [...some, ...gets('A', 5), ...gets('A', 1)];
     expect(judged(claim, one)).toMatchObject({
@@ -99,12 +99,12 @@ describe('a subscriber', () => {
     expect(judged(claim, [])).toMatchObject(none);
   });
 
-  it('of a publisher that was started anew misses nothing', () => {
+  it('has no gap when a restarted publisher starts again at 1', () => {
     const told = [...publishes(1, 2, 1), ...gets('A', 1, 2, 1)];
     expect(judged(nothingLeftOut(['A']), told).outcome).toBe('holds');
   });
 
-  it('gets the last, or does not', () => {
+  it('must receive the last number if it is still waiting', () => {
     const waiting = [...some, ...waits('A')];
     expect(judged(lastIsHeard(['A']), waiting)).toMatchObject({
       outcome: 'violated',
@@ -117,7 +117,7 @@ describe('a subscriber', () => {
     expect(judged(lastIsHeard(['A', 'B']), all)).toMatchObject({ outcome: 'holds', sentence });
   });
 
-  it('need not get the last if it was not there', () => {
+  it('need not receive the last number if it stopped, crashed or joined late', () => {
     const stopped = [...gets('A', 1), ...publishes(1, 2)];
     const died = [...publishes(1, 2), ...gets('A', 1), ...waits('A'), crashes('A')];
     const late = [...publishes(1), ...waits('A')];
@@ -128,7 +128,7 @@ describe('a subscriber', () => {
 });
 
 describe('a publisher', () => {
-  it('begins, or is seen at the end not to have begun', () => {
+  it('violates publishing-begins at the end of a run without messages', () => {
     expect(judged(publishingBegins(), publishes(1))).toMatchObject({ outcome: 'holds' });
     expect(judged(publishingBegins(), waits('A'))).toMatchObject({
       outcome: 'violated',
@@ -136,12 +136,12 @@ describe('a publisher', () => {
     });
   });
 
-  it('publishes everything, or less', () => {
+  it('violates all-is-published if it publishes too few numbers', () => {
     expect(judged(allIsPublished(2), publishes(1, 2)).outcome).toBe('holds');
     expect(judged(allIsPublished(3), publishes(1, 2)).sentence).toBe('P published 2 of 3 numbers.');
   });
 
-  it('waits if a message arrives while it publishes', () => {
+  it('counts as blocked if a message arrives during its publish call', () => {
     const [begin, end] = publishes(1);
     const arrives = event('deliver', { node: 'P', type: 'tcp.window' });
     expect(judged(allWaitForTheSlowest(), [begin, end, arrives]).outcome).toBe('holds');
@@ -152,7 +152,7 @@ describe('a publisher', () => {
     });
   });
 
-  it('is measured from its first call to its last, and by what waits for one subscriber', () => {
+  it('is measured by its publishing time and its longest queue', () => {
     expect(measured(publishingTook(), publishes(1, 2, 3))).toBe(5);
     const full = states('P', { fact: 'dropped', to: 'B/news', why: 'full' });
     const told = [...publishes(1, 2), ...gets('A', 1, 2), full, ...publishes(3), ...gets('B', 1)];
@@ -164,10 +164,10 @@ describe('a publisher', () => {
 describe('a process that blocks', () => {
   const dead = states('M', { fact: 'believes', about: 'B', value: 'dead' });
 
-  it('is taken for dead, and that is wrong unless it is', () => {
+  it('violates the claim if it is declared dead while it is alive', () => {
     expect(judged(heartbeatNotSent('B'), [...waits('B'), dead])).toMatchObject({
       outcome: 'violated',
-      sentence: 'M took B for dead, but it was alive: it had waited in receive since 0 ms.',
+      sentence: 'M declared B dead, but it was alive and blocked in receive since 0 ms.',
       witness: [0, 1],
     });
     expect(judged(heartbeatNotSent('B'), [...waits('B'), crashes('B'), dead]).outcome).toBe(
@@ -177,7 +177,7 @@ describe('a process that blocks', () => {
     expect(heartbeatNotSent('B')).toMatchObject(HEARTBEAT_NOT_SENT);
   });
 
-  it('has sent its heartbeat, though that is lost', () => {
+  it('counts as having sent a heartbeat that was lost', () => {
     const beats = event('send', { node: 'B', peer: 'M', type: 'heartbeat' });
     const arrives = caused(event('deliver', { node: 'M', type: 'heartbeat' }), 0);
     expect(judged(heartbeatNotSent('B'), [beats, dead])).toMatchObject({
@@ -187,7 +187,7 @@ describe('a process that blocks', () => {
     expect(judged(heartbeatNotSent('B'), [beats, arrives, dead]).outcome).toBe('violated');
   });
 
-  it('stops when it is told to, or does not', () => {
+  it('violates the claim if it neither stops nor crashes after a stop request', () => {
     const told = event('deliver', { node: 'B', type: 'stop' });
     const stops = event('send', { node: 'B', type: 'stopped' });
     const gaveUp = event('end', { node: 'M', type: 'stop', why: 'fail' });

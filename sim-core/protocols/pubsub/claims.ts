@@ -1,4 +1,7 @@
-/** Claims about news: who gets which. They read operations, of whatever publishes. */
+/**
+ * Claims about which subscriber receives which message. The monitors read only operations, so they
+ * work with any publisher.
+ */
 import type { NodeId } from '../../base/names.ts';
 import { allOf, count } from '../../base/numbers-in-words.ts';
 import {
@@ -20,13 +23,13 @@ import {
 } from './claim-words.ts';
 import { firstGap, gatherNews, spanWords, type News, type NewsRecord } from './news.ts';
 
-/** @param subscribers those that are to get the news; of all claims here */
+/** @param subscribers the nodes that should receive the messages, here and in the claims below */
 export function firstMessagesMissed(subscribers: readonly NodeId[]): Claim {
   return aboutTheEnd(
     aboutNews(FIRST_MESSAGES_MISSED, subscribers, ({ published: [first], received, listening }) => {
       if (!first) return holds('Nothing was published.', 0);
       for (const [name, [got]] of received) {
-        // One that is down, or was never up, misses everything and is no news.
+        // Ignores a subscriber that is down or never started, which trivially misses everything.
         if (got ? got.number === first.number : !listening.has(name)) continue;
         const witness = [first.event, ...(got ? [got.event] : [])];
         return violated(missedWords(name, first, got), witness, received.size);
@@ -46,11 +49,11 @@ export function nothingLeftOut(subscribers: readonly NodeId[]): Claim {
       const gap = firstGap(all);
       if (gap) return gapAt(name, gap, got);
     }
-    return holds(`${count(got, 'number')} received, and none missed in between.`, got);
+    return holds(`${count(got, 'number')} received, with no gaps.`, got);
   });
 }
 
-/** That it did not is seen at the end of the run, and not before. */
+/** A violation can only be detected at the end of the run. */
 export function publishingBegins(): Claim {
   return aboutNews(PUBLISHING_BEGINS, [], ({ published: [first] }, run) => {
     if (first) return holds(`${first.number} was published.`, 1, [first.event]);
@@ -59,8 +62,8 @@ export function publishingBegins(): Claim {
 }
 
 /**
- * Not asked of a subscriber that came when all was over, and got nothing, nor of one that had
- * stopped or died before the last number went out.
+ * Ignores a subscriber that joined too late to receive anything, and one that stopped or crashed
+ * before the last number was published.
  */
 export function lastIsHeard(subscribers: readonly NodeId[]): Claim {
   return aboutNews(LAST_IS_HEARD, subscribers, (record, run) => {
@@ -79,7 +82,7 @@ export function lastIsHeard(subscribers: readonly NodeId[]): Claim {
     if (deaf.length > 0) {
       return notYet(`${allOf(deaf)} never got ${what}.`, run, { witness, premises });
     }
-    if (premises === 0) return holds(`No subscriber was there for ${what}.`, 0);
+    if (premises === 0) return holds(`No subscriber was listening for ${what}.`, 0);
     return holds(`${allOf(glad)} got ${what}.`, premises, witness);
   });
 }
@@ -96,7 +99,10 @@ function gapAt(name: NodeId, [before, after]: readonly [News, News], got: number
   return violated(sentence, [before.event, after.event], got);
 }
 
-/** Judged when the run is over, by what was published and received. */
+/**
+ * Creates a claim that is checked at the end of the run, against the published and received
+ * messages.
+ */
 export function aboutNews(
   words: ClaimWords,
   subscribers: readonly NodeId[],

@@ -1,7 +1,7 @@
 /**
- * A publisher that sends nothing unasked: credit-based flow control, after "Transferring Files" in
- * chapter 7 of the ZeroMQ guide. A subscriber says how many more messages it will take; what it has
- * not asked for stays here. It has a ROUTER, since a PUB hears of no subscriber how far it is.
+ * Publisher with credit-based flow control, after "Transferring Files" in chapter 7 of the ZeroMQ
+ * guide. A subscriber says how many more messages it will accept, and the publisher stores the
+ * rest. The publisher uses a ROUTER, because a PUB socket cannot learn a subscriber's progress.
  *
  *   open --publish / keep it, send to those with credit, result--> open
  *        --received `more` / add to the credit, send what is due, recv--> open
@@ -17,7 +17,7 @@ import { operation } from './publisher.machine.ts';
 
 type Lender = {
   readonly socket: string;
-  /** All that was ever published. */
+  /** Every message published so far. */
   readonly log: readonly News[];
   readonly readers: readonly Reader[];
 };
@@ -25,9 +25,9 @@ type Lender = {
 type News = { readonly topic: string; readonly value: Json };
 
 type Reader = {
-  /** What the ROUTER calls it. */
+  /** The subscriber's identity at the ROUTER. */
   readonly name: string;
-  /** How many messages it has asked for so far, and how many of them it was sent. */
+  /** Number of messages requested so far, and number sent. */
   readonly asked: number;
   readonly sent: number;
 };
@@ -77,7 +77,7 @@ function isKept(): End {
   return { outcome: 'ok' };
 }
 
-/** A subscriber is new, or asks for more. */
+/** Adds credit for a new or known subscriber. */
 function lend({ readers }: Lender, { envelope: [name = ''], body }: Received): Partial<Lender> {
   const more = Number(body);
   if (!readers.some((one) => one.name === name)) {

@@ -1,4 +1,7 @@
-/** On credit a publisher sends as many messages as a subscriber has asked for, and no more. */
+/**
+ * Tests of credit-based flow control. A publisher sends exactly as many messages as a subscriber
+ * has requested.
+ */
 import { expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { definePart } from '../../kernel/part.ts';
@@ -13,8 +16,8 @@ const more = (when, body) => [when, sendTo('it', { as: 'more', body })];
 it.each([
   ['at once', [more(5, 4)]],
   ['two by two', [more(5, 2), more(80, 2)]],
-  ['in part before the rest is used up', [more(5, 2), more(6, 2)]],
-])('four numbers come if they are asked for %s', (_how, asks) => {
+  ['partly before the earlier credit is used up', [more(5, 2), more(6, 2)]],
+])('four numbers arrive if they are requested %s', (_how, asks) => {
   const handshake = { by: 'sleep', sleep: 0 };
   const reads = Array.from({ length: 6 }, () => [100, recvFrom('it', { timeout: 0 })]);
   const { told } = play(
@@ -29,7 +32,7 @@ it.each([
   expect(got.map(({ body }) => body)).toEqual([1, 2, 3, 4]);
 });
 
-it('a subscriber that has waited in vain asks for no more than before', () => {
+it('a subscriber grants no extra credit after a receive times out', () => {
   const handshake = { by: 'sleep', sleep: ms(50) };
   const options = { sockets: ['news'], topic: 'news', credit: 2 };
   const parts = [

@@ -1,4 +1,4 @@
-/** Claims about a process that blocks, as it looks from outside. */
+/** Claims about the externally visible behaviour of a blocked process. */
 import type { NodeId } from '../../base/names.ts';
 import { count } from '../../base/numbers-in-words.ts';
 import { timeWords } from '../../base/time.ts';
@@ -9,19 +9,19 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { HEARTBEAT_NOT_SENT, SHUTDOWN_HANGS } from './health-claim-words.ts';
 
 /**
- * One whose last heartbeat was lost, or is on its way, did send one.
- * @param node the one that is looked after
+ * A heartbeat that was lost or is still in flight counts as sent.
+ * @param node the monitored node
  */
 export function heartbeatNotSent(node: NodeId): Claim {
   return {
     ...HEARTBEAT_NOT_SENT,
     memory: NEEDS_TIME,
     monitor() {
-      /** Its call that has not come back. */
+      /** The node's pending call. */
       let call: TraceEvent | null = null;
       let isDown = false;
       let heartbeats = 0;
-      /** The event with which its last heartbeat left; null once that has arrived. */
+      /** Index of the send event of the last heartbeat, or null once it has arrived. */
       let underway: number | null = null;
       let broken: Judgement | null = null;
       return {
@@ -47,7 +47,7 @@ export function heartbeatNotSent(node: NodeId): Claim {
         },
         verdict() {
           if (broken) return { ...broken, premises: Math.max(1, heartbeats) };
-          const sentence = `${node} sent ${count(heartbeats, 'heartbeat')}, as long as it lived.`;
+          const sentence = `${node} sent ${count(heartbeats, 'heartbeat')} while it was alive.`;
           return holds(heartbeats === 0 ? `${node} sent no heartbeat.` : sentence, heartbeats);
         },
       };
@@ -56,14 +56,14 @@ export function heartbeatNotSent(node: NodeId): Claim {
 }
 
 function deadWords({ node: by }: TraceEvent, node: NodeId, call: TraceEvent | null): string {
-  const since = call ? `: it had waited in ${call.type} since ${timeWords(call.at)}` : '';
-  return `${by} took ${node} for dead, but it was alive${since}.`;
+  const since = call ? ` and blocked in ${call.type} since ${timeWords(call.at)}` : '';
+  return `${by} declared ${node} dead, but it was alive${since}.`;
 }
 
 /**
- * It is told once the message has arrived, and has stopped once it says so, whether or not that is
- * heard.
- * @param node the one that is told to stop
+ * The node counts as asked once the stop request has arrived. It counts as stopped once it sends
+ * `stopped`, even if that message is lost.
+ * @param node the node that is asked to stop
  */
 export function shutdownHangs(node: NodeId): Claim {
   return {
@@ -72,7 +72,7 @@ export function shutdownHangs(node: NodeId): Claim {
     monitor() {
       let told: number | null = null;
       let isOver = false;
-      /** Where the one that told it gave up. */
+      /** Index of the event in which the monitor gave up waiting. */
       let givenUp: number[] = [];
       return {
         see({ kind, type, node: where, index, why }) {
@@ -83,9 +83,9 @@ export function shutdownHangs(node: NodeId): Claim {
         },
         kept: () => [told !== null, isOver],
         verdict() {
-          if (told === null) return holds(`${node} was never told to stop.`, 0);
-          if (isOver) return holds(`${node} was told to stop, and did.`, 1);
-          return violated(`${node} was told to stop, and did not.`, [told, ...givenUp]);
+          if (told === null) return holds(`${node} was never asked to stop.`, 0);
+          if (isOver) return holds(`${node} was asked to stop, and did.`, 1);
+          return violated(`${node} was asked to stop, but did not.`, [told, ...givenUp]);
         },
       };
     },

@@ -1,6 +1,6 @@
 /**
- * A process shows that it is alive: a heartbeat, again and again, on the thread that does its work.
- * A thread that blocks sends none.
+ * Heartbeat sender. It runs on the thread that does the process's work, so a blocked thread sends
+ * no heartbeats.
  *
  *   beating --period--> beating          beating --ended / send `stopped`--> over
  */
@@ -9,11 +9,11 @@ import type { Outgoing } from '../../kernel/effects.ts';
 import type { PartInput } from '../../kernel/part.ts';
 
 type Health = {
-  /** Where its heartbeats go. */
+  /** Address to which heartbeats are sent. */
   readonly monitor: string;
 };
 
-/** What its program tells it last. */
+/** The program's last call, when it exits. */
 interface Ended {
   readonly type: 'ended';
 }

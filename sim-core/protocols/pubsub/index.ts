@@ -1,6 +1,7 @@
 /**
- * The classes Publisher and Subscriber of a library for remote calls on ZeroMQ, and programs that
- * use them. They hide how a PUB and a SUB socket are set up, and nothing of how these behave.
+ * Pub/sub protocol: the Publisher and Subscriber classes of an RPC library built on ZeroMQ, and
+ * programs that use them. The classes hide the setup of PUB and SUB sockets, but none of their
+ * behaviour.
  */
 import { address, type NodeId } from '../../base/names.ts';
 import type { Micros } from '../../base/time.ts';
@@ -17,13 +18,16 @@ import { blockingSubscriberChart, subscriberChart } from './subscriber.machine.t
 export type { Handshake } from './programs/publishing.ts';
 
 export interface PublisherOptions extends Publishing {
-  /** Whether it sends only what was asked for. Usual: no, it sends to all that have subscribed. */
+  /**
+   * If true, sends only the messages that a subscriber has requested. Default: false, which sends
+   * every message to all subscribers.
+   */
   readonly onCredit?: boolean;
-  /** Of the socket that it publishes on. */
+  /** Options of the publishing socket. */
   readonly socket?: SocketOptions;
 }
 
-/** A node that publishes. */
+/** Creates a publisher node. */
 export function publisher(
   name: NodeId,
   { socket: set, onCredit = false, ...program }: PublisherOptions,
@@ -46,15 +50,15 @@ export function publisher(
 }
 
 export interface SubscriberOptions extends Subscribing {
-  /** The node that publishes. */
+  /** The publisher node. */
   readonly publisher: NodeId;
-  /** How many messages it asks for ahead, of a publisher that sends on credit. Usual: 0. */
+  /** Number of messages to request in advance from a credit-based publisher. Default: 0. */
   readonly credit?: number;
-  /** Of the socket that it hears news on. */
+  /** Options of the receiving socket. */
   readonly socket?: SocketOptions;
 }
 
-/** A node that hears of all that is published. */
+/** Creates a node that subscribes to all messages. */
 export function subscriber(
   name: NodeId,
   { publisher: from, credit = 0, socket: set, ...program }: SubscriberOptions,
@@ -72,26 +76,26 @@ export function subscriber(
   ]);
 }
 
-/** Neither timers nor a disk. */
+/** No timers and no durable state. */
 const plain = { timers: {}, durable: [] };
 
 export type Listening =
-  /** One thread: it receives, and does all else in between. */
+  /** A single thread receives, and does all other work between messages. */
   | { readonly in: 'the main loop'; readonly timeout: Micros | null }
-  /** The loop has a thread of its own; in the end the main thread waits for it (`join`). */
+  /** The loop has its own thread, which the main thread waits for (`join`) at shutdown. */
   | { readonly in: 'a thread'; readonly ends: 'by a flag' | 'with the context' };
 
 export interface ListenerOptions {
   readonly publisher: NodeId;
   readonly monitor: NodeId;
   readonly listening: Listening;
-  /** How often it sends a heartbeat. */
+  /** Heartbeat interval. */
   readonly period: Micros;
 }
 
 /**
- * A subscriber that has more to do than that. ZeroMQ's own thread, `io`, takes what arrives while
- * the others block.
+ * Creates a subscriber that also sends heartbeats and handles a stop request. ZeroMQ's own thread,
+ * `io`, accepts incoming messages while the other threads block.
  */
 export function listener(name: NodeId, options: ListenerOptions): NodeSpec {
   const { publisher: from, monitor: by, listening, period } = options;
@@ -131,11 +135,11 @@ export function listener(name: NodeId, options: ListenerOptions): NodeSpec {
 }
 
 export interface MonitorOptions {
-  /** The node that it looks after. */
+  /** The monitored node. */
   readonly of: NodeId;
-  /** How long it does without a heartbeat. */
+  /** Heartbeat timeout. */
   readonly patience: Micros;
-  /** When it tells the node to stop, and how long it waits for that. */
+  /** Time at which the monitor asks the node to stop, and how long it then waits. */
   readonly shift: Micros;
   readonly grace: Micros;
 }

@@ -1,6 +1,7 @@
 /**
- * What a subscriber sees, as libzmq 4.3.4 was seen to do it: on one machine, with a message every
- * 0.2 ms or so. Here messages take a millisecond each way.
+ * Known-answer tests of what a subscriber receives. The expectations were observed with libzmq
+ * 4.3.4 on one machine, with a message about every 0.2 ms. Here messages take a millisecond each
+ * way.
  */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
@@ -11,7 +12,7 @@ import { play, puppet } from '../zeromq/testing/puppet.ts';
 
 const PUBLISHER = { connects: ['P/it'] };
 
-/** A message a millisecond, from 1 on; each says when it was sent. */
+/** Sends one message per millisecond, starting at 1 ms. Each body is its send time. */
 function everyMillisecond(count, start = 1) {
   return Array.from({ length: count }, (_, n) => [start + n, says('news', start + n)]);
 }
@@ -20,7 +21,7 @@ function says(topic, body) {
   return sendTo('it', { as: 'news', envelope: [topic], body, timeout: 0 });
 }
 
-/** Reads all there is, late. */
+/** Reads all queued messages, late in the run. */
 function readsAll(count, start = 900) {
   return Array.from({ length: count }, (_, n) => [start + n, recvFrom('it', { timeout: 0 })]);
 }
@@ -41,7 +42,7 @@ describe('a subscription', () => {
     ['', topics],
     ['rings', []],
     [null, []],
-  ])('to “%s” is a prefix, byte by byte', (topic, expected) => {
+  ])('to “%s” matches by byte prefix', (topic, expected) => {
     const publishes = puppet(
       'P',
       [socket('it', 'PUB')],
@@ -54,7 +55,7 @@ describe('a subscription', () => {
   it.each([
     [false, 1],
     [true, 3],
-  ])('to one topic by three is told to an XPUB (VERBOSE %s) %i times', (verbose, times) => {
+  ])('to one topic by three nodes reaches an XPUB (VERBOSE %s) %i times', (verbose, times) => {
     const publishes = puppet('P', [socket('it', 'XPUB', { verbose })], readsAll(3));
     const played = play([publishes, ...['A', 'B', 'C'].map((name) => subscribes(name, ['ring']))]);
     expect(heardBy('P', played)).toEqual(
@@ -64,14 +65,14 @@ describe('a subscription', () => {
 });
 
 describe('a slow joiner', () => {
-  it('misses what is published until its subscription has come', () => {
+  it('misses what is published before its subscription arrives', () => {
     const publishes = puppet('P', [socket('it', 'PUB')], everyMillisecond(20));
     const [first] = heardBy('A', play([publishes, subscribes('A', [''])], [], 1000));
-    // It connects, is answered, and subscribes: three milliseconds.
+    // Connect, handshake reply and subscription take three milliseconds.
     expect(first).toBe(3);
   });
 
-  it('is none the better for it if the publisher connects', () => {
+  it('also misses messages if the publisher is the one that connects', () => {
     const publishes = puppet(
       'P',
       [socket('it', 'PUB', { connects: ['A/it'] })],
@@ -79,21 +80,21 @@ describe('a slow joiner', () => {
     );
     const binds = (reads) => puppet('A', [socket('it', 'SUB', { topics: [''] })], reads);
     const [first] = heardBy('A', play([publishes, binds(readsAll(60, 0))], [], 1000));
-    // It is greeted, and answers with its subscription: two milliseconds.
+    // The greeting and the subscription take two milliseconds.
     expect(first).toBe(2);
-    // One that binds does so when its program next calls it, and not before.
+    // A bound socket sends its subscription only when its program next calls it.
     const [late] = heardBy('A', play([publishes, binds(readsAll(60, 10))], [], 1000));
     expect(late).toBe(11);
   });
 
-  it('misses its reconnect interval after the publisher was started anew', () => {
+  it('misses one reconnect interval of messages after the publisher restarts', () => {
     const publishes = puppet('P', [socket('it', 'PUB')], everyMillisecond(300));
     const script = [at(ms(50), crash('P')), at(ms(51), restart('P'))];
     const reads = readsAll(400, 500);
     const subscriber = puppet('A', [socket('it', 'SUB', { ...PUBLISHER, topics: [''] })], reads);
     const heard = heardBy('A', play([publishes, subscriber], script, 1000));
     const gap = heard.findIndex((one, place) => one !== (heard[place - 1] ?? one - 1) + 1);
-    // In its second life the publisher begins at 1 again.
+    // After its restart, the publisher starts at 1 again.
     expect(heard[gap - 1]).toBe(48);
     expect(heard[gap]).toBeGreaterThan(100);
     expect(heard[gap]).toBeLessThan(205);

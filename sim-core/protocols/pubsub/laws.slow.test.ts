@@ -1,4 +1,7 @@
-/** What holds of publishers and subscribers whatever their pace, their queues and their number. */
+/**
+ * Property tests of publishers and subscribers, for any speed, queue size and number of
+ * subscribers.
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
@@ -14,7 +17,10 @@ const NETWORK = {
   rules: [{ type: 'latency', latency: { shape: 'uniform', low: 100, high: ms(10) } }],
 };
 
-/** What each subscriber got, and how often something was dropped for it. */
+/**
+ * Runs the nodes. Returns the numbers that each subscriber received, and how many messages were
+ * dropped for it.
+ */
 function played(nodes, seed) {
   const names = nodes.map(({ name }) => name).filter((name) => name !== 'P');
   const { see, published, received } = gatherNews(names);
@@ -62,7 +68,7 @@ function nodesFor({ news, gap, work, mark }, { nodrop = false, onCredit = false 
 }
 
 describe('a queue', () => {
-  it('that drops says so: what was published was received or dropped, in order', () => {
+  it('delivers each message in order or reports it as dropped', () => {
     let gaps = 0;
     fc.assert(
       fc.property(anyPace, (pace) => {
@@ -72,7 +78,7 @@ describe('a queue', () => {
           const numbers = got(name);
           expect(numbers.length + dropped(name)).toBe(pace.news);
           expect(numbers).toEqual([...new Set(numbers)].toSorted((a, b) => a - b));
-          // It keeps the oldest: as many as both halves hold, at the least.
+          // The queue keeps the oldest messages, at least as many as both halves hold.
           const kept = pace.mark === 0 ? pace.news : Math.min(pace.news, 2 * pace.mark);
           expect(numbers.slice(0, kept)).toEqual(upTo(kept));
           if (dropped(name) > 0) gaps++;
@@ -83,7 +89,7 @@ describe('a queue', () => {
     expect(gaps).toBeGreaterThan(5);
   });
 
-  it.each([{ nodrop: true }, { onCredit: true }])('with %o leaves nothing out', (how) => {
+  it.each([{ nodrop: true }, { onCredit: true }])('with %o loses no messages', (how) => {
     fc.assert(
       fc.property(anyPace, (pace) => {
         const { got, dropped } = played(nodesFor(pace, how), pace.seed);
@@ -111,7 +117,7 @@ describe('a handshake', () => {
   });
 
   function missed(by, { seed, start, names }) {
-    // If it sleeps, then for longer than any of them takes to start.
+    // The sleep is longer than any node takes to start.
     const handshake = { by, sleep: ms(1000) };
     const nodes = [
       publisher('P', { handshake, subscribers: names.length, start, news: 3, gap: 0 }),
@@ -123,14 +129,17 @@ describe('a handshake', () => {
     return names.filter((name) => got(name).length < 3);
   }
 
-  it.each(['sleep', 'hello', 'subscriptions'])('by %s has all of them hear everything', (by) => {
-    fc.assert(
-      fc.property(anyStart, (one) => void expect(missed(by, one)).toEqual([])),
-      options,
-    );
-  });
+  it.each(['sleep', 'hello', 'subscriptions'])(
+    'by %s lets every subscriber receive every message',
+    (by) => {
+      fc.assert(
+        fc.property(anyStart, (one) => void expect(missed(by, one)).toEqual([])),
+        options,
+      );
+    },
+  );
 
-  it('by requests alone does not', () => {
+  it('by requests alone sometimes loses messages', () => {
     const starts = fc.sample(anyStart, options);
     const wronged = starts.filter((one) => missed('requests', one).length > 0);
     expect(wronged.length).toBeGreaterThan(5);

@@ -1,9 +1,12 @@
-/** What a program calls on a Publisher or a Subscriber of its node, and what it is told. */
+/**
+ * Types of the calls that a program makes to its node's Publisher or Subscriber, and of their
+ * result.
+ */
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
 import type { SocketError } from '../zeromq/index.ts';
 
-/** Both are made by `open`, as an object is by its constructor. Answered with `result`. */
+/** `open` acts as the constructor of both classes. The call completes with `result`. */
 export interface OpenCall {
   readonly type: 'open' | 'close';
   readonly from: string;
@@ -16,7 +19,7 @@ export interface PublishCall {
   readonly value: Json;
 }
 
-/** Of a Publisher on an XPUB: waits until a further subscription can be read. */
+/** Waits for the next subscription. Only for a Publisher on an XPUB socket. */
 export interface SubscriptionCall {
   readonly type: 'subscription';
   readonly from: string;
@@ -25,15 +28,15 @@ export interface SubscriptionCall {
 export interface ReceiveCall {
   readonly type: 'receive';
   readonly from: string;
-  /** How long it may block, in microseconds. Usual: for ever. */
+  /** Maximum time to block, in microseconds. Default: forever. */
   readonly timeout?: Micros;
 }
 
-/** The call is over, and this came of it. */
+/** The result of a completed call. */
 export interface Result {
   readonly type: 'result';
   readonly topic: string;
   readonly value: Json;
-  /** `EAGAIN`: the time is over. `ETERM`: the context is. */
+  /** `EAGAIN`: the call timed out. `ETERM`: the context was terminated. */
   readonly error: SocketError;
 }

@@ -1,6 +1,6 @@
 /**
- * Looks after a process: takes it for dead when its heartbeats stop, and in the end tells it to
- * stop. Then the process has a while for that (`grace`), before it would be killed.
+ * Process monitor. It declares a process dead when its heartbeats stop, and eventually asks it to
+ * stop. The process then has a grace period (`grace`), after which it would be killed.
  *
  *   watching                                  stopping
  *     hearing --patience--> missing   --shift-->  --stopped / end--> over
@@ -13,7 +13,7 @@ import type { Fact } from '../../kernel/facts.ts';
 import type { PartInput } from '../../kernel/part.ts';
 
 type Monitor = {
-  /** The node that it looks after. */
+  /** The monitored node. */
   readonly of: string;
 };
 

@@ -1,30 +1,33 @@
-/** What was published in a run, and what each subscriber got of it: read off their operations. */
+/**
+ * Delivery record: the numbers that were published in a run and those that each subscriber
+ * received, derived from their operations.
+ */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { gatherHistory } from '../../checkers/history.ts';
 import { asData, byKey } from '../../checkers/kept.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 
-/** A number, and the event with which it was published, or was received. */
+/** A number, and the index of the event in which it was published or received. */
 export interface News {
   readonly number: number;
   readonly event: number;
 }
 
 export interface NewsRecord {
-  /** In the order of publishing. */
+  /** In publication order. */
   readonly published: readonly News[];
-  /** By subscriber, in the order of receiving. */
+  /** By subscriber, in order of receipt. */
   readonly received: ReadonlyMap<NodeId, readonly News[]>;
-  /** Those that have called `receive`, and did not die since. */
+  /** Subscribers that have called `receive` and have not crashed since. */
   readonly listening: ReadonlySet<NodeId>;
-  /** Whether it was waiting for a message at this event, or has called `receive` later. */
+  /** True if the subscriber was waiting for a message at this event, or called `receive` later. */
   receivesAfter(subscriber: NodeId, event: number): boolean;
   see(event: TraceEvent): void;
   kept(): Json;
 }
 
-/** @param subscribers those that are to get the news */
+/** @param subscribers the nodes that should receive the messages */
 export function gatherNews(subscribers: readonly NodeId[]): NewsRecord {
   const history = gatherHistory();
   const published: News[] = [];
@@ -57,7 +60,7 @@ export function gatherNews(subscribers: readonly NodeId[]): NewsRecord {
       if (ended?.outcome !== 'ok') return;
       const { node, name, args, value } = ended;
       const number = name === 'publish' ? args['value'] : value;
-      // Whatever else is said, as `hello`, is no number.
+      // Ignores other messages, such as `hello`.
       if (typeof number !== 'number') return;
       const list = name === 'publish' ? published : received.get(node);
       list?.push({ number, event: event.index });
@@ -65,11 +68,11 @@ export function gatherNews(subscribers: readonly NodeId[]): NewsRecord {
   };
 }
 
-/** The first two numbers that came one after the other, and should not have. */
+/** Finds the first two consecutively received numbers that have a gap between them. */
 export function firstGap(received: readonly News[]): readonly [News, News] | null {
   for (const [place, next] of received.entries()) {
     const before = received[place - 1];
-    // A publisher that was started anew begins at 1 again.
+    // A lower number is not a gap, because a restarted publisher starts at 1 again.
     if (before && before.number + 1 < next.number) return [before, next];
   }
   return null;

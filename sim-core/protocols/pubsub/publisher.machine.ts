@@ -1,11 +1,11 @@
 /**
- * The report's class Publisher. It hides how a PUB socket is set up, and has one method.
+ * The report's Publisher class. It hides the setup of a PUB socket, and has one method.
  *
  *            publish / begin, send                  sent / end, result
  *   ready ------------------------------> sending ---------------------> ready
  *
- * A PUB has sent at once. An XPUB may be `sending` until all subscribers have room (`XPUB_NODROP`),
- * and it can read who subscribes: `subscription`.
+ * A send on a PUB socket completes immediately. An XPUB may stay in `sending` until all subscribers
+ * have room (`XPUB_NODROP`). An XPUB can also read subscriptions, with the `subscription` call.
  */
 import { begin, call, chartOf, end, update } from '../../kernel/chart.ts';
 import type { Begin, End, PartCall } from '../../kernel/effects.ts';
@@ -15,7 +15,7 @@ import { resultFor } from './calls.ts';
 import type { OpenCall, PublishCall, SubscriptionCall } from './messages.ts';
 
 type Publisher = {
-  /** The sockets that it opens: its own first. */
+  /** The sockets to open, with the publishing socket first. */
   readonly sockets: readonly string[];
   /** The part that waits for a result. */
   readonly caller: string;
@@ -66,7 +66,9 @@ export function operation(_publisher: unknown, { topic, value }: PublishCall): B
   return { operation: 'publish', key: topic, args: value === '' ? {} : { value } };
 }
 
-/** The topic is a frame of its own: subscriptions are compared with it, and not with the value. */
+/**
+ * The topic is a separate frame, so subscriptions are matched against it and not against the value.
+ */
 function send({ sockets: [own = ''] }: Publisher, { topic, value }: PublishCall): PartCall {
   return sendTo(own, { as: topic, envelope: [topic], body: value });
 }

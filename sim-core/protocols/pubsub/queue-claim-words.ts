@@ -1,4 +1,6 @@
-/** The words of the claims and measures about queues that fill: judged in `queue-claims.ts`. */
+/**
+ * Descriptions of the claims and measures about full queues. The monitors are in `queue-claims.ts`.
+ */
 import type { ClaimWords } from '../../checkers/claim.ts';
 import type { MeasureWords } from '../../checkers/measure.ts';
 
@@ -29,7 +31,7 @@ export const ALL_IS_PUBLISHED: ClaimWords = {
   name: 'all-is-published',
   kind: 'eventually',
   sentence: 'P publishes all its messages.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'ensures that the other claims do not hold vacuously',
 };
 
 export const PUBLISHING_TOOK: MeasureWords = {

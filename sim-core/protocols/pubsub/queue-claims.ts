@@ -1,4 +1,4 @@
-/** Claims and measures about queues that fill: what is missed, and who waits for whom. */
+/** Claims and measures about full queues: missed messages and blocked publishers. */
 import { parseAddress, type NodeId } from '../../base/names.ts';
 import { count } from '../../base/numbers-in-words.ts';
 import { timeWords, type Micros } from '../../base/time.ts';
@@ -25,8 +25,8 @@ import {
 } from './queue-claim-words.ts';
 
 /**
- * What it misses at the end counts as well, though no later number will ever show that. One that
- * died could get numbers only until then.
+ * Messages missed at the end also count, although no later number reveals the gap. For a subscriber
+ * that crashed, only the numbers up to its last one count.
  */
 export function hasGaps(words: ClaimWords, reader: NodeId): Claim {
   return aboutTheEnd(
@@ -38,7 +38,7 @@ export function hasGaps(words: ClaimWords, reader: NodeId): Claim {
       const [first] = missing;
       if (published.length === 0) return holds('Nothing was published.', 0);
       if (!first) {
-        if (got.length === 0) return holds(`${reader} died before it got a number.`, 0);
+        if (got.length === 0) return holds(`${reader} crashed before it got a number.`, 0);
         return holds(`${reader} got ${count(got.length, 'number')}, and missed none.`, got.length);
       }
       const shows = got.find(({ number }) => first.number < number) ?? got.at(-1);
@@ -65,7 +65,10 @@ function missingWords(missing: readonly News[]): string {
   return `${all} ${missing.length === 1 ? 'is' : 'are'} missing`;
 }
 
-/** A call that finds room comes back at once: nothing can arrive meanwhile. */
+/**
+ * A call counts as blocked if a message arrives during it, because a call that finds room returns
+ * immediately.
+ */
 export function allWaitForTheSlowest(): Claim {
   return {
     ...ALL_WAIT_FOR_THE_SLOWEST,
@@ -98,11 +101,11 @@ export function allWaitForTheSlowest(): Claim {
 }
 
 function waitWords({ node, why }: TraceEvent, took: Micros): string {
-  const end = why === 'ok' ? 'before it could publish its next number' : 'to publish, in vain';
+  const end = why === 'ok' ? 'before it could publish its next number' : 'to publish, and failed';
   return `${node} waited ${timeWords(took)} ${end}.`;
 }
 
-/** @param news how many numbers there are */
+/** @param news the number of messages to publish */
 export function allIsPublished(news: number): Claim {
   return aboutNews(ALL_IS_PUBLISHED, [], ({ published }, run) => {
     const last = published.at(-1);
@@ -118,7 +121,10 @@ export const publishingTook = (): Measure =>
     ({ kind, type }) => kind === 'end' && type === 'publish',
   );
 
-/** What was published for a subscriber, less what was dropped and what it has read. */
+/**
+ * A subscriber's queue length is the number of messages published, minus those dropped and those
+ * read.
+ */
 export function longestQueue(subscribers: readonly NodeId[]): Measure {
   return {
     ...LONGEST_QUEUE,

@@ -1,12 +1,12 @@
 /**
- * The report's class Subscriber: "The Subscriber is blocking, so it can be run in a thread, and
+ * The report's Subscriber class: "The Subscriber is blocking, so it can be run in a thread, and
  * will block until it receives data."
  *
  *            receive / begin, recv                  received / end, result
  *   ready ---------------------------> receiving ------------------------> ready
  *
- * While it is `receiving` its thread takes nothing else. Where nothing else runs on the thread that
- * makes no difference, and the socket may be on it, too.
+ * In `receiving`, its thread handles no other input. That makes no difference if nothing else runs
+ * on the thread, and the socket can then share the thread.
  */
 import type { AnyStateMachine } from 'xstate';
 import { begin, call, chartOf, end, update } from '../../kernel/chart.ts';
@@ -17,10 +17,10 @@ import { resultFor } from './calls.ts';
 import type { OpenCall, ReceiveCall } from './messages.ts';
 
 type Subscriber = {
-  /** The sockets that it opens: its own first. */
+  /** The sockets to open, with the publishing socket first. */
   readonly sockets: readonly string[];
   readonly topic: string;
-  /** How many messages it asks for ahead. 0: none, they come unasked. */
+  /** Number of messages to request in advance. With 0, the publisher sends without being asked. */
   readonly credit: number;
   /** The part that waits for a result. */
   readonly caller: string;
@@ -30,9 +30,9 @@ type Input = OpenCall | ReceiveCall | Received;
 
 const { createMachine } = chartOf<Subscriber, Input>()();
 
-/** @param receiving what it is to its thread that it blocks */
+/** @param receiving extra state config that says whether a receive blocks the thread */
 function chart(receiving: object): AnyStateMachine {
-  // XState reads a chart's type off its literal, and a part of it is given.
+  // XState infers a machine's type from its literal, but part of this literal is a parameter.
   return (createMachine as unknown as (chart: object) => AnyStateMachine)({
     id: 'subscriber',
     context: ({ input: { opened } }: { readonly input: PartInput }) => ({
@@ -61,7 +61,7 @@ function chart(receiving: object): AnyStateMachine {
   });
 }
 
-/** On a thread with nothing else on it. */
+/** For a thread that runs nothing else. */
 export const subscriberChart = chart({});
 
 export const blockingSubscriberChart = chart({ tags: 'blocking', meta: { awaits: isReceived } });
@@ -78,7 +78,7 @@ function askForFirst({ sockets: [own = ''], credit }: Subscriber): readonly Part
   return credit === 0 ? [] : [sendTo(own, { as: 'more', body: credit })];
 }
 
-/** For each that it has read, another one. */
+/** Requests one more message for each one that was read. */
 function askForMore({ sockets: [own = ''], credit }: Subscriber, { error }: Received) {
   return credit === 0 || error !== '' ? [] : [sendTo(own, { as: 'more', body: 1 })];
 }
@@ -103,7 +103,7 @@ function listen({ sockets: [own = ''] }: Subscriber, { timeout }: ReceiveCall): 
   return recvFrom(own, timeout === undefined ? {} : { timeout });
 }
 
-/** A message without a value says no more than its topic. */
+/** The result of a message without a value is its topic. */
 function outcome(_subscriber: Subscriber, { error, as, body }: Received): End {
   if (error !== '') return { outcome: 'fail', error };
   return { outcome: 'ok', value: body === '' ? as : body };

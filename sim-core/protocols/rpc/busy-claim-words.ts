@@ -1,4 +1,7 @@
-/** The words of the claims about servers with several clients; judged in `busy-claims.ts`. */
+/**
+ * Descriptions of the claims about servers with several clients. The monitors are in
+ * `busy-claims.ts`.
+ */
 import type { ClaimWords } from '../../checkers/claim.ts';
 import type { MeasureWords } from '../../checkers/measure.ts';
 
@@ -14,7 +17,7 @@ export const SHORT_REQUESTS_WAIT: ClaimWords = {
 export const ANSWER_FOR_ANOTHER: ClaimWords = {
   name: 'answer-for-another',
   kind: 'never',
-  sentence: 'A client gets the answer to another client’s request.',
+  sentence: 'A client gets the reply to another client’s request.',
   source: 'ZeroMQ guide, chapter 2: Multithreading with ZeroMQ',
 };
 

@@ -1,4 +1,4 @@
-/** Claims about servers that are busy with one client when another one asks. */
+/** Claims about servers that are busy with one client when another calls. */
 import type { NodeId } from '../../base/names.ts';
 import { count } from '../../base/numbers-in-words.ts';
 import { timeWords, type Micros } from '../../base/time.ts';
@@ -11,10 +11,10 @@ import type { TraceEvent } from '../../trace/event.ts';
 import { ANSWER_FOR_ANOTHER, LONGEST_WAIT, SHORT_REQUESTS_WAIT } from './busy-claim-words.ts';
 
 /**
- * It waits for a long one if the server finishes another client's request first, and then its own:
- * where it takes long because a message was lost, it waits for something else.
- * @param client one that asks for little
- * @param within how long that may take, there and back
+ * A slow call counts only if the server executed another client's request before it. A call that is
+ * slow because a message was lost does not count.
+ * @param client the client that makes short requests
+ * @param within the allowed round-trip time
  */
 export function shortRequestsWait(client: NodeId, within: Micros): Claim {
   return {
@@ -22,7 +22,10 @@ export function shortRequestsWait(client: NodeId, within: Micros): Claim {
     memory: NEEDS_TIME,
     monitor() {
       let begun: TraceEvent | null = null;
-      /** By who carried it out: the last request of another client since this one was made. */
+      /**
+       * By executing part: the last request of another client that it executed since this call
+       * began.
+       */
       const others = new Map<string, string>();
       let isBehind = '';
       let ended = 0;
@@ -44,7 +47,7 @@ export function shortRequestsWait(client: NodeId, within: Micros): Claim {
           ended++;
           const took = event.at - begun.at;
           if (took <= within || isBehind === '') return;
-          const sentence = `${client} waited ${timeWords(took)}: ${isBehind} came first.`;
+          const sentence = `${client} waited ${timeWords(took)}, because ${isBehind} was served first.`;
           broken ??= violated(sentence, [begun.index, event.index]);
         },
         verdict() {
@@ -61,7 +64,7 @@ export function longestWaitOf(client: NodeId): Measure {
   return longestWait(LONGEST_WAIT, ({ node }) => node === client);
 }
 
-/** Told by the requests that messages are about: a client's own are those that it began. */
+/** Uses the request id of each message. A client's own requests are those that it began. */
 export function answerForAnother(): Claim {
   return {
     ...ANSWER_FOR_ANOTHER,
@@ -82,14 +85,14 @@ export function answerForAnother(): Claim {
           if (kind !== 'deliver' || !question || !clients.has(node)) return;
           answers++;
           if (question.node === node) return;
-          const sentence = `${node} got the answer to ${question.node}’s request ${request}.`;
+          const sentence = `${node} got the reply to ${question.node}’s request ${request}.`;
           broken ??= violated(sentence, [question.index, index]);
         },
         kept: () => keptUntil(broken, [byKey(asked, ({ node }) => node), clients]),
         verdict() {
           if (broken) return { ...broken, premises: answers };
-          const sentence = `${count(answers, 'answer')}, each to the client that asked.`;
-          return holds(answers === 0 ? 'There was no answer.' : sentence, answers);
+          const sentence = `${count(answers, 'response')}, each to the right client.`;
+          return holds(answers === 0 ? 'There was no reply.' : sentence, answers);
         },
       };
     },

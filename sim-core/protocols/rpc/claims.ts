@@ -1,4 +1,4 @@
-/** Claims about clients that ask, and whether they ever hear. They read operations alone. */
+/** Claims about whether clients get replies to their calls. The monitors read only operations. */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { timesWords } from '../../base/numbers-in-words.ts';
@@ -24,18 +24,21 @@ import {
   WAITS_FOR_EVER,
 } from './claim-words.ts';
 
-/** What the kernel says of an operation that is open when the run ends. */
+/** The kernel's error for an operation that is still open when the run ends. */
 export const LEFT_OPEN = 'still open at the end of the run';
 
-/** What it says of one whose client died: it was neither answered nor given up. */
+/**
+ * The kernel's error for an operation whose client crashed. It neither got a reply nor was
+ * abandoned.
+ */
 const DIED = 'crashed';
 
-/** A client's calls, as they begin and end. One whose client dies is none any more. */
+/** Tracks the clients' open calls. A call whose client crashes is not counted. */
 class Calls {
   readonly open = new Map<string, TraceEvent>();
   made = 0;
 
-  /** Returns the beginning of the call that its client ends with this event. */
+  /** If a client ends a call with this event, returns that call's begin event. */
   see(event: TraceEvent): TraceEvent | null {
     const call = `${event.node} ${event.n}`;
     if (event.kind === 'begin') {
@@ -43,7 +46,7 @@ class Calls {
       this.open.set(call, event);
     }
     const begun = event.kind === 'end' ? this.open.get(call) : undefined;
-    // What is open at the end of a run is closed by it, not by its client.
+    // A call that is still open at the end of a run is closed by the kernel, not by its client.
     if (begun === undefined || isLeftOpen(event)) return null;
     this.open.delete(call);
     if (errorOf(event) !== DIED) return begun;
@@ -64,12 +67,12 @@ function errorOf({ data }: TraceEvent): string {
   return (data as { readonly error?: string }).error ?? '';
 }
 
-/** Whether the event ends a call because its client died. */
+/** True if the event ends a call because its client crashed. */
 export function isDead(event: TraceEvent): boolean {
   return event.kind === 'end' && errorOf(event) === DIED;
 }
 
-/** A run goes on for long enough after the last answer that could still come. */
+/** Assumes that the run continues long enough after the last reply that could still arrive. */
 export function waitsForEver(): Claim {
   return {
     ...WAITS_FOR_EVER,
@@ -88,9 +91,9 @@ export function waitsForEver(): Claim {
         verdict() {
           const [waiting] = calls.open.values();
           if (!waiting) return holds(noneWaits(calls.made), calls.made);
-          const since = `${waiting.node} asked at ${timeWords(waiting.at)}`;
-          const sentence = `${since}, and still waits for the answer at ${timeWords(last)}.`;
-          // Its request may have died with a server.
+          const since = `${waiting.node} made a request at ${timeWords(waiting.at)}`;
+          const sentence = `${since} and is still waiting at ${timeWords(last)}.`;
+          // The request may have been lost in a server crash.
           const died = crashes.filter((crash) => crash > waiting.index).slice(0, 1);
           return violated(sentence, [waiting.index, ...died], calls.made);
         },
@@ -102,14 +105,13 @@ export function waitsForEver(): Claim {
 function noneWaits(made: number): string {
   if (made === 0) return 'There was no request.';
   return made === 1
-    ? 'The request was answered or given up.'
-    : `${made} requests, each answered or given up.`;
+    ? 'The request completed or was abandoned.'
+    : `${made} requests, each completed or abandoned.`;
 }
 
 /**
- * One that is still open when the run is over has had no time yet, unless it took longer than it
- * may.
- * @param within the longest that a client may take, in microseconds
+ * A call that is still open at the end of the run counts only if it has exceeded the limit.
+ * @param within the time limit for a call, in microseconds
  */
 export function answeredOrGivenUp(within: Micros): Claim {
   return {
@@ -128,7 +130,7 @@ export function answeredOrGivenUp(within: Micros): Claim {
           const took = event.at - begun.at;
           longest = Math.max(longest, took);
           if (took <= within) return;
-          const most = `more than the ${timeWords(within)} that it may take`;
+          const most = `more than the limit of ${timeWords(within)}`;
           const sentence = `${event.node}’s request took ${timeWords(took)}, ${most}.`;
           late ??= violated(sentence, [begun.index, event.index]);
         },
@@ -136,12 +138,12 @@ export function answeredOrGivenUp(within: Micros): Claim {
           if (late) return { ...late, premises: calls.made };
           const waiting = [...calls.open.values()].find(({ at }) => last - at > within);
           if (waiting) {
-            const sentence = `${waiting.node} still waits for an answer.`;
+            const sentence = `${waiting.node} is still waiting for a reply.`;
             return notYet(sentence, run, { witness: [waiting.index], premises: calls.made });
           }
           const ended = calls.made - calls.open.size;
-          if (ended === 0) return holds('No request was answered or given up yet.', 0);
-          return holds(`The longest wait for an answer was ${timeWords(longest)}.`, ended);
+          if (ended === 0) return holds('No request has completed or been abandoned yet.', 0);
+          return holds(`The longest wait for a reply was ${timeWords(longest)}.`, ended);
         },
       };
     },
@@ -165,10 +167,10 @@ export function clientGivesUp(): Claim {
           if (first) {
             const some = share(lost.length, calls.made);
             const by = lost.length === 1 ? `by ${first.node}` : `the first by ${first.node}`;
-            const sentence = `${some} given up, ${by}.`;
+            const sentence = `${some} abandoned, ${by}.`;
             return violated(sentence, [first.index], calls.made);
           }
-          const sentence = calls.made === 0 ? 'There was no request.' : 'No request was given up.';
+          const sentence = calls.made === 0 ? 'There was no request.' : 'No request was abandoned.';
           return holds(sentence, calls.made);
         },
       };
@@ -180,7 +182,7 @@ export function anotherIsServed(client: NodeId): Claim {
   return isAnswered(ANOTHER_IS_SERVED, client);
 }
 
-/** Not asked of a client that never asks, or dies before it has an answer. */
+/** Holds vacuously for a client that makes no request, or crashes before it gets a reply. */
 export function isAnswered(words: ClaimWords, client: NodeId): Claim {
   return {
     ...words,
@@ -196,20 +198,20 @@ export function isAnswered(words: ClaimWords, client: NodeId): Claim {
           if (event.kind === 'begin') asked = [event.index];
           if (isDead(event)) asked = [];
           if (!begun || event.why !== 'ok') return;
-          answer ??= holds(`${client} was answered.`, 1, [begun.index, event.index]);
+          answer ??= holds(`${client} got a reply.`, 1, [begun.index, event.index]);
         },
         kept: () => keptUntil(answer, [calls, asked.length > 0]),
         verdict(run) {
           if (answer) return answer;
-          if (asked.length === 0) return holds(`${client} asked nothing, or died.`, 0);
-          return notYet(`${client} was not answered.`, run, { witness: asked });
+          if (asked.length === 0) return holds(`${client} made no request, or crashed.`, 0);
+          return notYet(`${client} got no reply.`, run, { witness: asked });
         },
       };
     },
   };
 }
 
-/** Two calls of one client in a row without an answer. */
+/** Violated if a client abandons two consecutive calls. */
 export function givesUpAgain(): Claim {
   return {
     ...GIVES_UP_AGAIN,
@@ -262,7 +264,7 @@ export function someAreAnswered(): Claim {
         kept: () => (answered.length > 0 ? 'holds' : asData([calls, calls.made > calls.open.size])),
         verdict(run) {
           if (calls.made === 0) return holds('There was no request.', 0);
-          const sentence = `${share(answered.length, calls.made)} answered.`;
+          const sentence = `${share(answered.length, calls.made)} served.`;
           return answered.length > 0
             ? holds(sentence, calls.made, answered.slice(-1))
             : notYet(sentence, run);
@@ -273,8 +275,8 @@ export function someAreAnswered(): Claim {
 }
 
 /**
- * Counts what a client puts to its socket: copies that the network makes are no sends, nor is what
- * others do with its request.
+ * Counts a client's send calls on its socket. Duplicates made by the network and forwarding by
+ * other nodes do not count.
  */
 export function threeSendsAtMost(most = 3): Claim {
   return {

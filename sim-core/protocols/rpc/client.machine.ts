@@ -1,17 +1,17 @@
 /**
- * RPCClient. Over a REQ socket, and after the guide's *Lazy Pirate*: it waits for its answer for a
- * while, and if there is none it closes the socket, opens a new one and asks again.
+ * RPCClient. It uses a REQ socket and follows the guide's *Lazy Pirate* pattern. If no reply
+ * arrives before the timeout, it closes the socket, opens a new one and retries.
  *
  *              think / begin, send          reply [to this request] / end (ok)
  *   thinking ---------------------> waiting --------------------------------> thinking
  *                                   |  ^  |                                    or done
- *                                   |  |  +--> deaf: another reply. REQ has had its answer, and
- *                                   |  |        will hear nothing until the time is over
+ *                                   |  |  +--> deaf: wrong reply. REQ has had its one reply, and
+ *                                   |  |        receives nothing until the timeout
  *                                   +--+
  *                                patience [tries left] / close, open, send
  *                                patience [none left] / end (info)
  *
- * A client without patience waits for ever: that is what REQ does by itself.
+ * A client without a timeout (the timer `patience`) waits forever, as a plain REQ socket does.
  */
 import { begin, call, chartOf, end, update, when } from '../../kernel/chart.ts';
 import type { Begin, End, PartCall } from '../../kernel/effects.ts';
@@ -21,36 +21,36 @@ import { callSocket, recvFrom, sendTo, type Received } from '../zeromq/index.ts'
 import { replyIn, requestId, type FromSocket, type Request } from './messages.ts';
 
 export interface ClientSettings {
-  /** How many requests it makes, one after the other. */
+  /** Number of requests to make, one after the other. */
   readonly requests: number;
-  /** How often it sends each. `Infinity`, without patience: once, and it waits for ever. */
+  /** Maximum attempts per request. A client without a timeout sends once and waits forever. */
   readonly sends: number;
-  /** Whether it opens a new socket after a time without an answer, as the Lazy Pirate does. */
+  /** If true, opens a new socket after a timeout, as the Lazy Pirate does. */
   readonly renews: boolean;
-  /** Whether it looks if an answer is for the request that it made. */
+  /** If true, checks that a reply matches the current request. */
   readonly compares: boolean;
-  /** Whether it ever gives up. */
+  /** True if the client has a timeout, and so can give up. */
   readonly isPatient: boolean;
-  /** Whether it says until when it wants the answer. */
+  /** If true, each request carries a deadline. */
   readonly saysUntil: boolean;
-  /** How long it waits after this send, on average, in microseconds. */
+  /** Returns the mean timeout of the current attempt, in microseconds. */
   readonly patienceOf: (client: Client) => Micros;
 }
 
 export type Client = {
   readonly self: string;
-  /** Of its request, and so the number of requests that it has taken up. */
+  /** Number of the current request, which is also the number of requests started. */
   readonly number: number;
-  /** How often it has sent it. */
+  /** Attempts made for the current request. */
   readonly sends: number;
 };
 
-/** With the time, if it says until when it wants the answer. */
+/** An input carries the clock if requests have deadlines. */
 type Asking = { readonly clock?: number };
 
 const client = chartOf<Client, FromSocket & Asking>()('think', 'patience');
 
-/** Its socket is the part `req`. */
+/** Creates the client's state machine. Its socket is the part `req`. */
 export function clientChart(settings: ClientSettings) {
   const { requests, sends, renews, compares, isPatient, patienceOf, saysUntil } = settings;
 
@@ -58,7 +58,10 @@ export function clientChart(settings: ClientSettings) {
   const maySendAgain = (context: Client) => context.sends < sends;
   const isOwn = (context: Client, received: Received) =>
     !compares || replyIn(received).number === context.number;
-  /** Its server has no time for it now: there is no need to wait until patience is over. */
+  /**
+   * The server skipped the request as too late, so the client retries without waiting for its
+   * timeout.
+   */
   const isRefusedEarly = (context: Client, received: Received) =>
     maySendAgain(context) && replyIn(received).tooLate === true;
   const until = (context: Client, { clock = 0 }: Asking) =>
@@ -107,10 +110,10 @@ export function clientChart(settings: ClientSettings) {
   });
 }
 
-/** A call that does not wait takes the place of the one that does. */
+/** A non-blocking receive replaces the pending one. */
 const NOT_NOW = { timeout: 0 };
 
-/** A client that died and restarts goes on counting: its requests must not share a name. */
+/** A restarted client continues its numbering, so that request ids stay unique. */
 function initialClient({ self, restored }: PartInput): Client {
   return { self: self.node, number: Number(restored?.['number'] ?? 0), sends: 0 };
 }
@@ -137,14 +140,14 @@ function operation({ self, number }: Client): Begin {
   return { operation: 'call', key: 'server', args: { number }, request };
 }
 
-/** The number is that of the answer, which may be another one than it asked for. */
+/** Returns the reply's number, which may differ from the request's. */
 function answered(_client: Client, received: Received): End {
   const { number, result } = replyIn(received);
   if (result === null) return { outcome: 'info', error: 'the server does not know' };
   return { outcome: 'ok', value: { number, result } };
 }
 
-/** It was sent, so it may have been done. */
+/** The request was sent, so it may have been executed. */
 function gaveUp(): End {
   return { outcome: 'info', error: 'no answer' };
 }

@@ -1,4 +1,4 @@
-/** Claims about services that ask each other. */
+/** Claims about services that call each other. */
 import type { NodeId } from '../../base/names.ts';
 import { holds, type Claim, type Judgement } from '../../checkers/claim.ts';
 import { keysOf } from '../../checkers/kept.ts';
@@ -8,7 +8,7 @@ import { inOrder } from '../../checkers/stated.ts';
 import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import { BOTH_ASK, DEADLOCK } from './claim-words.ts';
 
-/** Seen where a socket says for whose answer its thread waits: REQ does. */
+/** Detectable only if a socket reports whose reply its thread is waiting for, as REQ does. */
 export function deadlock(): Claim {
   return deadlockFree(DEADLOCK);
 }
@@ -22,9 +22,9 @@ export function bothAsk(services: readonly NodeId[]): Claim {
       see({ kind, type, node, index }) {
         if (kind === 'send' && type === 'g' && !asked.has(node)) asked.set(node, index);
         if (!services.every((service) => asked.has(service))) return null;
-        return holds(`${services.join(' and ')} asked each other.`, 1, inOrder(asked.values()));
+        return holds(`${services.join(' and ')} called each other.`, 1, inOrder(asked.values()));
       },
     };
   };
-  return eventually(BOTH_ASK, shown, 'One of them never asked the other.');
+  return eventually(BOTH_ASK, shown, 'One of them never called the other.');
 }

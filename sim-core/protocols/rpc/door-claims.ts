@@ -1,4 +1,4 @@
-/** Claims about who may ask. They read operations, and what sockets refuse. */
+/** Claims about authentication. The monitors read operations and rejected handshakes. */
 import { count } from '../../base/numbers-in-words.ts';
 import type { NodeId } from '../../base/names.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
@@ -22,16 +22,19 @@ export function strangerIsServed(stranger: NodeId): Claim {
         },
         kept: () => [asked.length > 0, answered !== null],
         verdict() {
-          if (asked.length === 0) return holds(`${stranger} asked nothing.`, 0);
-          if (answered === null) return holds(`${stranger} was not answered.`, asked.length);
-          return violated(`${stranger} was answered.`, [...asked.slice(0, 1), answered]);
+          if (asked.length === 0) return holds(`${stranger} made no request.`, 0);
+          if (answered === null) return holds(`${stranger} got no reply.`, asked.length);
+          return violated(`${stranger} got a reply.`, [...asked.slice(0, 1), answered]);
         },
       };
     },
   };
 }
 
-/** Its socket tells a monitor, if there is one. The program’s call just stays open. */
+/**
+ * The socket reports a rejection only to a socket monitor, if there is one. The program’s call
+ * stays open.
+ */
 export function refusedInSilence(): Claim {
   return {
     ...REFUSED_IN_SILENCE,
@@ -43,7 +46,7 @@ export function refusedInSilence(): Claim {
         see(event) {
           const { kind, type, node, peer, why, index } = event;
           if (kind === 'begin') open.set(node, event);
-          // One that dies does not wait any more.
+          // A client that has crashed is no longer waiting.
           if (kind === 'end' && (why === 'ok' || isDead(event))) open.delete(node);
           if (kind === 'send' && type === 'zmtp.error' && !refused.has(peer)) {
             refused.set(peer, index);
@@ -53,11 +56,14 @@ export function refusedInSilence(): Claim {
         verdict() {
           const waiting = [...open.values()].find(({ node }) => refused.has(node));
           if (!waiting) {
-            const some = `${count(refused.size, 'client')} refused, and told so.`;
-            return holds(refused.size === 0 ? 'No client was refused.' : some, refused.size);
+            const some = `${count(refused.size, 'client')} rejected, none left waiting.`;
+            return holds(refused.size === 0 ? 'No client was rejected.' : some, refused.size);
           }
           const witness = [waiting.index, refused.get(waiting.node) ?? 0].toSorted((a, b) => a - b);
-          return violated(`${waiting.node} was refused, and still waits for its answer.`, witness);
+          return violated(
+            `${waiting.node} was rejected but is still waiting for a reply.`,
+            witness,
+          );
         },
       };
     },

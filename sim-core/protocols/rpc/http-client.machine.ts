@@ -1,6 +1,6 @@
 /**
- * A client over HTTP. A broken connection is an error at once, and not silence; what to do about it
- * the program decides. This one asks again a little later.
+ * HTTP client. A broken connection causes an immediate error instead of a hang, and the program
+ * decides what to do. This client retries after a short delay.
  *
  *              think / begin, send             reply / end (ok)
  *   thinking ---------------------> waiting ---------------------> done
@@ -17,7 +17,7 @@ export type Browser = {
   readonly self: string;
   readonly server: NodeId;
   readonly sends: number;
-  /** The server cannot be reached: to connect is refused at once. */
+  /** True while the server is unreachable. A connection attempt is then refused immediately. */
   readonly isCutOff: boolean;
 };
 
@@ -27,7 +27,7 @@ type LinkChange = { readonly type: 'link.down' | 'link.up'; readonly peer: NodeI
 
 const client = chartOf<Browser, Answered | LinkChange>()('think', 'again');
 
-/** @param sends how often it asks in all */
+/** @param sends the maximum number of attempts */
 export function httpClientChart(server: NodeId, sends: number) {
   const mayAskAgain = (context: Browser) => context.sends < sends;
   return client.createMachine({
@@ -88,7 +88,7 @@ function answered(_client: Browser, { number, result }: Reply): End {
   return { outcome: 'ok', value: { number, result } };
 }
 
-/** It may have been done. */
+/** The request may have been executed. */
 function failed(): End {
   return { outcome: 'info', error: 'ConnectionError' };
 }

@@ -1,6 +1,6 @@
 /**
- * A server over HTTP with a thread for each request, as Flask has by itself: none waits behind
- * another, and there is no limit.
+ * HTTP server with a thread per request, which is Flask's default. No request waits behind another,
+ * and the number of threads is unbounded.
  */
 import type { Range } from '../../base/integers.ts';
 import type { Address } from '../../base/names.ts';

@@ -1,7 +1,7 @@
 /**
- * The RPC library: RPCClient and RPCServer over ZeroMQ's REQ and REP, as its author describes them
- * in "Summary of My Explorative Work on the RPC Library". The client is the Lazy Pirate of the
- * ZeroMQ guide, chapter 4: 2.5 s, and three sends in all.
+ * RPC library: RPCClient and RPCServer over ZeroMQ's REQ and REP sockets, as its author describes
+ * them in "Summary of My Explorative Work on the RPC Library". The client is the Lazy Pirate from
+ * chapter 4 of the ZeroMQ guide, with a 2.5 s timeout and three attempts.
  */
 import type { Range } from '../../base/integers.ts';
 import { canonical } from '../../base/json.ts';
@@ -25,42 +25,49 @@ export { timeFor, type Work } from './serving.ts';
 /** `REQUEST_TIMEOUT` of the guide's `lpclient.py`, in microseconds. */
 const REQUEST_TIMEOUT: Micros = ms(2500);
 
-/** `REQUEST_RETRIES`: how often a request is sent in all. */
+/** `REQUEST_RETRIES`: the total number of attempts per request. */
 const REQUEST_RETRIES = 3;
 
 export interface ClientOptions {
-  /** Nodes, which are asked at their `rep`, or sockets: `Q/frontend`. */
+  /**
+   * Node names, which stand for the node's `rep` socket, or socket addresses such as `Q/frontend`.
+   */
   readonly servers: readonly Address[];
-  /** How many requests it makes. Usual: one. */
+  /** Number of requests to make. Default: 1. */
   readonly requests?: number;
-  /** Before each. */
+  /** Think time before each request. */
   readonly think: Range;
   /**
-   * How long it waits for an answer, by the number of the send, in microseconds; after the last of
-   * them it gives up. `[]`: it sends once and waits for ever, as REQ does by itself.
+   * Timeout of each attempt, in microseconds. The client gives up after the last. With `[]`, it
+   * sends once and waits forever, as a plain REQ socket does.
    */
   readonly patience?: readonly Range[];
-  /** Whether it closes its socket before it asks again. Usual: yes. */
+  /** Close and reopen the socket before a retry. Default: true. */
   readonly renews?: boolean;
-  /** Whether it looks if an answer is to its request. Usual: yes. */
+  /** Check that a reply matches the request. Default: true. */
   readonly compares?: boolean;
-  /** Whether a request says until when its answer is wanted. Usual: no. */
+  /** Send a deadline with each request. Default: false. */
   readonly saysUntil?: boolean;
-  /** A DEALER sends no empty frame before the body, and a REP wants one. Usual: REQ. */
+  /**
+   * Socket type. A DEALER omits the empty frame that a REP expects before the body. Default: REQ.
+   */
   readonly speaks?: 'REQ' | 'DEALER';
-  /** Usual: `LINGER` 0, as in the guide. */
+  /** Default: `LINGER` 0, as in the guide. */
   readonly socket?: SocketOptions;
 }
 
-/** The Lazy Pirate's. */
+/** The Lazy Pirate's timeouts. */
 export const LAZY_PIRATE: readonly Range[] = Array.from({ length: REQUEST_RETRIES }, () =>
   exactly(REQUEST_TIMEOUT),
 );
 
-/** Twice as long each time: what the author says could be added. The figures are ours. */
+/** Exponential backoff, which the author suggests as an addition. The figures are ours. */
 export const DOUBLED: readonly Range[] = [1, 2, 4].map((times) => exactly(REQUEST_TIMEOUT * times));
 
-/** The same, and up to a quarter more or less by luck: clients that began together part. */
+/**
+ * Exponential backoff with up to 25% jitter either way, which spreads out clients that started
+ * together.
+ */
 export const BACKOFF: readonly Range[] = [1, 2, 4].map((times) => ({
   low: (REQUEST_TIMEOUT * times * 3) / 4,
   high: (REQUEST_TIMEOUT * times * 5) / 4,
@@ -94,7 +101,10 @@ type Settings = Required<
 
 const charts = new Map<string, ReturnType<typeof clientChart>>();
 
-/** Clients with the same settings share a chart: a hundred of them are made as fast as one. */
+/**
+ * Clients with the same settings share a state machine, so creating a hundred is as fast as
+ * creating one.
+ */
 function chartFor({ patience, ...settings }: Settings): ReturnType<typeof clientChart> {
   const key = canonical({ ...settings, patience: patience.map((one) => ({ ...one })) });
   const known = charts.get(key);
@@ -112,9 +122,9 @@ function chartFor({ patience, ...settings }: Settings): ReturnType<typeof client
 
 export interface ServerOptions {
   readonly work: Work;
-  /** Usual: nothing. */
+  /** Default: `nothing`. */
   readonly remembers?: Remembers;
-  /** One that works for a proxy connects to it. Usual: it binds. */
+  /** A server behind a proxy connects to the proxy. By default the socket binds. */
   readonly socket?: SocketOptions;
 }
 
@@ -134,9 +144,9 @@ export function rpcServer(name: NodeId, options: ServerOptions): NodeSpec {
 }
 
 /**
- * A server that does what it is told, step by step. Parts: `server`, and its socket `rep`.
+ * A server that follows a script of steps. Parts: `server`, and its socket `rep`.
  *
- * @param takes how long it is until each step
+ * @param takes the delay before each step
  */
 export function rpcStepServer(name: NodeId, steps: readonly ServerStep[], takes: Range): NodeSpec {
   return defineNode(name, 'servers', [
@@ -150,7 +160,7 @@ export function rpcStepServer(name: NodeId, steps: readonly ServerStep[], takes:
   ]);
 }
 
-/** Over HTTP. Parts: `client`. It asks again when its connection breaks, three times in all. */
+/** An HTTP client. It retries when its connection breaks, up to three attempts. Parts: `client`. */
 export function httpClient(name: NodeId, server: NodeId, think: Range): NodeSpec {
   const machine = httpClientChart(server, REQUEST_RETRIES);
   const timers = { think, again: exactly(ms(500)) };
@@ -159,7 +169,7 @@ export function httpClient(name: NodeId, server: NodeId, think: Range): NodeSpec
   ]);
 }
 
-/** Over HTTP, with a thread for each request. Parts: `server`. */
+/** An HTTP server with a thread per request. Parts: `server`. */
 export function httpServer(name: NodeId, work: Work): NodeSpec {
   return defineNode(name, 'servers', [
     definePart({
@@ -173,16 +183,18 @@ export function httpServer(name: NodeId, work: Work): NodeSpec {
 }
 
 export interface PeerOptions {
-  /** Whose `g` its `f` asks for. */
+  /** The peer whose `g` this service's `f` calls. */
   readonly asks: NodeId;
-  /** Before each of its turns, and in `f` before it asks. */
+  /** Pause before each run of `f`, and working time in `f` before it calls `g`. */
   readonly rest: Range;
   readonly work: Range;
-  /** How often it runs its `f`. Usual: once. */
+  /** Number of times to run `f`. Default: 1. */
   readonly turns?: number;
   /**
-   * *blocks*: it waits for ever. *gives up*: after 2.5 s, three times. *serves meanwhile*: it waits
-   * for ever, and goes on answering.
+   * Behaviour while waiting for `g`:
+   * - *blocks*: waits forever.
+   * - *gives up*: makes three attempts of 2.5 s each.
+   * - *serves meanwhile*: waits forever, but keeps serving requests.
    */
   readonly waiting: 'blocks' | 'gives up' | 'serves meanwhile';
 }
@@ -207,13 +219,13 @@ export function rpcPeer(name: NodeId, options: PeerOptions): NodeSpec {
 
 export interface ThreadsOptions {
   readonly work: Work;
-  /** Whether the threads write to the server's one socket, which ZeroMQ forbids. Usual: no. */
+  /** Let all threads write to the server's one socket, which ZeroMQ forbids. Default: false. */
   readonly shareSocket?: boolean;
-  /** Whether it answers a request that it has carried out from memory. Usual: no. */
+  /** Reply to an already executed request from an in-memory cache. Default: false. */
   readonly remembers?: boolean;
 }
 
-/** Parts: `server`, its socket `router`, and a `thread` for each request that it has in hand. */
+/** Parts: `server`, its socket `router`, and a `thread` for each request in progress. */
 export function rpcThreads(name: NodeId, options: ThreadsOptions): NodeSpec {
   const { work, shareSocket = false, remembers = false } = options;
   const takes = ({ luck, request }: Thread) => timeFor(work, 0, luck, request.client);

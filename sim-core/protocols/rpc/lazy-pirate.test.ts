@@ -1,4 +1,7 @@
-/** What the guide's `lpclient.py` did, against a server with one thread. Seconds, to 0.2 s. */
+/**
+ * Known-answer tests, recorded from the guide's `lpclient.py` against a single-threaded server.
+ * Times are in seconds, with a tolerance of 0.2 s.
+ */
 import { describe, expect, it } from 'vitest';
 import { ms, seconds } from '../../base/time.ts';
 import { at, when } from '../../kernel/script.ts';
@@ -16,7 +19,10 @@ const onReceipt = (nth = 1) => when({ kind: 'step', node: 'S', enters: 'busy', n
 const back = (after, nth = 1) =>
   when({ kind: 'crash', nth }, restart('S'), { after: seconds(after) });
 
-/** It answers the first request, after a second, with another one's answer. */
+/**
+ * A server that responds to the first request, after a second, with the reply to a different
+ * request.
+ */
 const wrongOnce = puppet(
   'S',
   [socket('rep', 'REP')],
@@ -28,7 +34,10 @@ const wrongOnce = puppet(
   ],
 );
 
-/** How often it was asked, how often work began and ended, and what the client was told. */
+/**
+ * Runs the client. Returns the number of attempts, of executions started and finished, and the
+ * call's outcome.
+ */
 function course(server, script = [], options = {}) {
   const client = rpcClient('C', { servers: ['S'], think: { low: ms(2), high: ms(2) }, ...options });
   const events = playNodes([client, server], script);
@@ -49,15 +58,42 @@ function course(server, script = [], options = {}) {
 describe('the Lazy Pirate', () => {
   const away = crash('S');
   it.each([
-    ['answers after 1 s', takes(1000), [], 1, 1, 1, 'reply', 1.1],
-    ['always needs 3 s', takes(3000), [], 3, 3, 3, 'abandoned', 7.5],
-    ['needs 3 s once, then 1 s', takes(3000, 1000), [], 2, 2, 2, 'reply', 4.1],
-    ['always needs 2.6 s', takes(2600), [], 3, 3, 3, 'abandoned', 7.5],
-    ['dies on receipt, stays away', takes(1000), [onReceipt()], 3, 1, 0, 'abandoned', 7.5],
-    ['dies on receipt, back after 1 s', takes(1000), [onReceipt(), back(1)], 2, 2, 1, 'reply', 3.5],
-    ['dies on receipt, back after 6 s', takes(1000), [onReceipt(), back(6)], 3, 2, 1, 'reply', 7.2],
+    ['server replies after 1 s', takes(1000), [], 1, 1, 1, 'reply', 1.1],
+    ['server always needs 3 s', takes(3000), [], 3, 3, 3, 'abandoned', 7.5],
+    ['server needs 3 s once, then 1 s', takes(3000, 1000), [], 2, 2, 2, 'reply', 4.1],
+    ['server always needs 2.6 s', takes(2600), [], 3, 3, 3, 'abandoned', 7.5],
     [
-      'dies on receipt, back after 7 s',
+      'server crashes on receipt and stays down',
+      takes(1000),
+      [onReceipt()],
+      3,
+      1,
+      0,
+      'abandoned',
+      7.5,
+    ],
+    [
+      'server crashes on receipt, restarts after 1 s',
+      takes(1000),
+      [onReceipt(), back(1)],
+      2,
+      2,
+      1,
+      'reply',
+      3.5,
+    ],
+    [
+      'server crashes on receipt, restarts after 6 s',
+      takes(1000),
+      [onReceipt(), back(6)],
+      3,
+      2,
+      1,
+      'reply',
+      7.2,
+    ],
+    [
+      'server crashes on receipt, restarts after 7 s',
       takes(1000),
       [onReceipt(), back(7)],
       3,
@@ -66,9 +102,9 @@ describe('the Lazy Pirate', () => {
       'abandoned',
       7.5,
     ],
-    ['never there', takes(1000), [at(500, away)], 3, 0, 0, 'abandoned', 7.5],
+    ['server is never up', takes(1000), [at(500, away)], 3, 0, 0, 'abandoned', 7.5],
     [
-      'there 4 s after the first send',
+      'server starts 4 s after the first send',
       takes(1000),
       [at(500, away), back(4)],
       3,
@@ -78,7 +114,7 @@ describe('the Lazy Pirate', () => {
       6.2,
     ],
     [
-      'dies on receipt three times',
+      'server crashes on receipt three times',
       takes(1000),
       [1, 2, 3].flatMap((nth) => [onReceipt(nth), back(0.2, nth)]),
       3,
@@ -93,13 +129,13 @@ describe('the Lazy Pirate', () => {
     expect(Math.abs(course_.at - when)).toBeLessThan(0.2);
   });
 
-  it('hears nothing more after a wrong reply, and asks again when its time is over', () => {
+  it('receives nothing more after a wrong reply, and retries on its timeout', () => {
     const { sends, started, outcome, at: when } = course(wrongOnce);
     expect({ sends, started, outcome }).toEqual({ sends: 2, started: 2, outcome: 'reply' });
     expect(Math.abs(when - 4.5)).toBeLessThan(0.2);
   });
 
-  it('with a time-out of 0 has sent three times at once, and gives up', () => {
+  it('makes three attempts at once and gives up if its timeout is 0', () => {
     const patience = [0, 0, 0].map((low) => ({ low, high: low }));
     const { sends, outcome, at: gaveUp } = course(takes(1), [], { patience });
     expect({ sends, outcome, gaveUp }).toEqual({ sends: 3, outcome: 'abandoned', gaveUp: 0 });

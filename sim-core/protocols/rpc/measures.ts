@@ -1,4 +1,4 @@
-/** What requests cost: work of the server, and patience of the clients. */
+/** Measures of the cost of requests: server work and client waiting time. */
 import { howMany, longestWait, type Measure } from '../../checkers/measure.ts';
 import { Requests } from '../../checkers/requests.ts';
 import { stated } from '../../checkers/stated.ts';
@@ -17,7 +17,10 @@ export function timesWorked(): Measure {
   return howMany(TIMES_WORKED, (event) => stated(event, 'executed') !== null);
 }
 
-/** Until its answer, or until it gave up; null if one is still open at the end of the run. */
+/**
+ * Longest time until a call got its reply or was abandoned. Null if a call is still open at the end
+ * of the run.
+ */
 export function longestCall(): Measure {
   const longest = longestWait(LONGEST_WAIT, ({ kind }) => kind === 'begin' || kind === 'end');
   return {
@@ -40,7 +43,7 @@ function isLeftOpen({ kind, data }: TraceEvent): boolean {
   return kind === 'end' && (data as { readonly error?: string }).error === LEFT_OPEN;
 }
 
-/** Its client still waits, or has given up. */
+/** Counts calls that are still open or were abandoned. */
 export function neverAnswered(): Measure {
   return howMany(NEVER_ANSWERED, ({ kind, why }) => kind === 'end' && why === 'info');
 }
@@ -58,7 +61,7 @@ export function neverDone(): Measure {
   };
 }
 
-/** @param where servers that share their state all carry a request out, each once in its life */
+/** @param where scope of a duplicate. Replicas each execute a request once between restarts. */
 export function doneTwice(where: Where): Measure {
   return {
     ...DONE_TWICE,

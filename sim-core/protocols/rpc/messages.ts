@@ -1,28 +1,32 @@
-/** What clients and servers of the library say to each other, as bodies of ZeroMQ messages. */
+/** Request and reply types of the RPC library. They are sent as the bodies of ZeroMQ messages. */
 import type { Json } from '../../base/json.ts';
 import type { Received, Sent } from '../zeromq/index.ts';
 
-/** A retry keeps both numbers, so that a server can tell it from a new request. */
+/**
+ * A retry keeps its `client` and `number`, so that a server can distinguish it from a new request.
+ */
 export type Request = {
   readonly client: string;
   readonly number: number;
-  /** Until when the client wants the answer, by the common clock. Usual: for ever. */
+  /** Deadline for the reply, on the shared clock. Default: none. */
   readonly until?: number;
 };
 
 export type Reply = {
   readonly client: string;
   readonly number: number;
-  /** What the work came to; null if the server cannot say. */
+  /** The result of the work, or null if the server does not know it. */
   readonly result: Json;
-  /** The server has left it out: its answer would have come too late. */
+  /** Set if the server skipped the request because the reply would have missed the deadline. */
   readonly tooLate?: true;
 };
 
-/** What a socket tells the part that called it. */
+/** A socket's response to the part that called it. */
 export type FromSocket = Sent | Received;
 
-/** `C#3`: the third request of C. Every copy and retry of it has this name. */
+/**
+ * Returns an id such as `C#3`, for C's third request. All copies and retries of a request share it.
+ */
 export function requestId({ client, number }: Pick<Request, 'client' | 'number'>): string {
   return `${client}#${number}`;
 }

@@ -1,8 +1,8 @@
 /**
- * A service that answers `g`, and has an `f` that asks another one's `g` in the middle of its work.
- * It has one thread: while `f` waits for its answer, no request for `g` is read.
+ * Peer service. It serves `g`, and runs a function `f` that calls another peer's `g` in the middle
+ * of its work. It has one thread, so it reads no requests for `g` while `f` waits for its reply.
  *
- *   listening --(its turn)--> working --> asking --> waiting --(answer)--> listening
+ *   listening --(its turn)--> working --> asking --> waiting --(reply)---> listening
  *     ^   |                                            |  ^
  *     |   v g                                          v  | g, only if it serves meanwhile
  *    answering                                      answering
@@ -14,11 +14,11 @@ import { replyIn, requestId, requestIn, type FromSocket, type Reply } from './me
 import * as serving from './serving.ts';
 
 export interface PeerSettings {
-  /** How often it runs its `f`. */
+  /** Number of times to run `f`. */
   readonly turns: number;
-  /** How often it asks for `g` each time, if it ever gives up; 0: it waits for ever. */
+  /** Attempts per call to `g`. With 0, the peer sends once and waits forever. */
   readonly sends: number;
-  /** Whether it goes on answering while it waits: it speaks through DEALER and ROUTER then. */
+  /** If true, keeps serving requests while it waits, using DEALER and ROUTER sockets. */
   readonly servesMeanwhile: boolean;
 }
 
@@ -30,7 +30,7 @@ export type Peer = {
 
 const peer = chartOf<Peer, FromSocket>()('rest', 'work', 'patience');
 
-/** Its sockets are the parts `req` and `rep`. */
+/** Creates the peer's state machine. Its sockets are the parts `req` and `rep`. */
 export function peerChart({ turns, sends, servesMeanwhile }: PeerSettings) {
   const envelope = servesMeanwhile ? [''] : [];
   const ask = ({ self, number }: Peer): PartCall => {

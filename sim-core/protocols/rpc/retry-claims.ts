@@ -1,4 +1,7 @@
-/** Claims about requests that are sent again: whose answer is taken, and how often work is done. */
+/**
+ * Claims about retries: whether a client accepts the right reply, and how often a request is
+ * executed.
+ */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { count } from '../../base/numbers-in-words.ts';
@@ -31,7 +34,7 @@ import {
 } from './claim-words.ts';
 import { isDead } from './claims.ts';
 
-/** An answer says to which request it is, whether or not its client looks. */
+/** Every reply carries its request's number, whether or not the client checks it. */
 export function lateReplyTaken(): Claim {
   return {
     ...LATE_REPLY_TAKEN,
@@ -47,14 +50,14 @@ export function lateReplyTaken(): Claim {
           answers++;
           const [asked, got] = [numberOf(ended.args), numberOf(ended.value)];
           if (asked === got) return;
-          const sentence = `${ended.node} asked ${asked}, and took the answer to ${got}.`;
+          const sentence = `${ended.node} sent request ${asked} but accepted the reply to ${got}.`;
           broken ??= violated(sentence, [ended.begun, event.index]);
         },
         kept: () => keptUntil(broken, history),
         verdict() {
           if (broken) return { ...broken, premises: answers };
-          const sentence = `${count(answers, 'answer')}, each to the question that was asked.`;
-          return holds(answers === 0 ? 'There was no answer.' : sentence, answers);
+          const sentence = `${count(answers, 'response')}, each matching its request.`;
+          return holds(answers === 0 ? 'There was no reply.' : sentence, answers);
         },
       };
     },
@@ -65,7 +68,7 @@ function numberOf(value: Json): Json {
   return (value as { readonly number?: Json } | null)?.number ?? null;
 }
 
-/** Not asked where no client waits for an answer once its connection stands again. */
+/** Holds vacuously if no client is waiting for a reply after it has reconnected. */
 export function responseAfterReconnect(): Claim {
   return {
     ...RESPONSE_AFTER_RECONNECT,
@@ -73,7 +76,7 @@ export function responseAfterReconnect(): Claim {
     monitor() {
       const open = new Map<NodeId, number>();
       const up = new Map<NodeId, number>();
-      /** By client: where its new connection stood, and where it asked. */
+      /** By client: the indexes of its reconnect and of its call. */
       const asked = new Map<NodeId, readonly number[]>();
       let answered: Judgement | null = null;
       return {
@@ -87,16 +90,16 @@ export function responseAfterReconnect(): Claim {
           if (begun === undefined || stands === undefined || isDead(event)) return;
           asked.set(node, inOrder([begun, stands]));
           if (kind !== 'end' || why !== 'ok') return;
-          const sentence = `${node} lost its connection, and got an answer over the next one.`;
+          const sentence = `${node} lost its connection, and got a reply after it reconnected.`;
           answered ??= holds(sentence, 1, [stands, index]);
         },
         kept: () => keptUntil(answered, [open, up, asked].map(keysOf)),
         verdict(run) {
           if (answered) return answered;
           const [unheard] = asked;
-          if (!unheard) return holds('No client waited for an answer over a new connection.', 0);
+          if (!unheard) return holds('No client waited for a reply on a new connection.', 0);
           const [client, witness] = unheard;
-          return notYet(`${client} got no answer over its new connection.`, run, { witness });
+          return notYet(`${client} got no reply on its new connection.`, run, { witness });
         },
       };
     },
@@ -113,18 +116,18 @@ export function sentAfterGivingUp(): Claim {
   );
 }
 
-/** Work for nothing: the server cannot know. */
+/** Wasted work, which the server cannot detect. */
 export function doneTooLate(): Claim {
   const isDone = (event: TraceEvent) => stated(event, 'executed') !== null;
   return afterGivingUp(
     DONE_TOO_LATE,
     'executed',
     isDone,
-    'was carried out after its client had given up',
+    'was executed after its client had given up',
   );
 }
 
-/** @param happens such an event about a request, and the client that has given it up */
+/** @param happens true if the event is a violation, given the client that abandoned its request */
 function afterGivingUp(
   words: ClaimWords,
   looksAt: Memory['looksAt'][number],
@@ -136,7 +139,7 @@ function afterGivingUp(
     memory: { looksAt: ['begin', 'end', looksAt] },
     monitor() {
       const history = gatherHistory();
-      /** By request: the event with which its client gave it up. */
+      /** By request: the event in which its client abandoned it. */
       const givenUp = new Map<string, TraceEvent>();
       let broken: Judgement | null = null;
       return {
@@ -154,8 +157,8 @@ function afterGivingUp(
         kept: () => keptUntil(broken, [history, byKey(givenUp, ({ node }) => node)]),
         verdict() {
           if (broken) return { ...broken, premises: givenUp.size };
-          const sentence = `${count(givenUp.size, 'request')} given up. None ${what}.`;
-          return holds(givenUp.size === 0 ? 'No request was given up.' : sentence, givenUp.size);
+          const sentence = `${count(givenUp.size, 'request')} abandoned. None ${what}.`;
+          return holds(givenUp.size === 0 ? 'No request was abandoned.' : sentence, givenUp.size);
         },
       };
     },
@@ -170,7 +173,7 @@ export function executedIfAcknowledged(): Claim {
   return noneAnsweredUnexecuted(EXECUTED_IF_ACKNOWLEDGED);
 }
 
-/** A request that reached the server, and had no effect by the end of the run. */
+/** Violated by a request that reached the server but had no effect by the end of the run. */
 export function neverExecuted(): Claim {
   return {
     ...NEVER_EXECUTED,
@@ -191,11 +194,11 @@ export function neverExecuted(): Claim {
           const [lost] = [...taken].filter(([request]) => !done.has(request));
           if (lost) {
             const [request, event] = lost;
-            const sentence = `The server took ${request}, and never carried it out.`;
+            const sentence = `The server received ${request} but never executed it.`;
             return violated(sentence, [event], taken.size);
           }
           const sentence = `${count(taken.size, 'request')} reached the server and had an effect.`;
-          return holds(taken.size === 0 ? 'No request was taken.' : sentence, taken.size);
+          return holds(taken.size === 0 ? 'No request reached the server.' : sentence, taken.size);
         },
       };
     },

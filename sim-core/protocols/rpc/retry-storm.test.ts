@@ -1,4 +1,7 @@
-/** What `lpclient.py` did, n times at once, against one REP that needs 0.9 s for each request. */
+/**
+ * Known-answer test, recorded from n simultaneous instances of `lpclient.py` against one REP server
+ * that takes 0.9 s per request.
+ */
 import { expect, it } from 'vitest';
 import { ms, seconds } from '../../base/time.ts';
 import { playNodes } from '../zeromq/testing/puppet.ts';
@@ -11,7 +14,7 @@ it.each([
   [3, [1.0, 1.9, 3.7], 4],
   [4, [0.9, 1.8, 4.5, 6.4], 7],
   [5, [1.0, 1.8], 11],
-])('%i clients: answered at %o s, %i runs', (clients, answers, runs) => {
+])('%i clients: replies at %o s, %i executions', (clients, answers, runs) => {
   const names = Array.from({ length: clients }, (_, n) => `C${n + 1}`);
   const work = { takes: [{ low: ms(900), high: ms(900) }] };
   const events = playNodes([

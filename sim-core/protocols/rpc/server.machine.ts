@@ -1,11 +1,11 @@
 /**
- * RPCServer: one thread and a REP socket. It takes a request, works, answers, and only then takes
- * the next one; the others wait in their connections.
+ * RPCServer. It has one thread and a REP socket. It receives a request, does the work, replies, and
+ * only then receives the next request. Other requests wait in their connections' queues.
  *
- *               request                       work is over
+ *               request                       work is done
  *   listening -----------> busy ------------------------------------> answering
  *       ^  |                                                           |    ^
- *       |  +-- known, or too late: answered without work --------------|----+
+ *       |  +-- duplicate or too late: reply without work --------------|----+
  *       +--------------------------------------------------------------+
  */
 import { call, chartOf, fact, persist, update, when } from '../../kernel/chart.ts';
@@ -16,17 +16,17 @@ import { requestIn, type FromSocket, type Reply, type Request } from './messages
 import * as serving from './serving.ts';
 
 export type Server = serving.Serving & {
-  /** In hand. */
+  /** The current request. */
   readonly job: Request | null;
-  /** How long it takes. */
+  /** Duration of the current request. */
   readonly takes: Range;
-  /** How many it has taken up, in this life. */
+  /** Number of requests started since the last restart. */
   readonly taken: number;
 };
 
 const server = chartOf<Server, FromSocket>()('work');
 
-/** Its socket is the part `rep`. */
+/** Creates the server's state machine. Its socket is the part `rep`. */
 export function serverChart(work: serving.Work, remembers: serving.Remembers) {
   const take = ({ taken }: Server, received: Received): Partial<Server> => {
     const job = requestIn(received);
@@ -104,7 +104,7 @@ function answerKnown(context: Server, received: Received): PartCall {
   return reply(serving.remembered(context, received));
 }
 
-/** REP has to answer before it may listen again. */
+/** A REP socket must reply before it can receive again. */
 function answerNothing(_server: Server, received: Received): PartCall {
   const { client, number } = requestIn(received);
   return reply({ client, number, result: null, tooLate: true });

@@ -1,4 +1,4 @@
-/** What a server does with a request, whatever its threads: the rules that all of them share. */
+/** Request handling rules shared by all servers, whatever their threading model. */
 import { happens, type Range, type Ratio } from '../../base/integers.ts';
 import type { Json } from '../../base/json.ts';
 import type { Fact } from '../../kernel/facts.ts';
@@ -7,38 +7,45 @@ import type { Received } from '../zeromq/index.ts';
 import { requestId, requestIn, type Reply, type Request } from './messages.ts';
 
 export interface Work {
-  /** How long requests take, in microseconds, one by one; the last is for all that follow. */
+  /**
+   * Durations of successive requests, in microseconds. The last entry applies to all later
+   * requests.
+   */
   readonly takes: readonly Range[];
-  /** Some take as long as this. */
+  /** The probability and duration of a slow request. */
   readonly slow?: { readonly chance: Ratio; readonly takes: Range };
-  /** By client: those who ask for something bigger, or smaller. */
+  /** Durations for specific clients. */
   readonly for?: { readonly [client: string]: Range };
 }
 
 /**
- * What a server remembers of the requests that it has carried out, and when it writes that down.
- * It decides what a retry does after a crash (the ZeroMQ guide, chapter 4, "Idempotent Services").
- *
- * *nothing*: every copy is carried out. *in memory*: until the server dies. *with the effect*: on
- * the disk, in one write with what the work has changed. *before the work*: on the disk, and then
- * the work begins.
+ * Deduplication policy: what a server remembers about executed requests, and when it persists that.
+ * The policy decides the effect of a retry after a crash (the ZeroMQ guide, chapter 4, "Idempotent
+ * Services").
+ * - *nothing*: every copy is executed.
+ * - *in memory*: remembered until the server crashes.
+ * - *with the effect*: persisted in one atomic write with the work's effect.
+ * - *before the work*: persisted before the work starts.
  */
 export type Remembers = 'nothing' | 'in memory' | 'with the effect' | 'before the work';
 
-/** By request: what it came to. Null: it was taken, and nothing is known of it yet. */
+/** Results by request id. Null means that the request was started and its result is unknown. */
 export type Results = { readonly [request: string]: Json };
 
 export type Serving = {
   readonly self: string;
   readonly results: Results;
-  /** How many requests had an effect. On the disk, as the effect itself would be. */
+  /** Number of requests that had an effect. Durable, as the effect itself would be. */
   readonly effects: number;
 };
 
-/** With a drawn number, since a chart has no luck, and the time, if requests have an end. */
+/**
+ * A received request with a random number, because state machines have no RNG, and the time, for
+ * deadlines.
+ */
 export type Arrived = Received & { readonly luck: number; readonly clock: number };
 
-/** @param place how many requests the server has taken up before, in this life */
+/** @param index the number of requests that the server has started since its last restart */
 export function timeFor(work: Work, place: number, luck: number, client: string): Range {
   const { takes, slow, for: own } = work;
   if (slow !== undefined && happens(slow.chance, luck)) return slow.takes;
@@ -59,8 +66,8 @@ export function recalled(_serving: Pick<Serving, 'results'>, received: Received)
 }
 
 /**
- * Its client will have given up when the work is done. The clocks must agree: how long a request
- * has waited no server sees.
+ * True if the client will have given up by the time the work is done. The clocks must agree,
+ * because a server cannot see how long a request has waited.
  */
 export function isTooLate({ takes }: Work, { clock, ...received }: Arrived): boolean {
   const { until } = requestIn(received);
@@ -86,7 +93,7 @@ export function noteTaken({ results }: Serving, job: Request): Partial<Serving> 
   return { results: { ...results, [requestId(job)]: null } };
 }
 
-/** The work is done: it has had its effect, and what it came to may be remembered. */
+/** Applies the work's effect, and stores its result if the policy says so. */
 export function finish(serving: Serving, job: Request, remembers: Remembers): Partial<Serving> {
   const effects = serving.effects + 1;
   if (remembers === 'nothing') return { effects };

@@ -1,4 +1,7 @@
-/** Four requests at once, A's 400 ms long, the others' 100: when they are answered tells how. */
+/**
+ * Tests of request scheduling. Four requests arrive at once. A's takes 400 ms and the others 100
+ * ms, so the reply times reveal the schedule.
+ */
 import { describe, expect, it } from 'vitest';
 import { keyedLuck } from '../../base/luck.ts';
 import { ms, seconds } from '../../base/time.ts';
@@ -11,7 +14,7 @@ import { rpcClient, rpcServer, rpcThreads } from './index.ts';
 const exactly = (micros) => ({ low: micros, high: micros });
 const work = { takes: [exactly(ms(100))], for: { A: exactly(ms(400)) } };
 
-/** Tenths of a second from the request to the answer, by client; `info` if there is none. */
+/** Returns each client's latency in tenths of a second, or `info` if it got no reply. */
 function answered(server, servers) {
   const took = {};
   const clients = ['A', 'B', 'C', 'D'].map((name, place) =>
@@ -41,25 +44,25 @@ function answered(server, servers) {
   return took;
 }
 
-describe('four clients that ask at once', () => {
-  it('are answered one after the other by a server with one thread', () => {
+describe('four clients that call at once', () => {
+  it('are served one after the other by a single-threaded server', () => {
     expect(answered('S/rep', [rpcServer('S', { work })])).toEqual({ A: 4, B: 5, C: 6, D: 7 });
   });
 
-  it('are shared out in turn by a proxy: C waits for A beside an idle worker', () => {
+  it('are served round-robin by a proxy, so C waits although a worker is idle', () => {
     const socket = { connects: ['S/backend'] };
     const workers = ['W1', 'W2'].map((name) => rpcServer(name, { work, socket }));
     const took = answered('S/frontend', [proxy('S'), ...workers]);
     expect(took).toEqual({ A: 4, B: 1, C: 5, D: 2 });
   });
 
-  it('do not wait for each other where each has a thread', () => {
+  it('do not wait for each other if each has its own thread', () => {
     expect(answered('S/router', [rpcThreads('S', { work })])).toEqual({ A: 4, B: 1, C: 1, D: 1 });
   });
 
-  it('get what is not theirs, or nothing, if the threads share a socket', () => {
+  it('get the wrong reply or none if the threads share a socket', () => {
     const took = answered('S/router', [rpcThreads('S', { work, shareSocket: true })]);
-    // All four addresses and B's result make one message, to A. The others' have no address.
+    // All four addresses and B's result form one message to A. The other results have no address.
     expect(took).toEqual({ A: 1, B: 'info', C: 'info', D: 'info' });
   });
 });

@@ -29,7 +29,7 @@ export type StepServer = serving.Serving & {
 
 const server = chartOf<StepServer, FromSocket>()('step');
 
-/** Its socket is the part `rep`. */
+/** Creates the server's state machine. Its socket is the part `rep`. */
 export function stepServerChart(steps: readonly ServerStep[]) {
   const isNext = (step: ServerStep) => when(({ taken }: StepServer) => steps[taken] === step);
   const knows = when((context: StepServer) => steps[context.taken] === 'look' && isKnown(context));

@@ -1,13 +1,13 @@
 /**
- * A process that listens to a publisher, and has more to do than that: it sends heartbeats, and has
- * to stop when it is told to. Its variants differ in where it blocks, and for how long.
+ * Subscriber program that also sends heartbeats and has to stop on request. Its variants differ in
+ * which thread blocks, and for how long.
  *
  *   the loop      receiving (blocked) --> looking --> receiving ...
  *                                            |
  *                                            +--has to stop--> closing --> over
  *
- *   main thread   running --stop / sets the loop's flag--> joining (blocked) --ended--> over
- *   of its own    running --stop / zmq_ctx_term--> terminating (blocked) --> joining ...
+ *   separate main running --stop / sets the loop's flag--> joining (blocked) --ended--> over
+ *   thread        running --stop / zmq_ctx_term--> terminating (blocked) --> joining ...
  */
 import { ms, type Micros } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
@@ -19,23 +19,23 @@ import type { Result } from '../messages.ts';
 import { NEWS } from './publishing.ts';
 
 interface Told {
-  /** `stop` by the monitor, or by the main thread. */
+  /** `stop` comes from the monitor or from the main thread. */
   readonly type: 'stop' | 'ended' | 'terminated';
 }
 
 type Memory = { readonly hasToStop: boolean };
 
-/** How long it works on a message, before it looks what else there is to do. */
+/** Time spent on a message before the loop checks for other work. */
 const MOMENT = ms(1);
 
 export interface Loop {
-  /** How long it blocks, in microseconds; null: for ever. */
+  /** Receive timeout in microseconds, or null to block forever. */
   readonly timeout: Micros | null;
-  /** The part that is told when it has ended. */
+  /** The part to notify when the loop has ended. */
   readonly tells: string;
 }
 
-/** Receives, looks at a flag, receives ... */
+/** The receive loop. It checks the stop flag after each receive. */
 export function loop({ timeout, tells }: Loop): Part {
   return programPart<Memory, Result | Told>({
     memory: { hasToStop: false },
@@ -64,7 +64,7 @@ function isToldToStop({ hasToStop }: Memory): boolean {
   return hasToStop;
 }
 
-/** The main thread, where the loop has one of its own. */
+/** The main thread, for variants in which the loop has its own thread. */
 export function main(ends: 'by a flag' | 'with the context'): Part {
   const joining = { blocks: true, on: { ended: { asks: tellHealth, go: 'over' } } } as const;
   return programPart<Record<never, never>, Told>({

@@ -1,7 +1,7 @@
 /**
- * A program that publishes the numbers 1, 2, 3 ..., as soon as it takes its subscribers to be
- * there. How it comes to think so is what its variants differ in (ZeroMQ guide, chapter 2, "Getting
- * the Message Out" and "Node Coordination").
+ * Publisher program. It publishes the numbers 1, 2, 3 ... as soon as it believes that its
+ * subscribers are connected. The variants differ in how it decides that (ZeroMQ guide, chapter 2,
+ * "Getting the Message Out" and "Node Coordination").
  *
  *   sleep           sleeping ----------> publishing <-> pausing
  *   requests        awaiting <-> welcoming --all--> publishing ...
@@ -18,28 +18,28 @@ import { nextSubscription, openPublisher, publish } from '../calls.ts';
 import type { Result } from '../messages.ts';
 
 export type Handshake =
-  /** It sleeps for so long, in microseconds, and hopes for the best. */
+  /** Sleeps for this many microseconds, and assumes that the subscribers are connected. */
   | { readonly by: 'sleep'; readonly sleep: Micros }
-  /** Every subscriber sends it a request when it has connected. */
+  /** Waits for a request from every subscriber, sent when it has connected. */
   | { readonly by: 'requests' }
-  /** It publishes `hello` until every subscriber has answered that by a request. */
+  /** Publishes `hello` until every subscriber has responded with a request. */
   | { readonly by: 'hello' }
-  /** It reads the subscriptions themselves: its socket is an XPUB. */
+  /** Reads the subscriptions from an XPUB socket. */
   | { readonly by: 'subscriptions' };
 
 export interface Publishing {
   readonly handshake: Handshake;
-  /** How many subscribers it waits for. */
+  /** Number of subscribers to wait for. */
   readonly subscribers: number;
-  /** It starts within this time. 0: at once. */
+  /** The program starts within this time. 0 means immediately. */
   readonly start: Micros;
-  /** How many numbers, and how long it pauses in between. */
+  /** Number of messages, and the pause between them. */
   readonly news: number;
   readonly gap: Micros;
 }
 
 type Memory = {
-  /** How many subscribers have reported, and how many numbers are out. */
+  /** Number of subscribers that have registered, and number of messages published. */
   readonly there: number;
   readonly said: number;
 };
@@ -47,14 +47,14 @@ type Memory = {
 type Input = Result | Received | Sent;
 type States = Readonly<Record<string, ProgramState<Memory, Input>>>;
 
-/** The topics of what it publishes. */
+/** The topics. */
 export const NEWS = 'news';
 export const HELLO = 'hello';
 
-/** The socket for requests beside the one that publishes. */
+/** The second socket, which receives the subscribers' requests. */
 export const READY = 'ready';
 
-/** How long it waits for requests before it says hello again. */
+/** Time to wait for requests before publishing hello again. */
 const HELLO_AGAIN = ms(20);
 
 export function publishing({ handshake, subscribers, start, news, gap }: Publishing): Part {
@@ -89,7 +89,7 @@ function publishNext({ said }: Memory): PartCall {
   return publish(NEWS, said + 1);
 }
 
-// Before the first number.
+// The first state of each handshake.
 
 const FIRST: Readonly<Record<Handshake['by'], string>> = {
   sleep: 'sleeping',

@@ -1,9 +1,10 @@
 /**
- * A program that takes news as long as there are any, and may have to report first.
+ * Subscriber program. It receives messages indefinitely, and may first have to register with the
+ * publisher.
  *
  *   starting --> opening --> reporting --> awaiting --> receiving <-> working
  *
- * Where it reports `when greeted`, it is `receiving` before, and reports after the first hello.
+ * With `when greeted`, it starts in `receiving` and registers after the first hello.
  */
 import type { Micros } from '../../../base/time.ts';
 import type { Part } from '../../../kernel/part.ts';
@@ -14,11 +15,11 @@ import type { Result } from '../messages.ts';
 import { HELLO, READY } from './publishing.ts';
 
 export interface Subscribing {
-  /** Whether it tells the publisher by a request that it is there. */
+  /** The point at which the subscriber registers with the publisher by sending a request. */
   readonly reports: 'never' | 'at once' | 'when greeted';
-  /** It starts within this time. 0: at once. */
+  /** The program starts within this time. 0 means immediately. */
   readonly start: Micros;
-  /** How long it works on each number. 0: it takes the next one at once. */
+  /** Processing time per number. With 0, the next receive follows immediately. */
   readonly work: Micros;
 }
 
