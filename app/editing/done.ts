@@ -9,13 +9,23 @@ import { interventionWords, textOf } from './offers/interventions.ts';
 
 /** "Dropped put 1 from A to server. Now: The store is not linearizable." */
 export function doneSentence(before: OpenRun, now: OpenRun): string {
-  const what = doneWords(before.spec.interventions, now.spec.interventions, now.links, now.trace.data.guide?.words);
+  const what = doneWords(
+    before.spec.interventions,
+    now.spec.interventions,
+    now.links,
+    now.trace.data.guide?.words,
+  );
   const solved = before.solved === null ? solvedWords(now) : null;
   return [what, changeWords(before, now), solved].filter(Boolean).join(' ');
 }
 
 /** Describes the interventions that were added, or else those that were removed. */
-export function doneWords(before: Interventions, now: Interventions, links: LinkKind, words?: PlainWords): string {
+export function doneWords(
+  before: Interventions,
+  now: Interventions,
+  links: LinkKind,
+  words?: PlainWords,
+): string {
   const added = missingFrom(before, now).map((one) => past(interventionWords(one, links, words)));
   const removed = missingFrom(now, before).map((one) => interventionWords(one, links, words));
   if (added.length > 0) return `${added.join('. ')}.`;

@@ -88,8 +88,8 @@ function Files({ pack }: { readonly pack: Pack }) {
       )}
       <p className={styles['soft']}>
         To use your own web server, put the file next to this page in a folder named{' '}
-        <code>courses</code>. Students then add <code>#/teach?pack=courses/{name}</code>{' '}
-        to the page’s URL.
+        <code>courses</code>. Students then add <code>#/teach?pack=courses/{name}</code> to the
+        page’s URL.
       </p>
     </>
   );

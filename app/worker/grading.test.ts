@@ -27,7 +27,7 @@ it('grades a submitted attempt', async () => {
 it('returns an error for an unknown challenge', async () => {
   const told = await tellGrade({ ask: 'grade', id: 7, attempt: { challenge: 'mine', tiles: [] } });
   expect(told).toMatchObject({ tell: 'wrong', id: 7 });
-  expect(told.error).toMatch(/^There is no challenge “mine”/);
+  expect(told.error).toMatch(/^Unknown challenge “mine”/);
 });
 
 it('shows a run that is not from a lesson and serves requests about it', async () => {

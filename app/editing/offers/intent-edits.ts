@@ -82,13 +82,11 @@ function collisions(place: EditPlace): readonly Edit[] {
     timers.slice(index + 1).flatMap((other) => (one.node === other.node ? [] : [[one, other]])),
   ) as (readonly [TimerName, TimerName])[];
   const sorted = pairs.sort((a, b) => Number(isAlike(b)) - Number(isAlike(a)));
-  return sorted
-    .slice(0, MOST_PAIRS)
-    .map((timers) => {
-const collide = { do: 'collide', timers } as const;
-const title = interventionWords(collide, place.run.links, words);
-return edit('collide', collisionWords(timers, words), collide, title);
-});
+  return sorted.slice(0, MOST_PAIRS).map((timers) => {
+    const collide = { do: 'collide', timers } as const;
+    const title = interventionWords(collide, place.run.links, words);
+    return edit('collide', collisionWords(timers, words), collide, title);
+  });
 }
 
 function isAlike([one, other]: readonly [TimerName, TimerName]): boolean {

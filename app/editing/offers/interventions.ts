@@ -30,7 +30,11 @@ export function delayOf(interventions: Interventions, message: MessageName): num
 }
 
 /** "Drop put 1 from A to server". Messages are numbered from 1. */
-export function interventionWords(intervention: Intervention, links: LinkKind, words?: PlainWords): string {
+export function interventionWords(
+  intervention: Intervention,
+  links: LinkKind,
+  words?: PlainWords,
+): string {
   return links === 'ordered' && intervention.do === 'drop'
     ? `Reset the connection at ${describeIntervention(intervention).slice('drop '.length)}`
     : capital(describeIntervention(intervention, words));

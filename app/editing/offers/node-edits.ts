@@ -75,10 +75,10 @@ function forAWhile(short: string, type: keyof typeof ENDS, node: NodeId, at: num
 function timerEdits(place: EditPlace, lane: number): readonly Edit[] {
   const words = place.run.trace.data.guide?.words;
   return armedTimers(place, lane).map((timer) => {
-const hurry = { do: 'hurry', at: place.at, ...timer } as const;
-const title = interventionWords(hurry, place.run.links, words);
-return edit('hurry', `Fire ${timerWords(timer, words)} now`, hurry, title);
-});
+    const hurry = { do: 'hurry', at: place.at, ...timer } as const;
+    const title = interventionWords(hurry, place.run.links, words);
+    return edit('hurry', `Fire ${timerWords(timer, words)} now`, hurry, title);
+  });
 }
 
 /** Returns the edits that restrict messages to and from the node. */
