@@ -1,4 +1,4 @@
-/** The list of challenges, and what is said to what does not fit one. */
+/** Tests of the challenge list and of the error messages for invalid attempts. */
 import { expect, it } from 'vitest';
 import { CHALLENGES } from './all.ts';
 import { everyChallenge, gradeAnything } from './load.ts';
@@ -6,19 +6,19 @@ import { everyChallenge, gradeAnything } from './load.ts';
 const START = '#/store/last-seat?variant=look-think-update&seed=1';
 const handed = (link) => gradeAnything({ challenge: 'make/lost-booking', link });
 
-it('lists each challenge once, as plain data, named by its kind', () => {
+it('lists each challenge once, as plain data, with its kind as the id prefix', () => {
   const ids = CHALLENGES.map(({ id }) => id);
   expect(new Set(ids).size).toBe(ids.length);
   expect(CHALLENGES.map(({ id }) => id.split('/')[0])).toEqual(CHALLENGES.map(({ kind }) => kind));
   expect(JSON.parse(JSON.stringify(CHALLENGES))).toEqual(CHALLENGES);
 });
 
-it('can load what grades each of them', async () => {
+it('loads the grader of every challenge', async () => {
   const cards = (await everyChallenge()).map(({ card }) => card);
   expect(cards).toEqual(CHALLENGES);
 });
 
-it('says in a sentence what is wrong with what was handed in', async () => {
+it('rejects an invalid attempt with an error message', async () => {
   const told = async (attempt) => (await gradeAnything(attempt)).error;
   expect(await told(null)).toMatch(/^An attempt should name its “challenge”/);
   expect(await told({ challenge: 'make/lost-booking' })).toMatch(/^An attempt should/);
@@ -38,7 +38,7 @@ it('says in a sentence what is wrong with what was handed in', async () => {
   );
 });
 
-it('gives a point more where no hint was asked for', async () => {
+it('gives a bonus point if no hint was used', async () => {
   const solution = { challenge: 'predict/one-more-server', guesses: { four: 'no', six: 'no' } };
   const points = async (more) => (await gradeAnything({ ...solution, ...more })).value.points;
   expect([await points({}), await points({ hints: 0 }), await points({ hints: 1 })]).toEqual([
@@ -47,7 +47,7 @@ it('gives a point more where no hint was asked for', async () => {
   expect(await gradeAnything({ ...solution, hints: -1 })).toMatchObject({ ok: false });
 });
 
-it('takes only runs that began as the challenge does', async () => {
+it('accepts only runs with the challenge’s lesson, variant, seed and parameters', async () => {
   expect((await handed(`${START}&at=3&tab=story`)).value.solved).toBe(false);
   expect((await handed('#/store/counter')).error).toMatch(/^There is no scenario “store\/counter”/);
   expect((await handed(START.replace('seed=1', 'seed=2'))).error).toBe(
@@ -61,7 +61,7 @@ it('takes only runs that began as the challenge does', async () => {
   );
 });
 
-it('takes only the tools that the challenge allows', async () => {
+it('accepts only the tools that the challenge allows', async () => {
   // A is paused at 20 ms, and resumes at 300 ms.
   const { writeLink } = await import('../../sim-core/run/link.ts');
   const fault = (at, type) => ({ do: 'fault', at, fault: { type, node: 'A' } });

@@ -1,6 +1,6 @@
 /**
- * Every challenge, as a list shows it, in the order in which they are best played. Plain data: what
- * runs is loaded by `load.ts`.
+ * The list of challenges, in the recommended order of play. This is plain data: `load.ts` loads the
+ * code that grades them.
  */
 import type { ChallengeCard } from '../../sim-core/teaching/challenge.ts';
 import { aFriendFreesIt } from './make/a-friend-frees-it.ts';

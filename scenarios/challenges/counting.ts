@@ -1,4 +1,7 @@
-/** A counter that holds 10, and two clients that add one each: what it must come to. */
+/**
+ * Shared counter setup. The counter starts at 10 and two clients each add one, so it must end at
+ * 12.
+ */
 import { allOf } from '../../sim-core/base/numbers-in-words.ts';
 import { holds, violated, type Claim } from '../../sim-core/checkers/claim.ts';
 import { stated } from '../../sim-core/checkers/stated.ts';
@@ -21,7 +24,7 @@ export function endsAtTwelve(): Claim {
     name: 'the-counter-ends-at-12',
     kind: 'eventually',
     sentence: 'The counter ends at 12: each client has added one.',
-    source: 'what the challenge asks for',
+    source: 'the goal of the challenge',
     monitor() {
       let content = CONTENTS[COUNTER];
       const written = new Map<string, number>();
@@ -30,15 +33,15 @@ export function endsAtTwelve(): Claim {
           const committed = stated(event, 'committed');
           if (committed?.key !== COUNTER) return;
           content = String(committed.value);
-          // `A#3`: the third request of A.
+          // `A#3` is A's third request.
           written.set(event.request.split('#')[0] ?? '', event.index);
         },
         verdict({ events }) {
           const witness = written.size === 0 ? [Math.max(0, events - 1)] : [...written.values()];
           if (content === RIGHT) return holds('The counter ends at 12.', 2, witness);
           const others = CLIENTS.filter((client) => !written.has(client));
-          const never = `${allOf(others)} never got to write, and the counter`;
-          const who = others.length === 0 ? 'Both clients have written, but the counter' : never;
+          const never = `${allOf(others)} never wrote, and the counter`;
+          const who = others.length === 0 ? 'Both clients wrote, but the counter' : never;
           return violated(`${who} ends at ${content}.`, witness);
         },
       };
@@ -49,11 +52,11 @@ export function endsAtTwelve(): Claim {
 export const countingStory: readonly Beat[] = [
   ...ofEach((client) => ({
     when: { kind: 'fact', node: client, type: 'holds' },
-    text: `${client} has the lock.`,
+    text: `${client} holds the lock.`,
   })),
   ...ofEach((client) => ({
     when: { kind: 'end', node: client, type: 'get', data: { value: '10' } },
-    text: `${client} reads 10, and works out 11.`,
+    text: `${client} reads 10 and computes 11.`,
   })),
   {
     when: { kind: 'fact', type: 'committed', data: { key: COUNTER, value: '11' }, nth: 2 },

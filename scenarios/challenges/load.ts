@@ -1,4 +1,4 @@
-/** Loads what grades a challenge when somebody has tried it: its family, and nothing else. */
+/** Lazy loading of challenge graders. Grading an attempt loads only that challenge's family. */
 import { assert } from '../../sim-core/base/assert.ts';
 import type { Result } from '../../sim-core/base/result.ts';
 import type { Scenario } from '../../sim-core/run/scenario.ts';
@@ -23,7 +23,7 @@ import { onlyByWaiting } from './predict/only-by-waiting.ts';
 import { sixtyPerCent } from './predict/sixty-per-cent.ts';
 import { slowPeople } from './predict/slow-people.ts';
 
-/** @param attempt whatever was handed in */
+/** @param attempt the submitted attempt, not yet validated */
 export async function gradeAnything(attempt: unknown): Promise<Result<Graded>> {
   const checked = checkAttempt(CHALLENGES, attempt);
   if (!checked.ok) return checked;
@@ -33,15 +33,15 @@ export async function gradeAnything(attempt: unknown): Promise<Result<Graded>> {
   return gradeAttempt([challenge], checked.value);
 }
 
-/** Those tried so far: a prediction remembers what its runs have shown. */
+/** Cache of loaded challenges. A prediction memoizes the results of its runs. */
 const loaded = new Map<string, Challenge>();
 
-/** In the order of the list. @internal */
+/** Loads all challenges, in list order. @internal */
 export async function everyChallenge(): Promise<readonly Challenge[]> {
   return Promise.all(CHALLENGES.map(({ id }) => loadChallenge(id)));
 }
 
-/** Runs of lessons, changed by hand. */
+/** Challenges in which the player edits a lesson's run. */
 export const MAKE: readonly HandChallenge[] = [
   lostBooking,
   oldPriceWins,
@@ -54,7 +54,7 @@ export const MAKE: readonly HandChallenge[] = [
   rightVictim,
 ];
 
-/** Runs of lessons, guessed before they are made. */
+/** Challenges in which the player predicts the outcome of a lesson's runs. */
 export const PREDICT: readonly Prediction[] = [
   slowPeople,
   oneMoreServer,
@@ -63,7 +63,7 @@ export const PREDICT: readonly Prediction[] = [
   sixtyPerCent,
 ];
 
-/** Those that bring what they run. */
+/** Challenges that define their own scenarios. */
 const LOADERS: { readonly [id: string]: () => Promise<{ readonly challenge: Challenge }> } = {
   'order/where-the-lock-goes': () => import('./order/where-the-lock-goes.ts'),
   'order/tidy-up': () => import('./order/tidy-up.ts'),
@@ -89,6 +89,6 @@ async function loadChallenge(id: string): Promise<Challenge> {
 
 async function scenarioOf(id: string): Promise<Scenario> {
   const scenario = (await scenariosAround(id)).find(({ lesson }) => lesson.id === id);
-  assert(scenario !== undefined, `there is a scenario ${id}`);
+  assert(scenario !== undefined, `the scenario ${id} exists`);
   return scenario;
 }

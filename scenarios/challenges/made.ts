@@ -1,6 +1,6 @@
 /**
- * A scenario that a player has made, by what was laid or turned. It is in no gallery: it is tried,
- * and shown where it goes wrong.
+ * Scenarios built from a player's tiles or switches. They are not in the gallery. The grader runs
+ * them and shows a run that fails.
  */
 import type { Claim } from '../../sim-core/checkers/claim.ts';
 import type { Family } from '../../sim-core/run/family.ts';
@@ -12,20 +12,20 @@ import { holds } from '../vocabulary.ts';
 
 export interface Made {
   readonly card: ChallengeCard;
-  /** Its guide says how the run is to be read. */
+  /** The family whose guide supplies the display names. */
   readonly family: Family;
   readonly source: Source;
-  /** All of them have to hold. */
+  /** All of these claims must hold. */
   readonly claims: readonly Claim[];
   readonly story: readonly Beat[];
   build(how: How): Omit<Built, 'claims'>;
-  /** How its smallest configuration is searched; left out: its orders are not tried. */
+  /** Search settings for the minimal model. If omitted, interleavings are not enumerated. */
   readonly search?: Omit<Smallest, keyof Built>;
 }
 
 /**
- * *usual*: as a test would run it. *late*: messages may take so long that rare orders are not rare.
- * *smallest*: so little that all its orders can be tried.
+ * Build mode. `usual` has normal latencies. `late` has long delays, which make rare interleavings
+ * common. `smallest` is small enough to enumerate every interleaving.
  */
 export type How = 'usual' | 'late' | 'smallest';
 
@@ -59,7 +59,7 @@ function lessonOf({ card, source, claims, story }: Made): Lesson {
     claims: claims.map(({ monitor: _, ...words }) => words),
     variants: [
       { id: 'usual', title: 'your answer', ...variant },
-      { id: 'late', title: 'your answer, and slow messages', ...variant },
+      { id: 'late', title: 'your answer, with slow messages', ...variant },
     ],
   };
 }

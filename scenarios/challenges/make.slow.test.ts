@@ -1,6 +1,6 @@
 /**
- * What is to be brought about can be, does not happen by itself, and takes some thinking: of all
- * single changes that the tools allow, few do it.
+ * Tests of the "make it happen" challenges. Each goal is reachable and does not occur without an
+ * edit. Few of the single edits that the tools allow reach it.
  */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../sim-core/base/time.ts';
@@ -19,7 +19,7 @@ const message = (tool: 'drop' | 'delay' | 'duplicate', name: string): Change => 
   return [tool === 'delay' ? { do: tool, by: ms(50), ...named } : { do: tool, ...named }];
 };
 
-/** @param at and `until` in milliseconds; for good, where that is left out */
+/** @param at and `until` are in milliseconds. Without `until`, the fault is permanent. */
 const away = (type: 'crash' | 'pause', node: string, at: number, until?: number): Change => {
   const end = type === 'crash' ? 'restart' : 'resume';
   const back: Change =
@@ -37,9 +37,9 @@ const collide = (one: string, other: string): Intervention => {
 
 interface Tried {
   readonly solution: Change;
-  /** In the order of the hints for known attempts. */
+  /** Known wrong attempts, in the order of their hints. */
   readonly known: readonly Change[];
-  /** How many single changes do it, by tool. */
+  /** Number of single edits that solve the challenge, by tool. */
   readonly single: { readonly [tool in ToolId]?: string };
 }
 
@@ -115,28 +115,28 @@ const challenges = await everyChallenge();
 describe.each(MAKE.map((one) => [one.card.id, one] as const))('%s', (id, challenge) => {
   const { solution, known, single } = TRIED[id]!;
 
-  it('does not happen by itself', () => {
+  it('is not solved by the unedited run', () => {
     expect(graded(challenge, [])).toMatchObject({ solved: false, hint: challenge.hint });
   });
 
-  it('can be done in as few steps as it says', () => {
+  it('can be solved at par', () => {
     expect(graded(challenge, solution)).toMatchObject({ solved: true, points: 5, hint: null });
   });
 
-  it('has a hint of its own for each known attempt', () => {
+  it('has a distinct hint for each known attempt', () => {
     const hints = known.map((change) => graded(challenge, change).hint);
     expect(hints).toEqual(challenge.known.map(({ hint }) => hint));
     expect(new Set([...hints, challenge.hint]).size).toBe(hints.length + 1);
   });
 
-  // Where no single change does it, all having been tried, par is two.
-  it('takes some thinking', () => {
+  // If none of the single edits solves the challenge, par is two.
+  it('is solved by few of the possible single edits', () => {
     const counts = Object.keys(single).map((tool) => [tool, solvedBy(challenge, tool as ToolId)]);
     expect(Object.fromEntries(counts)).toEqual(single);
   });
 });
 
-it('says which change was in vain', () => {
+it('reports an edit that had no effect', () => {
   const [challenge] = MAKE;
   const { sentence } = graded(challenge!, message('drop', 'update 9 from B to server'));
   expect(sentence).toBe(
@@ -157,7 +157,7 @@ function graded(challenge: HandChallenge, interventions: Change): Graded {
   return result.value;
 }
 
-/** "3 of 6" */
+/** Counts the single edits that solve the challenge: "3 of 6". */
 function solvedBy(challenge: HandChallenge, tool: ToolId): string {
   const start = parseLink(challenge.card.play.start);
   const prepared = start.ok ? prepareRun(SCENARIOS, start.value.spec) : start;

@@ -1,6 +1,6 @@
 /**
- * Steps in a row: what is right is right in every order of events, and what is wrong is found, by
- * seeds or by one order in many.
+ * Tests of the ordering challenges. A correct answer holds in every interleaving. A wrong answer is
+ * caught by a seed or by enumerating interleavings.
  */
 import { describe, expect, it } from 'vitest';
 import { tryEveryOrder } from '../../sim-core/explore/every-order.ts';
@@ -28,26 +28,29 @@ const RIGHT = [
   ['state-last', 'queue execute state', '61'],
 ];
 
-it.each(RIGHT)('%s is solved by %s, in all %s orders', (name, tiles, orders) => {
+it.each(RIGHT)('%s is solved by %s, in all %s interleavings', (name, tiles, orders) => {
   const { solved, points, sentence, idea } = graded(`order/${name}`, tiles);
   expect({ solved, points }).toEqual({ solved: true, points: 5 });
   expect(sentence).toBe(`200 runs were right, and so are all ${orders} orders of events.`);
   expect(idea).not.toBeNull();
 });
 
-it('gives fewer points for a step too many', () => {
+it('gives fewer points for an extra step', () => {
   const tiles = 'look lock get update unlock';
   expect(graded('order/where-the-lock-goes', tiles)).toMatchObject({ solved: true, points: 3 });
 });
 
-/** By challenge: what is laid, in how many of 200 runs it goes wrong, and a word of the hint. */
+/**
+ * Wrong answers by challenge: the tiles, the number of failing runs out of 200, and part of the
+ * hint.
+ */
 const WRONG = {
   'where-the-lock-goes': [
-    ['lock get unlock update', 10, 'new number'],
+    ['lock get unlock update', 10, 'new value'],
     ['get update', 90, 'Both may read'],
     ['look get update', 87, 'Both may read'],
     ['get lock update unlock', 165, 'How old'],
-    ['lock get update', 200, 'still waits'],
+    ['lock get update', 200, 'still waiting'],
     ['lock look get update unlock', 200, 'Who would remove'],
     ['unlock lock get update', 116, 'Whose lock'],
     ['update get', 200, 'not read'],
@@ -59,32 +62,32 @@ const WRONG = {
     ['car motorbike newest tidy', 8, 'old number'],
     ['car newest motorbike tidy', 1, 'Stop A'],
     ['car motorbike tidy newest', 65, 'old number'],
-    ['car motorbike', 200, 'know of it'],
+    ['car motorbike', 200, 'find out'],
     ['newest', 90, 'Which two'],
   ],
   'read-backwards': [
-    ['begun car motorbike done', 3, 'already old'],
+    ['begun car motorbike done', 3, 'already stale'],
     ['done motorbike begun car', 6, 'before the first number'],
   ],
   'key-and-effect': [
     ['look work key answer', 59, 'after the payment'],
-    ['look key work answer', 59, 'written the key'],
-    ['look answer both', 55, 'has its answer'],
+    ['look key work answer', 59, 'writes the key'],
+    ['look answer both', 55, 'gets its reply'],
     ['work answer', 69, 'a second time'],
     ['look both', 200, 'waiting for'],
-    ['look answer', 200, 'what for'],
+    ['look answer', 200, 'payment made'],
   ],
   'state-last': [
     ['state queue execute', 24, 'after one step'],
-    ['execute state queue', 3, 'just then'],
+    ['execute state queue', 3, 'at that moment'],
     ['queue state execute', 10, 'its turn'],
     ['queue execute', 200, 'no state'],
-    ['state', 200, 'Which moves'],
+    ['state', 200, 'Which transitions'],
   ],
 };
 
 describe.each(Object.entries(WRONG))('%s', (name, rows) => {
-  it.each(rows)('finds what is wrong with %s, in %i of 200 runs', (tiles, runs, hint) => {
+  it.each(rows)('rejects %s, which fails in %i of 200 runs', (tiles, runs, hint) => {
     const found = graded(`order/${name}`, tiles);
     expect(found).toMatchObject({ solved: false, points: 0, idea: null });
     const [, wrong = ''] = /^(?:All )?(\d+) (?:of 200 )?runs go(?:es)? wrong\./.exec(
@@ -100,7 +103,7 @@ it.each([
   ['tidy-up', 'car newest motorbike', 30],
   ['read-backwards', 'done car begun motorbike', 48],
   ['read-backwards', 'car done motorbike begun', 59],
-])('%s: 200 runs of %s are right, and one order in %i is not', (name, tiles, each) => {
+])('%s: %s passes 200 runs but fails one interleaving in %i', (name, tiles, each) => {
   const { solved, sentence, shownBy } = graded(`order/${name}`, tiles);
   expect(solved).toBe(false);
   const beginning = `200 runs were right. One order of events in ${each} breaks it. B `;
@@ -108,15 +111,18 @@ it.each([
   expect(shownBy.spec.variant).toBe('late');
 });
 
-it('says so where there is nothing to run', () => {
+it('reports an answer with too few steps to run', () => {
   const { grade } = challenges.find(({ card }) => card.id === 'order/tidy-up');
   const { value } = grade({ challenge: 'order/tidy-up', tiles: [] });
   expect(value).toMatchObject({ solved: false, shownBy: null });
-  expect(value.sentence).toBe('There is no step yet, so nothing happens.');
-  expect(graded('order/read-backwards', 'done car').sentence).toMatch(/^B cannot say/);
+  expect(value.sentence).toBe('There are no steps yet, so nothing happens.');
+  expect(graded('order/read-backwards', 'done car').sentence).toMatch(/^B cannot tell/);
 });
 
-/** In how many orders of events. A search that finds no mistake would prove nothing. */
+/**
+ * Wrong answers with their failing and total interleavings. A search that never found a bug would
+ * prove nothing.
+ */
 const IN_ORDERS = [
   [keyAndEffect, 'look work key answer', 2, 23],
   [stateLast, 'execute state queue', 2, 59],
@@ -133,7 +139,7 @@ const IN_ORDERS = [
 ].map(([{ trial }, tiles, wrong, orders]) => ({ trial, tiles, wrong, orders }));
 
 it.each(IN_ORDERS)(
-  '$tiles goes wrong in $wrong of $orders orders of events',
+  '$tiles fails in $wrong of $orders interleavings',
   ({ trial, tiles, wrong, orders }) => {
     const { scenario, variant } = trial(tiles.split(' '));
     const tried = tryEveryOrder(scenario, variant, 3000);
@@ -143,13 +149,13 @@ it.each(IN_ORDERS)(
 
 const MODULES = [whereTheLockGoes, tidyUp, readBackwards, keyAndEffect, stateLast];
 
-it('tries every challenge of this kind below', () => {
+it('covers every ordering challenge below', () => {
   const all = challenges.filter(({ card }) => card.kind === 'order');
   expect(new Set(MODULES.map(({ challenge }) => challenge))).toEqual(new Set(all));
 });
 
 it.each(MODULES.map(({ challenge, trial }) => [challenge.card, challenge.grade, trial]))(
-  'knows a run for all that is wrong with $title, and no shorter way to be right',
+  'has a failing run for each wrong answer to $title, and par is minimal',
   ({ id: challenge, play, par }, grade, trial) => {
     const answers = arrangements(play.tiles.map(({ id }) => id)).filter((tiles) => {
       return tiles.length === 0 || !failsOnSomeSeed(trial(tiles));
@@ -163,8 +169,9 @@ it.each(MODULES.map(({ challenge, trial }) => [challenge.card, challenge.grade, 
 );
 
 /**
- * The grader rejects such an answer and shows that seed's run. It goes on to count all 200 seeds,
- * which would take ten minutes for all arrangements; this stops at the first failure.
+ * True if any of seeds 1 to 200 fails. The grader rejects such an answer and shows that seed's run,
+ * but it also counts all 200 seeds. That would take ten minutes for all arrangements, so this stops
+ * at the first failure.
  */
 function failsOnSomeSeed({ scenario, variant }) {
   const spec = { scenario: scenario.lesson.id, variant, parameters: {}, interventions: [] };
@@ -173,7 +180,7 @@ function failsOnSomeSeed({ scenario, variant }) {
   return seeds.some((seed) => runSeed(seed).verdicts.some(({ outcome }) => outcome !== 'holds'));
 }
 
-/** Some of them or all, in every order. */
+/** Returns every permutation of every subset of the tiles. */
 function arrangements(tiles) {
   return [
     [],

@@ -1,4 +1,7 @@
-/** What is right is found by running, and each belief that people bring along has its hint. */
+/**
+ * Tests of the prediction challenges. The correct answer is computed from runs, and each common
+ * misconception has a hint.
+ */
 import { describe, expect, it } from 'vitest';
 import { everyChallenge, PREDICT } from './load.ts';
 
@@ -54,11 +57,11 @@ describe.each(PREDICT.map((one) => [one.card.id, one]))('%s', (id, prediction) =
     return value;
   };
 
-  it('is solved by what its runs say', () => {
+  it('is solved by the answer that its runs produce', () => {
     expect(graded(right)).toMatchObject({ solved: true, points: 5, idea: prediction.idea });
   });
 
-  it('has a hint of its own for each belief', () => {
+  it('has a distinct hint for each misconception', () => {
     const grades = [...known, other].map(graded);
     expect(grades.map(({ solved }) => solved)).toEqual(grades.map(() => false));
     const hints = [...prediction.known.map(({ hint }) => hint), prediction.hint];
@@ -66,7 +69,7 @@ describe.each(PREDICT.map((one) => [one.card.id, one]))('%s', (id, prediction) =
   });
 });
 
-it('takes a guess of a share that is near enough, with fewer points, and says how near', () => {
+it('accepts a close guess of a rate for fewer points, and reports the error', () => {
   const { grade } = challenges.find(({ card }) => card.id === 'predict/slow-people');
   const guess = (counter, seat) =>
     grade({ challenge: 'predict/slow-people', guesses: { counter, seat } }).value;

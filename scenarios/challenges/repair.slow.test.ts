@@ -1,4 +1,4 @@
-/** Switches: of all the ways to mend something, only those that mend it are right. */
+/** Tests of the repair challenges. Only the switch settings that fix the bug are accepted. */
 import { describe, expect, it } from 'vitest';
 import { everyChallenge } from './load.ts';
 
@@ -8,7 +8,7 @@ function graded(id, switches) {
   return challenges.find(({ card }) => card.id === id).grade({ challenge: id, switches }).value;
 }
 
-/** By option: in how many of 200 runs it goes wrong. */
+/** Number of failing runs out of 200, by option. */
 const TRIED = {
   'refused-and-now': { same: 61, update: 61, expects: 61, writes: 61, both: 0, again: 0 },
   'ready-when-you-are': {
@@ -25,12 +25,12 @@ const TRIED = {
 describe.each(Object.entries(TRIED))('%s', (name, options) => {
   const id = `repair/${name}`;
 
-  it('has a row here for each of its options', () => {
+  it('has an expectation for each of its options', () => {
     const { play } = challenges.find(({ card }) => card.id === id).card;
     expect(play.switches[0].options.map((option) => option.id)).toEqual(Object.keys(options));
   });
 
-  it.each(Object.entries(options))('%s goes wrong in %i of 200 runs', (does, wrong) => {
+  it.each(Object.entries(options))('%s fails in %i of 200 runs', (does, wrong) => {
     const { solved, points, sentence, hint, shownBy } = graded(id, { does });
     expect(runsIn(sentence)).toBe(wrong);
     expect(solved).toBe(wrong === 0);
@@ -39,7 +39,9 @@ describe.each(Object.entries(TRIED))('%s', (name, options) => {
   });
 });
 
-/** never expires, after 50 ms, after 500 ms */
+/**
+ * The three counts are for a lock that never expires, expires after 50 ms and expires after 500 ms.
+ */
 const LOCKS = [
   ['remove', 'put again', [126, 127, 76]],
   ['remove', 'look', [86, 113, 17]],
@@ -53,7 +55,7 @@ describe('three-switches', () => {
   );
 
   it.each(all)(
-    'expires %s, %s, %s: goes wrong in %i of 200 runs',
+    'expires %s, %s, %s: fails in %i of 200 runs',
     (expires, release, onSilence, wrong) => {
       const { solved, sentence } = graded('repair/three-switches', { expires, release, onSilence });
       expect(runsIn(sentence)).toBe(wrong);

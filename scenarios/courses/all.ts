@@ -1,4 +1,4 @@
-/** The courses that come with Lightcone. */
+/** The built-in courses. */
 import type { Pack } from '../../sim-core/teaching/pack.ts';
 import { NINETY_MINUTES } from './ninety-minutes.ts';
 import { SEMESTER } from './semester.ts';

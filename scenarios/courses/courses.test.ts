@@ -10,14 +10,14 @@ const BUILT = CATALOGUE.map(({ id }) => id);
 describe.each(COURSES)('$title', (course) => {
   const lessons = course.steps.flatMap((step) => ('lesson' in step ? [step] : []));
 
-  it('has no lesson that is not built, and none twice', () => {
+  it('lists only existing lessons, each once', () => {
     const names = lessons.map(({ lesson }) => lesson);
     expect(names.filter((name) => !BUILT.includes(name))).toEqual([]);
     expect(names.length).toBeGreaterThan(8);
     expect(new Set(names).size).toBe(names.length);
   });
 
-  it('names variants that its lessons have', () => {
+  it('names only existing variants', () => {
     for (const { lesson, variant } of lessons) {
       if (variant === undefined) continue;
       const variants = CATALOGUE.find(({ id }) => id === lesson)?.variants ?? [];
@@ -25,7 +25,7 @@ describe.each(COURSES)('$title', (course) => {
     }
   });
 
-  it('is a pack that can be written and read again', () => {
+  it('round-trips through the pack format', () => {
     expect(readPack(writePack(course, 'with solutions'))).toEqual({
       ok: true,
       value: { pack: course, notices: [] },
@@ -33,13 +33,14 @@ describe.each(COURSES)('$title', (course) => {
   });
 });
 
-// A count and not the catalogue, so that a new lesson needs no edit outside its family.
-it('has nineteen lessons of Raft in the longer one', () => {
+// Compares with a count instead of the catalogue, so that a new lesson needs no edit outside its
+// family.
+it('has nineteen Raft lessons in the semester course', () => {
   const lessons = COURSES[1]!.steps.flatMap((step) => ('lesson' in step ? [step.lesson] : []));
   expect(lessons.filter((id) => id.startsWith('raft/'))).toHaveLength(19);
 });
 
-it('has an hour and a half of lessons in the shorter one', () => {
+it('has ninety minutes of steps in the single lecture', () => {
   const minutes = COURSES[0]!.steps.map((step) => step.minutes ?? 0);
   expect(minutes.reduce((sum, one) => sum + one, 0)).toBe(90);
 });

@@ -1,6 +1,7 @@
 /**
- * ABD, as Stateright's `examples/linearizable-register.rs` has it: a server asks a majority for the
- * newest value, and then has a majority record it, or the one that is put, before it answers.
+ * ABD register, ported from Stateright's `examples/linearizable-register.rs`. A server queries a
+ * majority for the newest value. Before it replies, it has a majority record that value, or the new
+ * value in the case of a put.
  *
  *            Put, Get             a majority has             a majority has
  *     idle -----------> phase1 --- sent AckQuery --> phase2 --- sent AckRecord --> idle
@@ -13,12 +14,12 @@ import type { Cluster, Get, Put, Stamp, Value } from './register-clients.ts';
 
 type Stored = { readonly seq: Stamp; readonly val: Value };
 
-/** Of the request that it works on; as in `IDLE` if there is none. */
+/** State of the current request. Equal to `IDLE` if there is none. */
 type Phase = {
   readonly id: string;
   readonly requester: string;
   readonly isPut: boolean;
-  /** What is put, in phase 1; what was read, in phase 2. */
+  /** In phase 1, the value being put. In phase 2, the value that was read. */
   readonly value: Value;
   readonly responses: { readonly [server: string]: Stored };
   readonly acks: NodeSet;
@@ -35,11 +36,18 @@ const IDLE: Phase = { id: '', requester: '', isPut: false, value: null, response
 
 export const abd: Model = {
   id: 'models/abd',
-  about: 'A register on a majority of servers, with two clients that put and then get.',
+  about: 'A quorum-replicated register, with two clients that put and then get.',
   source: `Attiya, Bar-Noy and Dolev, JACM 42(1), 1995; linearizable-register.rs in ${STATERIGHT}`,
   variants: [
-    { id: 'as-published', about: 'A write has a higher number than all that its server heard of.' },
-    { id: 'same-number', about: 'It has the highest of these.', violates: 'linearizable' },
+    {
+      id: 'as-published',
+      about: 'A write’s sequence number exceeds all that its server has seen.',
+    },
+    {
+      id: 'same-number',
+      about: 'A write reuses the highest sequence number seen.',
+      violates: 'linearizable',
+    },
   ],
   size: { of: 'servers', usual: 2 },
   published: { states: 544, by: 'Stateright, examples/linearizable-register.rs' },
@@ -47,7 +55,7 @@ export const abd: Model = {
     registerOf(size, (cluster) => chart(cluster, variant === 'same-number' ? 0 : 1)),
 };
 
-/** @param tick what a write adds to the highest number */
+/** @param tick the amount that a write adds to the highest sequence number */
 function chart({ self, peers: to, majority }: Cluster, tick: number) {
   const take = ({ seq, val }: Server, request: Put | Get): Partial<Server> => {
     const [isPut, value] = request.type === 'Put' ? [true, request.value] : [false, null];

@@ -1,4 +1,4 @@
-/** Every model, with its charts. */
+/** All models, including their state machines. */
 import { abd } from './abd.ts';
 import { changRoberts } from './chang-roberts.ts';
 import { election } from './election.ts';

@@ -1,15 +1,16 @@
 /**
- * ChangRoberts: an election on a ring. Each initiator sends its id round; a candidate swallows
- * greater ids, so only the least comes home.
+ * ChangRoberts: leader election on a ring. Each initiator sends its id around the ring. A candidate
+ * discards greater ids, so only the smallest id returns to its sender.
  *
- *     n1 --> n2 --> n3        A message that has been taken is gone,
- *      ^             |        and any that waits may be taken next.
+ *     n1 --> n2 --> n3        A received message is consumed, and any
+ *      ^             |        pending message may be received next.
  *      +-------------+
  *
- * Two things differ from the specification, and neither adds a state or takes one away. It has an
- * initial state for each set of initiators, and a search has one: here none is an initiator at
- * first, and a node may become one until it takes its first step, unseen by the others. And a
- * message cannot be left waiting: one that comes before that step brings the step about.
+ * The port differs from the specification in two ways, and neither changes the number of states.
+ * First, the specification has one initial state per set of initiators, while a search has only
+ * one. So no node starts as an initiator, and a node may silently become one until it takes its
+ * first step. Second, a message cannot be left pending, so a message that arrives before the first
+ * step triggers that step.
  */
 import { chartOf, fact, send, update } from '../../sim-core/kernel/chart.ts';
 import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/part.ts';
@@ -21,11 +22,11 @@ type Token = { readonly type: 'id'; readonly id: number };
 
 export const changRoberts: Model = {
   id: 'models/chang-roberts',
-  about: 'ChangRoberts: the initiator with the least id is elected on a ring.',
+  about: 'ChangRoberts: the initiator with the smallest id is elected on a ring.',
   source: `Chang and Roberts, CACM 22(5), 1979; Stephan Merz's ChangRoberts.tla in ${EXAMPLES}`,
   variants: [
-    { id: 'as-published', about: 'A candidate swallows ids that are greater than its own.' },
-    { id: 'forwards-all', about: 'A candidate passes them on.', violates: 'correctness' },
+    { id: 'as-published', about: 'A candidate discards ids that are greater than its own.' },
+    { id: 'forwards-all', about: 'A candidate forwards greater ids too.', violates: 'correctness' },
   ],
   size: { of: 'nodes', usual: 3 },
   published: { states: 137, by: `TLC, MCChangRoberts.cfg in ${EXAMPLES}` },
@@ -37,11 +38,11 @@ export const changRoberts: Model = {
   },
 };
 
-/** Only initiators state anything: the others have lost from the start. */
+/** Only initiators emit facts. The other nodes have lost from the start. */
 const correctness = invariant<{ readonly id: number; readonly state: Process['state'] }>(
   {
     name: 'correctness',
-    sentence: 'A node that has won is the initiator with the least id, and all others have lost.',
+    sentence: 'The winner is the initiator with the smallest id, and all other nodes have lost.',
     source: 'Correctness in ChangRoberts.tla',
   },
   (initiators) => {
@@ -51,7 +52,7 @@ const correctness = invariant<{ readonly id: number; readonly state: Process['st
     const [rival] =
       all.find(([name, { id, state }]) => name !== winner && (state !== 'lost' || id < won.id)) ??
       [];
-    return rival ? `${winner} has won, though ${rival} has not lost or has a lesser id.` : null;
+    return rival ? `${winner} has won, although ${rival} has not lost or has a smaller id.` : null;
   },
 );
 

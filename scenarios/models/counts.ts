@@ -1,9 +1,9 @@
-/** What other checkers have counted, held against what the search counts. */
+/** Comparison of our state counts with those published for other model checkers. */
 import { searchAll } from '../../sim-core/explore/states/search.ts';
 import type { Counted, Model } from './model.ts';
 
 export interface Count extends Counted {
-  /** `models/two-phase, 5 resource managers` */
+  /** For example, `models/two-phase, 5 resource managers`. */
   readonly name: string;
   readonly model: Model;
   readonly size?: number;
@@ -19,14 +19,14 @@ export function countsOf(model: Model): readonly Count[] {
   ];
 }
 
-/** Searches all states. A sentence for each difference; none if all is as published. */
+/** Model-checks the model and returns one message for each difference from the published result. */
 export function differencesIn({ model, size, states, depth, by }: Count): string[] {
   const found = searchAll(model.build(model.variants[0].id, size));
   const isAsDeep = depth === undefined || found.depth === depth;
   return [
-    ...(found.reach === 'all' ? [] : ['The search has not come to the end.']),
+    ...(found.reach === 'all' ? [] : ['The search did not finish.']),
     ...(found.states === states ? [] : [`${found.states} states, not ${states} (${by}).`]),
-    ...(isAsDeep ? [] : [`The farthest is ${found.depth} steps away, not ${depth}.`]),
+    ...(isAsDeep ? [] : [`The depth is ${found.depth}, not ${depth}.`]),
     ...found.findings
       .filter(({ outcome }) => outcome !== 'holds')
       .map(({ claim, outcome }) => `${claim} is ${outcome}.`),

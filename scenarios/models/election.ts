@@ -1,4 +1,7 @@
-/** The election of the lessons' own Raft: votes only, and each server times out at most once. */
+/**
+ * Leader election in the Raft implementation that the lessons use. Only votes are modelled, and
+ * each server times out at most once.
+ */
 import { twoLeadersInATerm } from '../../sim-core/protocols/raft/claims/election-claims.ts';
 import { raftServer, register } from '../../sim-core/protocols/raft/index.ts';
 import { serversNamed, USUAL_TIMES } from '../raft/cluster.ts';
@@ -6,13 +9,13 @@ import { PLAIN, type Model } from './model.ts';
 
 export const election: Model = {
   id: 'models/election',
-  about: "Raft's election, with one time-out for each server. No AppendEntries arrives.",
+  about: "Raft's election, with one timeout per server. No AppendEntries is delivered.",
   source: 'Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (2014), 5.2',
   variants: [
-    { id: 'as-in-the-paper', about: 'A server votes once in a term.' },
+    { id: 'as-in-the-paper', about: 'A server votes once per term.' },
     {
       id: 'forgets-its-vote',
-      about: 'Votes are not written to the disk, and one server may crash.',
+      about: 'Votes are not written to disk, and one server may crash.',
       violates: twoLeadersInATerm().name,
     },
   ],

@@ -1,8 +1,8 @@
 /**
- * LamportMutex: a process asks all others, and enters once all have answered and no request that it
- * knows of is older than its own. It rests on links that keep their order.
+ * LamportMutex. A process sends a request to all others. It enters the critical section once all
+ * have replied and it knows of no older request. The algorithm requires FIFO links.
  *
- *            Request             all have answered,           Enter
+ *            Request             all have replied,           Enter
  *     idle ----------> waiting ---------------------> ready --------> crit
  *      ^                          and it beats all                     |
  *      +---------------------------- Exit -----------------------------+
@@ -15,7 +15,7 @@ import { isNotEnabled, NOT_ENABLED } from './not-enabled.ts';
 
 type Process = {
   readonly clock: number;
-  /** The clock of each process's request, its own too; 0: none. */
+  /** The clock of each process's request, including this process's. 0 means no request. */
   readonly req: { readonly [process: string]: number };
   readonly ack: NodeSet;
 };
@@ -24,16 +24,16 @@ type Req = { readonly type: 'req'; readonly from: string; readonly clock: number
 type Ack = { readonly type: 'ack'; readonly from: string };
 type Rel = { readonly type: 'rel'; readonly from: string };
 
-/** Of MCLamportMutex.cfg: a state in which a clock is beyond it is not counted. */
+/** State constraint from MCLamportMutex.cfg. States with a larger clock are not counted. */
 const MAX_CLOCK = 6;
 
 export const lamportMutex: Model = {
   id: 'models/lamport-mutex',
-  about: `LamportMutex: mutual exclusion by logical clocks, which go up to ${MAX_CLOCK}.`,
+  about: `LamportMutex: mutual exclusion with logical clocks, bounded at ${MAX_CLOCK}.`,
   source: `Lamport, CACM 21(7), 1978; LamportMutex.tla in ${EXAMPLES}`,
   variants: [
-    { id: 'as-published', about: 'Messages of a link arrive in their order.' },
-    { id: 'overtaking', about: 'They may overtake each other.', violates: 'mutex' },
+    { id: 'as-published', about: 'Each link delivers messages in order.' },
+    { id: 'overtaking', about: 'Messages may be reordered.', violates: 'mutex' },
   ],
   size: { of: 'processes', usual: 3 },
   published: { states: 724_274, depth: 60, by: `TLC, MCLamportMutex.cfg in ${EXAMPLES}` },

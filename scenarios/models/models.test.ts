@@ -1,4 +1,7 @@
-/** The search, held against other checkers: as many states, and no planted mistake goes unseen. */
+/**
+ * Validation of the model checker. It must match other checkers' state counts and find every
+ * planted bug.
+ */
 import { describe, expect, it } from 'vitest';
 import { searchAll } from '../../sim-core/explore/states/search.ts';
 import { runBuilt } from '../../sim-core/run/run.ts';
@@ -9,7 +12,7 @@ import type { Model } from './model.ts';
 import { paxos } from './paxos.ts';
 import { twoPhase } from './two-phase.ts';
 
-/** The soak counts the larger ones. */
+/** The soak test counts the larger models. */
 const MOST_STATES = 20_000;
 
 describe('the search counts', () => {
@@ -19,15 +22,16 @@ describe('the search counts', () => {
     expect(differencesIn(count)).toEqual([]);
   });
 
-  it('and says so where it does not', () => {
+  it('and reports a mismatch', () => {
     const count = { ...countsOf(twoPhase)[0]!, states: 289, depth: 11, by: 'a guess' };
     expect(differencesIn(count)).toEqual([
       '288 states, not 289 (a guess).',
-      'The farthest is 10 steps away, not 11.',
+      'The depth is 10, not 11.',
     ]);
   });
 
-  // Not published: by a plain breadth-first search over the specification's variables.
+  // These counts are not published. They come from a plain breadth-first search over the
+  // specification's variables.
   it.each([
     { model: twoPhase, size: 3, all: 288, unlike: 80, depth: 10 },
     { model: twoPhase, size: 4, all: 1568, unlike: 166, depth: 13 },
@@ -45,23 +49,26 @@ describe('the search counts', () => {
   });
 });
 
-/** Steps of the shortest run that shows each model's mistake. */
+/** Length of the minimal counterexample for each model's bug. */
 const SHORTEST: Readonly<Record<string, number>> = {
-  'models/transaction-commit': 5, // Three prepare, one commits, one aborts.
-  'models/two-phase': 7, // Two prepare and are heard, TMCommit, one is told, the third aborts.
+  'models/transaction-commit': 5, // Three prepare, one commits and one aborts.
+  // Two prepare and their messages arrive, TMCommit, one receives Commit, the third aborts.
+  'models/two-phase': 7,
   'models/mc-paxos': 8, // For each ballot: Phase1a, 1a, 1b, 2a.
-  'models/paxos': 14, // Likewise, with two acceptors.
-  'models/chang-roberts': 6, // Two become initiators, and one's id goes round.
-  'models/election': 8, // Two stand, ask and hear the third, which crashes and restarts between.
-  'models/abd': 12, // A put and a get, of six messages each.
+  'models/paxos': 14, // The same, with two acceptors.
+  'models/chang-roberts': 6, // Two nodes become initiators, and one id travels around the ring.
+  // Two candidates each get the vote of the third server, which crashes and restarts in between.
+  'models/election': 8,
+  'models/abd': 12, // A put and a get, with six messages each.
   'models/paxos-register': 17,
-  'models/lamport-mutex': 12, // Two ask two others, hear them, and enter.
+  // Two processes each send two requests, receive the replies and enter.
+  'models/lamport-mutex': 12,
 };
 
 describe.each(MODELS)('$id', (model) => {
   const [{ id: correct }, { id: mistaken = '', violates } = {}] = model.variants;
 
-  it('has a mistake whose shortest run the real kernel follows, to its violation', () => {
+  it('has a bug whose minimal counterexample replays in the real kernel', () => {
     const config = model.build(mistaken);
     const [finding] = searchAll(config, { endsAtViolation: true }).findings;
     expect(finding).toMatchObject({ claim: violates, outcome: 'violated' });
@@ -76,7 +83,7 @@ describe.each(MODELS)('$id', (model) => {
     expect(after(steps.length - 1).verdicts[0]?.outcome).toBe('holds');
   });
 
-  it('also runs in time, under luck: its claim is tested, and holds', () => {
+  it('also works in timed random runs, where its claim is exercised and holds', () => {
     const config = model.build(correct);
     const verdicts = [1, 2, 3].flatMap((n) => runBuilt(config, specOf(model, correct, n)).verdicts);
     expect(verdicts.map(({ outcome }) => outcome)).toEqual(['holds', 'holds', 'holds']);

@@ -1,14 +1,15 @@
 /**
- * In a specification, a message for which no action is enabled stays where it is. A node has to
- * take what arrives: so it says that the step was not enabled, and a search takes that step back.
- * In a run with time the message is gone, as if it had been lost.
+ * Disabled actions. In a specification, a message stays pending while no action is enabled for it.
+ * A simulated node must consume every message that arrives, so it notes that the step was not
+ * enabled, and the search discards that step. In a timed run the message is consumed, as if it had
+ * been lost.
  */
 import { note } from '../../sim-core/kernel/chart.ts';
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 
 const WORDS = 'not enabled';
 
-/** The last of the transitions for a type of message. */
+/** Fallback transition. List it last for a message type. */
 export const NOT_ENABLED = { actions: note(() => WORDS) };
 
 export function isNotEnabled({ kind, data }: TraceEvent): boolean {

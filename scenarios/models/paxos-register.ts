@@ -1,7 +1,7 @@
 /**
- * Paxos as Stateright's `examples/paxos.rs` has it: a register that is written once. Each server is
- * an acceptor, and leads a ballot for the first Put that reaches it. What it would send to itself
- * it does at once.
+ * Paxos as a write-once register, ported from Stateright's `examples/paxos.rs`. Each server is an
+ * acceptor, and leads a ballot for the first Put that it receives. A server handles messages to
+ * itself immediately.
  *
  *     client  -- Put --+-------------------------------------------------+-- PutOk
  *     leader  ---------+- Prepare .. Prepared -- Accept .. Accepted -----+-- Decided
@@ -30,11 +30,18 @@ type Input = Put | Get | Internal<'Prepare'> | Prepared | Internal<'Accepted'> |
 
 export const paxosRegister: Model = {
   id: 'models/paxos-register',
-  about: 'A register that is written once, by Paxos, with two clients that put and then get.',
+  about: 'A write-once Paxos register, with two clients that put and then get.',
   source: `Lamport, Paxos Made Simple (2001); examples/paxos.rs in ${STATERIGHT}`,
   variants: [
-    { id: 'as-published', about: 'A leader proposes the newest vote that it has heard of.' },
-    { id: 'proposes-its-own', about: 'It proposes what it was given.', violates: 'linearizable' },
+    {
+      id: 'as-published',
+      about: 'A leader proposes the value of the newest vote that it has seen.',
+    },
+    {
+      id: 'proposes-its-own',
+      about: 'A leader always proposes its client’s value.',
+      violates: 'linearizable',
+    },
   ],
   size: { of: 'servers', usual: 3 },
   published: { states: 16_668, by: 'Stateright, examples/paxos.rs' },

@@ -1,21 +1,22 @@
 /**
- * Paxos for one value, in the words of Paxos.tla. Each ballot has a leader of its own.
+ * Single-decree Paxos, with the names of Paxos.tla. Each ballot has its own leader.
  *
  *     leader    -- Phase1a --+---------+-- Phase2a --+---------+--
  *                          1a \       / 1b         2a \       / 2b
  *     acceptor  ---------------+-----+-----------------+-----+----
  *                              Phase1b                 Phase2b
  *
- * The specification has no leaders: its Phase2a reads a quorum's 1b messages from the set of all
- * messages, at once. Ours take them one by one. Where one acceptor is a quorum, as in MCPaxos, that
- * is the same, state for state; with more, what a leader has heard so far tells states apart.
+ * The specification has no leaders. Its Phase2a reads a quorum's 1b messages atomically from the
+ * set of all messages, while our leaders receive them one at a time. If one acceptor is a quorum,
+ * as in MCPaxos, the two have the same states. With more acceptors, the messages that a leader has
+ * received so far distinguish additional states.
  */
 import { broadcast, chartOf, fact, reply, update, when } from '../../sim-core/kernel/chart.ts';
 import { defineNode, definePart, type NodeSpec } from '../../sim-core/kernel/part.ts';
 import { becomes, invariant } from './invariant.ts';
 import { EXAMPLES, named, PLAIN, spontaneous, type Model, type NodeSet } from './model.ts';
 
-/** Ballots count from 0; -1 is none. */
+/** Ballots are numbered from 0, and -1 means none. */
 type Vote = { readonly bal: number; readonly val: string };
 type Phase1a = { readonly type: '1a'; readonly bal: number };
 type Phase1b = {
@@ -26,7 +27,7 @@ type Phase1b = {
 };
 type Phase2a = { readonly type: '2a' } & Vote;
 
-/** `mbal` and `mval`: the vote with the highest ballot that it has heard of. */
+/** `mbal` and `mval` are the highest-ballot vote that the leader has seen. */
 type Leader = { readonly heard: NodeSet; readonly mbal: number; readonly mval: string | null };
 
 type Acceptor = {
@@ -34,7 +35,7 @@ type Acceptor = {
   readonly maxBal: number;
   readonly maxVBal: number;
   readonly maxVal: string | null;
-  /** Its 2b messages. It never reads them: they are here to be stated. */
+  /** The acceptor's 2b messages. They are stored only to be reported in facts. */
   readonly votes: { readonly [ballot: string]: string };
 };
 
@@ -42,7 +43,7 @@ const SOURCE = `Lamport, The Part-Time Parliament (1998); Paxos.tla in ${EXAMPLE
 
 const FORGETS = {
   id: 'forgets-promises',
-  about: 'An acceptor votes in any ballot, whatever it has promised.',
+  about: 'An acceptor votes in any ballot, regardless of its promises.',
   violates: 'one-value-chosen',
 };
 
@@ -52,13 +53,13 @@ export const mcPaxos: Model = {
   source: SOURCE,
   variants: [
     { id: 'as-published', about: 'An acceptor keeps its promises.' },
-    { ...FORGETS, about: `${FORGETS.about} The second ballot has a value of its own.` },
+    { ...FORGETS, about: `${FORGETS.about} The second ballot proposes a different value.` },
   ],
   size: null,
   published: { states: 25, depth: 8, by: `TLC, MCPaxos.cfg in ${EXAMPLES}` },
   build: (variant) => ({
     ...PLAIN,
-    // With one value, nothing that an acceptor does could have two chosen.
+    // With only one value, no acceptor bug could cause two values to be chosen.
     nodes: nodesOf(['v1', variant === FORGETS.id ? 'v2' : 'v1'], ['a1'], variant),
     claims: [oneValueChosen(1)],
     messages: 'kept',
@@ -67,7 +68,7 @@ export const mcPaxos: Model = {
 
 export const paxos: Model = {
   id: 'models/paxos',
-  about: 'Paxos with two proposers, each with a value of its own. A message arrives once.',
+  about: 'Paxos with two proposers that propose different values. Each message arrives once.',
   source: SOURCE,
   variants: [{ id: 'keeps-promises', about: 'An acceptor keeps its promises.' }, FORGETS],
   size: { of: 'acceptors', usual: 3 },
@@ -84,7 +85,7 @@ type Votes = Acceptor['votes'];
 function oneValueChosen(quorum: number) {
   const words = {
     name: 'one-value-chosen',
-    sentence: 'At most one value is chosen: voted for, in one ballot, by a quorum.',
+    sentence: 'At most one value is chosen, that is, voted for by a quorum in one ballot.',
     source: 'Consensus.tla',
   };
   return invariant<Votes>(words, (acceptors) => {
@@ -96,7 +97,7 @@ function oneValueChosen(quorum: number) {
   });
 }
 
-/** @param values by ballot: what its leader proposes if it is free to */
+/** @param values the value that each ballot's leader proposes if it is free to choose */
 function nodesOf(values: readonly string[], acceptors: readonly string[], variant: string) {
   const machine = acceptorChart(variant === FORGETS.id ? () => true : hasNotPromisedMore);
   const acceptor = definePart({ name: 'acceptor', machine, timers: {}, durable: [] });

@@ -1,7 +1,7 @@
 /**
- * How Stateright tries a register (its `actor/register.rs`): two clients put a value each at one
- * server, and then get from the next. A message arrives at most once, in any order, and only when
- * its receiver does something with it. The history of the calls is part of a state.
+ * Register test harness, after Stateright's `actor/register.rs`. Two clients each put a value at
+ * one server and then get from the next server. A message arrives at most once, in any order, and
+ * only if its receiver acts on it. The history of calls is part of the state.
  */
 import type { Json } from '../../sim-core/base/json.ts';
 import type { Claim } from '../../sim-core/checkers/claim.ts';
@@ -16,22 +16,22 @@ import { isNotEnabled, NOT_ENABLED } from './not-enabled.ts';
 
 export const STATERIGHT = 'github.com/stateright/stateright';
 
-/** Null: nothing has been put. */
+/** Null if nothing has been put. */
 export type Value = string | null;
 
-/** `id` names the request. */
+/** `id` identifies the request. */
 export type Put = { type: 'Put'; from: string; id: string; value: string };
 export type Get = { type: 'Get'; from: string; id: string };
 type GetOk = { readonly type: 'GetOk'; readonly value: Value };
 
-/** A number, and the server that chose it: so no two are equal. */
+/** A number and the server that chose it, which makes every stamp unique. */
 export type Stamp = readonly [number, string];
 
 export function isBefore([a, one]: Stamp, [b, other]: Stamp): boolean {
   return a < b || (a === b && one < other);
 }
 
-/** What a server knows from the start. */
+/** A server's static configuration. */
 export interface Cluster {
   readonly self: string;
   /** The addresses of the other servers. */
@@ -54,12 +54,12 @@ export function registerOf(size: number, chart: (cluster: Cluster) => Part['mach
   return { ...PLAIN, nodes, claims: [isLinearizable()], takesBack: isNotEnabled };
 }
 
-/** It puts its own name. */
+/** Creates a client that puts its own name as the value. */
 function client(name: string, putsAt: string, getsAt: string): NodeSpec {
   const [key, args] = ['register', { value: name }];
   const machine = chartOf<object, { type: 'PutOk' } | GetOk>()().createMachine({
     context: {},
-    // Two leaders may both decide its value, and both tell it.
+    // Two leaders may both decide this client's value, and both reply.
     on: { PutOk: NOT_ENABLED },
     initial: 'putting',
     states: {
@@ -89,14 +89,15 @@ function got(_: object, { value }: GetOk) {
 }
 
 /**
- * Our checker judges, but it keeps what Stateright's `LinearizabilityTester` does: each client's
- * calls, each with how many calls of every client had returned when it began.
+ * Uses our linearizability checker, but stores the same state as Stateright's
+ * `LinearizabilityTester`: each client's calls, each with the number of calls per client that had
+ * returned when it began.
  */
 function isLinearizable(): Claim {
   const words = {
     name: 'linearizable',
     kind: 'always',
-    sentence: 'One order of the calls explains every answer.',
+    sentence: 'One sequential order of the calls explains every response.',
     source: 'Herlihy and Wing, Linearizability (1990)',
   } as const;
   const claim = linearizable(words, anyModel(register));

@@ -1,6 +1,6 @@
 /**
- * TCommit: what any commit protocol has to do, without saying how. Its actions read the states of
- * all resource managers at once, so it is one node, and there are no messages.
+ * TCommit: the abstract specification that every commit protocol implements. Its actions read the
+ * states of all resource managers atomically, so the model is a single node without messages.
  *
  *                Prepare               Decide, if canCommit
  *     working ------------> prepared ------------------------> committed
@@ -15,7 +15,7 @@ import { EXAMPLES, named, PLAIN, spontaneous, type Model } from './model.ts';
 type RmState = 'working' | 'prepared' | 'committed' | 'aborted';
 type Managers = { readonly rmState: { readonly [rm: string]: RmState } };
 
-/** The two halves of Decide have a timer each. `key` is the resource manager. */
+/** Each of the two branches of Decide has its own timer. `key` is the resource manager. */
 type Action = { readonly type: (typeof ACTIONS)[number]; readonly key: string };
 const ACTIONS = ['Prepare', 'DecideCommit', 'DecideAbort'] as const;
 
@@ -26,8 +26,12 @@ export const transactionCommit: Model = {
   about: 'TCommit: resource managers prepare, and all commit or all abort.',
   source: `${GRAY_AND_LAMPORT}; TCommit.tla in ${EXAMPLES}`,
   variants: [
-    { id: 'as-published', about: 'A resource manager aborts only while none has committed.' },
-    { id: 'aborts-late', about: 'One that is prepared may abort.', violates: 'consistent' },
+    { id: 'as-published', about: 'A resource manager aborts only if none has committed.' },
+    {
+      id: 'aborts-late',
+      about: 'A prepared resource manager may always abort.',
+      violates: 'consistent',
+    },
   ],
   size: { of: 'resource managers', usual: 3 },
   published: { states: 34, depth: 6, by: `TLC, TCommit.cfg in ${EXAMPLES}` },
@@ -51,7 +55,7 @@ export const consistent = invariant<RmState>(
   },
 );
 
-/** Every timer is always set. One whose action is not enabled changes nothing: it stutters. */
+/** Every timer is always set. A timer whose action is not enabled causes a stuttering step. */
 function chart(rms: readonly string[], isAbortEnabled: typeof mayAbort) {
   const again = setTimer((_: Managers, { type, key }: Action) => ({ name: type, key }));
   const action = (isEnabled: typeof mayAbort, next: RmState) => [

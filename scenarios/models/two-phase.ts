@@ -1,6 +1,6 @@
 /**
- * TwoPhase: a transaction manager commits once every resource manager has said that it is prepared.
- * Messages are a set that is only added to.
+ * TwoPhase: two-phase commit. The transaction manager commits once every resource manager has
+ * reported that it is prepared. Messages form a set that only grows.
  *
  *     r1  -- RMPrepare --+------------------------------+-- committed
  *                         \ Prepared                   / Commit
@@ -24,8 +24,12 @@ export const twoPhase: Model = {
   about: 'TwoPhase: two-phase commit, with one transaction manager.',
   source: `${GRAY_AND_LAMPORT}; TwoPhase.tla in ${EXAMPLES}`,
   variants: [
-    { id: 'as-published', about: 'It commits when all are prepared.' },
-    { id: 'forgets-a-vote', about: 'It commits when all but one are.', violates: 'consistent' },
+    { id: 'as-published', about: 'The transaction manager commits when all are prepared.' },
+    {
+      id: 'forgets-a-vote',
+      about: 'The transaction manager commits when all but one are prepared.',
+      violates: 'consistent',
+    },
   ],
   size: { of: 'resource managers', usual: 3 },
   published: {
@@ -59,7 +63,7 @@ export const twoPhase: Model = {
   },
 };
 
-/** @param needed so many have to be prepared */
+/** @param needed the number of resource managers that must be prepared */
 function transactionManager(rms: readonly string[], needed: number) {
   const mayCommit = ({ tmPrepared }: Tm) => Object.keys(tmPrepared).length >= needed;
   const tell = (type: Decision['type']) =>

@@ -1,4 +1,4 @@
-/** What this family is, what it teaches, and how its runs are to be read. */
+/** Manifest and trace guide of the FlowKit family. */
 import type { Family } from '../../sim-core/run/family.ts';
 import type { Names } from '../../sim-core/trace/guide.ts';
 import { SOCKETS, ZEROMQ_WORDS } from '../zeromq-words.ts';
@@ -18,7 +18,7 @@ function move(from: string, to: string): readonly [string, string] {
 export const FAMILY: Family = {
   id: 'queries',
   title: 'FlowKit’s queries',
-  about: 'Long queries, several processes, and a cache that they share.',
+  about: 'Long-running queries, several processes and a shared cache.',
   place: 8,
   documents: [DECISION, FLOWKIT],
   lessons: LESSONS,
@@ -60,7 +60,7 @@ export const FAMILY: Family = {
             name: 'by',
           },
         ],
-        works: { part: 'postgres', title: 'The database has worked for' },
+        works: { part: 'postgres', title: 'Database time used' },
       },
     ],
     polls: ['poll', 'poll2'],
@@ -68,7 +68,7 @@ export const FAMILY: Family = {
     words: {
       nothing: 'nil',
       says: { propagate: 'propagate {command.script} {command.keys}' },
-      // A script is called by its name: `queue Q1`.
+      // A script call is displayed under the script's name: `queue Q1`.
       phase: 'script',
       messages: {
         ...ZEROMQ_WORDS.messages,
@@ -81,7 +81,8 @@ export const FAMILY: Family = {
         'EVAL finish_resetting': 'finish_resetting',
         'EVAL look': 'look',
       },
-      // On a lane it is worth a word what takes long; each command to Redis is over at once.
+      // Lanes label only long-lasting states. Redis commands finish at once, so their states are
+      // hidden.
       states: {
         ...named(
           '',
@@ -97,9 +98,28 @@ export const FAMILY: Family = {
         ...named('waiting for a connection', 'connecting connectingAgain'),
         ...named('running its SQL', 'running working'),
         ...named('building its SQL', 'building buildingAgain'),
-        making: 'entering it in the list',
+        making: 'registering the query',
         dropping: 'dropping a table',
+        handingOut: 'delivering',
+        asking: 'sending',
+        answered: 'replied',
+        renewing: 'retrying',
+        forgetting: 'deleting the record',
+        givingSecondBack: 'committing the record',
+        entering: 'writing the lookup entry',
+        over: 'done',
       },
+      timers: {
+        patience: 'timeout',
+        rest: 'start delay',
+        after: 'next step',
+        again: 'retry',
+        poll2: 'poll',
+        builds: 'SQL built',
+        renews: 'lease renewal',
+        runs: 'query done',
+      },
+      values: { 'worked out': 'computed', refused: 'rejected' },
       reads: { key: 'keys[]' },
       fields: {
         ...ZEROMQ_WORDS.fields,
@@ -116,29 +136,44 @@ export const FAMILY: Family = {
       },
     },
     claims: {
+      'a-result-is-there': 'a query is computed',
       'another-asks': 'a second user asks',
       'client-has-the-result': 'a client gets the result',
       'is-accepted': 'a query is accepted',
     },
     happened: {
       'unknown-to-the-other-backend': 'The other backend did not know the query',
-      'paid-twice': 'The same query was worked out twice',
-      'two-jobs': 'One query took two threads',
-      'waits-for-ever': 'A user was never answered',
-      'returned-without-result': 'The wait was over, and the result was not there',
-      'accepted-and-never-run': 'A query was accepted and never run',
-      'two-owners': 'Two processes made the same table at once',
-      'old-owner-ends-the-new-run': 'A cancelled run said how the new one ended',
-      'failed-though-there': 'A query was said to have failed, and its result was there',
+      'paid-twice': 'The same query was computed twice',
+      'two-jobs': 'One query occupied two threads',
+      'waits-for-ever': 'A user waited forever',
+      'returned-without-result': 'A wait ended before the result existed',
+      'accepted-and-never-run': 'A query was accepted but never run',
+      'two-owners': 'Two processes created the same table at once',
+      'old-owner-ends-the-new-run': 'A cancelled run reported the outcome of the new run',
+      'failed-though-there': 'A query was marked as failed although its result existed',
       'error-for-a-result': 'A user got an error instead of a result',
-      'never-run-again': 'A query that had failed was never run again',
-      deadlock: 'a deadlock',
+      'never-run-again': 'A failed query was never run again',
+      deadlock: 'A deadlock occurred',
+    },
+    didNotHappen: {
+      'unknown-to-the-other-backend': 'No accepted query was reported as unknown',
+      'paid-twice': 'No query was computed twice',
+      'two-jobs': 'No query occupied two threads',
+      'waits-for-ever': 'No user waited forever',
+      'returned-without-result': 'No wait ended before the result existed',
+      'accepted-and-never-run': 'Every accepted query was run',
+      'two-owners': 'No two processes created the same table at once',
+      'old-owner-ends-the-new-run': 'No cancelled run reported the outcome of a newer run',
+      'failed-though-there': 'No query with a result was marked as failed',
+      'error-for-a-result': 'No user got an error instead of a result',
+      'never-run-again': 'Every failed query that was resubmitted ran again',
+      deadlock: 'No deadlock occurred',
     },
     terms: {
-      FlowAPI: 'The part of FlowKit that takes requests over HTTP.',
-      FlowMachine: 'The part of FlowKit that works queries out.',
+      FlowAPI: 'The FlowKit component that accepts HTTP requests.',
+      FlowMachine: 'The FlowKit component that runs queries.',
       FlowDB: 'FlowKit’s database: PostgreSQL.',
-      RLock: 'A lock that its owner may take again without waiting for itself.',
+      RLock: 'A reentrant lock: its owner can acquire it again without blocking.',
     },
   },
 };

@@ -1,6 +1,6 @@
 /**
- * What the lessons about queries have in common: processes with FlowMachine in them, Redis, and the
- * database. Queries take seconds here and minutes in FlowKit; all else is as long as there.
+ * Shared setup of the lessons about queries: FlowMachine processes, Redis and the database. Queries
+ * take seconds here and minutes in FlowKit. All other durations match FlowKit's.
  */
 import type { Range } from '../../sim-core/base/integers.ts';
 import { seconds } from '../../sim-core/base/time.ts';
@@ -19,7 +19,7 @@ import { inStates, within } from '../vocabulary.ts';
 export const REDIS = 'Redis';
 export const DATABASE = 'FlowDB';
 
-/** Messages take a millisecond or two: all of them are in one room. */
+/** A local network on which messages take 1 to 2 ms. */
 export const ROOM: Network = {
   links: 'ordered',
   rules: [{ type: 'latency', latency: { shape: 'uniform', ...within(1, 2) } }],
@@ -27,7 +27,7 @@ export const ROOM: Network = {
 
 type Machine = Omit<FlowMachineOptions, 'redis' | 'database'>;
 
-/** @param machines processes by name */
+/** @param machines the options of each process, by name */
 export function flowKit(
   machines: Readonly<Record<string, Machine>>,
   redis: NodeSpec = flowRedis(REDIS),
@@ -38,7 +38,7 @@ export function flowKit(
   return [...processes, redis, postgres(DATABASE)];
 }
 
-/** In milliseconds after the step before. */
+/** Creates a user step. `low` and `high` are milliseconds after the previous step. */
 export function step(does: Step['does'], query: string, low: number, high = low): Step {
   return { does, query, after: within(low, high) };
 }
@@ -48,11 +48,11 @@ export function forSeconds(low: number, high = low): Range {
 }
 
 /**
- * What keeps the orders few: all but what is said to Redis.
+ * Search settings that limit the number of interleavings. Only the order of Redis commands varies.
  *
- * @param machines processes with FlowMachine
- * @param users who wait for a result, and look again
- * @param alsoPrompt what else makes no difference when it comes
+ * @param machines the FlowMachine processes
+ * @param users the users that poll for a result
+ * @param alsoPrompt other deliveries whose timing does not matter
  */
 export function smallest(
   machines: readonly string[],
@@ -69,15 +69,18 @@ export function smallest(
   };
 }
 
-/** An answer that comes later makes no other difference than a next command that comes later. */
+/** Makes Redis replies eager. Delaying a reply is equivalent to delaying the next command. */
 export function answersAtOnce(machines: readonly string[]): readonly string[] {
   return machines.map((name) => `${REDIS}>${name}`);
 }
 
-/** For `budgets`: each look has a number, so a job that waits for ever has no last state. */
+/**
+ * Poll limits for `budgets`. Each poll has a sequence number, so a job that waits forever has
+ * infinitely many states.
+ */
 export const LOOKS_ONCE = { 'job/poll': 1, 'job/poll2': 1 };
 
-/** The same for a variant with a mistake, in which some may look for ever: each does so once. */
+/** Limits every poller to one poll, for buggy variants in which some would poll forever. */
 export function looksOnce(config: Smallest): Smallest {
   const timeouts = Object.fromEntries((config.patient ?? []).map((timer) => [timer, 1]));
   return inStates(config, { budgets: { timeouts } });

@@ -1,4 +1,7 @@
-/** Make it happen: a client that does not know whether it removed its lock removes another’s. */
+/**
+ * "Make it happen" challenge. A client that does not know whether it released its lock removes
+ * another client's lock.
+ */
 import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
 import { prose } from '../../vocabulary.ts';
 
@@ -9,8 +12,8 @@ export const aFriendFreesIt: HandChallenge = {
     level: 2,
     minutes: 5,
     title: 'A friend frees it',
-    ask: prose`A and B take turns with an entry that is their lock. No client crashes, and none
-      cheats. Change what happens to one message, so that A removes the lock while it is B’s.`,
+    ask: prose`A and B take turns using one entry as a lock. Neither client crashes or cheats.
+      Change what happens to one message so that A removes the lock while B holds it.`,
     par: 1,
     play: {
       by: 'hand',
@@ -23,16 +26,16 @@ export const aFriendFreesIt: HandChallenge = {
   known: [
     {
       like: ({ tool, node, type }) => tool === 'drop' && node === 'A' && type === 'remove',
-      hint: prose`When A asked again, the lock was still A’s. What if the first \`remove\` works,
-        and A does not know?`,
+      hint: prose`When A retried, it still held the lock. What if the first \`remove\` succeeds and
+        A never finds out?`,
     },
     {
       like: ({ tool, type }) => tool === 'duplicate' && type === 'remove',
-      hint: prose`The copy comes at once, and B does not have the lock yet. What makes A itself ask
-        again, and later?`,
+      hint: prose`The duplicate arrives at once, before B has the lock. What would make A itself
+        retry later?`,
     },
   ],
   hint: 'Why would A remove a lock twice?',
-  idea: prose`“Remove it again, to be sure” is dangerous. By then the lock may belong to another
-    client.`,
+  idea: prose`Repeating a \`remove\` just to be sure is dangerous. By then the lock may belong to
+    another client.`,
 };

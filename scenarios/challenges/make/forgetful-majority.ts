@@ -1,4 +1,4 @@
-/** Make it happen: a node that restarts with an empty memory has promised nothing. */
+/** "Make it happen" challenge. A node that restarts with empty memory forgets its promises. */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
 import { prose } from '../../vocabulary.ts';
@@ -10,9 +10,9 @@ export const forgetfulMajority: HandChallenge = {
     level: 4,
     minutes: 10,
     title: 'The forgetful majority',
-    ask: prose`Three nodes keep a lock, and more than half must agree before a client gets it. So
-      only one client can have it, even with a wall between the nodes. Give it two owners all the
-      same, with all nodes up at the end.`,
+    ask: prose`Three nodes store a lock, and a majority must agree before a client gets it. So only
+      one client can hold it, even during a partition. Give the lock two owners anyway, with all
+      nodes up at the end.`,
     par: 1,
     play: {
       by: 'hand',
@@ -21,28 +21,31 @@ export const forgetfulMajority: HandChallenge = {
     },
   },
   goal: { violated: 'one-successful-put-per-alias' },
-  otherwise: 'Only one client was told that it has the lock.',
+  otherwise: 'Only one client was granted the lock.',
   known: [
     {
       like: ({ tool }) => tool === 'pause for',
-      hint: 'A node that was paused still knows all that it knew. What makes a node forget?',
+      hint: 'A paused node keeps all of its state. What makes a node forget?',
     },
     {
       like: ({ tool, node }) => tool === 'crash for' && node !== 'N2',
-      hint: 'Another node still knows who has the lock. Which nodes said yes to the first client?',
+      hint:
+        'Another node still knows who holds the lock. Which nodes granted it to the first ' +
+        'client?',
     },
     {
       like: ({ tool, at }) => tool === 'crash for' && at < ms(372),
-      hint: prose`N2 forgot the lock, and N1 gave it the entry again in time. When is it too late
-        for that?`,
+      hint: prose`N2 forgot the lock, but N1 copied the entry back in time. When is it too late for
+        that?`,
     },
     {
       like: ({ tool }) => tool === 'crash for',
-      hint: 'The right node, but too late. Before what must it have forgotten the lock?',
+      hint: 'Right node, but too late. Before which event must it forget the lock?',
     },
   ],
-  hint: 'Two of the three nodes said yes to the first client. Can one of them take that back?',
-  idea: prose`A majority is a promise, and a node that restarts with an empty memory does not know
-    that it has promised anything. That is why a Raft server writes its vote to its disk before it
-    answers.`,
+  hint:
+    'Two of the three nodes granted the lock to the first client. Can one of them take that ' +
+    'back?',
+  idea: prose`A majority is a set of promises, and a node that restarts with empty memory forgets
+    what it promised. That is why a Raft server writes its vote to disk before it replies.`,
 };

@@ -1,4 +1,7 @@
-/** Make it happen: a write behind a wall is saved by a death on the other side. */
+/**
+ * "Make it happen" challenge. A crash on the majority side of a partition saves a write on the
+ * minority side.
+ */
 import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
 import { prose } from '../../vocabulary.ts';
 
@@ -9,9 +12,9 @@ export const killToSave: HandChallenge = {
     level: 4,
     minutes: 8,
     title: 'Kill to save',
-    ask: prose`S1 leads, and a wall cuts it off with S2 and client A. A’s second write is only on
-      their side, and it will be thrown away when the wall falls. Save it: let a server carry it
-      out. The wall stays as it is.`,
+    ask: prose`Leader S1 is partitioned with S2 and client A. A’s second write exists only on their
+      side and will be discarded when the partition heals. Save the write: make a server apply it.
+      You cannot change the partition.`,
     par: 1,
     play: {
       by: 'hand',
@@ -20,24 +23,27 @@ export const killToSave: HandChallenge = {
     },
   },
   goal: { kind: 'fact', type: 'executed', data: { request: 'A#2' } },
-  happened: 'A’s second write is carried out after all.',
-  otherwise: 'No server carries out A’s second write.',
+  happened: 'A’s second write is applied after all.',
+  otherwise: 'No server applies A’s second write.',
   known: [
     {
       like: ({ tool, node }) => tool.startsWith('crash') && /S[12]/.test(node),
-      hint: prose`That server has the write. Which server makes it throw the write away, and how did
-        that one become leader?`,
+      hint: prose`That server has the write. Which server makes it discard the write, and how did
+        that server become leader?`,
     },
     {
       like: ({ tool }) => tool === 'crash for',
-      hint: 'It came back, and voted. How many servers does the other side need to elect a leader?',
+      hint:
+        'The server restarted and voted. How many servers does the other side need to elect a ' +
+        'leader?',
     },
     {
       like: ({ tool }) => tool === 'crash',
-      hint: 'The right side. When must that server be gone, at the latest?',
+      hint: 'That is the correct side. By when must that server have crashed?',
     },
   ],
-  hint: 'The wall does not destroy the write. Which server does, and which ones voted for it?',
-  idea: prose`The danger was not the wall, but a new leader on the other side, and two of five
-    servers cannot elect one. When the wall falls, the longer log wins, and it has the write.`,
+  hint: 'The partition does not destroy the write. Which server does, and who voted for it?',
+  idea: prose`The danger was a new leader on the other side of the partition, and two of five
+    servers cannot elect one. When the partition heals, the longer log wins, and it contains the
+    write.`,
 };

@@ -1,4 +1,4 @@
-/** Make it happen: a request that is lost comes again, later. */
+/** "Make it happen" challenge. A lost request is resent later. */
 import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
 import { prose } from '../../vocabulary.ts';
 
@@ -9,8 +9,8 @@ export const lostBooking: HandChallenge = {
     level: 1,
     minutes: 2,
     title: 'The lost booking',
-    ask: prose`One seat is left, and B gets it. Let the connection break under one message, so that
-      A and B both have a ticket for that seat.`,
+    ask: prose`One seat is left, and B gets it. Drop one message by resetting its connection, so
+      that both A and B get a ticket for that seat.`,
     par: 1,
     play: {
       by: 'hand',
@@ -23,14 +23,14 @@ export const lostBooking: HandChallenge = {
   known: [
     {
       like: ({ node, type }) => node === 'A' && type === 'get',
-      hint: 'A asked again, and read B’s name. What must A read, so that it books, too?',
+      hint: 'A retried and read B’s name. What must A read in order to book the seat too?',
     },
     {
       like: ({ node }) => node === 'server',
-      hint: 'By then the server knew that the seat was taken. What could be lost earlier?',
+      hint: 'By then the server knew that the seat was taken. Which earlier message could be lost?',
     },
   ],
-  hint: 'When does the server hear that B takes the seat? What if it heard that later?',
-  idea: prose`A lost request is not gone. The client sends it again, later, and without another
-    look.`,
+  hint: 'When does the server learn that B takes the seat? What if that happened later?',
+  idea: prose`A lost request is not the end of it. The client resends the request later, without
+    checking the seat again.`,
 };

@@ -1,4 +1,6 @@
-/** Make it happen: a command survived by luck, and luck can be taken away. */
+/**
+ * "Make it happen" challenge. A command survives only by chance, and one lost message removes it.
+ */
 import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
 import { prose } from '../../vocabulary.ts';
 
@@ -8,10 +10,10 @@ export const okAndGone: HandChallenge = {
     kind: 'make',
     level: 3,
     minutes: 6,
-    title: 'Ok, and gone',
-    ask: prose`Five servers keep a log. Their leader answers *ok* as soon as it has a command
-      itself. After its second *ok* it dies, and yet the command survives. Was that luck? Lose one
-      message, so that the command is gone.`,
+    title: 'Acknowledged and gone',
+    ask: prose`Five servers replicate a log. The leader replies *ok* as soon as it has stored a
+      command itself. It crashes after its second *ok*, yet the command survives. Was that chance?
+      Drop one message so that the command is lost.`,
     par: 1,
     play: {
       by: 'hand',
@@ -20,19 +22,19 @@ export const okAndGone: HandChallenge = {
     },
   },
   goal: { violated: 'committed-entry-lost' },
-  otherwise: 'The next leader has every command for which A was told ok.',
+  otherwise: 'The next leader has every command that was acknowledged to A.',
   known: [
     {
       like: ({ type }) => type === 'ClientRequest' || type === 'ClientReply',
-      hint: 'A asks again until it is told ok. What does this leader not wait for when it says ok?',
+      hint: 'A retries until it gets ok. What does this leader fail to wait for before it replies?',
     },
     {
       like: ({ type, peer, n }) => type === 'AppendEntries' && n === 6 && /S[45]/.test(peer),
-      hint: 'A wall has stopped that one already. Which servers did get the command?',
+      hint: 'A partition already blocks that message. Which servers did receive the command?',
     },
   ],
-  hint: prose`Which servers had the command when the leader died? Without which of them could
-    another server be elected?`,
-  idea: prose`Two copies happened to be enough: of the four servers that were left, none could win
-    without the vote of one that had the command. With a single copy, one can.`,
+  hint: prose`Which servers had the command when the leader crashed? Could a server be elected
+    without their votes?`,
+  idea: prose`Two copies happened to be enough. None of the four remaining servers could win without
+    the vote of a server that had the command. With a single copy, such a win is possible.`,
 };

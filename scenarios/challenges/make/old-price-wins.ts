@@ -1,4 +1,4 @@
-/** Make it happen: what comes in order can still come twice. */
+/** "Make it happen" challenge. Ordered delivery does not prevent duplicates. */
 import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
 import { prose } from '../../vocabulary.ts';
 
@@ -9,8 +9,8 @@ export const oldPriceWins: HandChallenge = {
     level: 2,
     minutes: 4,
     title: 'The old price wins',
-    ask: prose`A writes the prices *501*, *502* and *503* over one connection, on which no message
-      overtakes another. Change what happens to one message, so that A reads *502* at the end.`,
+    ask: prose`A writes the prices *501*, *502* and *503* over one connection, which delivers
+      messages in order. Change what happens to one message so that A reads *502* at the end.`,
     par: 1,
     play: {
       by: 'hand',
@@ -23,18 +23,18 @@ export const oldPriceWins: HandChallenge = {
   known: [
     {
       like: ({ tool, type }) => tool === 'duplicate' && type === 'update',
-      hint: 'The right tool. Which price would be wrong if it came a second time?',
+      hint: 'That is the right tool. Which price would be wrong if it arrived a second time?',
     },
     {
       like: ({ tool }) => tool === 'delay',
-      hint: 'What comes after it has to wait as well. What else can happen to a message?',
+      hint: 'Later messages are delayed too. What else can happen to a message?',
     },
     {
       like: ({ tool }) => tool === 'drop',
-      hint: 'What was lost is sent again, and in its old order. What else can happen to a message?',
+      hint: 'Lost messages are resent in their original order. What else can happen to a message?',
     },
   ],
   hint: 'Which message would have to reach the server after the one with 503?',
-  idea: prose`A connection keeps messages in order. That does not help if an old one comes a second
-    time.`,
+  idea: prose`A connection keeps messages in order. That does not help if an old message arrives a
+    second time.`,
 };

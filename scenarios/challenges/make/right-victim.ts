@@ -1,4 +1,7 @@
-/** Make it happen: only a member that has to give something away must hear of the new list. */
+/**
+ * "Make it happen" challenge. Only a member that gives up jobs needs to receive the new member
+ * list.
+ */
 import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
 import { prose } from '../../vocabulary.ts';
 
@@ -9,9 +12,9 @@ export const rightVictim: HandChallenge = {
     level: 3,
     minutes: 6,
     title: 'The right victim',
-    ask: prose`D joins A, B and C, who share numbered jobs. The Master sends each member three
-      messages called \`SYNC\`: *stop*, *this is the new list*, *go on*. Let the connection break
-      under one of them, so that a job is done twice.`,
+    ask: prose`D joins A, B and C, which share numbered jobs. The Master sends each member three
+      \`SYNC\` messages: *stop*, *here is the new list* and *resume*. Drop one of them so that a job
+      is executed twice.`,
     par: 1,
     play: {
       by: 'hand',
@@ -20,24 +23,23 @@ export const rightVictim: HandChallenge = {
     },
   },
   goal: { violated: 'executed-twice' },
-  otherwise: 'No job was done twice.',
+  otherwise: 'No job was executed twice.',
   known: [
     {
       like: ({ type, n }) => type === 'SYNC' && n !== 1,
-      hint: prose`A member that stands still does nothing twice. What if it goes on, but by the old
-        list?`,
+      hint: prose`A stopped member executes nothing twice. What if it resumes with the old list?`,
     },
     {
       like: ({ type, peer }) => type === 'SYNC' && peer === 'D',
-      hint: prose`D is new: without the list, it has no jobs at all. Who could do jobs that are D’s
-        now?`,
+      hint: prose`D is new, so without the list it has no jobs. Who could execute jobs that now
+        belong to D?`,
     },
     {
       like: ({ type }) => type === 'SYNC',
-      hint: 'Compare its jobs in the old list and in the new one. Whose jobs become fewer?',
+      hint: 'Compare that member’s jobs in the old and new lists. Which member loses jobs?',
     },
   ],
-  hint: 'Which of the three messages has the new list, and which member must not miss it?',
-  idea: prose`B and C do the same jobs by either list. A gives some of its jobs to D, so A must hear
-    of that, or they are done twice.`,
+  hint: 'Which of the three messages carries the new list, and which member must not miss it?',
+  idea: prose`B and C have the same jobs in both lists. A gives some of its jobs to D. If A misses
+    the new list, those jobs are executed twice.`,
 };

@@ -1,4 +1,7 @@
-/** Make it happen: a lock that expires is safe from the dead, and not from those who wake up. */
+/**
+ * "Make it happen" challenge. An expiring lock tolerates a crashed owner, but not a paused owner
+ * that resumes.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
 import { prose } from '../../vocabulary.ts';
@@ -10,9 +13,9 @@ export const sleeper: HandChallenge = {
     level: 3,
     minutes: 5,
     title: 'The sleeper',
-    ask: prose`In 200 runs, this lock never had two owners. If its owner dies, it expires after *500
-      ms*. Crash or pause one client, so that both have the lock. How long it is away is up to you:
-      let it restart or resume when you like.`,
+    ask: prose`In 200 runs, this lock never had two owners. If its owner crashes, it expires after
+      *500 ms*. Crash or pause one client so that both clients hold the lock. You choose when the
+      client restarts or resumes.`,
     par: 1,
     play: {
       by: 'hand',
@@ -25,15 +28,17 @@ export const sleeper: HandChallenge = {
   known: [
     {
       like: ({ tool }) => tool === 'crash' || tool === 'crash for',
-      hint: 'A dead client no longer thinks that it has the lock. What is worse than a dead one?',
+      hint:
+        'A crashed client no longer believes that it holds the lock. What is worse than a ' +
+        'crash?',
     },
     {
       like: ({ tool, lasts }) => tool === 'pause for' && lasts < ms(500),
-      hint: 'It woke up while the lock was still its own. How long does the lock last?',
+      hint: 'The client resumed while it still held the lock. How long does the lock last?',
     },
   ],
-  hint: 'Which client has the lock, and from when to when?',
-  idea: prose`A dead owner does no harm. One that wakes up does: it still thinks that it has the
-    lock. Only the thing that is locked can refuse it, if each owner has a higher number than the
-    one before.`,
+  hint: 'Which client holds the lock, and during which interval?',
+  idea: prose`A crashed owner does no harm. A paused owner does, because it still believes that it
+    holds the lock when it resumes. Only the protected resource can reject it, by checking a fencing
+    token that increases with each owner.`,
 };

@@ -1,4 +1,6 @@
-/** Make it happen: of three votes two can be split, if the third is not given. */
+/**
+ * "Make it happen" challenge. A vote among three servers splits only if all three are candidates.
+ */
 import type { HandChallenge } from '../../../sim-core/teaching/by-hand.ts';
 import { prose } from '../../vocabulary.ts';
 
@@ -9,9 +11,8 @@ export const threeIsACrowd: HandChallenge = {
     level: 3,
     minutes: 5,
     title: 'Three’s a crowd',
-    ask: prose`Three servers elect a leader. A server stands for election when its
-      \`electionTimeout\` runs out. Spoil the first election: let servers stand, and none of them
-      win.`,
+    ask: prose`Three servers elect a leader. A server becomes a candidate when its
+      \`electionTimeout\` fires. Spoil the first election so that it has candidates but no winner.`,
     par: 2,
     play: {
       by: 'hand',
@@ -20,18 +21,20 @@ export const threeIsACrowd: HandChallenge = {
     },
   },
   goal: { violated: 'split-vote' },
-  otherwise: 'Each election was won.',
+  otherwise: 'Every election had a winner.',
   known: [
     {
       like: ({ tool }) => tool === 'collide',
-      hint: 'Two stand, and the third server decides between them. What if there is no third?',
+      hint:
+        'There are two candidates, and the third server decides between them. What if it is not ' +
+        'free to vote?',
     },
     {
       like: ({ tool }) => tool === 'fire',
-      hint: 'Who stands first usually wins. Which server still has a vote to give?',
+      hint: 'The first candidate usually wins. Which server has not voted yet?',
     },
   ],
-  hint: 'A candidate votes for itself. How many votes are left to give?',
-  idea: prose`Of three servers, two candidates are not enough to split the vote: the third decides.
-    If it stands as well, no vote is left to give.`,
+  hint: 'A candidate votes for itself. How many votes remain?',
+  idea: prose`With three servers, two candidates cannot split the vote, because the third server
+    decides. If it becomes a candidate too, no vote remains.`,
 };

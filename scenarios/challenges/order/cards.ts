@@ -1,8 +1,8 @@
-/** The challenges in which steps are put in order, as a list shows them. */
+/** List cards of the ordering challenges, in which the player puts steps in order. */
 import type { ChallengeCard, Play } from '../../../sim-core/teaching/challenge.ts';
 import { prose } from '../../vocabulary.ts';
 
-/** In an order that gives nothing away. */
+/** The tiles are listed in an order that does not reveal the solution. */
 function tiles(texts: Readonly<Record<string, string>>): Play {
   return { by: 'tiles', tiles: Object.entries(texts).map(([id, text]) => ({ id, text })) };
 }
@@ -14,14 +14,14 @@ export const WHERE_THE_LOCK_GOES: ChallengeCard = {
   minutes: 4,
   par: 4,
   title: 'Where does the lock go?',
-  ask: prose`A counter holds 10, and A and B each add one to it. Both take the steps that you lay
-    here. Put them in an order in which the counter always ends at 12.`,
+  ask: prose`A counter holds 10, and A and B each add one to it. Both follow the steps that you
+    choose here. Order the steps so that the counter always ends at 12.`,
   play: tiles({
     get: '`get` the counter',
     unlock: '`remove` the lock',
     look: 'wait until there is no lock',
-    update: '`update` the counter: what I read, plus one',
-    lock: '`put` the lock, and try again until it works',
+    update: '`update` the counter to the value read, plus one',
+    lock: '`put` the lock, retrying until it succeeds',
   }),
 };
 
@@ -32,10 +32,10 @@ export const TIDY_UP: ChallengeCard = {
   minutes: 5,
   par: 3,
   title: 'Tidy up',
-  ask: prose`Twice, A publishes a new pair: a car and a motorbike with the same number. B reads the
-    number in \`newest\`, and then gets the car and the motorbike with that number. What should A
-    do for each new pair, and in which order, so that B always finds both? You need not use every
-    step.`,
+  ask: prose`A publishes a new pair twice. A pair is a car and a motorbike with the same number. B
+    reads the number in \`newest\`, then gets the car and the motorbike with that number. Which
+    steps should A take for each pair, and in which order, so that B always finds both? You need not
+    use every step.`,
   play: tiles({
     newest: '`update` *newest* to the new number',
     tidy: '`remove` the old car and the old motorbike',
@@ -51,10 +51,10 @@ export const READ_BACKWARDS: ChallengeCard = {
   minutes: 8,
   par: 4,
   title: 'Which one first?',
-  ask: prose`For each new pair, A updates four entries, always in this order: \`begun\`, \`car\`,
-    \`motorbike\`, \`done\`. The first and the last get the number of the pair. B reads all four,
-    and trusts what it has read if *begun* and *done* are equal. In which order must B read them,
-    so that it never takes halves of two pairs for one?`,
+  ask: prose`For each new pair, A updates four entries in this order: \`begun\`, \`car\`,
+    \`motorbike\`, \`done\`. The first and last are set to the pair’s number. B reads all four and
+    trusts the result if *begun* equals *done*. In which order must B read them so that it never
+    mixes two pairs?`,
   play: tiles({
     begun: '`get` *begun*',
     motorbike: '`get` the motorbike',
@@ -70,15 +70,15 @@ export const KEY_AND_EFFECT: ChallengeCard = {
   minutes: 6,
   par: 3,
   title: 'Exactly once, nearly',
-  ask: prose`C asks for a payment, and asks again with the same key if it gets no answer. The server
-    may die between any two of its steps, and comes back with what is on its disk. Put its steps in
-    order, so that C is answered and each payment is made once. You need not use every step.`,
+  ask: prose`C requests a payment and retries with the same key if it gets no reply. The server may
+    crash between any two steps, and restarts with only what is on disk. Order its steps so that C
+    gets a reply and each payment is made once. You need not use every step.`,
   play: tiles({
-    answer: 'send the answer',
-    key: 'write the key to the disk',
+    answer: 'send the reply',
+    key: 'write the key to disk',
     work: 'make the payment',
-    look: 'look for the key: if it is there, send the answer again, and stop',
-    both: 'make the payment and write its key, in one write',
+    look: 'look up the key: if it exists, resend the reply and stop',
+    both: 'make the payment and store its key in one atomic write',
   }),
 };
 
@@ -89,14 +89,14 @@ export const STATE_LAST: ChallengeCard = {
   minutes: 5,
   par: 3,
   title: 'Half a machine',
-  ask: prose`Processes share a list of queries in Redis. A process that finds no state for a query
-    writes all that it needs: the state, and the rules for its moves. One that finds a state takes
-    the rest for granted. The first may die at any moment. In which order should it write, so that
-    each query that is accepted also runs?`,
+  ask: prose`Several processes share queries in Redis. A process that finds no state for a query
+    initialises it by writing the state and the transition rules. A process that finds a state
+    assumes that the rules exist. The first process may crash at any time. In which order should it
+    write, so that every accepted query runs?`,
   play: tiles({
     state: 'write the state: *known*',
-    execute: 'write the rules for `execute` and all that follows',
-    again: 'write the state once more, to be sure',
+    execute: 'write the rules for `execute` and all later events',
+    again: 'write the state again, to be sure',
     queue: 'write the rule for `queue`',
   }),
 };

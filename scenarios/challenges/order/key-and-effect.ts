@@ -1,4 +1,4 @@
-/** A server that may die between any two of its steps, and a client that asks again. */
+/** Ordering challenge. The server may crash between any two steps, and the client retries. */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at, when } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
@@ -35,7 +35,7 @@ const STEPS: Readonly<Record<string, ServerStep>> = {
 
 const dies = { kind: 'crash' } as const;
 
-/** Twice at most: the third and last time that C asks, it is served. */
+/** The server crashes at most twice, so C's third and last attempt is served. */
 function script(how: How) {
   if (how === 'smallest') return [at(0, crash('S')), when(dies, restart('S'))];
   return [
@@ -52,14 +52,14 @@ export function trial(tiles: readonly string[]): Trial {
     source: executedTwice.source,
     claims: [noneExecutedTwice(), neverExecuted(), isAnswered()],
     story: [
-      { when: { kind: 'crash', node: 'S' }, text: 'The server dies. Only its disk is left.' },
+      { when: { kind: 'crash', node: 'S' }, text: 'The server crashes. Only its disk survives.' },
       {
         when: { kind: 'timerFired', node: 'C', type: 'patience' },
-        text: 'C has had no answer for 2.5 s, and asks again with the same key.',
+        text: 'C has had no reply for 2.5 s and retries with the same key.',
       },
       {
         when: { kind: 'fact', type: 'recalled' },
-        text: 'The server finds the key, and takes the payment to be made.',
+        text: 'The server finds the key and assumes that the payment was made.',
       },
       { when: { violated: 'executed-twice' }, text: 'The same payment is made a second time.' },
     ],
@@ -84,8 +84,8 @@ function isAnswered(): Claim {
   return {
     name: 'each-request-is-answered',
     kind: 'eventually',
-    sentence: 'Each request is answered, if not the first time that it is sent.',
-    source: 'what the challenge asks for',
+    sentence: 'Every request gets a reply, possibly after a retry.',
+    source: 'the goal of the challenge',
     monitor() {
       const open = new Map<string, number>();
       let answered = 0;
@@ -97,8 +97,8 @@ function isAnswered(): Claim {
           open.delete(`${node}#${n}`);
         },
         verdict() {
-          if (open.size === 0) return holds('C had an answer each time.', answered);
-          return violated('C asked three times, and was never answered.', [...open.values()]);
+          if (open.size === 0) return holds('C got a reply to every request.', answered);
+          return violated('C tried three times and never got a reply.', [...open.values()]);
         },
       };
     },
@@ -109,34 +109,36 @@ const words: Words<readonly string[]> = {
   known: [
     {
       like: (tiles) => !tiles.includes('answer'),
-      hint: 'C waits, and asks again. What is it waiting for?',
+      hint: 'C waits and retries. What is it waiting for?',
     },
     {
       like: (tiles) => !tiles.includes('work') && !tiles.includes('both'),
-      hint: 'C gets an answer. But what for?',
+      hint: 'C gets a reply. But was the payment made?',
     },
     {
       like: (tiles) => !tiles.includes('look'),
-      hint: 'C asks a second time. How could the server know that it has done this already?',
+      hint:
+        'C sends the request a second time. How could the server know that it has already ' +
+        'executed it?',
     },
     {
       like: comesBefore('answer', 'work'),
-      hint: 'C has its answer, and the server dies. Who will still make the payment?',
+      hint: 'C gets its reply, and then the server crashes. Who will make the payment now?',
     },
     {
       like: comesBefore('answer', 'both'),
-      hint: 'C has its answer, and the server dies. Who will still make the payment?',
+      hint: 'C gets its reply, and then the server crashes. Who will make the payment now?',
     },
     {
       like: comesBefore('work', 'key'),
-      hint: 'Let the server die right after the payment. What does it find when C asks again?',
+      hint: 'Suppose the server crashes right after the payment. What does it find when C retries?',
     },
     {
       like: comesBefore('key', 'work'),
-      hint: 'Let the server die right after it has written the key. What is missing now?',
+      hint: 'Suppose the server crashes right after it writes the key. What is missing?',
     },
   ],
-  hint: 'Let the server die after each of its steps. What does it find on its disk?',
-  idea: prose`Between two steps there is always room to die. With the payment first it may be made
-    twice, with the key first it may never be made. So make one step of the two.`,
+  hint: 'Imagine a crash after each of the server’s steps. What does it find on disk?',
+  idea: prose`A server can crash between any two steps. If the payment comes first, it may be made
+    twice. If the key comes first, the payment may never be made. So do both in one atomic step.`,
 };

@@ -1,4 +1,4 @@
-/** Pairs in a store that knows single entries only: how fast their writer and reader are. */
+/** Timing shared by the challenges that keep pairs in a store with only single-entry operations. */
 import type { StepPace } from '../../../sim-core/protocols/store/programs/steps.ts';
 import type { Network } from '../../../sim-core/network/rules.ts';
 import type { Source } from '../../../sim-core/run/lesson.ts';
@@ -10,12 +10,12 @@ export const PAIRS: Source = {
   where: 'Updating multiple entries at a time',
 };
 
-/** None of their steps is ever repeated. */
+/** Timing of the writer and the reader. Steps are never retried. */
 export function paceOf(how: How): StepPace {
   return { think: within(0, how === 'late' ? 300 : 60), again: within(0, 0), tries: 1 };
 }
 
-/** Late ones may take twenty times as long as the others. */
+/** In `late` mode, a message may take twenty times as long as in the other modes. */
 export function connections(how: How): Network {
   if (how !== 'late') return calmConnections;
   const latency = { shape: 'exponential', least: 1000, mean: 30_000 } as const;

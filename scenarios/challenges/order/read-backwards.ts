@@ -1,4 +1,7 @@
-/** A reader that trusts a pair if two numbers are equal: in which order does it read? */
+/**
+ * Ordering challenge. A reader trusts a pair if two version numbers are equal, which is safe only
+ * for some read orders.
+ */
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
 import { tornPairAccepted } from '../../../sim-core/protocols/store/pair-claims.ts';
 import { THE_PAIR } from '../../../sim-core/protocols/store/programs/read-pair.ts';
@@ -16,15 +19,15 @@ import { trialOf } from '../made.ts';
 import { READ_BACKWARDS as card } from './cards.ts';
 import { connections, PAIRS, paceOf } from './pairs.ts';
 
-/** In the order in which the writer updates them. */
+/** The entries, in the order in which the writer updates them. */
 const ENTRIES = ['begun', 'car', 'motorbike', 'done'] as const;
 
-/** What both halves are: at first, and after each round. */
+/** The value of both halves, initially and after each round. */
 const CONTENTS = ['tourer', 'roadster', 'racer', 'cruiser'] as const;
 
 const tooFew = notYet(
-  'B cannot say whether it has a pair: it needs both numbers and both halves.',
-  'Lay all four steps first. Then ask yourself what may change while B is reading.',
+  'B cannot tell whether it has a pair. It needs both numbers and both halves.',
+  'Add all four steps first. Then consider what may change while B is reading.',
 );
 
 export const challenge = byTiles(card, (tiles) =>
@@ -43,7 +46,9 @@ export function trial(tiles: readonly string[]): Trial {
     story: [
       {
         when: { violated: 'torn-pair-accepted' },
-        text: 'Both numbers are equal, so B trusts the halves. They are of two different pairs.',
+        text:
+          'The two numbers are equal, so B trusts the halves. But they belong to different ' +
+          'pairs.',
       },
     ],
     build: (how) => ({
@@ -87,15 +92,17 @@ const words: Words<readonly string[]> = {
   known: [
     {
       like: ([first]) => first === 'begun',
-      hint: '*begun* is already old when B reads *done*. Which pair may A have begun meanwhile?',
+      hint:
+        '*begun* is already stale when B reads *done*. Which pair may A have started in the ' +
+        'meantime?',
     },
     {
       like: ([first, ...rest]) => first !== 'done' || rest.at(-1) !== 'begun',
-      hint: 'One half is read before the first number, or after the last. Is it still the same?',
+      hint: 'One half is read before the first number or after the last. Could it have changed?',
     },
   ],
-  hint: 'Which number tells B that a pair is complete, and which one that no new pair has begun?',
-  idea: prose`Read against the writer’s order: what is written last is read first. *Done* says that
-    all of this pair was there, and *begun* says afterwards that nothing of the next one was. Many
-    of the other orders pass 200 runs, and are wrong.`,
+  hint: 'Which number shows that a pair is complete, and which shows that no new pair has started?',
+  idea: prose`Read in the reverse of the writer’s order. *Done* shows that the whole pair had been
+    written. *Begun*, read afterwards, shows that the next pair had not been started. Many other
+    orders pass 200 runs and are still wrong.`,
 };

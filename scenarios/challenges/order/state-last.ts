@@ -1,4 +1,7 @@
-/** Two processes look at a new query, and the first that does writes down how it may move. */
+/**
+ * Ordering challenge. Two processes access a new query, and the first one writes its state and
+ * transition rules.
+ */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { seconds } from '../../../sim-core/base/time.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
@@ -30,12 +33,13 @@ const PIECES: Readonly<Record<string, readonly Piece[]>> = {
 };
 
 /**
- * What a process asks first is on its way as soon as it likes, and what B writes only A would see.
- * That A may die makes no difference here: it may as well be slow for ever.
+ * Deliveries that the search makes eagerly. A process can send its first request at any time, and
+ * only A would see B's writes. A's crash is not modelled, because it is equivalent to A being slow
+ * forever.
  */
 const PROMPT = [`A>${REDIS}:GET`, ...['GET', 'HSET', 'SETNX'].map((type) => `B>${REDIS}:${type}`)];
 
-/** A may die after whatever was written. */
+/** A may crash after any write. */
 const written = { kind: 'fact', type: 'committed' } as const;
 
 export function trial(tiles: readonly string[]): Trial {
@@ -48,18 +52,18 @@ export function trial(tiles: readonly string[]): Trial {
     story: [
       {
         when: { ...written, data: { key: 'Q-state', value: 'known' } },
-        text: 'The state is written. A process that finds it takes the rest for granted.',
+        text: 'The state is written. A process that finds it assumes that the rules exist.',
       },
-      { when: { kind: 'crash', node: 'A' }, text: 'A dies. What it has written stays.' },
+      { when: { kind: 'crash', node: 'A' }, text: 'A crashes. Its writes remain.' },
       {
         when: { violated: 'accepted-and-never-run' },
-        text: 'The user is told that the query is accepted, but no process will ever run it.',
+        text: 'The query is reported as accepted, but no process will ever run it.',
       },
     ],
     build: (how) => {
       const isSmall = how === 'smallest';
       const all = stepsOf(PIECES, tiles).flat();
-      // No query comes as far as to the other rules.
+      // No query gets far enough to use the other rules.
       const order = isSmall ? all.filter((piece) => piece !== 'others') : all;
       const look = { query: 'Q', does: 'look', order, rest: within(0, 20) } as const;
       const store = { query: 'Q', does: 'store', order, rest: within(0, 200) } as const;
@@ -85,26 +89,28 @@ const words: Words<readonly string[]> = {
   known: [
     {
       like: (tiles) => !tiles.includes('state') && !tiles.includes('again'),
-      hint: 'Where would a query go from, if it has no state?',
+      hint: 'How could a query make a transition if it has no state?',
     },
     {
       like: (tiles) => !tiles.includes('queue') || !tiles.includes('execute'),
-      hint: 'Which moves does a query make until it runs? It needs a rule for each.',
+      hint: 'Which transitions does a query make before it runs? Each needs a rule.',
     },
     {
       like: (tiles) => tiles[0] === 'state' || tiles[0] === 'again',
-      hint: 'Let the first process die after one step. What does the second take for granted?',
+      hint: 'Suppose the first process crashes after one step. What does the second assume?',
     },
     {
       like: comesBefore('state', 'queue'),
-      hint: 'The state is there, and a rule is still missing. Which move is refused just then?',
+      hint:
+        'The state exists, but a rule is still missing. Which transition is rejected at that ' +
+        'moment?',
     },
     {
       like: comesBefore('state', 'execute'),
-      hint: 'The query is in the queue now. Which move is refused when its turn comes?',
+      hint: 'The query is now queued. Which transition is rejected when its turn comes?',
     },
   ],
-  hint: 'Stop after each step. Would a process that finds a state find all the rules, too?',
-  idea: prose`What others look at comes last, as in *Tidy up*. As long as the state is missing, no
-    process takes the rest for granted, and half of the rules do no harm.`,
+  hint: 'Stop after each step. Would a process that finds a state also find all the rules?',
+  idea: prose`Write the value that others check last, as in *Tidy up*. While the state is missing,
+    no process assumes that the rules exist, so an incomplete set of rules does no harm.`,
 };

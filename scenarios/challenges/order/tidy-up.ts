@@ -1,4 +1,4 @@
-/** A writer brings out new pairs while a reader looks for the newest one. */
+/** Ordering challenge. A writer publishes new pairs while a reader looks up the newest one. */
 import { holds, violated, type Claim, type Judgement } from '../../../sim-core/checkers/claim.ts';
 import { stated } from '../../../sim-core/checkers/stated.ts';
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
@@ -53,9 +53,9 @@ export function trial(tiles: readonly string[]): Trial {
     story: [
       {
         when: { kind: 'end', node: 'B', type: 'get' },
-        text: 'B knows which pair is the newest, and goes to get its two halves.',
+        text: 'B knows which pair is the newest and requests its two halves.',
       },
-      { when: { violated: 'the-reader-finds-both-halves' }, text: 'One half is not there.' },
+      { when: { violated: 'the-reader-finds-both-halves' }, text: 'One half is missing.' },
     ],
     build: (how) => ({
       nodes: [
@@ -70,13 +70,15 @@ export function trial(tiles: readonly string[]): Trial {
   });
 }
 
-/** The halves have the number in their names: a reader that finds both has a pair. */
+/**
+ * The halves have the pair's number in their keys, so a reader that finds both has a matching pair.
+ */
 function findsBoth(): Claim {
   return {
     name: 'the-reader-finds-both-halves',
     kind: 'always',
-    sentence: 'The reader finds both halves of the pair that it looks for.',
-    source: 'what the challenge asks for',
+    sentence: 'The reader finds both halves of the pair that it looks up.',
+    source: 'the goal of the challenge',
     monitor() {
       let asked = '';
       let found = 0;
@@ -87,7 +89,7 @@ function findsBoth(): Claim {
           if (kind === 'begin') asked = (data as { readonly key: string }).key;
           if (kind !== 'end') return;
           if (why === 'ok') found++;
-          else missing ??= violated(`B looked for ${asked}, and there was none.`, [index]);
+          else missing ??= violated(`B looked up ${asked}, which did not exist.`, [index]);
         },
         verdict: () => missing ?? holds('B found both halves.', found),
       };
@@ -95,14 +97,14 @@ function findsBoth(): Claim {
   };
 }
 
-/** A writer that never says so would leave its readers with the old pair. */
+/** A writer that never updates `newest` would leave its readers with the old pair. */
 function newestIsTold(): Claim {
   const last = String(ROUNDS.at(-1));
   return {
     name: 'readers-are-told-of-the-newest-pair',
     kind: 'eventually',
-    sentence: 'In the end, the entry *newest* has the number of the last pair.',
-    source: 'what the challenge asks for',
+    sentence: 'The entry *newest* eventually holds the number of the last pair.',
+    source: 'the goal of the challenge',
     monitor() {
       let told = -1;
       return {
@@ -112,8 +114,8 @@ function newestIsTold(): Claim {
         },
         verdict: ({ events }) =>
           told < 0
-            ? violated('Readers never hear of the new pairs.', [Math.max(0, events - 1)])
-            : holds(`Readers are told of pair ${last}.`, 1, [told]),
+            ? violated('The new pairs are never announced to readers.', [Math.max(0, events - 1)])
+            : holds(`Pair ${last} is announced to readers.`, 1, [told]),
       };
     },
   };
@@ -123,23 +125,24 @@ const words: Words<readonly string[]> = {
   known: [
     {
       like: (tiles) => !tiles.includes('newest'),
-      hint: 'The new pair may be there, but how would B know of it?',
+      hint: 'The new pair may exist, but how would B find out?',
     },
     {
       like: (tiles) => !tiles.includes('car') || !tiles.includes('motorbike'),
-      hint: 'Which two entries does B look for, once it knows the number?',
+      hint: 'Which two entries does B look up once it knows the number?',
     },
     {
       like: (tiles) =>
         comesBefore('newest', 'car')(tiles) || comesBefore('newest', 'motorbike')(tiles),
-      hint: 'Stop A right after it has updated *newest*. What is not there yet?',
+      hint: 'Stop A right after it updates *newest*. What does not exist yet?',
     },
     {
       like: (tiles) => tiles.includes('tidy'),
-      hint: 'B has just read the old number. What does it look for now?',
+      hint: 'B has just read the old number. What does it look up next?',
     },
   ],
   hint: 'Stop A after each of its steps. Would B find everything?',
-  idea: prose`What others look at comes last. And tidying up is a write like any other: a reader may
-    still need the old pair. With *newest* in the middle 200 runs are right, and yet it is wrong.`,
+  idea: prose`Write the value that others check last. Removing the old pair is also a write, and a
+    reader may still need that pair. With *newest* in the middle, 200 runs pass, but the order is
+    still wrong.`,
 };

@@ -1,12 +1,12 @@
-/** Steps that a player lays in a row, as programs know them. */
+/** Tiles: helpers that turn the player's sequence of tiles into program steps. */
 import { notYet } from '../../../sim-core/teaching/grade.ts';
 
 export const nothingLaid = notYet(
-  'There is no step yet, so nothing happens.',
-  'Lay one step, and see what is still missing.',
+  'There are no steps yet, so nothing happens.',
+  'Add one step and see what is still missing.',
 );
 
-/** What the tiles stand for. An attempt was checked before: there is no other tile. */
+/** Maps tiles to their steps. The attempt has been validated, so every tile is known. */
 export function stepsOf<Step>(
   steps: Readonly<Record<string, Step>>,
   tiles: readonly string[],

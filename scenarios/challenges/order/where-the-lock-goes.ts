@@ -1,4 +1,7 @@
-/** Two clients add one each to a counter: where in their program does the lock go? */
+/**
+ * Ordering challenge. Two clients each increment a counter, and the player places the lock in their
+ * program.
+ */
 import { storeClient, storeServer } from '../../../sim-core/protocols/store/index.ts';
 import { takeSteps, type Step } from '../../../sim-core/protocols/store/programs/steps.ts';
 import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
@@ -72,38 +75,40 @@ const words: Words<readonly string[]> = {
   known: [
     {
       like: (tiles) => !tiles.includes('get') || !tiles.includes('update'),
-      hint: 'To add one, a client has to know what is there, and write what it comes to. Does it?',
+      hint: 'To add one, a client must read the counter and write the new value. Does it do both?',
     },
     {
       like: comesBefore('update', 'get'),
-      hint: 'What does a client add one to, if it has not read the counter yet?',
+      hint: 'What does a client add one to if it has not read the counter yet?',
     },
     {
       like: (tiles) => !tiles.includes('lock'),
-      hint: 'Both may read 10. What would make one of them wait until the other is done?',
+      hint: 'Both may read 10. What would make one wait until the other is done?',
     },
     {
       like: (tiles) => !tiles.includes('unlock'),
-      hint: 'One client is done, and the other still waits. For what?',
+      hint: 'One client is done, and the other is still waiting. For what?',
     },
     {
       like: comesBefore('unlock', 'lock'),
-      hint: 'Whose lock does a client remove, if it has not taken one yet?',
+      hint: 'Whose lock does a client remove if it has not acquired one yet?',
     },
     {
       like: comesBefore('lock', 'look'),
-      hint: 'A client has the lock, and waits until there is none. Who would remove it?',
+      hint: 'A client holds the lock and waits until there is none. Who would remove it?',
     },
     {
       like: comesBefore('get', 'lock'),
-      hint: 'How old is the number that a client has read, when it gets the lock?',
+      hint: 'How old is the value that a client has read by the time it gets the lock?',
     },
     {
       like: comesBefore('unlock', 'update'),
-      hint: 'The lock is free, and the new number is not written yet. What can the other read now?',
+      hint:
+        'The lock is free, but the new value is not written yet. What can the other client read ' +
+        'now?',
     },
   ],
-  hint: 'Follow both clients up to the moment when the second one writes. What had it read?',
-  idea: prose`A lock protects only what happens while you have it. If a client reads first and locks
-    afterwards, more is lost than without any lock: the clients line up to write what is old.`,
+  hint: 'Follow both clients until the second one writes. What had it read?',
+  idea: prose`A lock protects only what happens while you hold it. Reading before locking loses more
+    updates than using no lock at all, because the clients queue up to write stale values.`,
 };

@@ -1,4 +1,6 @@
-/** Predict it: a server that answers four clients does not answer four of five. */
+/**
+ * Prediction challenge. A server that can serve four clients serves fewer than four out of five.
+ */
 import type { Prediction } from '../../../sim-core/teaching/prediction.ts';
 import { prose } from '../../vocabulary.ts';
 
@@ -11,16 +13,17 @@ export const oneMoreClient: Prediction = {
     level: 2,
     minutes: 3,
     title: 'One more client',
-    ask: prose`A request takes a server *0.9 s*, and it does one at a time. A client waits for *2.5
-      s*, asks again, and gives up after the third time. Four clients ask at once, and all four get
-      their answer. Now a fifth one comes. How many of the five get an answer in most runs?`,
+    ask: prose`A server handles one request at a time, and each takes *0.9 s*. A client waits *2.5
+      s*, retries, and gives up after its third attempt. When four clients send requests at once,
+      all four get a reply. Now a fifth client joins. How many of the five get a reply in most
+      runs?`,
     par: 1,
     play: {
       by: 'guess',
       guesses: [
         {
           id: 'answered',
-          ask: 'Clients that get an answer',
+          ask: 'Clients that get a reply',
           of: 'one',
           options: ['5', '4', '3', '2', '0'].map((id) => ({ id, text: id })),
         },
@@ -33,22 +36,21 @@ export const oneMoreClient: Prediction = {
       link: '#/rpc/retry-storm?variant=fixed&clients=5',
       runs: RUNS,
       tell: (run) => `${run.all({ kind: 'end', type: 'call', why: 'ok' }).length}`,
-      says: (truth) => `In most runs *${truth}* of the five clients get an answer.`,
+      says: (truth) => `In most runs, *${truth}* of the five clients get a reply.`,
     },
   },
   known: [
     {
       like: ({ answered }) => answered === '4',
-      hint: prose`Four are answered, and one is too many? Whose request is the server working on at
-        5 s?`,
+      hint: prose`Is only the extra client left waiting? Whose request is the server working on at 5
+        s?`,
     },
     {
       like: ({ answered }) => answered === '5',
-      hint: 'How long does a client wait, and what does it do then to the queue?',
+      hint: 'How long does a client wait, and what does it then add to the queue?',
     },
   ],
-  hint: prose`The first two are answered in time. What do the others send when they lose their
-    patience?`,
-  idea: prose`A client that asks again makes more work for a server that has too much already. Then
-    the server works for clients that have stopped waiting.`,
+  hint: prose`The first two get a reply in time. What do the others send when they time out?`,
+  idea: prose`A retry adds work to a server that is already overloaded. The server then works for
+    clients that have stopped waiting.`,
 };

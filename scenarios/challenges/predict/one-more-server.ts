@@ -1,16 +1,19 @@
-/** Predict it: an even number of servers survives no more than the odd number below it. */
+/**
+ * Prediction challenge. An even number of servers tolerates no more crashes than the odd number
+ * below it.
+ */
 import type { Prediction, Truth } from '../../../sim-core/teaching/prediction.ts';
 import { prose } from '../../vocabulary.ts';
 
 const yesOrNo = {
   of: 'one',
   options: [
-    { id: 'yes', text: 'Yes, A is still answered' },
-    { id: 'no', text: 'No, A is answered no more' },
+    { id: 'yes', text: 'Yes, A still gets replies' },
+    { id: 'no', text: 'No, A gets no more replies' },
   ],
 } as const;
 
-/** All runs agree; some are enough to see that. */
+/** All runs have the same outcome, so a few are enough. */
 const RUNS = 5;
 
 function survives(servers: number, deaths: number): Truth {
@@ -24,7 +27,7 @@ function survives(servers: number, deaths: number): Truth {
     },
     says: (truth) => {
       const can = truth === 'yes' ? 'can' : 'cannot';
-      return `*${servers}* servers ${can} survive ${deaths} deaths.`;
+      return `*${servers}* servers ${can} survive ${deaths} crashes.`;
     },
   };
 }
@@ -36,15 +39,15 @@ export const oneMoreServer: Prediction = {
     level: 2,
     minutes: 2,
     title: 'One more server',
-    ask: prose`A majority of the servers must have a command before A is told ok. *Three* servers
-      survive one death, and not two. *Five* survive two, and not three. You buy one more. Does that
-      help?`,
+    ask: prose`A majority of the servers must store a command before it is acknowledged to A.
+      *Three* servers survive one crash, but not two. *Five* survive two, but not three. You buy one
+      more server. Does that help?`,
     par: 1,
     play: {
       by: 'guess',
       guesses: [
-        { ...yesOrNo, id: 'four', ask: 'Of *four* servers, *two* die' },
-        { ...yesOrNo, id: 'six', ask: 'Of *six* servers, *three* die' },
+        { ...yesOrNo, id: 'four', ask: '*Two* of *four* servers crash' },
+        { ...yesOrNo, id: 'six', ask: '*Three* of *six* servers crash' },
       ],
     },
   },
@@ -52,10 +55,10 @@ export const oneMoreServer: Prediction = {
   known: [
     {
       like: ({ four, six }) => four === 'yes' && six === 'yes',
-      hint: 'How many are a majority of four? And how many are left?',
+      hint: 'How many servers are a majority of four? How many are left?',
     },
   ],
-  hint: 'If half of the servers were enough, the other half would be enough, too.',
-  idea: prose`With a fourth server, a majority is one more as well. So four survive no more deaths
-    than three. That is why most clusters have an odd number of servers.`,
+  hint: 'If half of the servers were enough, the other half would be enough too.',
+  idea: prose`A fourth server also raises the majority by one, so four servers survive no more
+    crashes than three. That is why most clusters have an odd number of servers.`,
 };

@@ -1,4 +1,6 @@
-/** Predict it: which ways to write an entry can be broken by late messages alone. */
+/**
+ * Prediction challenge. The player picks the write strategies that message delays alone can break.
+ */
 import type { Prediction } from '../../../sim-core/teaching/prediction.ts';
 import { prose } from '../../vocabulary.ts';
 
@@ -7,8 +9,8 @@ const WAYS = {
   'a-put-b-update': 'A puts it, and B updates it',
   'a-update-b-put': 'A updates it, and B puts it',
   'both-put': 'Both `put` it',
-  'compare-and-swap': 'Both swap it, if it is *free*',
-  'get-then-compare-and-swap': 'Both look, and swap it if it is still what they saw',
+  'compare-and-swap': 'Both swap it if it is *free*',
+  'get-then-compare-and-swap': 'Both read it, and swap it if it has not changed',
 };
 
 export const onlyByWaiting: Prediction = {
@@ -17,11 +19,11 @@ export const onlyByWaiting: Prediction = {
     kind: 'predict',
     level: 3,
     minutes: 5,
-    title: 'Only by waiting',
-    ask: prose`A and B each write their own car to one entry, and then read it. Nothing is lost, and
-      none of them crashes. But messages may take as long as they like. In which of these programs
-      can a client be told *ok*, and then read the other’s car? \`put\` creates an entry, and fails
-      if there is one.`,
+    title: 'Delays only',
+    ask: prose`A and B each write their own car to the same entry and then read it. No message is
+      lost and no client crashes, but messages may be delayed for any time. In which of these
+      programs can a client get *ok* and then read the other’s car? \`put\` creates an entry and
+      fails if it already exists.`,
     par: 1,
     play: {
       by: 'guess',
@@ -41,26 +43,28 @@ export const onlyByWaiting: Prediction = {
       scenario: 'store/put-versus-update',
       violated: 'silent-conflict',
       prompt: ['server>A', 'server>B'],
-      says: () => 'It can happen in just those that you ticked, and in no order in the others.',
+      says: () =>
+        'It can happen in exactly the programs that you ticked. In the others, no ' +
+        'interleaving allows it.',
     },
   },
   known: [
     {
       like: ({ ways }) => isTicked(ways, 'compare-and-swap') || isTicked(ways, 'both-put'),
-      hint: 'Two clients find the entry free. How many of them can be told ok?',
+      hint: 'Two clients find the entry free. How many of them can get ok?',
     },
     {
       like: ({ ways }) => !isTicked(ways, 'a-put-b-update') || !isTicked(ways, 'a-update-b-put'),
-      hint: '`put` refuses to overwrite. Does `update`?',
+      hint: '`put` never overwrites an entry. Does `update`?',
     },
     {
       like: ({ ways }) => !isTicked(ways, 'get-then-compare-and-swap'),
-      hint: 'What does the second client see if it looks late?',
+      hint: 'What does the second client see if it reads late?',
     },
   ],
-  hint: 'Let B begin when A is done. Which programs overwrite A’s car then?',
-  idea: prose`A swap is only as safe as what it compares with. A client that looks first agrees to
-    whatever is there, the other’s car included.`,
+  hint: 'Suppose B starts after A has finished. Which programs then overwrite A’s car?',
+  idea: prose`A compare-and-swap is only as safe as the value that it expects. A client that reads
+    first accepts whatever is there, including the other client’s car.`,
 };
 
 function isTicked(ticked: number | string | readonly string[] | undefined, way: string): boolean {

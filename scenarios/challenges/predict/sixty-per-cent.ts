@@ -1,4 +1,4 @@
-/** Predict it: what 60 % of a few workers is, when it is rounded down. */
+/** Prediction challenge. A threshold of 60% of a few workers is rounded down. */
 import type { Guess } from '../../../sim-core/teaching/challenge.ts';
 import type { Prediction, Truth } from '../../../sim-core/teaching/prediction.ts';
 import { prose } from '../../vocabulary.ts';
@@ -37,8 +37,8 @@ export const sixtyPerCent: Prediction = {
     level: 2,
     minutes: 2,
     title: 'Sixty per cent',
-    ask: prose`A master has sent work to its workers. It should act as soon as *60 %* of them have
-      answered. After how many answers does it really act?`,
+    ask: prose`A master has sent work to its workers. It should act as soon as *60%* of them have
+      replied. After how many replies does it actually act?`,
     par: 1,
     play: {
       by: 'guess',
@@ -49,18 +49,18 @@ export const sixtyPerCent: Prediction = {
   known: [
     {
       like: ({ five }) => five !== '3',
-      hint: 'Begin with five workers: there, 60 % is a whole number.',
+      hint: 'Start with five workers, where 60% is a whole number.',
     },
     {
       like: ({ four }) => four === '3',
-      hint: 'What is 60 % of four? And without what stands behind the point?',
+      hint: 'What is 60% of four? What if you drop the decimals?',
     },
     {
       like: ({ one }) => one === '1',
-      hint: 'What is 60 % of one, without what stands behind the point?',
+      hint: 'What is 60% of one if you drop the decimals?',
     },
   ],
-  hint: 'The program works out 60 % of the workers, and drops what stands behind the point.',
-  idea: prose`60 % of four is 2.4, which is rounded down to two: half of the workers. 60 % of one is
-    rounded down to none, and the master never acts. Try a rule with one, and with none.`,
+  hint: 'The program computes 60% of the workers and rounds down.',
+  idea: prose`60% of four is 2.4, which rounds down to two, or half of the workers. 60% of one
+    rounds down to zero, and the master never acts. Always test a rule with one and with zero.`,
 };

@@ -1,4 +1,4 @@
-/** Predict it: of two bugs one becomes rarer when people are slow, and the other one strikes. */
+/** Prediction challenge. Slow users make one race rarer and another race more common. */
 import type { Prediction } from '../../../sim-core/teaching/prediction.ts';
 import { prose } from '../../vocabulary.ts';
 
@@ -11,17 +11,17 @@ export const slowPeople: Prediction = {
     level: 1,
     minutes: 3,
     title: 'Slow people',
-    ask: prose`Two programs have a bug. In one, A and B each read a counter, and write one more. In
-      the other, they each look at the last seat, think, and book it if it was free. In your tests,
-      all of that happens within *10 ms*: the counter is wrong in *90* of 100 runs, and the seat is
-      sold twice in *19*. Real users come and think within *a second*. How often does it go wrong
-      then?`,
+    ask: prose`Two programs each have a race. In the first, A and B each read a counter and write it
+      back plus one. In the second, they each look at the last seat, think, and book it if it was
+      free. In your tests, everything happens within *10 ms*. The counter is wrong in *90* of 100
+      runs, and the seat is sold twice in *19*. Real users arrive and think within *a second*. How
+      often does each program fail then?`,
     par: 1,
     play: {
       by: 'guess',
       guesses: [
-        { ...share, id: 'counter', ask: 'A and B come within a second, and count at once' },
-        { ...share, id: 'seat', ask: 'A and B each think for up to a second, and then book' },
+        { ...share, id: 'counter', ask: 'A and B arrive within a second and increment at once' },
+        { ...share, id: 'seat', ask: 'A and B each think for up to a second, then book' },
       ],
     },
   },
@@ -44,14 +44,17 @@ export const slowPeople: Prediction = {
   known: [
     {
       like: ({ counter, seat }) => Number(counter) < 50 && Number(seat) < 50,
-      hint: 'What do A and B do in that second: wait before they look, or after?',
+      hint: 'Do A and B spend that second before they read, or after?',
     },
     {
       like: ({ counter, seat }) => Number(counter) >= 50 && Number(seat) >= 50,
-      hint: 'How long is it from reading to writing in each program? Does a slow user change that?',
+      hint:
+        'How long is the gap between the read and the write in each program? Does a slow user ' +
+        'change it?',
     },
   ],
-  hint: 'In which program does the time between reading and writing become longer?',
-  idea: prose`With the counter, people only come at different times. With the seat, they think
-    between looking and booking. Only that makes the gap longer in which the other one can get in.`,
+  hint: 'In which program does the time between the read and the write grow?',
+  idea: prose`With the counter, users merely arrive at different times. With the seat, they think
+    between reading and booking. Only that widens the window in which the other client can
+    interfere.`,
 };

@@ -1,4 +1,7 @@
-/** A client that gives up questions, and a server that was down: whose answer comes next? */
+/**
+ * Repair challenge. A client abandons requests while the server is down, and then receives replies
+ * to old requests.
+ */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at, when } from '../../../sim-core/kernel/script.ts';
@@ -30,7 +33,7 @@ const WAYS: Readonly<Record<string, Way>> = {
 
 const dies = { kind: 'crash' } as const;
 
-/** The server is down for 3 s, or for 6. */
+/** The server is down for 3 s or 6 s. */
 const AWAY = [
   at(seconds(1), crash('S')),
   when(dies, restart('S'), { after: ms(3000), chance: ratio(1, 2) }),
@@ -45,18 +48,21 @@ export function trial(does: string): Trial {
     source: reconnect.source,
     claims: [lateReplyTaken(), sentAfterGivingUp()],
     story: [
-      { when: { kind: 'crash', node: 'S' }, text: 'The server dies, and C goes on asking.' },
+      {
+        when: { kind: 'crash', node: 'S' },
+        text: 'The server crashes, and C keeps sending requests.',
+      },
       {
         when: { kind: 'end', node: 'C', why: 'info' },
-        text: 'C has waited in vain. It gives up this question, and will ask the next one.',
+        text: 'C times out. It abandons this request and will send the next one.',
       },
       {
         when: { violated: 'late-reply-taken-for-the-new-one' },
-        text: 'C gets an answer, but it is the one to an earlier question. C does not notice.',
+        text: 'C gets the reply to an earlier request and does not notice.',
       },
       {
         when: { violated: 'sent-after-giving-up' },
-        text: 'The server gets a question that C has given up. It will work for nothing.',
+        text: 'The server receives a request that C has abandoned. Its work will be wasted.',
       },
     ],
     build: (how) => ({
@@ -72,7 +78,7 @@ export function trial(does: string): Trial {
         rpcServer('S', { work: { takes: [within(200, 600)] } }),
       ],
       network: calmConnections,
-      // Where orders are tried, it may die at any moment, and come back at any later one.
+      // In the minimal model, the server may crash at any time and restart at any later time.
       script: how === 'smallest' ? [at(0, crash('S')), when(dies, restart('S'))] : AWAY,
       ends: seconds(30),
     }),
@@ -84,19 +90,19 @@ const words: Words<string> = {
   known: [
     {
       like: (does) => does === 'relaxed',
-      hint: 'Where is the old answer when C throws away what has arrived?',
+      hint: 'Where is the old reply when C discards the replies that have arrived?',
     },
     {
       like: (does) => does === 'longer',
-      hint: 'It has become rarer. How long may a server be down?',
+      hint: 'The bug is rarer now. How long can a server be down?',
     },
     {
       like: (does) => does === 'correlated',
-      hint: 'The answers are right now. But what does the server do when it is back?',
+      hint: 'The replies match now. But what does the server do when it restarts?',
     },
   ],
-  hint: 'C has closed its socket. What about the question that is still in it?',
-  idea: prose`You cannot throw away what has not come yet. A number in each request keeps the
-    answers apart, but the server still works on questions that no client waits for. Only a socket
-    that is closed with *LINGER* 0 drops them.`,
+  hint: 'C has closed its socket. What happens to the request that is still queued in it?',
+  idea: prose`You cannot discard a reply that has not arrived yet. A request ID keeps the replies
+    apart, but the server still works on requests that no client is waiting for. Only a socket that
+    is closed with *LINGER* 0 drops them.`,
 };

@@ -1,4 +1,4 @@
-/** Queries that wait, inside the pool, for one that stands in front of it. */
+/** Repair challenge. Queries fill the thread pool and wait for a query that is still queued. */
 import { seconds } from '../../../sim-core/base/time.ts';
 import { aResultIsThere, deadlock, paidTwice } from '../../../sim-core/protocols/flowkit/claims.ts';
 import { query, type Queries } from '../../../sim-core/protocols/flowkit/index.ts';
@@ -26,7 +26,7 @@ export function trial(does: string): Trial {
     story: poolDeadlock.variants[0]?.story ?? [],
     build: (how) => {
       const threads = how === 'smallest' ? 1 : usual;
-      // As many queries that need D as there are threads.
+      // One query that needs D for each thread.
       const names = Array.from({ length: threads }, (_, n) => `Q${n + 1}`);
       const needing = names.map((name) => [name, query(forSeconds(1, 2), 'D')] as const);
       const queries: Queries = { D: query(forSeconds(1, 2)), ...Object.fromEntries(needing) };
@@ -52,14 +52,14 @@ const words: Words<string> = {
   known: [
     {
       like: (does) => does === 'thread',
-      hint: 'Now there are three threads, and three queries that need D. Who gets the last thread?',
+      hint: 'Now there are three threads and three queries that need D. Who gets the last thread?',
     },
     {
       like: (does) => does === 'later',
-      hint: 'Nothing is stuck any more. But how often was D worked out?',
+      hint: 'The deadlock is gone. But how many times was D computed?',
     },
   ],
-  hint: 'Every thread waits for D. Which place in the queue would D need?',
-  idea: prose`More of what is missing moves the limit, and does not take it away. The right order
-    does: if D is stored before the queries that need it, it gets a thread before them.`,
+  hint: 'Every thread waits for D. Where in the queue would D have to be?',
+  idea: prose`Adding a thread only moves the limit. The right order removes it: if D is stored
+    before the queries that need it, D gets a thread first.`,
 };

@@ -1,4 +1,4 @@
-/** A trigger that overtakes the data: what has to be sent with it? */
+/** Repair challenge. A trigger overtakes the data that it announces. */
 import type { Settings } from '../../../sim-core/run/spec.ts';
 import { gradeRule, type Trial, type Words } from '../../../sim-core/teaching/grade-rule.ts';
 import { bySwitches } from '../../../sim-core/teaching/grade.ts';
@@ -27,15 +27,17 @@ const words: Words<string> = {
   known: [
     {
       like: (does) => does === 'slower',
-      hint: 'How slow may the other way be? Send something that B can wait for.',
+      hint: 'How slow can the data be? Send something that B can wait for.',
     },
     {
       like: (does) => does === 'commit-version',
-      hint: 'Compare the version that B waits for with the one that has the new value.',
+      hint: 'Compare the version that B waits for with the version that contains the new value.',
     },
   ],
-  hint: 'The word and the data go two ways. How could B know that the data have arrived?',
-  idea: prose`The right cure with the wrong number is no cure. A’s rank answers the commit with the
-    version that it still has, and takes the new one afterwards: so we read the source, and have not
-    tried it on a real Flux.`,
+  hint:
+    'The trigger and the data take different routes. How could B know that the data has ' +
+    'arrived?',
+  idea: prose`Waiting for a version works only with the right version. A’s rank replies to the
+    commit with its old version and adopts the new one afterwards. This is our reading of the
+    source, and we have not tested it on a real Flux.`,
 };

@@ -1,4 +1,7 @@
-/** A compare-and-swap was refused: what the next try expects, and what it writes. */
+/**
+ * Repair challenge. After a failed compare-and-swap, the player chooses what the retry expects and
+ * writes.
+ */
 import { seconds } from '../../../sim-core/base/time.ts';
 import type { Part } from '../../../sim-core/kernel/part.ts';
 import { asks, programPart, waits, type Path } from '../../../sim-core/protocols/program/index.ts';
@@ -18,14 +21,17 @@ export const challenge = bySwitches(card, ({ does = '' }) =>
 );
 
 type Memory = {
-  /** What it takes to be there, and what it would write. */
+  /** The value that the client expects, and the value that it would write. */
   readonly expects: string;
   readonly writes: string;
 };
 
 type Next = Path<Memory, StoreResult>;
 
-/** After a refusal: what it makes of the content that came back, and where it goes on. */
+/**
+ * Behaviour after a rejection, by option: how the client uses the returned value, and its next
+ * state.
+ */
 const NEXT: Readonly<Record<string, Next>> = {
   same: { go: 'swapping' },
   update: { go: 'updating' },
@@ -76,7 +82,7 @@ export function trial(does: string): Trial {
       ...countingStory,
       {
         when: { kind: 'end', type: 'compare_and_swap', why: 'fail' },
-        text: 'Refused. The answer brings the 11 that is there.',
+        text: 'Rejected. The reply contains the current value, 11.',
       },
     ],
     build: () => ({
@@ -87,7 +93,7 @@ export function trial(does: string): Trial {
       ],
       network: calmConnections,
       script: [],
-      // A client that is always refused would ask for ever.
+      // A client that is always rejected would retry forever.
       ends: seconds(1),
     }),
     search: { endless: ['store/timeout'] },
@@ -98,18 +104,18 @@ const words: Words<string> = {
   known: [
     {
       like: (does) => does === 'same' || does === 'writes',
-      hint: 'The store compares with 10. What would have to be there for it to say yes?',
+      hint: 'The store compares with 10. What value would it need to hold to accept the request?',
     },
     {
       like: (does) => does === 'expects',
-      hint: 'You expect 11 and write 11. Who has added something?',
+      hint: 'You expect 11 and write 11. Where is your increment?',
     },
     {
       like: (does) => does === 'update',
-      hint: 'The 11 that is there is the other client’s. What becomes of it?',
+      hint: 'The stored 11 is the other client’s increment. What happens to it?',
     },
   ],
-  hint: 'The store has just said what is there now. What does the next try make of that?',
-  idea: prose`A compare-and-swap protects what you expect, and not what you worked out from it. If
-    you expect something new, work out anew what to write.`,
+  hint: 'The store has just returned the current value. How should the retry use it?',
+  idea: prose`A compare-and-swap checks the value that you expect, not the value that you computed
+    from it. If you expect a new value, recompute what to write.`,
 };

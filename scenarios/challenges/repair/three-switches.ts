@@ -1,4 +1,4 @@
-/** An entry as a lock, with everything at once: owners die, and answers are lost. */
+/** Repair challenge. An entry is used as a lock while owners crash and replies are lost. */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import type { Beat } from '../../../sim-core/run/lesson.ts';
 import { ofEach } from '../../store/two-clients.ts';
@@ -79,24 +79,24 @@ const story: readonly Beat[] = [
   ...ofEach((owner) => ({
     when: { kind: 'crash', node: owner, after: { ...hasIt, node: owner } },
     unless: { kind: 'fact', type: 'releases', node: owner },
-    text: `${owner} dies while it has the lock.`,
+    text: `${owner} crashes while it holds the lock.`,
   })),
   {
     when: { kind: 'lose', type: 'reply' },
-    text: 'An answer is lost. The client cannot know whether its call was carried out.',
+    text: 'A reply is lost. The client cannot know whether its call was executed.',
   },
   {
     when: { violated: 'refused-by-own-put' },
-    text: 'This client is refused because of its own lock. It does not know that it has one.',
+    text: 'This client is rejected because of its own lock. It does not know that it holds it.',
   },
   {
     when: { violated: 'removed-anothers-lock' },
-    text: 'This removes a lock, but it is the other client’s by now.',
+    text: 'This removes the lock, which now belongs to the other client.',
   },
-  { when: { violated: 'two-holders' }, text: 'Two clients have the lock now.' },
+  { when: { violated: 'two-holders' }, text: 'Two clients now hold the lock.' },
   {
     when: { violated: 'lock-never-free' },
-    text: 'From here on this client asks for the lock in vain.',
+    text: 'From here on, every attempt by this client to get the lock fails.',
   },
 ];
 
@@ -104,22 +104,23 @@ const words: Words<Switches> = {
   known: [
     {
       like: ({ expires }) => expires === 'never',
-      hint: 'An owner dies while it has the lock. Who removes it?',
+      hint: 'An owner crashes while it holds the lock. Who removes it?',
     },
     {
       like: ({ expires }) => expires === 'soon',
-      hint: 'An owner works for up to 120 ms. Whose lock is it after 50?',
+      hint: 'An owner works for up to 120 ms. Who holds the lock after 50 ms?',
     },
     {
       like: ({ onSilence }) => onSilence === 'put again',
-      hint: 'The first `put` was carried out, only its answer is lost. What does the second find?',
+      hint: 'The first `put` was executed, but its reply was lost. What does the retry find?',
     },
     {
       like: ({ release }) => release === 'remove',
-      hint: 'A client had no answer, and removes a second time. Whose lock is it by then?',
+      hint: 'A client got no reply and repeats its `remove`. Who holds the lock by then?',
     },
   ],
-  hint: 'What if an owner dies, and what if an answer is lost? Ask that of each switch.',
-  idea: prose`Each switch cures one thing: a dead owner, another’s lock, a lost answer. With two of
-    the three right, it looks almost mended. And it still trusts its owner to be done in 500 ms.`,
+  hint: 'For each switch, ask what happens if an owner crashes or a reply is lost.',
+  idea: prose`Each switch fixes one problem: a crashed owner, removing another client’s lock, or a
+    lost reply. With two of the three right, the lock looks almost fixed. Even with all three, it
+    assumes that the owner finishes within 500 ms.`,
 };

@@ -1,4 +1,6 @@
-/** Why the database cannot say what it is working on. */
+/**
+ * Lesson on uncommitted tables. The database cannot tell other clients which queries are running.
+ */
 import {
   ANOTHER_ASKS,
   A_RESULT_IS_THERE,
@@ -15,7 +17,7 @@ const fine = {
   'a-result-is-there': holds,
 };
 
-const dies: Beat = { when: { kind: 'crash' }, text: 'A dies in the middle of its work.' };
+const dies: Beat = { when: { kind: 'crash' }, text: 'A crashes in the middle of its work.' };
 
 export const lesson: Lesson = {
   id: 'queries/ask-the-database',
@@ -24,7 +26,7 @@ export const lesson: Lesson = {
     'isolation',
     'advisory lock',
     'uncommitted',
-    'A table that is not committed yet',
+    'An uncommitted table',
     'read committed',
   ],
   theme: 'notification',
@@ -33,19 +35,20 @@ export const lesson: Lesson = {
   source: { document: DECISION, where: 'Context' },
   text: [
     prose`“The backend needs to know whether a particular query is in the process of being
-      calculated, but this cannot be reliably determined directly from the database itself.” Why
-      not? The table is created inside a transaction. **Until that is committed, no one else can see
-      the table.** For minutes the answer is *no*, and then suddenly it is *yes*.`,
-    prose`A row with a unique key can say *I am working on Q*. A inserts it in the same transaction.
-      B cannot see the row either, but if B inserts the same row, its \`INSERT\` has to wait for A’s
-      transaction. And if A dies, the database removes A’s row by itself.`,
-    prose`A key in Redis, a small database beside the large one, can be seen at once, and costs the
-      large one nothing. But nothing removes the key when its owner dies. FlowKit chose Redis, and
-      had that problem later: see *A query whose process dies*.`,
+      calculated, but this cannot be reliably determined directly from the database itself.” The
+      reason is that the table is created inside a transaction. **No other client can see the table
+      until that transaction commits.** For minutes the table does not exist, and then suddenly it
+      does.`,
+    prose`A row with a unique key can mean *I am working on Q*. A inserts it in the same
+      transaction. B cannot see the row either, but if B inserts the same row, its \`INSERT\` blocks
+      until A’s transaction ends. If A crashes, the database removes A’s row automatically.`,
+    prose`A key in Redis, a small database next to the main one, is visible at once and puts no load
+      on the main database. But nothing removes the key when its owner crashes. FlowKit chose Redis
+      and later hit that problem: see *A query whose process crashes*.`,
   ],
-  footnote: prose`How PostgreSQL makes a second \`INSERT\` wait, and removes the row of a dead
-    connection, is taken from its manual. The row whose owner dies was checked with many seeds, and
-    not in every possible order of events.`,
+  footnote: prose`The way PostgreSQL blocks a second \`INSERT\` and removes the row of a broken
+    connection follows its manual. The variant in which the row’s owner crashes was sampled over
+    many seeds, not checked in every interleaving.`,
   advice: '“… hence a method of indicating what is currently running is required.”',
   challenge: 'What does the row cost that the key does not? Count connections, not messages.',
   goal: null,
@@ -61,17 +64,17 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'look-for-the-table',
-      title: 'look for the table',
-      ends: 'worked out twice',
+      title: 'check for the table',
+      ends: 'computed twice',
       expect: { ...fine, 'paid-twice': breaks },
       story: [
         {
           when: { kind: 'begin', type: 'SELECT', nth: 2 },
-          text: 'B finds no table, because A is still working on it, and has not committed.',
+          text: 'B finds no table, because A is still working and has not committed.',
         },
         {
           when: { violated: 'paid-twice' },
-          text: 'The query has been worked out twice.',
+          text: 'The query has been computed twice.',
         },
       ],
     },
@@ -83,25 +86,25 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'wants' },
-          text: 'B inserts the same row. It has to wait until A’s transaction is over.',
+          text: 'B inserts the same row and blocks until A’s transaction ends.',
         },
         {
           when: { kind: 'end', node: 'B', type: 'get', why: 'ok' },
-          text: 'A has committed. B is told that the row exists. So the table exists, too.',
+          text: 'A has committed. B learns that the row exists, so the table exists too.',
         },
       ],
     },
     {
       id: 'row-owner-dies',
-      title: 'a row, and A dies',
+      title: 'a row, and A crashes',
       ends: 'B takes over',
       expect: fine,
       story: [
         dies,
         {
           when: { kind: 'end', node: 'B', type: 'get', why: 'ok' },
-          text: prose`A’s row was removed when A’s connection broke. So B’s row was accepted, and B
-            did the work.`,
+          text: prose`A’s row was removed when its connection broke. B’s insert then succeeded, and
+            B did the work.`,
         },
       ],
     },
@@ -113,23 +116,23 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'wants' },
-          text: 'B sees the key at once, and looks for the table every second.',
+          text: 'B sees the key at once and polls for the table every second.',
         },
       ],
     },
     {
       id: 'redis-owner-dies',
-      title: 'a key, and A dies',
-      ends: 'B waits for ever',
+      title: 'a key, and A crashes',
+      ends: 'B waits forever',
       expect: { 'paid-twice': holds, 'waits-for-ever': breaks, 'another-asks': holds },
       story: [
         {
           when: { violated: 'waits-for-ever' },
-          text: 'B sees the key, and waits for the table.',
+          text: 'B sees the key and waits for the table.',
         },
         {
           when: { kind: 'crash' },
-          text: 'A dies in the middle of its work. Its key stays, and B will wait for ever.',
+          text: 'A crashes in the middle of its work. Its key remains, and B will wait forever.',
         },
       ],
     },

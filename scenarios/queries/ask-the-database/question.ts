@@ -1,27 +1,27 @@
-/** Can B see in the database that A is at work? */
+/** Question: can B tell from the database that A is running the query? */
 import { prose, type Question } from '../../vocabulary.ts';
 
 const WHY: Readonly<Record<string, string>> = {
-  'look-for-the-table': prose`A has not committed yet, and until then only A can see its table. So B
-    has the query worked out, too.`,
-  row: prose`A has inserted a row, and B wants to insert the same one. The database makes B wait
-    until A’s transaction is over.`,
-  'row-owner-dies': prose`A has inserted a row, and B has to wait before it can insert the same one.
-    When A dies, its row is removed, and B takes over.`,
-  redis: 'A has written a key into Redis, and B sees that at once. So it waits for the table.',
-  'redis-owner-dies': prose`A has written a key into Redis, and B sees that at once. But A dies, its
-    key stays, and B waits for ever.`,
+  'look-for-the-table': prose`A’s table is invisible to others until A commits. So B runs the query
+    too.`,
+  row: prose`A has inserted a row, and B tries to insert the same one. The database blocks B until
+    A’s transaction ends.`,
+  'row-owner-dies': prose`A has inserted a row, so B’s insert of the same row blocks. When A
+    crashes, its row is removed and B takes over.`,
+  redis: 'A has written a key to Redis. B sees it at once and waits for the table.',
+  'redis-owner-dies': prose`A has written a key to Redis, and B sees it at once. But A crashes, the
+    key remains, and B waits forever.`,
 };
 
 export const question: Question = {
   stop: { kind: 'begin', node: 'B', type: 'get' },
 
   ask: () => ({
-    text: prose`A is working on a query, and will write the result into a new table. B wants the
-      same result, and looks for it: what does B find?`,
+    text: prose`A is running a query and will write the result to a new table. B wants the same
+      result and looks for it. What does B find?`,
     choices: [
       { text: 'A’s table, half full', because: 'A is writing it right now.' },
-      { text: 'A sign that A is working on it', because: 'Otherwise both would do the same.' },
+      { text: 'A sign that A is working on it', because: 'Otherwise both would do the same work.' },
       { text: 'Nothing', because: 'A has not finished.' },
     ],
   }),

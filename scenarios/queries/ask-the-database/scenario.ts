@@ -1,4 +1,4 @@
-/** Where is it written that a table is being made? The variants try the database and Redis. */
+/** Scenario whose variants record a running query in the database, in Redis or nowhere. */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
@@ -44,11 +44,14 @@ export const scenario: Scenario = {
       : variant === 'row'
         ? { ...build(variant), endless: [], prompt: ['call A', 'call B', 'FlowDB>A', 'FlowDB>B'] }
         : unsafe(variant),
-  whyNoSmallest: prose`It rests on a script: A dies while its query runs. Had the query just ended,
-    B would pay for it again.`,
+  whyNoSmallest: prose`This claim depends on the fault script: A crashes while its query runs. If
+    the query had just finished, B would compute it again.`,
 };
 
-/** Each looks again twice. An owner may die at any moment: with a row, after it has paid. */
+/**
+ * Minimal model in which each user polls twice. The owner may crash at any time, so with a row it
+ * may crash after computing the result.
+ */
 function unsafe(variant: string): Smallest {
   const budgets = { timeouts: { 'analyst/poll': 2, 'colleague/poll': 2 } };
   const but =

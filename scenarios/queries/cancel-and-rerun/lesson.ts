@@ -1,4 +1,4 @@
-/** The owner of a cancelled run speaks for the next one. */
+/** Lesson on stale owners. The owner of a cancelled run reports the outcome of the next run. */
 import {
   A_RESULT_IS_THERE,
   FAILED_THOUGH_THERE,
@@ -7,11 +7,11 @@ import {
 import { holds, prose, sometimes, type Lesson } from '../../vocabulary.ts';
 import { FLOWKIT } from '../documents.ts';
 
-const SPARED = 'A had finished when B wanted to cancel its run.';
+const SPARED = 'A had already finished when B tried to cancel its run.';
 
 export const lesson: Lesson = {
   id: 'queries/cancel-and-rerun',
-  title: 'Cancelled, and run again',
+  title: 'Cancel and rerun',
   alsoCalled: [
     'stale owner',
     'zombie worker',
@@ -20,35 +20,35 @@ export const lesson: Lesson = {
     'A cancelled run reports back',
   ],
   theme: 'conflicts',
-  question: prose`A’s run was cancelled, and B runs the query again. Now A says that it failed. What does
-      the list say?`,
+  question: prose`A’s run was cancelled, and B reruns the query. Now A reports a failure. What state
+    is recorded?`,
   source: { document: FLOWKIT, where: 'query_state.py, finish and error' },
   text: [
-    prose`FlowKit keeps a list in Redis of the state of each query. To cancel a query only changes
-      that state. The database does not know, so A’s SQL goes on running. Then B runs the same query
-      again, and the list says *executing*, as it did before.`,
-    prose`**The list does not say which process is executing the query.** When A is done, or has
-      lost its connection, it says so, and the list accepts that: from *executing*, a query may
-      finish or fail. If A has failed, the state is now *errored*. B makes the table, and wants to
-      say that it has finished. That is refused, because a query that has failed cannot finish.`,
-    prose`What helps is a number for each run. \`execute\` returns a new number, and \`finish\` and
-      \`error\` have to send it along. A’s number is old, so A is refused. The table needs care as
-      well: the second \`CREATE TABLE\` waits for the first one, and then fails because the table
+    prose`FlowKit keeps the state of each query in a registry in Redis. Cancelling a query only
+      changes that state. The database is not notified, so A’s SQL keeps running. Then B reruns the
+      same query, and the state is *executing* again.`,
+    prose`**The registry does not record which process is executing the query.** When A finishes or
+      loses its connection, it reports that. The registry accepts the report, because an *executing*
+      query may finish or fail. If A failed, the state is now *errored*. B creates the table and
+      reports that it has finished. That report is rejected, because a failed query cannot finish.`,
+    prose`The fix is to number the runs. \`execute\` returns a new number, and \`finish\` and
+      \`error\` must include it. A’s number is stale, so its report is rejected. The table needs
+      care too: the second \`CREATE TABLE\` waits for the first and then fails because the table
       exists.`,
   ],
-  footnote: prose`Over HTTP, users cannot cancel a query. An administrator can, with the library,
-    and B does that here. How PostgreSQL treats the second table is taken from its manual. That the
-    numbers help was checked with many seeds, and, as long as no connection breaks, in all states.`,
-  advice: 'Only the process that runs a query now may say how it has ended.',
+  footnote: prose`Users cannot cancel a query over HTTP. An administrator can with the library, as B
+    does here. The way PostgreSQL treats the second table follows its manual. The numbered variant
+    was sampled over many seeds, and model-checked for runs in which no connection breaks.`,
+  advice: 'Only the current owner of a query may report its outcome.',
   isOurAdvice: true,
-  challenge: 'With *as built*, find a run in which A ends B’s run, and no harm is done.',
+  challenge: 'With *as built*, find a run in which A ends B’s run without doing harm.',
   goal: {
     variant: 'as-built',
     by: 'seed',
     shows: [{ violated: 'old-owner-ends-the-new-run' }],
     keeps: ['failed-though-there'],
-    why: prose`A had finished without an error, so *completed* was even true, only a little early.
-      The mistake does harm only if A fails.`,
+    why: prose`A finished without an error, so *completed* was true, only slightly early. The bug
+      does harm only if A fails.`,
   },
   seed: 1,
   parameters: [],
@@ -61,7 +61,7 @@ export const lesson: Lesson = {
     {
       id: 'as-built',
       title: 'as built',
-      ends: 'there, but listed as failed',
+      ends: 'done, but marked as failed',
       expect: {
         'old-owner-ends-the-new-run': sometimes(35),
         'failed-though-there': sometimes(35),
@@ -70,23 +70,23 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'cancel' },
-          text: 'B cancels the run. The database is not told, and goes on working.',
+          text: 'B cancels the run. The database is not notified and keeps working.',
         },
         {
           when: { violated: 'old-owner-ends-the-new-run' },
-          text: 'A says how its run has ended. The list takes that for B’s run.',
+          text: 'A reports the outcome of its run. The registry applies it to B’s run.',
         },
         {
           when: { violated: 'failed-though-there' },
-          text: 'The table is there, but the list says *errored*, and `finish` is refused.',
+          text: 'The table exists, but the state is *errored*, and `finish` is rejected.',
         },
       ],
       otherwise: SPARED,
     },
     {
       id: 'numbered',
-      title: 'a number for each run',
-      ends: 'A is refused',
+      title: 'numbered runs',
+      ends: 'A is rejected',
       expect: {
         'old-owner-ends-the-new-run': holds,
         'failed-though-there': holds,
@@ -95,7 +95,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'rerun' },
-          text: 'B runs the query again. This run gets the next number.',
+          text: 'B reruns the query. This run gets the next number.',
         },
         {
           when: {
@@ -104,7 +104,7 @@ export const lesson: Lesson = {
             data: { key: 'Q-state', value: 'completed' },
             after: { kind: 'begin', type: 'rerun' },
           },
-          text: 'The run with the latest number has finished. Only that one may say so.',
+          text: 'The run with the latest number has finished. Only that run may report an outcome.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** A’s run is cancelled, B’s run is on: whose word counts? */
+/** Question: after A's run is cancelled and B's run starts, whose report sets the state? */
 import { saidIn, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { longApart } from '../long-apart.ts';
@@ -12,10 +12,10 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'FlowDB' },
 
   ask: () => ({
-    text: prose`A is working on Q, but B will cancel that, and run Q again itself. What does the
-      list say about Q at the end?`,
+    text: prose`A is running Q, but B will cancel it and rerun Q itself. What is the recorded state
+      of Q at the end?`,
     choices: [
-      { text: '*completed*', because: 'B will have done it.' },
+      { text: '*completed*', because: 'B will have finished it.' },
       { text: '*errored*', because: 'One of the two may fail.' },
       { text: '*cancelled*', because: 'B has cancelled it.' },
     ],
@@ -29,20 +29,20 @@ export const question: Question = {
     return {
       right: STATES.indexOf(state),
       happened: isWrong
-        ? 'The list says *errored*, though the result is there.'
-        : `The list says *${state}*.`,
+        ? 'The state is *errored*, although the result exists.'
+        : `The state is *${state}*.`,
       because: isWrong ? whyErrored(run) : whyCompleted(run),
       decides: last,
-      label: isWrong ? 'The list says errored from now on' : `The list says ${state}`,
+      label: isWrong ? 'The state is errored from now on' : `The state is ${state}`,
       shows: isWrong && (result?.index ?? 0) > (last?.index ?? 0) ? result : last,
     };
   },
 
   often: {
-    ask: 'In how many of 100 runs does the list say *errored* at the end?',
+    ask: 'In how many of 100 runs is the final state *errored*?',
     counts: [1],
-    yes: 'said errored',
-    no: 'said completed',
+    yes: 'ended as errored',
+    no: 'ended as completed',
   },
 };
 
@@ -50,26 +50,27 @@ function whyErrored(run: Played): string {
   const error = run.first({ ...SAYS, data: { script: 'error' } });
   const begins = run.last({ ...STATE, data: { ...STATE.data, value: 'executing' } });
   return error?.peer === 'A'
-    ? prose`A lost its connection to the database, and said that Q had failed,
-      ${longApart(begins, error)} after B had begun. The list does not know whose run is on, so it
-      took A’s word for B’s.`
-    : prose`Nothing had stopped A, and it made the table. So B could not make it again, and said
-      that Q had failed, before A could say that it was done.`;
+    ? prose`A lost its database connection and reported that Q had failed,
+      ${longApart(begins, error)} after B started. The registry does not know whose run is current,
+      so it applied A’s report to B’s run.`
+    : prose`Nothing stopped A, so it created the table. B therefore could not create it, and
+      reported a failure before A could report success.`;
 }
 
 function whyCompleted(run: Played): string {
   const cancel = run.first({ kind: 'begin', type: 'cancel' });
   const done = run.first(EXECUTED);
   if (cancel && done && done.index < cancel.index) {
-    return `A was done ${longApart(done, cancel)} before B wanted to cancel its run.`;
+    return `A finished ${longApart(done, cancel)} before B tried to cancel its run.`;
   }
   if (run.variant === 'numbered') {
-    return 'Each run has a number. That of A’s run was old, so the list refused what A said.';
+    return 'Each run has a number. A’s number was stale, so the registry rejected A’s report.';
   }
   const finish = run.first({ ...SAYS, peer: 'A', data: { script: 'finish' } });
   const error = run.first({ ...SAYS, peer: 'B', data: { script: 'error' } });
   return error
-    ? prose`Nothing had stopped A, and it made the table. A said so ${longApart(finish, error)}
-      before B could say that it had failed, and the list took A’s word for B’s.`
-    : 'Nothing had stopped A, and its table was there when B looked. So B had nothing left to do.';
+    ? prose`Nothing stopped A, so it created the table. A reported success
+      ${longApart(finish, error)} before B could report its failure, and the registry applied A’s
+      report to B’s run.`
+    : 'Nothing stopped A, and its table existed when B checked. So B had nothing left to do.';
 }

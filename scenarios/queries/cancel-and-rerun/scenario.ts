@@ -1,4 +1,7 @@
-/** A run is cancelled and begun again elsewhere, while its first owner works on. */
+/**
+ * Scenario in which a query is cancelled and rerun in another process while its first owner keeps
+ * working.
+ */
 import { ratio } from '../../../sim-core/base/integers.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
@@ -21,7 +24,9 @@ export const scenario: Scenario = {
   question,
   build,
   smallest,
-  whyNoSmallest: 'It rests on time: without it, a query could be cancelled before it is stored.',
+  whyNoSmallest:
+    'This claim depends on elapsed time: without it, a query could be cancelled before it is ' +
+    'stored.',
 };
 
 function build(variant: string): Built {
@@ -41,7 +46,7 @@ function build(variant: string): Built {
     ),
     network: ROOM,
     script: [
-      // While B makes the table, A may lose its connection to the database.
+      // While B creates the table, A may lose its database connection.
       when(
         { kind: 'begin', node: 'B', type: 'rerun' },
         { type: 'reset', between: ['A', DATABASE] },
@@ -57,7 +62,10 @@ function build(variant: string): Built {
   };
 }
 
-/** No connection breaks: without time, a query could be cancelled before it is stored. */
+/**
+ * Minimal model without broken connections. Without elapsed time, a query could be cancelled before
+ * it is stored.
+ */
 function smallest(variant: string): Smallest {
   const timeouts = { ...LOOKS_ONCE, 'colleague/poll': 1 };
   return inStates(build(variant), {

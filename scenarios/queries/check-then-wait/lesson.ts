@@ -1,4 +1,4 @@
-/** Two questions about one state, and the state that changes in between. */
+/** Lesson on non-atomic reads. A query's state changes between two checks. */
 import {
   A_RESULT_IS_THERE,
   IS_ACCEPTED,
@@ -13,23 +13,23 @@ export const lesson: Lesson = {
   title: 'Is it running? Is it queued?',
   alsoCalled: ['check-then-act', 'TOCTOU', 'non-atomic read', 'Neither running nor waiting'],
   theme: 'exactly-once',
-  question: prose`Is the query running? No. Is it queued? No. Does that mean that no process works
-    on it?`,
+  question: prose`The query is not running, and it is not queued. Does that mean that no process is
+    working on it?`,
   source: { document: FLOWKIT, where: 'query_state.py, wait_until_complete' },
   text: [
-    prose`A job that needs a query’s result asks the list of queries whether it should wait for it.
-      *Is it executing?* No, because it is queued. *Is it queued?* No, because now it is executing.
-      **Each answer is true, but together they say that no process works on it.** So the query is
-      worked out again.`,
-    prose`There are only a few milliseconds between the two questions, and the query has to begin
-      just then. A test will hardly find this, and there is never an error: the user gets the right
-      result, only later. All that shows is that the database has worked more than it had to.`,
-    prose`One question is enough: *what is its state?* Then decide by that one answer. The same
-      mistake is possible wherever code asks *is it this?* and then *is it that?*`,
+    prose`A job that needs a query’s result checks the query registry to decide whether to wait. *Is
+      it executing?* No, because it is queued. *Is it queued?* No, because by now it is executing.
+      **Each reply is true, but together they suggest that no process is working on the query.** So
+      the query is computed again.`,
+    prose`The two checks are only a few milliseconds apart, and the query must start between them. A
+      test is unlikely to hit this, and there is never an error: the user gets the correct result,
+      only later. The only symptom is extra work in the database.`,
+    prose`One check is enough: read the state once and decide from that value. The same bug is
+      possible wherever code tests a changing value twice.`,
   ],
-  advice: 'Read the state once, and decide by what you have read.',
+  advice: 'Read the state once, and decide from that value.',
   isOurAdvice: true,
-  challenge: 'How would you find this mistake in a running system?',
+  challenge: 'How would you find this bug in a running system?',
   goal: null,
   seed: 6,
   parameters: [],
@@ -41,8 +41,8 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'separate-reads',
-      title: 'a read for each question',
-      ends: 'worked out twice',
+      title: 'one read per check',
+      ends: 'computed twice',
       expect: {
         'returned-without-result': sometimes(27),
         'paid-twice': sometimes(27),
@@ -52,19 +52,18 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'SELECT' },
-          text: prose`This job was told that D is neither executing nor queued. So it has D worked
-            out, too.`,
+          text: prose`This job saw that D is neither executing nor queued, so it computes D too.`,
         },
         {
           when: { violated: 'paid-twice' },
-          text: 'D has been worked out a second time.',
+          text: 'D has been computed a second time.',
         },
       ],
-      otherwise: 'D did not begin just between two questions.',
+      otherwise: 'D did not start between two checks.',
     },
     {
       id: 'one-read',
-      title: 'one read',
+      title: 'a single read',
       ends: 'they wait',
       expect: {
         'returned-without-result': holds,

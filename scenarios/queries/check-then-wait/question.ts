@@ -1,4 +1,4 @@
-/** Can a query be neither running nor queued? */
+/** Question: can a query appear to be neither running nor queued? */
 import type { Pattern } from '../../../sim-core/kernel/pattern.ts';
 import { earlierOf } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
@@ -11,20 +11,20 @@ const BEGINS: Pattern = {
 };
 
 export const question: Question = {
-  // With one question there are no two answers.
+  // The question does not apply to the variant with a single read.
   variants: ['separate-reads'],
   stop: (run) => earlierOf(run.first({ kind: 'begin', type: 'get' }), run.first(BEGINS)),
 
   ask: () => ({
-    text: prose`D is queued and about to run, and four users ask *is it running?*, then *is it
-      queued?* Will one of them hear *no* both times?`,
+    text: prose`D is queued and about to run. Four users ask *is it running?* and then *is it
+      queued?* Will any of them get *no* both times?`,
     choices: [
       { text: 'No', because: 'It is always one of the two.' },
       {
-        text: 'Yes, because D begins in between',
-        because: 'Each answer is true when it is given.',
+        text: 'Yes, because D starts in between',
+        because: 'Each reply is true when it is sent.',
       },
-      { text: 'Yes, because an answer comes late', because: 'Messages may overtake each other.' },
+      { text: 'Yes, because a reply is delayed', because: 'Messages may be reordered.' },
     ],
   }),
 
@@ -35,22 +35,22 @@ export const question: Question = {
     const asks = run.first({ kind: 'begin', part: user, type: 'get' });
     return {
       right: misled ? 1 : 0,
-      happened: misled ? `${user} was told *no* twice.` : 'Each of them was told *yes* once.',
+      happened: misled ? `${user} got *no* twice.` : 'Each user got *yes* once.',
       because: misled
-        ? prose`${user} began to ask ${longApart(asks, begins)} before D ran: D was still queued at
-          the first question, and running at the second. So ${user} has D worked out again.`
-        : prose`None of the four was between its two questions when D began. That is a matter of
+        ? prose`${user} started checking ${longApart(asks, begins)} before D ran. D was still queued
+          at the first check and running at the second, so ${user} computes D again.`
+        : prose`None of the four was between its two checks when D started. The window is only a few
           milliseconds.`,
       decides: begins,
-      label: misled ? `D begins between ${user}’s questions` : 'D begins',
+      label: misled ? `D starts between ${user}’s checks` : 'D starts',
       shows: misled ? run.first({ kind: 'begin', node: 'FlowDB', type: 'SELECT' }) : null,
     };
   },
 
   often: {
-    ask: 'In how many of 100 runs is a user told *no* twice?',
+    ask: 'In how many of 100 runs does a user get *no* twice?',
     counts: [1],
-    yes: 'told a user no twice',
-    no: 'told each user yes once',
+    yes: 'gave a user no twice',
+    no: 'gave each user yes once',
   },
 };

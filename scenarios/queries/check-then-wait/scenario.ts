@@ -1,4 +1,7 @@
-/** Some who need a result, just when its query begins; the variants differ in how they look. */
+/**
+ * Scenario in which several users need a result just as its query starts. The variants differ in
+ * how they read the state.
+ */
 import { seconds } from '../../../sim-core/base/time.ts';
 import {
   aResultIsThere,
@@ -31,7 +34,10 @@ export const scenario: Scenario = {
   },
 };
 
-/** Each asks when D is about to begin: the pool’s only thread is busy for a second before. */
+/**
+ * Each user asks when D is about to start. The pool's only thread is busy for one second before
+ * that.
+ */
 function build(variant: string, askers: readonly string[]): Built {
   const reads = lookUp(READS, variant);
   const queries = { P: query(forSeconds(1)), D: query(forSeconds(2, 3)) };

@@ -1,4 +1,6 @@
-/** A circle of waits through two systems, of which each sees one half. */
+/**
+ * Lesson on distributed deadlock. The wait cycle spans two systems, and each sees only half of it.
+ */
 import {
   A_RESULT_IS_THERE,
   DEADLOCK,
@@ -21,26 +23,26 @@ export const lesson: Lesson = {
   question: 'B is reading A’s table, and a cleaner wants to drop it. Who waits for whom?',
   source: { document: FLOWKIT, where: 'issue 5463' },
   text: [
-    prose`Query B reads the table of query A in a transaction. The cleaner makes room: it marks A as
-      *resetting* in Redis, and then drops A’s table. PostgreSQL makes it wait, because B is
-      reading. So far all is well.`,
-    prose`When B has finished, it writes a record of what it ran. For that it builds its SQL text
-      again, and asks Redis about A. A is *resetting*, so B waits until that is over. **The cleaner
-      waits for B in PostgreSQL, and B waits for the cleaner in Redis.** Each system sees only one
-      of the two waits, and finds nothing wrong.`,
-    prose`PostgreSQL ends a deadlock when it sees one, but it cannot see this one. The solution is
-      simple: B keeps the text that it ran, and does not have to ask.`,
+    prose`Query B reads the table of query A in a transaction. To free space, the cleaner marks A as
+      *resetting* in Redis and then drops A’s table. PostgreSQL blocks the drop, because B is
+      reading. So far, nothing is wrong.`,
+    prose`When B finishes, it writes a record of what it ran. To do so, it rebuilds its SQL text,
+      which means asking Redis about A. A is *resetting*, so B waits for the reset to end. **The
+      cleaner waits for B in PostgreSQL, and B waits for the cleaner in Redis.** Each system sees
+      only one of the two waits and detects no problem.`,
+    prose`PostgreSQL breaks the deadlocks that it detects, but it cannot detect this one. The fix is
+      simple: B keeps the SQL text that it ran, so it does not need to ask again.`,
   ],
-  footnote: prose`This was reported for FlowKit, and fixed in this way. The last step, B’s second
-    question, is taken from the code, and is not in the report.`,
+  footnote: prose`This bug was reported for FlowKit and fixed in this way. The last step, B’s second
+    check, comes from the code and is not in the report.`,
   advice: 'Do not wait for another system while you hold a lock.',
   isOurAdvice: true,
-  challenge: 'With *builds its text again*, find a run in which nothing gets stuck.',
+  challenge: 'With *rebuilds its SQL*, find a run without a deadlock.',
   goal: {
     variant: 'built-again',
     by: 'seed',
     keeps: ['deadlock'],
-    why: 'The cleaner came when B was not reading. When there is little to do, that is always so.',
+    why: 'The cleaner arrived while B was not reading. Under light load, that is always the case.',
   },
   seed: 3,
   parameters: [],
@@ -52,31 +54,31 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'built-again',
-      title: 'builds its text again',
-      ends: 'both wait for ever',
+      title: 'rebuilds its SQL',
+      ends: 'both wait forever',
       expect: { deadlock: sometimes(44), 'is-accepted': holds, 'a-result-is-there': holds },
       story: [
         {
           when: { kind: 'fact', type: 'wants', data: { in: 'PostgreSQL' } },
-          text: prose`The cleaner has marked A. It has to wait until B has read the table, and then
-            drops it.`,
+          text: prose`The cleaner has marked A. It must wait for B to finish reading before it can
+            drop the table.`,
         },
         {
           when: { violated: 'deadlock' },
-          text: 'B asks about A again. The cleaner is still *resetting* A, so B waits.',
+          text: 'B checks A again. The cleaner is still *resetting* A, so B waits.',
         },
       ],
-      otherwise: 'The cleaner came before B began to read, or after it had finished.',
+      otherwise: 'The cleaner arrived before B started reading, or after B had finished.',
     },
     {
       id: 'kept',
-      title: 'keeps the text it ran',
+      title: 'keeps the SQL it ran',
       ends: 'one after the other',
       expect: { deadlock: holds, 'is-accepted': holds, 'a-result-is-there': holds },
       story: [
         {
           when: { kind: 'end', type: 'clear', why: 'ok' },
-          text: 'B has finished without asking again, and the cleaner has dropped the table.',
+          text: 'B has finished without checking again, and the cleaner has dropped the table.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** B reads a table that a cleaner wants to drop. */
+/** Question: what happens when B reads a table that a cleaner wants to drop? */
 import { timeFrom } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { longApart } from '../long-apart.ts';
@@ -7,7 +7,7 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'FlowDB', data: { key: 'B' } },
 
   ask: () => ({
-    text: prose`Query B is going to read the table of query A, and a cleaner will come to drop that
+    text: prose`Query B is about to read the table of query A, and a cleaner will try to drop that
       table. How does it end?`,
     choices: [
       {
@@ -15,8 +15,8 @@ export const question: Question = {
         because: 'The database makes the cleaner wait.',
       },
       { text: 'The table is dropped, and B fails', because: 'The cleaner may be faster.' },
-      { text: 'Both wait for ever', because: 'Each may need something of the other.' },
-      { text: 'The database ends one of them', because: 'It sees who waits for whom.' },
+      { text: 'Both wait forever', because: 'Each may need something from the other.' },
+      { text: 'The database aborts one of them', because: 'It sees who waits for whom.' },
     ],
   }),
 
@@ -30,11 +30,11 @@ export const question: Question = {
     if (!dropped) {
       return {
         right: 2,
-        happened: 'Both wait for ever.',
-        because: prose`The cleaner came ${by} before B had read the table, and marked A in Redis.
-          Now it waits in the database for B, and B waits in Redis for the cleaner.`,
+        happened: 'Both wait forever.',
+        because: prose`The cleaner arrived ${by} before B finished reading, and marked A in Redis.
+          Now it waits for B in the database, and B waits for it in Redis.`,
         decides: stuck,
-        label: 'B asks about A again, and has to wait',
+        label: 'B checks A again and has to wait',
         shows: stuck,
         measure,
       };
@@ -44,21 +44,21 @@ export const question: Question = {
       happened: 'B finished, and then the table was dropped.',
       because:
         (measure ?? 0) < 0
-          ? prose`The cleaner had to wait until B had read the table. And B kept its SQL text, so it
-            had nothing to ask the cleaner for.`
-          : `B had read the table ${by} before the cleaner came.`,
+          ? prose`The cleaner had to wait until B finished reading. B kept its SQL text, so it never
+            had to wait for the cleaner.`
+          : `B finished reading ${by} before the cleaner arrived.`,
       decides: comes,
-      label: 'The cleaner comes',
+      label: 'The cleaner arrives',
       shows: dropped,
       measure,
     };
   },
 
   often: {
-    ask: 'In how many of 100 runs do both wait for ever?',
+    ask: 'In how many of 100 runs do both wait forever?',
     counts: [2],
-    yes: 'got stuck',
-    no: 'ended well',
-    by: { title: 'When the cleaner came, from when B had read the table', unit: 'ms' },
+    yes: 'deadlocked',
+    no: 'finished',
+    by: { title: 'Arrival of the cleaner, relative to the end of B’s read', unit: 'ms' },
   },
 };

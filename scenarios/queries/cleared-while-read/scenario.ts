@@ -1,4 +1,7 @@
-/** A result is cleared while a query reads it, and that query has to ask about it once more. */
+/**
+ * Scenario in which a cached result is cleared while a query reads it, and that query then checks
+ * the result's state again.
+ */
 import { seconds } from '../../../sim-core/base/time.ts';
 import {
   aResultIsThere,

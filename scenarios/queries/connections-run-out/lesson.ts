@@ -1,4 +1,7 @@
-/** Each job has a connection, and needs another one to finish. */
+/**
+ * Lesson on connection pool exhaustion. Each job holds a connection and needs a second one to
+ * finish.
+ */
 import {
   A_RESULT_IS_THERE,
   DEADLOCK,
@@ -12,31 +15,31 @@ export const lesson: Lesson = {
   title: 'Three jobs, three connections',
   alsoCalled: ['connection pool exhaustion', 'hold and wait', 'One connection short', 'deadlock'],
   theme: 'waiting',
-  question: 'Three jobs, three connections. To finish, each needs a second one. How many finish?',
+  question:
+    'Three jobs share three connections. Each needs a second one to finish. How many finish?',
   source: { document: FLOWKIT, where: 'pull request 5520' },
   text: [
-    prose`A job makes its table over one connection to the database, and keeps that connection until
-      the commit. It writes a record of its work over a second one. **If every connection is in use
-      by a job, none is left for the records.** There is no time-out, so the jobs wait for ever, and
-      the database is idle.`,
-    prose`FlowKit has five threads and six connections. So one connection is left over, and the jobs
-      take turns with it. But others use the same connections. If a colleague has a transaction
-      open, and waits for one of the jobs’ results, that last connection is taken, and the jobs are
-      stuck again.`,
-    prose`No second connection is needed: a job can write its record over the connection that it
-      has. Then the number of connections does not matter.`,
+    prose`A job creates its table over one database connection and holds that connection until it
+      commits. It writes a record of its work over a second connection. **If the jobs hold every
+      connection, none is left for the records.** There is no timeout, so the jobs wait forever
+      while the database is idle.`,
+    prose`FlowKit has five threads and six connections, so the jobs take turns using the spare one.
+      But other users share the pool. If a colleague opens a transaction and waits for the result of
+      one of the jobs, the spare connection is taken and the jobs deadlock again.`,
+    prose`A job does not need a second connection. It can write its record over the one that it
+      holds. Then the number of connections does not matter.`,
   ],
-  footnote: prose`It was reported that clearing and storing could get stuck, and the pull request
-    fixed that. How the connections run out is our conclusion from the code.`,
-  advice: 'Take all that you need at once, or wait for nothing while you hold something.',
+  footnote: prose`The report says that clearing and storing could hang, and the pull request fixed
+    that. We inferred from the code how the pool is exhausted.`,
+  advice: 'Acquire everything that you need at once, or never wait while you hold a resource.',
   isOurAdvice: true,
-  challenge: 'With *one more*, find a run in which the colleague is not in the way.',
+  challenge: 'With *one spare*, find a run in which the colleague causes no deadlock.',
   goal: {
     variant: 'one-more',
     by: 'seed',
     keeps: ['deadlock', 'a-result-is-there'],
-    why: prose`The colleague came when a job had already finished. A spare connection helps only as
-      long as it is free.`,
+    why: prose`The colleague arrived after a job had finished. A spare connection helps only while
+      it is free.`,
   },
   seed: 1,
   parameters: [],
@@ -48,30 +51,30 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'as-many-as-jobs',
-      title: 'as many as jobs',
+      title: 'one per job',
       ends: 'none finishes',
       expect: { deadlock: breaks, 'is-accepted': holds, 'a-result-is-there': holds },
       story: [
         {
           when: { kind: 'fact', type: 'wants' },
-          text: prose`The first job has its table, and needs a connection for its record. All
+          text: prose`The first job has created its table and needs a connection for its record. All
             connections are in use.`,
         },
         {
           when: { violated: 'deadlock' },
-          text: 'Now the last job needs a second connection, too. None of them will give one back.',
+          text: 'Now the last job needs a second connection too. No job will release its first.',
         },
       ],
     },
     {
       id: 'one-more',
-      title: 'one more',
-      ends: 'until someone else takes it',
+      title: 'one spare',
+      ends: 'works until the spare is taken',
       expect: { deadlock: sometimes(52), 'is-accepted': holds, 'a-result-is-there': holds },
       story: [
         {
           when: { kind: 'begin', type: 'report' },
-          text: prose`A colleague opens a transaction, and waits for Q1. That takes the spare
+          text: prose`A colleague opens a transaction and waits for Q1. That takes the spare
             connection.`,
         },
         {
@@ -79,17 +82,17 @@ export const lesson: Lesson = {
           text: 'The jobs wait for a connection, and the colleague waits for a job.',
         },
       ],
-      otherwise: 'The colleague came when a job had already finished.',
+      otherwise: 'The colleague arrived after a job had finished.',
     },
     {
       id: 'its-own',
-      title: 'over the job’s own',
+      title: 'reuse the connection',
       ends: 'all finish',
       expect: { deadlock: holds, 'is-accepted': holds, 'a-result-is-there': holds },
       story: [
         {
           when: { kind: 'fact', type: 'executed', nth: 3 },
-          text: 'All three are done. Each has written its record over the connection that it had.',
+          text: 'All three are done. Each wrote its record over the connection that it already held.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** Jobs that share a few connections, and need a second one to finish. */
+/** Question: how many jobs finish if they share a few connections and each needs a second one? */
 import type { Played } from '../../../sim-core/run/played.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
@@ -6,17 +6,17 @@ const JOBS = 3;
 const CONNECTION = { resource: 'a connection of A' };
 
 export const question: Question = {
-  // By now each job has its first connection.
+  // At this point each job holds its first connection.
   stop: { kind: 'begin', node: 'FlowDB', nth: JOBS },
 
   ask(run) {
     const connections = run.variant === 'one-more' ? 'four' : 'three';
     return {
-      text: prose`Three jobs share ${connections} connections to the database. Each makes a table,
-        and then writes a record of it: how many of them finish?`,
+      text: prose`Three jobs share ${connections} database connections. Each creates a table and
+        then writes a record of it. How many of them finish?`,
       choices: [
         { text: 'All three', because: 'There are enough connections.' },
-        { text: 'One or two', because: 'The last ones find none free.' },
+        { text: 'One or two', because: 'The last jobs find no free connection.' },
         { text: 'None', because: 'A record may need a second connection.' },
       ],
     };
@@ -30,9 +30,9 @@ export const question: Question = {
       right: 0,
       happened: 'All three finished.',
       because: isOwn
-        ? 'Each wrote its record over the connection that it had. So it did not need a second one.'
-        : prose`One connection was left over, and the jobs took turns with it. The colleague, who
-          needs one too, came after a job had finished.`,
+        ? 'Each wrote its record over the connection that it held, so it needed no second one.'
+        : prose`The jobs took turns using the spare connection. The colleague also needs one, but
+          arrived after a job had finished.`,
       decides: run.first({ kind: 'fact', type: 'releases', data: CONNECTION }),
       label: 'The first job is done',
       shows: done.at(-1) ?? null,
@@ -42,10 +42,10 @@ export const question: Question = {
   often: (variant) =>
     variant === 'one-more'
       ? {
-          ask: 'In how many of 100 runs does none of them finish?',
+          ask: 'In how many of 100 runs does no job finish?',
           counts: [2],
-          yes: 'got stuck',
-          no: 'finished all',
+          yes: 'deadlocked',
+          no: 'finished all jobs',
         }
       : null,
 };
@@ -57,12 +57,12 @@ function stuck(run: Played, done: number): Answer {
     right: done === 0 ? 2 : 1,
     happened: done === 0 ? 'None of them finished.' : `Only ${String(done)} of them finished.`,
     because: colleague
-      ? prose`Each job has one connection, and needs a second one for its record. A colleague had
-        taken the one that was left, and waits for a job.`
-      : prose`Each job has one connection, and needs a second one for its record. They wait for each
-        other for ever, and the database has nothing to do.`,
+      ? prose`Each job holds one connection and needs a second for its record. A colleague has taken
+        the spare one and is waiting for a job.`
+      : prose`Each job holds one connection and needs a second for its record. They wait for each
+        other forever while the database is idle.`,
     decides: colleague ?? wants,
-    label: colleague ? 'A colleague takes the fourth one' : 'No connection is free',
+    label: colleague ? 'A colleague takes the fourth connection' : 'No connection is free',
     shows: run.last({ kind: 'fact', type: 'wants', data: CONNECTION }),
   };
 }

@@ -1,4 +1,4 @@
-/** Jobs that need a second connection to finish, and a pool that has no more. */
+/** Scenario in which jobs need a second connection to finish and the pool is exhausted. */
 import { seconds } from '../../../sim-core/base/time.ts';
 import {
   aResultIsThere,
@@ -28,7 +28,7 @@ export const scenario: Scenario = {
   question,
   build,
   smallest(variant) {
-    // With the colleague there are too many states.
+    // The colleague adds too many states.
     if (variant === 'one-more') return null;
     const config = { ...build(variant), ...smallest(['A'], [], answersAtOnce(['A'])) };
     return variant === 'its-own' ? config : looksOnce(config);
@@ -40,7 +40,7 @@ function build(variant: string): Built {
   const queries = Object.fromEntries(JOBS.map((name) => [name, query(forSeconds(2, 3))]));
   const users = {
     analyst: JOBS.map((name) => step('store', name, 10, 50)),
-    // He has a transaction open, and waits for a result with it.
+    // The colleague keeps a transaction open while waiting for a result.
     ...(variant === 'one-more' ? { colleague: [step('report', 'Q1', 1000, 3500)] } : {}),
   };
   return {

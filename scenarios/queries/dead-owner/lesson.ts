@@ -1,4 +1,4 @@
-/** The list says that A executes a query, and A is dead. */
+/** Lesson on orphaned jobs. The registry shows a query as executing after its owner has crashed. */
 import {
   A_RESULT_IS_THERE,
   OLD_OWNER_ENDS_NEW_RUN,
@@ -10,37 +10,36 @@ import { FLOWKIT } from '../documents.ts';
 
 const dies: Beat = {
   when: { kind: 'crash', node: 'A' },
-  text: prose`A dies while it makes the table. The database notices, and removes the unfinished
-    table. But the list still says *executing*.`,
+  text: prose`A crashes while it creates the table. The database notices and removes the unfinished
+    table, but the registry still says *executing*.`,
 };
 
 export const lesson: Lesson = {
   id: 'queries/dead-owner',
-  title: 'A query whose process dies',
-  alsoCalled: ['orphaned job', 'heartbeat', 'stuck job', 'Executing, for ever'],
+  title: 'A query whose process crashes',
+  alsoCalled: ['orphaned job', 'heartbeat', 'stuck job', 'Executing forever'],
   theme: 'waiting',
-  question: prose`A says that it is executing a query, and dies. How long will the list of queries
-    say so?`,
+  question: prose`A marks a query as executing and then crashes. How long does the query stay in
+    that state?`,
   source: { document: FLOWKIT, where: 'issue 4053' },
   text: [
-    prose`FlowKit’s list in Redis says which state each query is in. Only the process that executes
-      a query changes its state when it is done. **If that process dies, the state stays
-      *executing*.** If you ask for the query again, nothing starts, because it seems to be running.
-      A process that needs the result checks again every second, for ever.`,
-    prose`Could a process reset all queries that are *executing* when it starts? Then it also resets
-      those that another process is working on at that moment, and that work is done twice. The list
-      cannot tell whether a process is dead or slow.`,
-    prose`With a *lease*, it mostly can. The state *executing* expires after a second and a half,
-      and the process renews it as long as it lives. When the state has expired, another process may
-      run the query. The first one may only have been slow, and still be working. So each run has a
-      number, and what an old run says is refused.`,
+    prose`FlowKit’s registry in Redis holds the state of each query. Only the process that executes
+      a query updates its state when it ends. **If that process crashes, the state stays
+      *executing*.** Submitting the query again starts nothing, because it appears to be running. A
+      process that needs the result polls every second, forever.`,
+    prose`Could a process reset all *executing* queries at startup? It would also reset queries that
+      another process is still running, and that work would be done twice. The registry cannot tell
+      a crashed process from a slow one.`,
+    prose`With a *lease*, it usually can. The state *executing* expires after 1.5 seconds, and the
+      process renews it while it is alive. Once the state has expired, another process may run the
+      query. The first process may only have been slow and may still be working. So each run has a
+      number, and reports from old runs are rejected.`,
   ],
-  footnote: prose`This was reported for FlowKit as “Stuck executing”, and is open at the time of
-    writing. A later version resets queries when a process is shut down. That does not help if it is
-    killed. That the lease helps was checked with many seeds, and not in every possible order of
-    events.`,
-  advice: 'A note that says “I am working on it” has to expire by itself.',
-  challenge: prose`How long should the lease be? What does a short one cost, and what does a long
+  footnote: prose`This bug was reported for FlowKit as “Stuck executing” and is open at the time of
+    writing. A later version resets queries when a process shuts down, which does not help if it is
+    killed. The lease variant was sampled over many seeds, not checked in every interleaving.`,
+  advice: 'A marker that means “I am working on it” must expire automatically.',
+  challenge: prose`How long should the lease be? What are the costs of a short lease and of a long
     one?`,
   goal: null,
   seed: 1,
@@ -54,7 +53,7 @@ export const lesson: Lesson = {
     {
       id: 'as-built',
       title: 'as built',
-      ends: 'executing, for ever',
+      ends: 'executing forever',
       expect: {
         'waits-for-ever': breaks,
         'old-owner-ends-the-new-run': holds,
@@ -64,37 +63,37 @@ export const lesson: Lesson = {
         dies,
         {
           when: { violated: 'waits-for-ever' },
-          text: 'B needs the result of Q. The list says that it is being executed, so B waits.',
+          text: 'B needs the result of Q. The registry says that Q is executing, so B waits.',
         },
         {
           when: { kind: 'restart', node: 'A' },
-          text: prose`A is back, and has forgotten that it was working on Q. It needs Q as well, and
+          text: prose`A restarts and has forgotten that it was running Q. It needs Q too, so it
             waits for itself.`,
         },
       ],
     },
     {
       id: 'reset-at-start',
-      title: 'reset at the start',
+      title: 'reset at startup',
       ends: 'B’s work is done twice',
       expect: { 'waits-for-ever': holds, 'paid-twice': breaks, 'a-result-is-there': holds },
       story: [
         dies,
         {
           when: { kind: 'begin', type: 'tidy', nth: 2 },
-          text: prose`A is back, and resets all queries that are being executed: its own Q, and P,
-            which B is working on.`,
+          text: prose`A restarts and resets all executing queries: its own Q, and also P, which B is
+            running.`,
         },
         {
           when: { violated: 'paid-twice' },
-          text: 'P has been worked out twice.',
+          text: 'P has been computed twice.',
         },
       ],
     },
     {
       id: 'lease',
-      title: 'a lease, and a number',
-      ends: 'free after a while',
+      title: 'a lease and run numbers',
+      ends: 'released after a while',
       expect: {
         'waits-for-ever': holds,
         'old-owner-ends-the-new-run': holds,
@@ -105,13 +104,12 @@ export const lesson: Lesson = {
         dies,
         {
           when: { kind: 'timerFired', node: 'Redis', type: 'expiry' },
-          text: prose`A lease has not been renewed. The state is gone, and another process may run
+          text: prose`A lease was not renewed. The state has expired, and another process may run
             the query.`,
         },
         {
           when: { kind: 'pause', node: 'B' },
-          text: prose`B is not dead, only paused. Its lease on P expires all the same, and A works
-            out P.`,
+          text: prose`B is only paused. Its lease on P expires anyway, and A computes P.`,
         },
         {
           when: { kind: 'end', node: 'B', type: 'get', why: 'ok' },

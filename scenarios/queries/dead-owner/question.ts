@@ -1,4 +1,4 @@
-/** How long does the list say that a dead process is at work? */
+/** Question: how long does a crashed process's query stay marked as executing? */
 import { saidIn } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { longApart } from '../long-apart.ts';
@@ -10,13 +10,13 @@ export const question: Question = {
   stop: (run) => run.events[(run.first(DIES)?.index ?? -2) + 1] ?? null,
 
   ask: () => ({
-    text: prose`The list says that A is executing Q, but A has just died. How long will the list say
-      so?`,
+    text: prose`The registry says that A is executing Q, but A has just crashed. How long will it
+      keep saying so?`,
     choices: [
-      { text: 'Until the database misses A', because: 'A’s connection is broken.' },
-      { text: 'Until A is back', because: 'It tidies up when it starts.' },
-      { text: 'Until A’s time is up', because: 'An entry may expire.' },
-      { text: 'For ever', because: 'Only A would change it.' },
+      { text: 'Until the database notices the crash', because: 'A’s connection is broken.' },
+      { text: 'Until A restarts', because: 'A cleans up at startup.' },
+      { text: 'Until a timeout', because: 'An entry may expire.' },
+      { text: 'Forever', because: 'Only A would change it.' },
     ],
   }),
 
@@ -25,11 +25,11 @@ export const question: Question = {
     if (!changes) {
       return {
         right: 3,
-        happened: 'It will say so for ever.',
-        because: prose`Only A would have changed it, when Q was done. But A came back without any
+        happened: 'It will say so forever.',
+        because: prose`Only A would have changed the state, on finishing Q. But A restarted with no
           memory of Q, and now waits for Q itself.`,
         decides: run.first({ kind: 'restart', node: 'A' }),
-        label: 'A is back, and has forgotten Q',
+        label: 'A restarts and has forgotten Q',
         shows: null,
       };
     }
@@ -39,12 +39,12 @@ export const question: Question = {
       right: isExpired ? 2 : 1,
       happened: `It said so for another ${after}.`,
       because: isExpired
-        ? prose`The entry expires unless A renews it again and again. A dead process does not, so
-          another one may run Q now.`
-        : prose`When A starts, it resets all queries that are being executed. But B was working on
-          one of them, and that will be done twice.`,
+        ? prose`The entry expires unless A keeps renewing it. A crashed process cannot, so another
+          process may now run Q.`
+        : prose`At startup, A resets all executing queries. But B was running one of them, and that
+          query will be computed twice.`,
       decides: changes,
-      label: isExpired ? 'The entry for Q expires' : 'A resets Q, and all others',
+      label: isExpired ? 'The entry for Q expires' : 'A resets Q and all other queries',
       shows: changes,
     };
   },

@@ -1,4 +1,7 @@
-/** A dies while it executes Q, and comes back; B executes P, and somebody waits for Q. */
+/**
+ * Scenario in which A crashes while executing Q and then restarts. B executes P, and a user waits
+ * for Q.
+ */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { crash, pause, restart, resume } from '../../../sim-core/network/faults.ts';
@@ -16,9 +19,11 @@ import { question } from './question.ts';
 import { flowKit, forSeconds, REDIS, ROOM, step } from '../flowkit.ts';
 
 interface Way {
-  /** Whether a process that starts takes all that is underway for left behind. */
+  /**
+   * True if a process resets all unfinished queries at startup, assuming that they are orphaned.
+   */
   readonly tidies: boolean;
-  /** In milliseconds. */
+  /** Lease duration in milliseconds. */
   readonly lease: number | null;
 }
 
@@ -37,7 +42,7 @@ function build(variant: string): Built {
   const queries = { Q: query(forSeconds(2, 3)), P: query(forSeconds(5, 6)) };
   const how = { queries, lease, ifNotExists: isNumbered };
   const tidy = tidies ? [step('tidy', '', 0, 10)] : [];
-  // B is slow as well: its lease on P ends while it stands still, and A makes P anew.
+  // B is also slow. Its lease on P expires while it is paused, and A computes P again.
   const slow = isNumbered ? [at(ms(2000), pause('B')), at(ms(4600), resume('B'))] : [];
   const also = isNumbered ? [step('store', 'P', 1000, 1600)] : [];
   return {
@@ -73,7 +78,7 @@ function build(variant: string): Built {
 
 function whyNoSmallest(variant: string): string {
   if (variant === 'lease') {
-    return 'It rests on time: a lease has to end when its owner is dead, and not before.';
+    return 'This claim depends on elapsed time: a lease must not expire before its owner crashes.';
   }
-  return 'It rests on a script: A dies while it executes Q, and comes back at a certain moment.';
+  return 'This claim depends on the fault script: A crashes during Q and restarts at a set time.';
 }

@@ -1,4 +1,6 @@
-/** One lost connection, and a query that is accepted and never runs again. */
+/**
+ * Lesson on cached failures. After one lost connection, a query is accepted again but never rerun.
+ */
 import {
   NEVER_RUN_AGAIN,
   AN_ERROR_FOR_A_RESULT,
@@ -10,12 +12,12 @@ import { FLOWKIT } from '../documents.ts';
 
 const lost: Beat = {
   when: { kind: 'fact', type: 'committed', data: { key: 'Q-state', value: 'errored' } },
-  text: 'The connection to the database is lost, so the query fails. Its state is *errored*.',
+  text: 'The database connection is lost, so the query fails. Its state is *errored*.',
 };
 
 export const lesson: Lesson = {
   id: 'queries/error-is-for-ever',
-  title: 'Ask again after an error',
+  title: 'Retry after an error',
   alsoCalled: [
     'terminal state',
     'negative caching',
@@ -24,26 +26,25 @@ export const lesson: Lesson = {
     'retry',
   ],
   theme: 'exactly-once',
-  question: prose`A connection broke for a moment, and your query failed. You ask for it again. Does
-    it run?`,
+  question: prose`A connection broke briefly, and your query failed. You submit it again. Does it
+    run?`,
   source: { document: FLOWKIT, where: 'action_handlers.py, run_query; issue 2035' },
   text: [
-    prose`The list of queries saves the database work: a query that is on the list is not run again.
-      A failed query is on the list, too. **So \`run\` answers *202*, accepted, as always, and
-      starts nothing.** The next poll finds the state *errored*, and answers 500. It will be the
-      same tomorrow, and for every other user who needs this query.`,
-    prose`There was nothing wrong with the query. It failed because of a cable or a restart, and
-      that was over in a second. But users can do nothing about it: there is no HTTP call that
-      resets a query.`,
-    prose`For cancelled queries there is already a rule: \`run\` resets them, and runs them again.
-      Failed queries can be treated in the same way. A query that is wrong will then fail each time,
-      but that costs little, because it mostly fails at once.`,
+    prose`The query registry saves database work, because a registered query is not run again. But a
+      failed query is registered too. **So \`run\` returns *202* Accepted, as always, and starts
+      nothing.** The next poll finds the state *errored* and returns 500. The same will happen
+      tomorrow, and to every other user who needs this query.`,
+    prose`Nothing was wrong with the query. It failed because of a cable or a restart, and that
+      fault lasted a second. But users cannot recover, because no HTTP call resets a query.`,
+    prose`Cancelled queries already have a rule: \`run\` resets and reruns them. Failed queries can
+      be treated the same way. An invalid query then fails every time, but that is cheap, because it
+      usually fails at once.`,
   ],
-  footnote: prose`This was reported for FlowKit: its users still cannot reset a query. That the rule
-    helps was checked with many seeds, and not in every possible order of events.`,
-  advice: 'Remember results, but not failures that may be over.',
+  footnote: prose`This bug was reported for FlowKit, whose users still cannot reset a query. The fix
+    was sampled over many seeds, not checked in every interleaving.`,
+  advice: 'Cache results, but not failures that may be transient.',
   isOurAdvice: true,
-  challenge: 'When does the client learn that its second try was useless?',
+  challenge: 'When does the client learn that its retry had no effect?',
   goal: null,
   seed: 1,
   parameters: [],
@@ -56,7 +57,7 @@ export const lesson: Lesson = {
     {
       id: 'as-built',
       title: 'as built',
-      ends: '202, then 500, for ever',
+      ends: '202, then 500, forever',
       expect: {
         'never-run-again': breaks,
         'error-for-a-result': breaks,
@@ -66,7 +67,7 @@ export const lesson: Lesson = {
         lost,
         {
           when: { kind: 'end', type: 'run', nth: 2 },
-          text: 'The client asks again, and is told 202, accepted. But the query is not run.',
+          text: 'The client retries and gets 202 Accepted, but the query does not run.',
         },
         {
           when: { kind: 'end', type: 'get', nth: 2 },
@@ -76,8 +77,8 @@ export const lesson: Lesson = {
     },
     {
       id: 'like-cancelled',
-      title: 'treated like a cancelled one',
-      ends: 'the second try runs',
+      title: 'treated as cancelled',
+      ends: 'the retry runs',
       expect: {
         'never-run-again': holds,
         'error-for-a-result': observed(breaks),
@@ -87,9 +88,9 @@ export const lesson: Lesson = {
         lost,
         {
           when: { kind: 'fact', type: 'committed', data: { key: 'Q-state', value: 'resetting' } },
-          text: 'The client asks again. The failed query is reset, and runs again.',
+          text: 'The client retries. The failed query is reset and runs again.',
         },
-        { when: { kind: 'end', type: 'get', why: 'ok' }, text: 'The result is there.' },
+        { when: { kind: 'end', type: 'get', why: 'ok' }, text: 'The client gets the result.' },
       ],
     },
   ],

@@ -1,4 +1,4 @@
-/** A query failed by bad luck: does it get a second chance? */
+/** Question: does a query that failed because of a transient fault run again? */
 import { prose, type Question } from '../../vocabulary.ts';
 
 const AGAIN = { kind: 'begin', node: 'C', type: 'run', nth: 2 } as const;
@@ -7,12 +7,12 @@ export const question: Question = {
   stop: AGAIN,
 
   ask: () => ({
-    text: prose`The connection to the database broke, and C’s query failed. All is well again, and C
-      asks for the same query: what does C get?`,
+    text: prose`The database connection broke, and C’s query failed. The connection works again, and
+      C submits the same query. What does C get?`,
     choices: [
-      { text: 'The result', because: 'Nothing is in the way any more.' },
+      { text: 'The result', because: 'The fault is over.' },
       { text: 'The same error again', because: 'The server may remember that it failed.' },
-      { text: 'A refusal at once', because: 'This query does not work.' },
+      { text: 'An immediate rejection', because: 'This query does not work.' },
     ],
   }),
 
@@ -23,19 +23,18 @@ export const question: Question = {
     if (accepted?.why === 'ok' && end?.why !== 'ok') {
       return {
         right: 1,
-        happened: 'C was told *accepted*, and got the same error again.',
-        because: prose`The list says *errored*, and a query that is on the list is not run again. So
-          nothing has begun: C got the old error.`,
+        happened: 'C’s retry was *accepted*, but C got the same error again.',
+        because: prose`The registry says *errored*, and a registered query is not run again. So
+          nothing started, and C got the old error.`,
         decides: accepted,
-        label: 'accepted, but nothing begins',
+        label: 'accepted, but nothing starts',
         shows: end,
       };
     }
     return {
       right: accepted?.why === 'ok' ? 0 : 2,
-      happened: accepted?.why === 'ok' ? 'C got its result.' : 'C’s query was refused.',
-      because:
-        'The failed query was reset, like a cancelled one. So it ran again, and did not fail.',
+      happened: accepted?.why === 'ok' ? 'C got its result.' : 'C’s query was rejected.',
+      because: 'The failed query was reset like a cancelled one. It ran again and succeeded.',
       decides: reset,
       label: 'The query is reset',
       shows: end,

@@ -1,4 +1,4 @@
-/** A process loses its connection to the database, once, while it runs the query. */
+/** Scenario in which a process loses its database connection once while it runs the query. */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { errorForAResult, isAccepted } from '../../../sim-core/protocols/flowkit/claims.ts';
@@ -22,8 +22,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  whyNoSmallest: prose`It rests on time: the connection to the database has to be back before the
-    client’s third try.`,
+  whyNoSmallest: prose`This claim depends on elapsed time: the database connection must be restored
+    before the client’s third attempt.`,
 };
 
 function build(variant: string): Built {

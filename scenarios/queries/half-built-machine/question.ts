@@ -1,4 +1,4 @@
-/** Two processes and a new query, whose entry is not written in one go. */
+/** Question: does a new query run if two processes race to write its entry non-atomically? */
 import type { Played } from '../../../sim-core/run/played.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 import { longApart } from '../long-apart.ts';
@@ -7,12 +7,15 @@ export const question: Question = {
   stop: { kind: 'begin' },
 
   ask: () => ({
-    text: prose`A and B come across the same new query. To enter it in the list takes a dozen
-      commands, and either of them may do that: will the query run?`,
+    text: prose`A and B encounter the same new query. Registering it takes a dozen commands, and
+      either of them may do that. Will the query run?`,
     choices: [
-      { text: 'Yes, one enters it, and the other one finds it', because: 'They share the list.' },
-      { text: 'Yes, and both enter it', because: 'They write the same, so it does no harm.' },
-      { text: 'No, never', because: 'One may find an entry that is half written.' },
+      { text: 'Yes, one registers it and the other finds it', because: 'They share the registry.' },
+      {
+        text: 'Yes, and both register it',
+        because: 'They write the same data, so it does no harm.',
+      },
+      { text: 'No, never', because: 'One may find a half-written entry.' },
     ],
   }),
 
@@ -25,12 +28,12 @@ export const question: Question = {
     const [one, other] = writes;
     return {
       right: other ? 1 : 0,
-      happened: other ? 'The query ran, and both had entered it.' : 'The query ran.',
+      happened: other ? 'The query ran, and both had registered it.' : 'The query ran.',
       because: other
-        ? prose`Each of them looked before there was anything in the list. So both wrote the whole
-          entry, and all of it was there when B needed it.`
-        : prose`${one?.node ?? ''} entered it, and the other one came when there was all that it
-          needed. A few milliseconds earlier there might have been only half of it.`,
+        ? prose`Both checked before the registry had anything for the query. So both wrote the whole
+          entry, and it was complete when B needed it.`
+        : prose`${one?.node ?? ''} registered it, and everything that the other process needed was
+          written in time. A few milliseconds earlier, the entry might have been incomplete.`,
       decides: other ?? one ?? null,
       label: other ? 'Both write the entry' : `${one?.node ?? ''} writes the entry`,
       shows: ran,
@@ -45,7 +48,10 @@ export const question: Question = {
   },
 };
 
-/** B finds a state and sends its events, of which one is not in the table yet. */
+/**
+ * Explains a run in which B finds a state and sends an event that is not in the transition table
+ * yet.
+ */
 function stuck(run: Played): Answer {
   const events = ['queue', 'execute'].map((script) => ({
     script,
@@ -58,14 +64,14 @@ function stuck(run: Played): Answer {
   const { script = '', sent = null, there = null } = refused ?? {};
   return {
     right: 2,
-    happened: 'The query was accepted, and will never run.',
+    happened: 'The query was accepted but will never run.',
     because: there
-      ? prose`B found that there was an entry, and sent the event \`${script}\`. But A wrote that
-        event into the list ${longApart(sent, there)} later, so it was refused.`
-      : prose`B found that there was an entry, and sent the event \`${script}\`. But A had died
-        before it could write that event into the list, so it was refused.`,
+      ? prose`B found an entry and sent the event \`${script}\`. But A wrote that transition
+        ${longApart(sent, there)} later, so the event was rejected.`
+      : prose`B found an entry and sent the event \`${script}\`. But A had crashed before writing
+        that transition, so the event was rejected.`,
     decides: sent,
-    label: `${script} is refused`,
+    label: `${script} is rejected`,
     shows: sent,
   };
 }

@@ -1,4 +1,4 @@
-/** A looks at a new query, and B stores it meanwhile. */
+/** Scenario in which A registers a new query while B stores it. */
 import { seconds } from '../../../sim-core/base/time.ts';
 import { when } from '../../../sim-core/kernel/script.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
@@ -25,10 +25,12 @@ const WAYS: Readonly<Record<string, Way>> = {
   'table-first': { order: 'table first', dies: false },
 };
 
-/** A has written the first of it. */
+/** A's first write to the entry. */
 const BEGUN = { kind: 'fact', type: 'committed', data: { key: 'Q-state' } } as const;
 
-/** Both write the same table, event by event: in which order makes no difference. */
+/**
+ * Both processes write the same transition table one event at a time, so the order does not matter.
+ */
 const TABLE = [`A>${REDIS}:HSET`, `B>${REDIS}:HSET`];
 
 export const scenario: Scenario = {

@@ -1,4 +1,4 @@
-/** Work that is queued holds no lock yet. */
+/** Lesson on late locking. Queued work does not hold its lock yet. */
 import {
   A_RESULT_IS_THERE,
   IS_ACCEPTED,
@@ -11,31 +11,31 @@ import { FLOWKIT } from '../documents.ts';
 export const lesson: Lesson = {
   id: 'queries/lock-too-late',
   title: 'The fourth query has to wait',
-  alsoCalled: ['lock acquired too late', 'task queue', 'In the queue, but not on the list'],
+  alsoCalled: ['lock acquired too late', 'task queue', 'Queued but not registered'],
   theme: 'exactly-once',
-  question: prose`Query 4 has been handed in, and waits for a thread. A colleague needs it, too.
-    What is the colleague told?`,
+  question: prose`Query 4 has been submitted and is waiting for a thread. A colleague needs it too.
+    What does the colleague see?`,
   source: { document: FLOWKIT, where: 'issues 280 and 283' },
   text: [
-    prose`Three queries can run at a time, and four are handed in. Each one takes its lock when its
-      job begins. The fourth has no lock yet, because its job waits for a thread. **A colleague who
-      needs the same query finds no lock, and has it worked out at once.** When the job gets its
-      thread, the query is worked out again.`,
-    prose`The lock is right, but it is taken too late. A query may wait in the queue for a long time
-      before its job begins. So it needs one more state: *queued*. The process that hands in the
-      query writes that state at once.`,
-    prose`This was reported for FlowKit in 2019: of 50 queries handed in to a pool of five threads,
-      45 had no lock. That is why it has its list of states today.`,
+    prose`Three queries can run at a time, and four are submitted. Each takes its lock when its job
+      starts. The fourth has no lock yet, because its job is waiting for a thread. **A colleague who
+      needs the same query finds no lock and computes it at once.** When the job gets a thread, the
+      query is computed again.`,
+    prose`The lock is correct, but it is taken too late. A query may wait in the queue for a long
+      time before its job starts. So it needs one more state, *queued*, which the submitting process
+      writes immediately.`,
+    prose`This bug was reported for FlowKit in 2019: of 50 queries submitted to a pool of five
+      threads, 45 had no lock. That is why FlowKit now has a registry of query states.`,
   ],
-  advice: 'Take the lock when the work is handed in, not when it begins.',
+  advice: 'Take the lock when the work is submitted, not when it starts.',
   isOurAdvice: true,
-  challenge: 'With *a lock when the job begins*, find a run in which the lock is taken in time.',
+  challenge: 'With *lock when the job starts*, find a run in which the lock is taken in time.',
   goal: {
     variant: 'when-it-starts',
     by: 'seed',
     keeps: ['paid-twice', 'is-accepted'],
-    why: prose`The colleague came after the job had begun. If the queue is empty, that is always so.
-      That is why tests do not find it.`,
+    why: prose`The colleague arrived after the job had started. With an empty queue, that is always
+      the case, which is why tests miss this bug.`,
   },
   seed: 2,
   parameters: [],
@@ -47,8 +47,8 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'when-it-starts',
-      title: 'a lock when the job begins',
-      ends: 'worked out twice',
+      title: 'lock when the job starts',
+      ends: 'computed twice',
       expect: {
         'paid-twice': sometimes(44),
         'returned-without-result': sometimes(44),
@@ -58,19 +58,19 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'get' },
-          text: 'A colleague needs Q4, which has been handed in.',
+          text: 'A colleague needs Q4, which has been submitted.',
         },
         {
           when: { violated: 'paid-twice' },
-          text: prose`There was no lock, so the colleague had Q4 worked out at once. Now it has been
-            worked out a second time.`,
+          text: prose`There was no lock, so the colleague computed Q4 at once. Now it has been
+            computed a second time.`,
         },
       ],
-      otherwise: 'When the colleague came, Q4 was already being worked out, or was done.',
+      otherwise: 'When the colleague arrived, Q4 was already running or done.',
     },
     {
       id: 'queued',
-      title: 'a state for what waits',
+      title: 'a queued state',
       ends: 'the colleague waits',
       expect: {
         'returned-without-result': holds,
@@ -80,11 +80,11 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'fact', type: 'awaits' },
-          text: 'The list says *queued*. The colleague waits, and checks again every second.',
+          text: 'The registry says *queued*. The colleague waits and polls every second.',
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
-          text: 'The result is there, and the colleague reads it from its table.',
+          text: 'The result exists, and the colleague reads it from its table.',
         },
       ],
     },

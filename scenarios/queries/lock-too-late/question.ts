@@ -1,4 +1,4 @@
-/** A query waits for a thread, and a second user needs it. */
+/** Question: what happens when a second user needs a query that is waiting for a thread? */
 import { saidIn, timeFrom } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { longApart } from '../long-apart.ts';
@@ -7,13 +7,13 @@ export const question: Question = {
   stop: { kind: 'end', type: 'store', nth: 4 },
 
   ask: () => ({
-    text: prose`Three threads are busy, so the fourth query, Q4, has to wait for one. Soon a
-      colleague will need the result of Q4, too: what happens?`,
+    text: prose`All three threads are busy, so the fourth query, Q4, has to wait. A colleague will
+      soon need the result of Q4 too. What happens?`,
     choices: [
-      { text: 'The colleague gets it when Q4 is done', because: 'It has been handed in.' },
+      { text: 'The colleague gets it when Q4 is done', because: 'It has been submitted.' },
       {
-        text: 'Q4 is worked out for the colleague at once',
-        because: 'No thread has begun with it.',
+        text: 'Q4 is computed for the colleague at once',
+        because: 'No thread has started it.',
       },
       { text: 'The colleague gets an error', because: 'There is no result yet.' },
     ],
@@ -32,27 +32,27 @@ export const question: Question = {
     return {
       right: isTwice ? 1 : end?.why === 'ok' ? 0 : 2,
       happened: isTwice
-        ? 'Q4 was worked out for the colleague at once, and again later.'
-        : 'Q4 was worked out once, for both.',
+        ? 'Q4 was computed for the colleague at once, and again later.'
+        : 'Q4 was computed once, for both.',
       because: isTwice
-        ? prose`Q4 took its lock only when its job began, and the colleague had asked ${by} before
+        ? prose`Q4 took its lock only when its job started, and the colleague asked ${by} before
           that. So there was no sign of Q4 yet.`
         : run.variant === 'queued'
-          ? 'The list said that Q4 was *queued*, from the moment when it was handed in.'
-          : prose`Q4 took its lock when its job began, and the colleague asked ${by} after that.
+          ? 'The registry showed Q4 as *queued* from the moment it was submitted.'
+          : prose`Q4 took its lock when its job started, and the colleague asked ${by} after that.
             Until then there had been no sign of Q4.`,
       decides: asks,
-      label: `${by} ${isTwice ? 'before' : 'after'} Q4 is on the list`,
+      label: `${by} ${isTwice ? 'before' : 'after'} Q4 is registered`,
       shows: end,
       measure: timeFrom(lock, asks),
     };
   },
 
   often: {
-    ask: 'In how many of 100 runs is Q4 worked out twice?',
+    ask: 'In how many of 100 runs is Q4 computed twice?',
     counts: [1],
-    yes: 'worked it out twice',
-    no: 'worked it out once',
-    by: { title: 'When the colleague asked, from when Q4 took its lock', unit: 'ms' },
+    yes: 'computed it twice',
+    no: 'computed it once',
+    by: { title: 'Time of the colleague’s request, relative to Q4 taking its lock', unit: 'ms' },
   },
 };

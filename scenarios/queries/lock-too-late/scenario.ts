@@ -1,4 +1,7 @@
-/** Four queries for a pool of three; the variants differ in who says that a query is queued. */
+/**
+ * Scenario with four queries and three threads. The variants differ in whether the caller or the
+ * job marks a query as queued.
+ */
 import { seconds } from '../../../sim-core/base/time.ts';
 import {
   aResultIsThere,
@@ -31,7 +34,7 @@ export const scenario: Scenario = {
   },
 };
 
-/** @param names one more than there are threads */
+/** @param names the queries. The pool has one thread fewer. */
 function build(variant: string, names: readonly string[]): Built {
   const queues = lookUp(SAYS, variant);
   const queries = Object.fromEntries(names.map((name) => [name, query(forSeconds(1, 4))]));

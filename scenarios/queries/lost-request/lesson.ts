@@ -1,4 +1,4 @@
-/** A request that was taken, and died with the process that had it. */
+/** Lesson on lost requests. A server receives a request and crashes before it replies. */
 import {
   A_RESULT_IS_THERE,
   PAID_TWICE,
@@ -10,7 +10,7 @@ import { DECISION } from '../documents.ts';
 
 const down: Beat = {
   when: { kind: 'crash', node: 'A' },
-  text: 'FlowMachine goes down. A second later it is back.',
+  text: 'FlowMachine crashes and restarts a second later.',
 };
 
 const served: Beat = {
@@ -30,33 +30,33 @@ export const lesson: Lesson = {
     'lost message',
   ],
   theme: 'exactly-once',
-  question: 'A server receives your request, and restarts. Will you get an answer?',
+  question: 'A server receives your request and then restarts. Will you get a reply?',
   source: { document: DECISION, where: 'zeromq is the lightest weight, lowest complexity option' },
   text: [
-    prose`In FlowKit, the web server FlowAPI passes requests on to FlowMachine over ZeroMQ. Its
-      authors chose ZeroMQ because it is light: it needs no broker, only a library. If FlowMachine
-      is down when FlowAPI sends, **the request waits in FlowAPI**, and is answered later. That does
-      no harm.`,
-    prose`But once FlowMachine has received the request, it is only in FlowMachine’s memory. A
-      restart loses it. FlowAPI waits for an answer, its socket cannot send again before it has one,
-      and there is no time-out. So it waits for ever, and so does the HTTP client.`,
-    prose`There are two solutions. FlowAPI can give up after a while, and ask again over a new
-      socket. That is safe, because the same query has the same id, so it is not run twice. Or a
-      *broker* between them keeps each request, and sends it again until it is acknowledged. That
-      does the same for all clients at once, but it is one more process that can go down.`,
+    prose`In FlowKit, the web server FlowAPI forwards requests to FlowMachine over ZeroMQ. The
+      authors chose ZeroMQ because it is lightweight: it is a library and needs no broker. If
+      FlowMachine is down when FlowAPI sends, **the request is queued in FlowAPI** and gets its
+      reply later. That does no harm.`,
+    prose`But once FlowMachine has received the request, it exists only in FlowMachine’s memory, and
+      a restart loses it. FlowAPI waits for a reply, its socket cannot send again until it has one,
+      and there is no timeout. So FlowAPI waits forever, and so does the HTTP client.`,
+    prose`There are two fixes. FlowAPI can time out and retry over a new socket. That is safe,
+      because the same query has the same id and is not run twice. Or a *broker* between the two can
+      store each request and redeliver it until it is acknowledged. That covers all clients at once,
+      but it adds a process that can crash.`,
   ],
-  footnote: prose`A user of FlowKit reported a request that was still open after 23 hours. For a
-    query that was *running* at the restart, see “A query whose process dies”. That the solutions
-    work was checked with many seeds, and not in every possible order of events.`,
-  advice: 'The sender of a request has to remember it until it is answered.',
+  footnote: prose`A FlowKit user reported a request that was still open after 23 hours. For a query
+    that was *running* during the restart, see “A query whose process crashes”. The fixes were
+    sampled over many seeds, not checked in every interleaving.`,
+  advice: 'The sender must keep a request until it gets a reply.',
   isOurAdvice: true,
-  challenge: 'With *a restart after taking it*, find a run in which no harm is done.',
+  challenge: 'With *restart after receiving it*, find a run in which no harm is done.',
   goal: {
     variant: 'after-taking-it',
     by: 'seed',
     keeps: ['waits-for-ever'],
-    why: prose`FlowMachine went down between two requests, a few milliseconds earlier or later. The
-      next request waited for it.`,
+    why: prose`FlowMachine crashed between two requests, a few milliseconds earlier or later. The
+      next request was queued until it restarted.`,
   },
   seed: 1,
   parameters: [],
@@ -67,45 +67,45 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'after-taking-it',
-      title: 'a restart after taking it',
-      ends: 'waits for ever',
+      title: 'restart after receiving it',
+      ends: 'waits forever',
       expect: { 'waits-for-ever': sometimes(66), 'paid-twice': holds, 'a-result-is-there': holds },
       story: [
         {
           when: { violated: 'waits-for-ever' },
-          text: 'The client asks. FlowAPI passes the request on, and waits.',
+          text: 'The client sends a request. FlowAPI forwards it and waits.',
         },
         {
           when: { kind: 'crash', node: 'A' },
-          text: 'FlowMachine goes down. Any request that it had received and not answered is lost.',
+          text: 'FlowMachine crashes. Any request that it has received but not replied to is lost.',
         },
       ],
-      otherwise: 'FlowMachine went down between two requests, so none was lost.',
+      otherwise: 'FlowMachine crashed between two requests, so none was lost.',
     },
     {
       id: 'before-taking-it',
-      title: 'a restart before taking it',
-      ends: 'answered later',
+      title: 'restart before receiving it',
+      ends: 'a late reply',
       expect: { 'waits-for-ever': holds, 'paid-twice': holds, 'client-has-the-result': holds },
       story: [
         down,
         {
           when: { kind: 'end', node: 'C', type: 'run', why: 'ok' },
-          text: 'The request had waited in FlowAPI, and was sent when FlowMachine was back.',
+          text: 'The request was queued in FlowAPI and sent when FlowMachine restarted.',
         },
         served,
       ],
     },
     {
       id: 'time-out',
-      title: 'a time-out, then asked again',
-      ends: 'answered the second time',
+      title: 'timeout and retry',
+      ends: 'the retry succeeds',
       expect: { 'waits-for-ever': holds, 'paid-twice': holds, 'client-has-the-result': holds },
       story: [
         down,
         {
           when: { kind: 'timerFired', node: 'FlowAPI', type: 'patience' },
-          text: 'FlowAPI has had no answer for two seconds. It asks again over a new socket.',
+          text: 'FlowAPI has had no reply for two seconds. It retries over a new socket.',
         },
         served,
       ],
@@ -113,13 +113,13 @@ export const lesson: Lesson = {
     {
       id: 'broker',
       title: 'a broker',
-      ends: 'sent again',
+      ends: 'redelivered',
       expect: { 'waits-for-ever': holds, 'paid-twice': holds, 'client-has-the-result': holds },
       story: [
         down,
         {
           when: { kind: 'timerFired', node: 'Broker', type: 'patience' },
-          text: 'The request was not acknowledged. The broker sends it again.',
+          text: 'The request was not acknowledged, so the broker redelivers it.',
         },
         served,
       ],

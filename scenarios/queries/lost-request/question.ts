@@ -1,4 +1,4 @@
-/** A server restarts when it is asked. */
+/** Question: does a client get a reply if the server restarts around the time of the request? */
 import { earlierOf, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
 
@@ -9,11 +9,11 @@ export const question: Question = {
   stop: (run) => earlierOf(run.first(ASKS), run.first(DIES)),
 
   ask: () => ({
-    text: prose`FlowAPI passes C’s request on to A, which restarts at about that time. Will C get an
-      answer?`,
+    text: prose`FlowAPI forwards C’s request to A, which restarts at about the same time. Will C get
+      a reply?`,
     choices: [
-      { text: 'Yes, when A is back', because: 'The request waits for A.' },
-      { text: 'Yes, when A is asked a second time', because: 'The silence may be noticed.' },
+      { text: 'Yes, once A has restarted', because: 'The request is queued for A.' },
+      { text: 'Yes, after a retry', because: 'The missing reply may be noticed.' },
       { text: 'No, never', because: 'The request may be lost with A’s memory.' },
     ],
   }),
@@ -25,39 +25,39 @@ export const question: Question = {
     if (again) {
       return {
         right: 1,
-        happened: 'C got its answer, because A was asked again.',
-        because: prose`${again.node === 'Broker' ? 'The broker' : again.node} still had the request.
-          When there was no answer for two seconds, it sent the request again.`,
+        happened: 'C got its reply, because the request was resent.',
+        because: prose`${again.node === 'Broker' ? 'The broker' : again.node} still had the request,
+          and resent it after two seconds without a reply.`,
         decides: again,
-        label: `${again.node} asks again`,
+        label: `${again.node} retries`,
         shows: end,
       };
     }
     return {
       right: 0,
-      happened: 'C got its answer when A was back.',
-      because: prose`A went down when there was no request in its memory. The next one waited in
-        FlowAPI, and was sent when A was back.`,
+      happened: 'C got its reply after A restarted.',
+      because: prose`A had no request in memory when it crashed. The next request was queued in
+        FlowAPI and sent when A restarted.`,
       decides: run.first(DIES),
-      label: 'A has no request in its memory',
+      label: 'A has no request in memory',
       shows: end,
     };
   },
 
   often: {
-    ask: 'In how many of 100 runs does C never get an answer?',
+    ask: 'In how many of 100 runs does C never get a reply?',
     counts: [2],
-    yes: 'left C without an answer',
-    no: 'answered',
+    yes: 'left C without a reply',
+    no: 'gave C a reply',
   },
 };
 
 function unanswered(run: Played): Answer {
   return {
     right: 2,
-    happened: 'C will never get an answer.',
-    because: prose`A had received the request, and had not answered it yet. The restart lost it, and
-      FlowAPI waits for ever.`,
+    happened: 'C will never get a reply.',
+    because: prose`A had received the request but not yet replied. The restart lost the request, and
+      FlowAPI waits forever.`,
     decides: run.first(DIES),
     label: 'C’s request is lost',
     shows: null,

@@ -1,4 +1,4 @@
-/** The result of Q is there. A client asks for it, and FlowMachine restarts. */
+/** Scenario in which a client requests the cached result of Q while FlowMachine restarts. */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { crash, restart } from '../../../sim-core/network/faults.ts';
@@ -17,7 +17,7 @@ import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 interface Way {
-  /** When FlowMachine goes down, in milliseconds: the client asks at 2000. */
+  /** Time of FlowMachine's crash, in milliseconds. The client sends its request at 2000. */
   readonly down: number;
   readonly asksAgain: 'no' | 'FlowAPI' | 'a broker';
 }
@@ -36,8 +36,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  whyNoSmallest: prose`It rests on a script: FlowMachine dies when the result is there, just before
-    it takes the request or just after.`,
+  whyNoSmallest: prose`This claim depends on the fault script: once the result exists, FlowMachine
+    crashes just before or just after it receives the request.`,
 };
 
 function build(variant: string): Built {

@@ -1,4 +1,4 @@
-/** What an RLock does for threads, and no more. */
+/** Lesson on in-process locks. An RLock coordinates threads, but not processes. */
 import {
   A_RESULT_IS_THERE,
   PAID_TWICE,
@@ -11,10 +11,10 @@ const fine = { 'paid-twice': holds, 'waits-for-ever': holds, 'a-result-is-there'
 
 const twice: Beat = {
   when: { violated: 'paid-twice' },
-  text: 'The database has worked out Q a second time.',
+  text: 'The database has computed Q a second time.',
 };
 
-const SPARED = 'The result was there before the second user asked.';
+const SPARED = 'The result existed before the second user asked.';
 
 export const lesson: Lesson = {
   id: 'queries/one-process-lock',
@@ -27,26 +27,26 @@ export const lesson: Lesson = {
   ],
   theme: 'exactly-once',
   question:
-    'Two users need the same result, which takes minutes. Will the database work it out twice?',
+    'Two users need the same result, which takes minutes to compute. Will the database compute it twice?',
   source: { document: DECISION, where: 'Context' },
   text: [
     prose`“\`RLock\` is used to ensure that while a query is being written to cache other queries
       using it will wait until the cached version is available, instead of running it again.” That
-      worked as long as there was one process.`,
-    prose`The lock alone is not enough. A thread that has waited for it has to **look for the table
-      again**. If it does not, the query is still worked out twice, one time after the other.`,
-    prose`With two processes, each has an \`RLock\` of its own. **Both locks are free, so the query
-      runs twice at the same time.** A lock in one process does not exist for another one. What both
-      processes can see is the database, or a list beside it.`,
+      worked as long as there was only one process.`,
+    prose`The lock alone is not enough. A thread that has waited for it must **check for the table
+      again**. Otherwise the query is still computed twice, one run after the other.`,
+    prose`With two processes, each has its own \`RLock\`. **Both locks are free, so the query runs
+      twice at the same time.** A lock in one process is invisible to the other. Both processes can
+      see only shared storage, such as the database or a separate registry.`,
   ],
   advice:
     '“This has some limitations – `RLock` functions only with threads, and within a single instance of a program.”',
-  challenge: 'With *two processes*, find a run in which the query is worked out only once.',
+  challenge: 'With *two processes*, find a run in which the query is computed only once.',
   goal: {
     variant: 'two-processes',
     by: 'seed',
     keeps: ['paid-twice'],
-    why: prose`The second user asked when the table was already there. A cache seems to work as long
+    why: prose`The second user asked when the table already existed. A cache appears to work as long
       as requests are far apart.`,
   },
   seed: 6,
@@ -63,7 +63,7 @@ export const lesson: Lesson = {
     {
       id: 'no-lock',
       title: 'no lock',
-      ends: 'worked out twice',
+      ends: 'computed twice',
       expect: { ...fine, 'paid-twice': sometimes(63) },
       story: [twice],
       otherwise: SPARED,
@@ -71,12 +71,12 @@ export const lesson: Lesson = {
     {
       id: 'rlock',
       title: 'RLock',
-      ends: 'worked out once',
+      ends: 'computed once',
       expect: fine,
       story: [
         {
           when: { kind: 'fact', type: 'wants' },
-          text: prose`The second thread waits for the lock. When it gets the lock, it looks for the
+          text: prose`The second thread waits for the lock. Once it has the lock, it checks for the
             table again.`,
         },
       ],
@@ -84,14 +84,14 @@ export const lesson: Lesson = {
     },
     {
       id: 'no-second-look',
-      title: 'RLock, without looking again',
-      ends: 'worked out twice, one after the other',
+      title: 'RLock, no second check',
+      ends: 'computed twice in a row',
       expect: { ...fine, 'paid-twice': sometimes(63) },
       story: [
         {
           when: { kind: 'fact', type: 'wants' },
-          text: prose`The second thread waits for the lock. It has looked for the table before, and
-            will not look again.`,
+          text: prose`The second thread waits for the lock. It has already checked for the table and
+            will not check again.`,
         },
         twice,
       ],
@@ -100,12 +100,12 @@ export const lesson: Lesson = {
     {
       id: 'two-processes',
       title: 'two processes',
-      ends: 'worked out twice',
+      ends: 'computed twice',
       expect: { ...fine, 'paid-twice': sometimes(61) },
       story: [
         {
           when: { kind: 'fact', type: 'holds', data: { resource: 'RLock' }, nth: 2 },
-          text: 'Both processes have the lock, because each has a lock of its own.',
+          text: 'Both processes hold the lock, because each has its own.',
         },
         twice,
       ],
@@ -113,13 +113,13 @@ export const lesson: Lesson = {
     },
     {
       id: 'state-machine',
-      title: 'a list for both',
-      ends: 'worked out once',
+      title: 'a shared registry',
+      ends: 'computed once',
       expect: fine,
       story: [
         {
           when: { kind: 'fact', type: 'awaits', node: 'B' },
-          text: 'The list says that Q is being executed. B waits, and will read the table.',
+          text: 'The registry says that Q is executing. B waits and will read the table.',
         },
       ],
       otherwise: SPARED,

@@ -1,30 +1,29 @@
-/** What becomes of the second user who wants the same result? */
+/** Question: what happens when a second user wants the same result? */
 import { timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { longApart } from '../long-apart.ts';
 
 const EXECUTED = { kind: 'fact', type: 'executed' } as const;
 
-/** Where the second user asked before there was a result. */
+/** Explanations by variant, for runs in which the second user asked before the result existed. */
 const WHY: Readonly<Record<string, string>> = {
-  'no-lock': 'Nothing said that the query was already running.',
-  rlock: prose`Its thread waited for the lock, looked for the table again, and there it was.`,
-  'no-second-look': prose`Its thread waited for the lock, but did not look for the table again after
-    that.`,
-  'two-processes': 'Its process has a lock of its own, and that one was free.',
-  'state-machine': prose`But the list, which both processes can read, said that the query was being
-    executed.`,
+  'no-lock': 'Nothing showed that the query was already running.',
+  rlock: prose`Its thread waited for the lock, checked again and found the table.`,
+  'no-second-look': prose`Its thread waited for the lock, but did not check for the table again.`,
+  'two-processes': 'Its process has its own lock, which was free.',
+  'state-machine': prose`But the registry, which both processes can read, said that the query was
+    executing.`,
 };
 
 export const question: Question = {
   stop: { kind: 'begin', node: 'FlowDB' },
 
   ask: () => ({
-    text: prose`A user asks for a query that takes 2 to 3 s, and soon after that, another user asks
-      for the same one. What happens?`,
+    text: prose`A user requests a query that takes 2 to 3 s. Soon afterwards, another user requests
+      the same query. What happens?`,
     choices: [
       { text: 'It runs once, for both', because: 'Why do the same work twice?' },
-      { text: 'It runs twice, at the same time', because: 'The two know nothing of each other.' },
+      { text: 'It runs twice, at the same time', because: 'Neither user knows about the other.' },
       { text: 'It runs twice, one after the other', because: 'The second user has to wait.' },
     ],
   }),
@@ -40,10 +39,10 @@ export const question: Question = {
       right: !again ? 0 : isAtOnce ? 1 : 2,
       happened: again ? 'The database did the same work twice.' : 'The query ran once, for both.',
       because: isInTime
-        ? `The table was there ${by} before the second user looked for it.`
-        : `The second user asked ${by} before the table was there. ${WHY[run.variant] ?? ''}`,
+        ? `The table was created ${by} before the second user checked for it.`
+        : `The second user asked ${by} before the table existed. ${WHY[run.variant] ?? ''}`,
       decides: look,
-      label: `${by} ${isInTime ? 'after' : 'before'} the table is there`,
+      label: `${by} ${isInTime ? 'after' : 'before'} the table exists`,
       shows: again ?? run.last({ kind: 'end', type: 'get' }),
       measure: timeFrom(there, look),
     };
@@ -54,11 +53,11 @@ export const question: Question = {
     counts: [1, 2],
     yes: 'ran twice',
     no: 'ran once',
-    by: { title: 'When the second user asked, from when the table was there', unit: 'ms' },
+    by: { title: 'Time of the second request, relative to the table’s creation', unit: 'ms' },
   },
 };
 
-/** When the first user’s table was there, and when the second one asked. */
+/** Finds the events at which the first user's table appears and the second user asks. */
 function momentsIn(run: Played) {
   return {
     there: run.first({ kind: 'fact', type: 'releases', data: { resource: 'table Q' } }),

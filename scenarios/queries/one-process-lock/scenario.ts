@@ -1,4 +1,7 @@
-/** Two want one result; the variants differ in what keeps them from paying for it twice. */
+/**
+ * Scenario in which two users want the same result. The variants differ in what prevents computing
+ * it twice.
+ */
 import { seconds } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
 import {
@@ -56,7 +59,7 @@ function build(variant: string): Built {
   };
 }
 
-/** When the one asks, and the other. */
+/** Start times of the first and second user. */
 const FIRST = within(0, 100);
 const SECOND = within(200, 4000);
 
@@ -75,9 +78,9 @@ function withLocks(variant: string): readonly NodeSpec[] {
 }
 
 /**
- * Two processes, and a list in Redis.
+ * Creates two processes that share a registry in Redis.
  *
- * @param then what the first to ask does afterwards
+ * @param then the first user's steps after storing the query
  */
 function withList(then: readonly Step[] = [step('get', 'Q', 5)]): readonly NodeSpec[] {
   const queries = { Q: query(TAKES) };

@@ -1,4 +1,4 @@
-/** Queries that wait, inside the pool, for one that stands in front of it. */
+/** Lesson on thread pool starvation. Running queries wait for a query that is still queued. */
 import {
   A_RESULT_IS_THERE,
   DEADLOCK,
@@ -10,14 +10,14 @@ import { FLOWKIT } from '../documents.ts';
 
 const stuck: Beat = {
   when: { violated: 'deadlock' },
-  text: prose`Every thread is taken by a query that needs D, and D waits for a thread. The database
-    has nothing to do.`,
+  text: prose`Every thread is held by a query that needs D, and D is waiting for a thread. The
+    database is idle.`,
 };
 
 const twice: Beat = {
   when: { violated: 'paid-twice' },
-  text: prose`A query needed D before D had been stored. So it worked out D itself, and D was worked
-    out again later.`,
+  text: prose`A query needed D before D was stored. So it computed D itself, and D was computed
+    twice.`,
 };
 
 const SPARED = 'D got a thread in time.';
@@ -33,35 +33,35 @@ export const lesson: Lesson = {
     'deadlock',
   ],
   theme: 'waiting',
-  question: prose`All threads are taken by queries that need the result of another query. When does
-    that one run?`,
+  question: prose`Every thread is held by a query that needs the result of another query. When does
+    that other query run?`,
   source: { document: FLOWKIT, where: 'issue 2390' },
   text: [
-    prose`Q1 and Q2 each need the result of D. A job keeps its thread until it has finished, even
-      while it waits for another query. **If such queries have taken all threads, D can never
-      begin.** None of the threads does anything.`,
-    prose`One more thread does not solve this: with one more query that needs D, they get stuck
-      again. Tests pass as long as there are fewer queries than threads. It can also end in another
-      way: if a query needs D before D has been stored, it finds nothing, and works out D itself.
-      Then nothing gets stuck, but D is worked out twice.`,
-    prose`What helps is the right order. If all that a query needs is stored before the query
-      itself, D is before it in the queue, and gets a thread first. This was reported for FlowKit,
-      and fixed in version 1.9.`,
+    prose`Q1 and Q2 each need the result of D. A job holds its thread until it finishes, even while
+      it waits for another query. **If such queries hold every thread, D can never start.** No
+      thread makes progress.`,
+    prose`One more thread does not fix this, because one more query that needs D causes the deadlock
+      again. Tests pass as long as there are fewer queries than threads. There is also a second
+      outcome. If a query needs D before D has been stored, it finds nothing and computes D itself.
+      There is then no deadlock, but D is computed twice.`,
+    prose`The fix is the right order. If a query’s dependencies are stored before the query itself,
+      D is ahead of it in the queue and gets a thread first. This bug was reported for FlowKit and
+      fixed in version 1.9.`,
   ],
-  advice: 'Store what a query needs before the query itself.',
+  advice: 'Store a query’s dependencies before the query itself.',
   isOurAdvice: true,
-  challenge: prose`With *in any order*, add threads until nothing gets stuck. Does that solve the
+  challenge: prose`With *in any order*, add threads until there is no deadlock. Does that solve the
     problem?`,
   goal: {
     variant: 'any-order',
     by: { threads: [3, 8] },
     keeps: ['deadlock'],
-    why: prose`With a thread to spare, D always gets one. But how many threads are enough depends on
-      how many queries come at a time, and the users decide that.`,
+    why: prose`With a spare thread, D always gets one. But the number of threads needed depends on
+      how many queries arrive at once, and the users decide that.`,
   },
   seed: 1,
   parameters: [
-    { name: 'threads', title: 'Threads of the pool', unit: 'threads', least: 1, most: 8, usual: 2 },
+    { name: 'threads', title: 'Pool size', unit: 'threads', least: 1, most: 8, usual: 2 },
   ],
   picture: {
     holds: [
@@ -74,7 +74,7 @@ export const lesson: Lesson = {
     {
       id: 'any-order',
       title: 'in any order',
-      ends: 'stuck, or worked out twice',
+      ends: 'deadlock, or computed twice',
       expect: {
         deadlock: sometimes(42),
         'paid-twice': sometimes(16),
@@ -86,7 +86,7 @@ export const lesson: Lesson = {
     {
       id: 'one-more-thread',
       title: 'one more thread and query',
-      ends: 'the same again',
+      ends: 'the same problem',
       expect: {
         deadlock: sometimes(29),
         'paid-twice': sometimes(22),
@@ -98,13 +98,12 @@ export const lesson: Lesson = {
     {
       id: 'dependencies-first',
       title: 'dependencies first',
-      ends: 'all are done',
+      ends: 'all finish',
       expect: { deadlock: holds, 'paid-twice': holds, 'a-result-is-there': holds },
       story: [
         {
           when: { kind: 'fact', type: 'executed', data: { request: 'D' } },
-          text: prose`D has been worked out. The first query that needed it had stored it before
-            itself.`,
+          text: prose`D has been computed. The first query that needed D stored it first.`,
         },
       ],
     },

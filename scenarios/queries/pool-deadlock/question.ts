@@ -1,4 +1,4 @@
-/** All threads may be taken by queries that need another one. */
+/** Question: when does a query run if the queries that need it may hold every thread? */
 import { count } from '../../../sim-core/base/numbers-in-words.ts';
 import { saidIn, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
@@ -12,12 +12,12 @@ export const question: Question = {
     const isMore = run.variant === 'one-more-thread';
     const threads = (run.parameters['threads'] ?? 0) + (isMore ? 1 : 0);
     return {
-      text: prose`A pool has ${count(threads, 'thread')}, each for one query at a time.
-        ${isMore ? 'Q1, Q2 and Q3' : 'Q1 and Q2'} need the result of D: when does D run?`,
+      text: prose`A pool has ${count(threads, 'thread')}, and each runs one query at a time.
+        ${isMore ? 'Q1, Q2 and Q3' : 'Q1 and Q2'} need the result of D. When does D run?`,
       choices: [
         { text: 'Before the others are done', because: 'They have to wait for it.' },
         { text: 'When one of the others is done', because: 'Then a thread is free.' },
-        { text: 'Never', because: 'The others may have taken all threads.' },
+        { text: 'Never', because: 'The others may hold every thread.' },
       ],
     };
   },
@@ -32,12 +32,12 @@ export const question: Question = {
       right: isLate ? 1 : 0,
       happened: isLate ? `D ran when ${by} was done.` : 'D ran before the others were done.',
       because: isLate
-        ? prose`${by} needed D before D had been handed in, so it worked out D itself. When it was
-          done, D ran again in its thread.`
+        ? prose`${by} needed D before D was submitted, so it computed D itself. When it finished, D
+          ran again on the freed thread.`
         : run.variant === 'dependencies-first'
-          ? prose`Here a query hands in what it needs before itself. So D was ahead of the others in
-            the queue.`
-          : 'D was handed in before the others had taken all threads. So it got one.',
+          ? prose`Here a query submits its dependencies first, so D was ahead of the others in the
+            queue.`
+          : 'D was submitted before the others had taken every thread, so it got one.',
       decides: isLate ? free : begins,
       label: isLate ? `${by} is done, and D gets its thread` : 'D gets a thread',
       shows: begins,
@@ -47,7 +47,7 @@ export const question: Question = {
   often: {
     ask: 'In how many of 100 runs does D never run?',
     counts: [2],
-    yes: 'got stuck',
+    yes: 'deadlocked',
     no: 'ran D',
   },
 };
@@ -56,8 +56,8 @@ function stuck(run: Played): Answer {
   return {
     right: 2,
     happened: 'D never ran, and the others never finished.',
-    because: prose`Queries that need D had taken all threads when D was handed in. They keep them
-      while they wait for D, and D waits for a thread.`,
+    because: prose`When D was submitted, queries that need D held every thread. They keep their
+      threads while they wait for D, and D waits for a thread.`,
     decides: run.first({ kind: 'fact', type: 'wants', data: { ...THREAD, by: 'D' } }),
     label: 'No thread is left for D',
     shows: run.last({ kind: 'fact', type: 'awaits' }),

@@ -1,4 +1,4 @@
-/** Queries that need one other, and a pool with few threads. */
+/** Scenario in which several queries depend on one query and share a small thread pool. */
 import { seconds } from '../../../sim-core/base/time.ts';
 import {
   aResultIsThere,
@@ -14,7 +14,7 @@ import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
 interface Way {
-  /** Beyond the pool’s usual size, of threads and of queries. */
+  /** Number of threads and of queries to add to the default. */
   readonly more: number;
   readonly stores: 'dependencies first' | 'the query alone';
 }
@@ -30,14 +30,14 @@ export const scenario: Scenario = {
   question,
   build: (variant, { threads = 2 }: Parameters) => build(variant, threads, ['Q1', 'Q2', 'Q3']),
   smallest(variant) {
-    // Its deadlock takes one more query.
+    // This variant's deadlock needs one more query than the minimal model has.
     if (variant === 'one-more-thread') return null;
     const config = { ...build(variant, 1, ['Q1']), ...smallest(['A']) };
     return variant === 'dependencies-first' ? config : looksOnce(config);
   },
 };
 
-/** @param names of queries that need D; the last of them is for one more thread */
+/** @param all the queries that need D. The last is used only with the extra thread. */
 function build(variant: string, threads: number, all: readonly string[]): Built {
   const way = lookUp(WAYS, variant);
   const { more, stores } = way;

@@ -1,4 +1,4 @@
-/** The list of who does what is lost. */
+/** Lesson on losing coordination state. Redis loses the registry of running queries. */
 import {
   AN_ERROR_FOR_A_RESULT,
   A_RESULT_IS_THERE,
@@ -10,46 +10,45 @@ import { DECISION } from '../documents.ts';
 
 const emptied: Beat = {
   when: { kind: 'restart', node: 'Redis' },
-  text: 'Redis is back, but it kept no file, so its list is empty. A is still working on Q.',
+  text: 'Redis restarts, but it has no persistence, so the registry is empty. A is still running Q.',
 };
 
 const twoOwners: Beat = {
   when: { violated: 'two-owners' },
-  text: 'B is told that no process is working on Q. So it begins to make the same table as A.',
+  text: 'B sees that no process is running Q, so it starts creating the same table as A.',
 };
 
 const SPARED = 'A had finished before B asked.';
 
 export const lesson: Lesson = {
   id: 'queries/redis-lost',
-  title: 'The list of running queries is lost',
+  title: 'The query registry is lost',
   alsoCalled: ['cache loss', 'failover', 'split state', 'source of truth', 'amnesia'],
   theme: 'membership',
-  question: prose`A list says which process works on which query. It is lost while A is working.
-    What does B do?`,
+  question: prose`A registry records which process is running which query. It is lost while A is
+    working. What does B do?`,
   source: { document: DECISION, where: 'Consequences' },
   text: [
-    prose`FlowKit keeps the list of its queries in Redis, a small database. Its decision record
-      names one consequence: “to manage an additional docker container for redis”. The list decides
-      which process works on what. For a time, this was the one container that was not restarted
-      automatically, and it kept no file.`,
-    prose`**Now the state of a query is in two places: in its table, and on the list.** If the list
-      is emptied, a finished query looks as if it had never been run, and a query that is running
-      may be started again. If an old copy of the list takes over, it is no better: the list then
-      says what was true a while ago.`,
-    prose`The finished queries can be entered in the list again, because their tables are there.
-      That has to be done before the first process asks, and while no query is running: no table
-      shows what is still being made. And if Redis is not restarted at all, users get errors, and A
-      cannot say that it has finished.`,
+    prose`FlowKit keeps its query registry in Redis, a small database. Its decision record names one
+      consequence: “to manage an additional docker container for redis”. The registry decides which
+      process runs which query. For a time, this was the only container that was not restarted
+      automatically, and it saved nothing to disk.`,
+    prose`**The state of a query now lives in two places: its table and the registry.** If the
+      registry is emptied, a finished query looks as if it had never run, and a running query may be
+      started again. Failing over to a stale replica is no better, because the registry then shows
+      an outdated state.`,
+    prose`Finished queries can be registered again, because their tables exist. This resync must
+      happen before the first process asks and while no query is running, since unfinished work has
+      no visible table. If Redis is not restarted at all, users get errors, and A cannot report that
+      it has finished.`,
   ],
-  footnote: prose`That results were worked out again after Redis had been emptied is FlowKit’s issue
-    636. The list is not filled again automatically today. The copy that takes over is our addition.
-    That entering the tables again helps was checked with many seeds, and not in every possible
-    order of events.`,
-  advice: 'Keep the truth in one place, so that all else can be made from it again.',
+  footnote: prose`FlowKit’s issue 636 reports results that were recomputed after Redis was emptied.
+    The registry is not rebuilt automatically today. The replica is our addition. The resync was
+    sampled over many seeds, not checked in every interleaving.`,
+  advice: 'Keep one source of truth, so that everything else can be rebuilt from it.',
   isOurAdvice: true,
-  challenge: prose`Which of the two, the tables or the list, should be the one that counts? What
-    would have to be in it?`,
+  challenge: prose`Should the tables or the registry be the source of truth? What would it have to
+    contain?`,
   goal: null,
   seed: 16,
   parameters: [],
@@ -73,7 +72,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'failed-over',
-      title: 'an old copy takes over',
+      title: 'a stale replica takes over',
       ends: 'two owners',
       expect: {
         'two-owners': sometimes(52),
@@ -83,7 +82,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'note', node: 'copy' },
-          text: 'The copy takes over. Its connection had been cut, so it knows nothing of Q.',
+          text: 'The replica takes over. It had been partitioned, so it knows nothing about Q.',
         },
         twoOwners,
       ],
@@ -91,47 +90,47 @@ export const lesson: Lesson = {
     },
     {
       id: 'down',
-      title: 'down, and not restarted',
-      ends: 'an error for all',
+      title: 'down, not restarted',
+      ends: 'errors for everyone',
       expect: { 'error-for-a-result': breaks, 'two-owners': holds, 'a-result-is-there': holds },
       story: [
-        { when: { kind: 'crash', node: 'Redis' }, text: 'Redis goes down while A works on Q.' },
+        { when: { kind: 'crash', node: 'Redis' }, text: 'Redis crashes while A is running Q.' },
         {
           when: { kind: 'fact', type: 'executed', data: { request: 'Q' } },
-          text: prose`Q has been worked out, and its table is there. But A cannot enter that in the
-            list.`,
+          text: prose`Q has been computed and its table exists, but A cannot record that in the
+            registry.`,
         },
         {
           when: { violated: 'error-for-a-result' },
-          text: 'B asks whether there is a result, and gets a `ConnectionError`.',
+          text: 'B asks for the result and gets a `ConnectionError`.',
         },
       ],
     },
     {
       id: 'forgotten',
       title: 'emptied afterwards',
-      ends: 'worked out again',
+      ends: 'computed again',
       expect: { 'two-owners': holds, 'paid-twice': breaks, 'a-result-is-there': holds },
       story: [
         {
           when: { kind: 'restart', node: 'Redis' },
-          text: 'Q had been worked out, and its table is there. But it is no longer on the list.',
+          text: 'Q has been computed and its table exists, but it is no longer in the registry.',
         },
         {
           when: { violated: 'paid-twice' },
-          text: 'So B has Q worked out again, although its table is there.',
+          text: 'So B computes Q again, although its table exists.',
         },
       ],
     },
     {
       id: 'resync',
-      title: 'emptied, and filled again',
+      title: 'emptied, then resynced',
       ends: 'as before',
       expect: { 'two-owners': holds, 'paid-twice': holds, 'a-result-is-there': holds },
       story: [
         {
           when: { kind: 'end', type: 'resync' },
-          text: 'All queries whose tables are there have been entered again.',
+          text: 'All queries whose tables exist have been registered again.',
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok' },
@@ -141,7 +140,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'resync-too-early',
-      title: 'filled again while A works',
+      title: 'resynced while A works',
       ends: 'two owners',
       expect: {
         'two-owners': sometimes(56),
@@ -151,8 +150,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', type: 'resync' },
-          text: prose`The finished queries have been entered. The table that A is making is not
-            there yet.`,
+          text: prose`The finished queries have been registered. The table that A is creating does
+            not exist yet.`,
         },
         twoOwners,
       ],

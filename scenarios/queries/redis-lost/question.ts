@@ -1,4 +1,4 @@
-/** The list of who does what is lost, and B wants what A is working on. */
+/** Question: what does B do if it needs A's query after the registry is lost? */
 import { timeFrom } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { longApart } from '../long-apart.ts';
@@ -6,27 +6,29 @@ import { longApart } from '../long-apart.ts';
 const LOST = { kind: 'crash', node: 'Redis' } as const;
 const DONE = { kind: 'fact', type: 'executed', data: { request: 'Q' } } as const;
 
-const WHEN_B_ASKED = { title: 'When B asked, from when A was done', unit: 'ms' } as const;
+const WHEN_B_ASKED = { title: 'Time of B’s request, relative to A finishing', unit: 'ms' } as const;
 
-/** Why B cannot see that A is at work, where it is. */
+/**
+ * The reason that B cannot see A's running query, for the variants in which A is still running it.
+ */
 const NOT_LISTED: Readonly<Record<string, string>> = {
-  flushed: 'The list was empty when it came back',
-  'failed-over': 'The copy of the list that took over had never heard of Q',
-  'resync-too-early': 'Only finished queries had been entered in the list again',
+  flushed: 'The registry was empty after the restart',
+  'failed-over': 'The replica that took over had no record of Q',
+  'resync-too-early': 'Only finished queries had been registered again',
 };
 
 export const question: Question = {
   stop: (run) => run.events[(run.first(LOST)?.index ?? -2) + 1] ?? null,
 
   ask(run) {
-    const did = run.first(DONE) ? 'has worked out Q' : 'is working on Q';
+    const did = run.first(DONE) ? 'has computed Q' : 'is running Q';
     return {
-      text: prose`A ${did}, and the list that says so has just been lost. B wants the result of Q,
-        too: what will it do?`,
+      text: prose`A ${did}, and the registry that records this has just been lost. B also wants the
+        result of Q. What will B do?`,
       choices: [
-        { text: 'It will get A’s result', because: 'The list is lost, but not A’s work.' },
-        { text: 'It will work on Q itself', because: 'Nothing says that A does it.' },
-        { text: 'It will get an error', because: 'Nothing works without the list.' },
+        { text: 'It will get A’s result', because: 'The registry is lost, but A’s work is not.' },
+        { text: 'It will run Q itself', because: 'Nothing shows that A is running it.' },
+        { text: 'It will get an error', because: 'Nothing works without the registry.' },
       ],
     };
   },
@@ -39,9 +41,10 @@ export const question: Question = {
     if (fails) {
       return {
         right: 2,
-        happened: 'B got an error, although A was still at work.',
-        because: 'B looks at the list first, and there is none: Redis was not restarted.',
-        label: 'B finds no list',
+        happened: 'B got an error, although A was still working.',
+        because:
+          'B checks the registry first, and it is unavailable because Redis was not restarted.',
+        label: 'B cannot reach the registry',
         shows: fails,
         ...moment,
       };
@@ -54,11 +57,11 @@ export const question: Question = {
     if (works) {
       return {
         right: 1,
-        happened: 'B began to work on Q itself.',
+        happened: 'B started running Q itself.',
         because: notListed
-          ? `${notListed}, and B asked ${by} before A’s table was there.`
-          : 'Q’s table was there, but B asked the list, and the list was empty.',
-        label: 'B finds no Q on the list',
+          ? `${notListed}, and B asked ${by} before A’s table existed.`
+          : 'Q’s table existed, but B checked the registry, which was empty.',
+        label: 'B does not find Q in the registry',
         shows: works,
         ...moment,
       };
@@ -67,20 +70,20 @@ export const question: Question = {
       right: 0,
       happened: 'B got A’s result.',
       because: notListed
-        ? `A’s table was there ${by} before B asked. Had B asked earlier, both would have made it.`
-        : 'All queries whose tables are there had been entered in the list again.',
-      label: 'A’s table is there',
+        ? `A’s table appeared ${by} before B asked. If B had asked earlier, both would have run Q.`
+        : 'All queries whose tables exist had been registered again.',
+      label: 'A’s table exists',
       shows: run.last({ kind: 'end', node: 'B', type: 'get' }),
       ...moment,
     };
   },
 
   often: (variant) => ({
-    ask: 'In how many of 100 runs does B work on Q itself?',
+    ask: 'In how many of 100 runs does B run Q itself?',
     counts: [1],
-    yes: 'worked on it itself',
+    yes: 'ran it in B',
     no: 'got A’s result',
-    // Elsewhere it makes no difference when B asks.
+    // In the other variants, the time of B's request does not matter.
     ...(NOT_LISTED[variant] ? { by: WHEN_B_ASKED } : {}),
   }),
 };

@@ -1,4 +1,4 @@
-/** A works on Q when Redis loses what it had; B wants Q as well. */
+/** Scenario in which Redis loses its data while A runs Q, and B also wants Q. */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import type { NodeSpec } from '../../../sim-core/kernel/part.ts';
 import { at, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -20,7 +20,7 @@ const COPY = 'copy';
 
 interface Way {
   readonly script: readonly ScriptedFault[];
-  /** How long Q takes, in seconds. */
+  /** Duration of Q, in seconds. */
   readonly takes: readonly [number, number];
   readonly colleague: readonly Step[];
   readonly operator?: readonly Step[];
@@ -29,18 +29,18 @@ interface Way {
 
 const LONG = [3, 4] as const;
 const EMPTIED = [at(ms(1500), crash(REDIS)), at(ms(1550), restart(REDIS))];
-/** B wants Q: it stores it, and waits for the result. */
+/** B stores Q and waits for the result. */
 const STORES = [step('store', 'Q', 1600, 5000), step('get', 'Q', 10, 50)];
 const GETS = [step('get', 'Q', 2000, 4000)];
 
 const WAYS: Readonly<Record<string, Way>> = {
   flushed: { script: EMPTIED, takes: LONG, colleague: STORES },
   'failed-over': {
-    // The copy hears of no write from the beginning on.
+    // The replica is partitioned from the start and receives no writes.
     script: [at(0, isolate(COPY)), at(ms(1500), crash(REDIS)), at(ms(1501), heal())],
     takes: LONG,
     hasCopy: true,
-    // It has a connection from before: its client hears of the change.
+    // An earlier query opens B's connection, so its Redis client notices the failover.
     colleague: [step('store', 'R', 100, 200), ...STORES],
   },
   down: { script: [at(ms(1500), crash(REDIS))], takes: LONG, colleague: GETS },
@@ -63,8 +63,8 @@ export const scenario: Scenario = {
   lesson,
   question,
   build,
-  whyNoSmallest: prose`It rests on a script: whether Redis fails while the query runs or after it is
-    what the variants differ in.`,
+  whyNoSmallest: prose`This claim depends on the fault script: the variants differ in whether Redis
+    fails during the query or after it.`,
 };
 
 function build(variant: string): Built {

@@ -1,4 +1,4 @@
-/** “Just run the query again”, and what it costs. */
+/** Lesson on duplicate work: the cost of “just run the query again”. */
 import {
   A_RESULT_IS_THERE,
   DATABASE_SECONDS,
@@ -10,7 +10,7 @@ import { DECISION } from '../documents.ts';
 
 const twice: Beat = {
   when: { violated: 'paid-twice' },
-  text: 'The same query has been worked out a second time.',
+  text: 'The same query has been computed a second time.',
 };
 
 export const lesson: Lesson = {
@@ -18,23 +18,24 @@ export const lesson: Lesson = {
   title: 'Just run it again',
   alsoCalled: ['idempotency', 'duplicate work', 'thundering herd', 'cache stampede'],
   theme: 'exactly-once',
-  question: prose`Five people ask for the same query, which takes five seconds. How long must the
-    database work?`,
+  question: prose`Five people request the same query, which takes five seconds. How long does the
+    database have to work?`,
   source: { document: DECISION, where: 'Context' },
   text: [
-    prose`“One might argue for idempotency (i.e. just run the query again).” That is right as far as
-      results go: a query that runs five times gives the same answer five times. **But it costs
-      time.** A query that keeps the database busy for minutes should be run only once.`,
-    prose`Without a lock, the query runs for each of the five. With an \`RLock\`, it runs once in
-      each process, because only threads of the same process wait for each other. With one list for
-      all processes, the first one makes the table, and all others wait for it.`,
-    prose`The list costs something as well: count the messages. And it only promises one run *at a
-      time*. If a run is cancelled, the database goes on working on it.`,
+    prose`“One might argue for idempotency (i.e. just run the query again).” That is correct as far
+      as results go: a query that runs five times returns the same result five times. **But it costs
+      time.** A query that keeps the database busy for minutes should run only once.`,
+    prose`Without a lock, the query runs once for each of the five users. With an \`RLock\`, it runs
+      once per process, because only threads of the same process wait for each other. With a
+      registry that all processes share, the first user creates the table and the others wait for
+      it.`,
+    prose`The registry has a cost too: count the messages. It also guarantees only one run *at a
+      time*. If a run is cancelled, the database keeps working on it.`,
   ],
-  footnote: prose`That one list is enough was checked with many seeds, and for two people in all
-    states.`,
+  footnote: prose`The shared registry was sampled over many seeds, and model-checked for two
+    users.`,
   advice: '“… but the considerable runtime of many queries suggests otherwise.”',
-  challenge: 'How short would a query have to be for you to do without the list?',
+  challenge: 'How short would a query have to be for you to do without the registry?',
   goal: null,
   seed: 1,
   parameters: [],
@@ -50,7 +51,7 @@ export const lesson: Lesson = {
   pairs: [
     {
       name: 'fewer-database-seconds',
-      sentence: 'With one list for all, the database works less than with a lock in each process.',
+      sentence: 'With a shared registry, the database works less than with a lock in each process.',
       measure: 'database-seconds',
       less: 'state-machine',
       than: 'rlock',
@@ -58,7 +59,7 @@ export const lesson: Lesson = {
     },
     {
       name: 'a-lock-is-worth-it',
-      sentence: 'With a lock in each process, the database works less than without any.',
+      sentence: 'With a lock in each process, the database works less than with no lock.',
       measure: 'database-seconds',
       less: 'rlock',
       than: 'no-lock',
@@ -74,7 +75,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'SELECT', nth: 2 },
-          text: 'A second user finds no table, and has the query worked out as well.',
+          text: 'A second user finds no table and runs the query too.',
         },
         twice,
       ],
@@ -87,25 +88,25 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'SELECT', nth: 2 },
-          text: 'The other process has a lock of its own, and that is free.',
+          text: 'The other process has its own lock, which is free.',
         },
         twice,
       ],
     },
     {
       id: 'state-machine',
-      title: 'a list for all',
+      title: 'a shared registry',
       ends: '5 s',
       expect: { 'paid-twice': holds, 'waits-for-ever': holds, 'a-result-is-there': holds },
       story: [
         {
           when: { kind: 'fact', type: 'awaits' },
-          text: prose`The list says that the query is being executed. This user waits, and checks
-            again every second.`,
+          text: prose`The registry says that the query is executing. This user waits and polls every
+            second.`,
         },
         {
           when: { kind: 'end', type: 'get', why: 'ok', nth: 5 },
-          text: 'All five have the result, and the database has worked it out only once.',
+          text: 'All five have the result, and the database computed it only once.',
         },
       ],
     },

@@ -1,26 +1,26 @@
-/** Five want one result: how much work is that? */
+/** Question: how much database work do five users cause who want the same result? */
 import { prose, type Question } from '../../vocabulary.ts';
 
-/** How often the query may run: for all, for each process, for each user. */
+/** Possible numbers of executions: once in total, once per process or once per user. */
 const TIMES = [1, 2, 5];
 
 const WHY: Readonly<Record<string, string>> = {
-  'no-lock': prose`Each user found no table, so the query ran five times. All five got the same
-    result: it was right, but it cost five times the work.`,
-  rlock: prose`Users of the same process waited for its lock. But the other process has a lock of
-    its own, and ran the query as well.`,
-  'state-machine': prose`The first user’s process entered the query in a list that both can read.
-    All others waited.`,
+  'no-lock': prose`No user found a table, so the query ran five times. All five got the same correct
+    result, at five times the cost.`,
+  rlock: prose`Users of the same process waited for its lock. But the other process has its own lock
+    and also ran the query.`,
+  'state-machine': prose`The first user’s process recorded the query in a registry that both
+    processes can read. All other users waited.`,
 };
 
 export const question: Question = {
   stop: { kind: 'begin' },
 
   ask: () => ({
-    text: prose`Five users of two processes want the same result, which costs the database 5 s of
-      work. How much work is it in all?`,
+    text: prose`Five users in two processes want the same result, which takes the database 5 s to
+      compute. How much work is that in total?`,
     choices: [
-      { text: '5 s', because: 'One result will do for all.' },
+      { text: '5 s', because: 'One result serves everyone.' },
       { text: '10 s', because: 'Each process needs it once.' },
       { text: '25 s', because: 'Five users, five times the work.' },
     ],
@@ -36,7 +36,7 @@ export const question: Question = {
       happened: `It was ${String(seconds)} s of work.`,
       because: WHY[run.variant] ?? '',
       decides: again ?? waits,
-      label: again ? 'The same query begins again' : 'waits for the result',
+      label: again ? 'The same query starts again' : 'waits for the result',
       shows: runs.at(-1) ?? null,
     };
   },

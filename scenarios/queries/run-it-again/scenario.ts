@@ -1,4 +1,7 @@
-/** Five people want one result, of two processes; what it costs the database. */
+/**
+ * Scenario in which five users in two processes want the same result. It measures the database time
+ * used.
+ */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { seconds } from '../../../sim-core/base/time.ts';
 import {
@@ -15,7 +18,7 @@ import { DATABASE, flowKit, forSeconds, ROOM, step } from '../flowkit.ts';
 import { lesson } from './lesson.ts';
 import { question } from './question.ts';
 
-/** By process. */
+/** User names by process. */
 type People = Readonly<Record<string, readonly string[]>>;
 
 const PEOPLE: People = { A: ['user1', 'user2', 'user3'], B: ['user4', 'user5'] };
@@ -39,7 +42,7 @@ function built(variant: string, all: People): Built {
   };
 }
 
-/** One at each process, who looks again only when nothing else happens. */
+/** Minimal model with one user per process. A user polls only when nothing else can happen. */
 function smallest(variant: string): Smallest {
   return inStates(built(variant, { A: ['user1'], B: ['user4'] }), {
     patient: ['user1/poll', 'user4/poll', 'job/poll', 'job/poll2'],
@@ -47,7 +50,10 @@ function smallest(variant: string): Smallest {
 }
 
 function withLocks(variant: string, all: People) {
-  assert(variant === 'no-lock' || variant === 'rlock', `a way to build ${variant}`);
+  assert(
+    variant === 'no-lock' || variant === 'rlock',
+    `${variant} is a variant with in-process locks`,
+  );
   const by = variant === 'rlock' ? ('an RLock' as const) : null;
   const how = { by, looksAgain: true, query: 'Q', takes: query(TAKES).takes, database: DATABASE };
   const machines = Object.entries(all).map(([name, people]) =>

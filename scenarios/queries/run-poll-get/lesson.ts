@@ -1,4 +1,7 @@
-/** One query, from HTTP to its table; then two processes behind one address. */
+/**
+ * Lesson on asynchronous requests. It follows one query from HTTP to its table, then puts two
+ * processes behind one address.
+ */
 import { IS_ACCEPTED, PAID_TWICE } from '../../../sim-core/protocols/flowkit/claim-words.ts';
 import {
   CLIENT_HAS_THE_RESULT,
@@ -10,12 +13,12 @@ import { DECISION } from '../documents.ts';
 
 const accepted: Beat = {
   when: { kind: 'end', type: 'run', why: 'ok' },
-  text: 'The client is told 202: the query is accepted. It gets an id, and will ask again later.',
+  text: 'The client gets 202 Accepted and an id, and will poll later.',
 };
 
 const there: Beat = {
   when: { kind: 'end', type: 'get', why: 'ok' },
-  text: 'The client is told 303, and where the result is. It fetches the result with `get`.',
+  text: 'The client gets 303 with the location of the result, and fetches it with `get`.',
 };
 
 export const lesson: Lesson = {
@@ -29,32 +32,35 @@ export const lesson: Lesson = {
     'sticky session',
   ],
   theme: 'waiting',
-  question: 'One process runs your query. You ask another one how far it is. What does it say?',
+  question:
+    'One process runs your query. You ask another process for its status. What does it reply?',
   source: { document: DECISION, where: 'Communication between the API and the backend' },
   text: [
-    prose`A query takes minutes, and no HTTP request should stay open that long. So the client hands
-      in the query, and is told *202*, accepted. From then on it asks every second, until it is told
-      *303*, and fetches the result.`,
+    prose`A query takes minutes, and an HTTP request should not stay open that long. So the client
+      submits the query and gets *202* Accepted. It then polls every second until it gets *303*, and
+      fetches the result.`,
     prose`For each HTTP request, the web server opens a ZeroMQ socket to the processes that run
-      queries. When the client polls, it asks them two things: may this user see the query, and how
-      far is it? If there are two processes, ZeroMQ sends the messages to them **in turn**. If each
-      keeps its queries to itself, the other one knows nothing of them, and the client is told
-      *404*, not found. With a list that both can read, here in Redis, either of them can answer.`,
-    prose`For two equal requests the query runs only once. But if the second one comes while the
-      first is still being handed in, there are two jobs, and the second job takes a thread that
-      only waits until the first has finished. A later request finds the id, and starts nothing.`,
+      queries. For a poll, it sends two messages: may this user see the query, and what is its
+      status? With two processes, ZeroMQ distributes the messages **round-robin**. If each process
+      keeps its query states in its own memory, the other one does not know the query, and the
+      client gets *404* Not Found. With a shared registry, here in Redis, either process can
+      reply.`,
+    prose`Two identical requests run the query only once. But if the second arrives while the first
+      is still being submitted, there are two jobs. The second job occupies a thread and only waits
+      for the first to finish. A later request finds the id and starts nothing.`,
   ],
-  footnote: prose`FlowKit never kept its list in one process: its decision record argues against
-    that. Queries take minutes there, and seconds here. That a list in Redis helps was checked with
-    many seeds, and for three polls in all states.`,
-  advice: 'If several processes have to answer for something, keep it where they can all read it.',
+  footnote: prose`FlowKit never kept its registry in one process, and its decision record argues
+    against doing so. Queries take minutes in FlowKit and seconds here. The Redis variant was
+    sampled over many seeds, and model-checked for three polls.`,
+  advice:
+    'If several processes serve requests about the same state, store it where all of them can read it.',
   isOurAdvice: true,
-  challenge: 'Find a run in which *two equal requests* take only one thread.',
+  challenge: 'Find a run in which *two identical requests* occupy only one thread.',
   goal: {
     variant: 'equal-requests',
     by: 'seed',
     keeps: ['two-jobs'],
-    why: prose`The second request came when the first had been handed in. It found the id, and
+    why: prose`The second request arrived after the first had been submitted. It found the id and
       started nothing.`,
   },
   seed: 9,
@@ -78,8 +84,8 @@ export const lesson: Lesson = {
         accepted,
         {
           when: { violated: 'unknown-to-the-other-backend' },
-          text: prose`The other process was asked. It does not know the query, so the client is told
-            404.`,
+          text: prose`The poll went to the other process. It does not know the query, so the client
+            gets 404.`,
         },
       ],
     },
@@ -96,7 +102,7 @@ export const lesson: Lesson = {
     },
     {
       id: 'equal-requests',
-      title: 'two equal requests',
+      title: 'two identical requests',
       ends: 'one run, two jobs',
       expect: {
         'two-jobs': sometimes(22),
@@ -106,18 +112,18 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'two-jobs' },
-          text: prose`Both requests came before the list had an entry. So there are two jobs, and
-            the second one finds that the first is already running the query.`,
+          text: prose`Both requests arrived before the registry had an entry. So there are two jobs,
+            and the second finds that the first is already running the query.`,
         },
         there,
       ],
-      otherwise: prose`The first request had been handed in when the second came. So the second one
+      otherwise: prose`The first request had been submitted when the second arrived, so the second
         found the id.`,
     },
     {
       id: 'in-redis',
       title: 'state in Redis',
-      ends: 'either can answer',
+      ends: 'either can reply',
       expect: {
         'unknown-to-the-other-backend': holds,
         'paid-twice': holds,

@@ -1,4 +1,4 @@
-/** Who can say how far a query is? */
+/** Question: which process can report a query's status? */
 import { saidIn } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -8,11 +8,12 @@ export const question: Question = {
   stop: ASKS,
 
   ask: () => ({
-    text: prose`C’s query has been accepted, and is running. C asks how far it is: what is C told?`,
+    text: prose`C’s query has been accepted and is running. C polls for its status. What response
+      does C get?`,
     choices: [
-      { text: 'How far it is', because: 'It was accepted, so it is known.' },
-      { text: 'There is no such query', because: 'Another process may be asked.' },
-      { text: 'To ask the other process', because: 'Only that one knows.' },
+      { text: 'The query’s status', because: 'It was accepted, so it is known.' },
+      { text: 'There is no such query', because: 'The poll may reach another process.' },
+      { text: 'A redirect to the other process', because: 'Only that process knows.' },
     ],
   }),
 
@@ -22,23 +23,23 @@ export const question: Question = {
     if (saidIn(answer, 'status') === '404') {
       return {
         right: 1,
-        happened: 'C was told *404*: there is no such query.',
-        because: prose`Requests go to the two processes in turn, and this one went to B. Only A
-          knows C’s query, and is still working on it.`,
+        happened: 'C got *404*: there is no such query.',
+        because: prose`Requests go to the two processes round-robin, and this one went to B. Only A
+          knows C’s query, and A is still running it.`,
         decides: other,
-        label: 'B is asked, not A',
+        label: 'The poll goes to B, not A',
         shows: answer,
       };
     }
     return {
       right: 0,
-      happened: 'C was told how far it is.',
+      happened: 'C got the query’s status.',
       because:
         run.variant === 'one-backend'
-          ? 'There is only one process, and that one knows the query.'
+          ? 'There is only one process, and it knows the query.'
           : 'The state of each query is in Redis, where both processes can read it.',
       decides: answer,
-      label: `C is told ${saidIn(answer, 'status')}`,
+      label: `C gets ${saidIn(answer, 'status')}`,
       shows: answer,
     };
   },

@@ -1,4 +1,6 @@
-/** A query over HTTP, from `run` to `get`, with one process behind FlowAPI or two. */
+/**
+ * Scenario with one query over HTTP, from `run` to `get`, and one or two processes behind FlowAPI.
+ */
 import { seconds } from '../../../sim-core/base/time.ts';
 import { isAccepted, paidTwice } from '../../../sim-core/protocols/flowkit/claims.ts';
 import {
@@ -57,7 +59,10 @@ function build(variant: string): Built {
   };
 }
 
-/** As it is, but a client polls three times at most; of two clients, each polls once. */
+/**
+ * The full scenario, except that a client polls at most three times. With two clients, each polls
+ * once.
+ */
 function smallest(variant: string): Smallest {
   const polls = variant === 'equal-requests' ? 0 : 2;
   return inStates(build(variant), {

@@ -1,6 +1,6 @@
 /**
- * FlowAPI: for each HTTP request it opens a REQ socket of its own, and closes it at the end. What
- * it does in between is in `programs/api-request.ts`.
+ * FlowAPI. It opens a REQ socket for each HTTP request and closes it afterwards.
+ * `programs/api-request.ts` handles the request itself.
  */
 import type { Address } from '../../base/names.ts';
 import { chartOf, close, open, reply, update } from '../../kernel/chart.ts';
@@ -19,7 +19,7 @@ interface HttpRequest {
   readonly request: string;
 }
 
-/** Of one of its requests: what to answer. */
+/** Call from a request handler with the HTTP response to send. */
 interface AnswerCall {
   readonly type: 'answer';
   readonly key: string;

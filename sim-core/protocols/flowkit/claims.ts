@@ -1,4 +1,4 @@
-/** Claims about queries and their cache. They read facts and operations alone. */
+/** Claims about queries and their cache. The monitors read only facts and operations. */
 import { eachOf } from '../../base/numbers-in-words.ts';
 import { timeWords } from '../../base/time.ts';
 import { holds, unknown, violated, type Claim, type Judgement } from '../../checkers/claim.ts';
@@ -27,10 +27,10 @@ export function deadlock(): Claim {
 }
 
 function onceEach(times: number): string {
-  return `${eachOf(times, 'query', 'worked out once')}.`;
+  return `${eachOf(times, 'query', 'computed once')}.`;
 }
 
-/** Of what the database says that it has worked out. */
+/** Detects a query that is computed twice, from the database's `executed` facts. */
 export function paidTwice(): Claim {
   return firstBreach(PAID_TWICE, onceEach, () => {
     const done = new Map<string, number>();
@@ -43,25 +43,28 @@ export function paidTwice(): Claim {
         const before = done.get(request);
         done.set(request, event.index);
         if (before === undefined) return 'fine';
-        return violated(`${request} was worked out again.`, [before, event.index]);
+        return violated(`${request} was computed again.`, [before, event.index]);
       },
     };
   });
 }
 
-/** "C", "T1", "The colleague": a client that is a node of its own is called by that. */
+/**
+ * Returns a user's display name: "C", "T1" or "The colleague". A client with its own node uses the
+ * node's name.
+ */
 function userOf({ node, part }: TraceEvent): string {
   const name = part === 'program' ? node : part;
   return /^[a-z]+$/.test(name) ? `The ${name}` : name;
 }
 
-/** What the kernel says of an operation that is open when the run ends. */
+/** The kernel's error for an operation that is still open when the run ends. */
 const LEFT_OPEN = 'still open at the end of the run';
 
-/** And of one whose process died. */
+/** The kernel's error for an operation whose process crashed. */
 const DIED = 'crashed';
 
-/** @param operations whose end is looked for; a run goes on for long enough */
+/** @param operations the operations that must complete. The run must last long enough for them. */
 export function waitsForEver(operations: readonly string[] = ['get']): Claim {
   return {
     ...WAITS_FOR_EVER,
@@ -80,14 +83,14 @@ export function waitsForEver(operations: readonly string[] = ['get']): Claim {
           if (event.kind !== 'end') return;
           const { error = '' } = event.data as { readonly error?: string };
           if (error === LEFT_OPEN) open ??= begun.get(id) ?? null;
-          // A user that died waits no more.
+          // A user whose process crashed is no longer waiting.
           if (error === DIED && begun.has(id)) asked--;
         },
         kept: () => (open ? 'left open' : asData(keysOf(begun))),
         verdict({ cut }) {
-          const all = `${eachOf(asked, 'request', 'answered')}.`;
+          const all = `${eachOf(asked, 'request', 'completed')}.`;
           if (!open) return holds(asked === 0 ? 'There was no request.' : all, asked);
-          const sentence = `${userOf(open)} has waited for an answer since ${timeWords(open.at)}.`;
+          const sentence = `${userOf(open)} has waited for a reply since ${timeWords(open.at)}.`;
           return cut ? unknown(sentence, [open.index]) : violated(sentence, [open.index], asked);
         },
       };
@@ -95,7 +98,7 @@ export function waitsForEver(operations: readonly string[] = ['get']): Claim {
   };
 }
 
-/** A user’s `get` that ended with SQL of its own, while the table was being made. */
+/** Detects a `get` that ran the query's SQL itself while the table was being created. */
 export function returnedWithoutResult(): Claim {
   return firstBreach(RETURNED_WITHOUT_RESULT, 'A user got the result', () => {
     const promised = new Map<string, TraceEvent>();
@@ -124,8 +127,8 @@ export function returnedWithoutResult(): Claim {
         asked.delete(id);
         const [query, store] = [keyOf(began), storeBefore(began)];
         if (value !== 'worked out' || !store) return 'fine';
-        const asking = `${userOf(began)} had ${query} worked out`;
-        const sentence = `${asking}, though it was handed in already.`;
+        const asking = `${userOf(began)} computed ${query}`;
+        const sentence = `${asking}, although it had already been submitted.`;
         return violated(sentence, [store.index, began.index, event.index]);
       },
     };
@@ -139,9 +142,9 @@ function keyOf(begin: TraceEvent): string {
 export function aResultIsThere(): Claim {
   const shown = atEach(['executed'], (event) => {
     const request = stated(event, 'executed')?.request;
-    return request === undefined ? null : holds(`${request} was worked out.`, 1, [event.index]);
+    return request === undefined ? null : holds(`${request} was computed.`, 1, [event.index]);
   });
-  return eventually(A_RESULT_IS_THERE, shown, 'No query was worked out.');
+  return eventually(A_RESULT_IS_THERE, shown, 'No query was computed.');
 }
 
 export function errorForAResult(): Claim {
@@ -164,14 +167,14 @@ export function anotherAsks(): Claim {
       see(event) {
         if (event.kind !== 'begin' || event.type !== 'get') return null;
         asked.push(event.index);
-        return asked.length < 2 ? null : holds(`${userOf(event)} asked for it, too.`, 1, asked);
+        return asked.length < 2 ? null : holds(`${userOf(event)} asked for it too.`, 1, asked);
       },
     };
   };
   return eventually(ANOTHER_ASKS, shown, 'Only one user asked.');
 }
 
-/** @param operation with which a query is handed in */
+/** @param operation the operation that submits a query */
 export function isAccepted(operation = 'store'): Claim {
   const shown = atEach(['end'], (event) => {
     if (event.kind !== 'end' || event.type !== operation || event.why !== 'ok') return null;
@@ -180,7 +183,7 @@ export function isAccepted(operation = 'store'): Claim {
   return eventually(IS_ACCEPTED, shown, 'No query was accepted.');
 }
 
-/** How long the database has worked on queries, all of them together. @param node the database */
+/** Measures the total time that the database spends on queries. @param node the database */
 export function databaseSeconds(node: string): Measure {
   return {
     ...DATABASE_SECONDS,

@@ -1,4 +1,4 @@
-/** The words of the claims about FlowAPI and its clients; judged in `http-claims.ts`. */
+/** Text of the claims about FlowAPI and its clients. `http-claims.ts` has the monitors. */
 import type { ClaimWords } from '../../checkers/claim.ts';
 
 const FLOWKIT = 'Flowminder/FlowKit';
@@ -6,14 +6,14 @@ const FLOWKIT = 'Flowminder/FlowKit';
 export const UNKNOWN_TO_THE_OTHER_BACKEND: ClaimWords = {
   name: 'unknown-to-the-other-backend',
   kind: 'never',
-  sentence: 'A query has been accepted, and then its client is told that it does not exist.',
+  sentence: 'A query is accepted, and its client later gets a reply that it does not exist.',
   source: 'Interprocess Communication (IPC) Methods - zeromq and redis',
 };
 
 export const TWO_JOBS: ClaimWords = {
   name: 'two-jobs',
   kind: 'never',
-  sentence: 'One query takes two threads, and one of them only waits.',
+  sentence: 'One query occupies two threads, and one of them only waits.',
   source: `${FLOWKIT}, action_handlers.py: run_query`,
 };
 

@@ -1,4 +1,4 @@
-/** Claims about what FlowAPI tells its clients. */
+/** Claims about the responses that FlowAPI sends to its clients. */
 import { eachOf } from '../../base/numbers-in-words.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
@@ -12,7 +12,7 @@ import {
   TWO_JOBS,
 } from './http-claim-words.ts';
 
-/** The client’s program ends `get` with what it was told. */
+/** The client's program ends its `get` operation with the response that it received. */
 export function clientHasTheResult(): Claim {
   const shown = atEach(['end'], ({ kind, type, why, node, index }) => {
     if (kind !== 'end' || type !== 'get' || why !== 'ok') return null;
@@ -34,17 +34,17 @@ export function unknownToTheOtherBackend(): Claim {
         if (type !== 'get' || before === undefined) return null;
         const { error = '' } = data as { readonly error?: string };
         if (!error.startsWith('404')) return 'fine';
-        return violated(`${node} is told that its query does not exist.`, [before, index]);
+        return violated(`${node} got a reply that its query does not exist.`, [before, index]);
       },
     };
   });
 }
 
 function threadWords(times: number): string {
-  return `${eachOf(times, 'query', 'with one thread')}.`;
+  return `${eachOf(times, 'query', 'on one thread')}.`;
 }
 
-/** The second job takes a thread, and finds that the query has an owner. */
+/** Detects a second job that takes a thread for a query that already has an owner. */
 export function twoJobs(): Claim {
   return firstBreach(TWO_JOBS, threadWords, () => {
     const threads = new Map<string, number>();
@@ -60,7 +60,7 @@ export function twoJobs(): Claim {
         const before = threads.get(by);
         threads.set(by, event.index);
         if (before === undefined) return 'fine';
-        return violated(`${by} takes two threads, and one of them only waits.`, [
+        return violated(`${by} occupies two threads, and one of them only waits.`, [
           before,
           event.index,
         ]);

@@ -1,11 +1,11 @@
 /**
- * The HTTP side of a client: a request goes out, and its answer is handed on. There is no time-out.
+ * HTTP client part. It sends a request and passes the response to the program. There is no timeout.
  */
 import { address, type NodeId } from '../../base/names.ts';
 import { call, chartOf, send, update } from '../../kernel/chart.ts';
 import type { Outgoing, PartCall } from '../../kernel/effects.ts';
 
-/** The three endpoints of FlowAPI that the lessons are about. */
+/** The three FlowAPI endpoints that the lessons use. */
 export type Endpoint = 'POST run' | 'GET poll' | 'GET get';
 
 export interface HttpAnswer {

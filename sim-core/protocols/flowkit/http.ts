@@ -1,15 +1,15 @@
 /**
- * What FlowAPI answers over HTTP, by the state that it is told of (`query_endpoints.py`). *awol* is
- * no state: the query’s id is not in the look-up.
+ * FlowAPI's HTTP status codes by query state (`query_endpoints.py`). `awol` is not a state. It
+ * means that the query's id is not in the lookup table.
  */
 import type { QueryState } from './query-state.ts';
 
 export type Known = QueryState | 'awol';
 
-/** `POST /run`: always accepted. Whether anything is done about it is another question. */
+/** `POST /run` always returns 202 Accepted, even if it starts nothing. */
 export const RUN_ANSWER = 202;
 
-/** FlowMachine puts the query to work (again), or answers with its id and starts nothing. */
+/** True if FlowMachine starts or restarts the query. Otherwise it only returns the id. */
 export function startsWork(state: Known): boolean {
   return state === 'awol' || state === 'known' || state === 'cancelled';
 }

@@ -1,6 +1,6 @@
 /**
- * FlowKit (Flowminder): queries on a database that take minutes, and a cache of their results that
- * several processes share. Who makes which table is agreed on in Redis.
+ * FlowKit (Flowminder): database queries that take minutes, and a result cache that several
+ * processes share. The processes use Redis to agree on who creates each table.
  */
 import { assert } from '../../base/assert.ts';
 import type { Range } from '../../base/integers.ts';
@@ -31,11 +31,14 @@ export type { Piece } from './programs/maker.ts';
 export type { Step } from './programs/user.ts';
 export { query, type Queries } from './queries.ts';
 
-/** As FlowKit has it: five threads, one connection more, a look each second. `builds` is ours. */
+/**
+ * FlowKit's defaults: five threads, six connections and one poll per second. `builds` is our own
+ * value.
+ */
 const DEFAULTS = {
   threads: 5,
   connections: 6,
-  /** Python’s: as many as the machine has cores, and four. */
+  /** Python's default: the number of cores plus four. */
   serverThreads: 8,
   poll: { low: ms(1000), high: ms(1000) },
   builds: { low: ms(20), high: ms(80) },
@@ -43,33 +46,33 @@ const DEFAULTS = {
 
 export interface FlowMachineOptions extends Partial<Omit<Working & Using, 'queries' | 'steps'>> {
   readonly redis: NodeId;
-  /** Where it connects when that one is gone. */
+  /** The replica to connect to if `redis` fails. */
   readonly redisCopy?: NodeId;
   readonly database: NodeId;
   readonly queries: Queries;
-  /** What those do who use it, each by name. */
+  /** The steps of each user, by name. */
   readonly users: Readonly<Record<string, readonly Step[]>>;
-  /** Whether it takes requests of FlowAPI, on its ROUTER. */
+  /** True if the process accepts FlowAPI's requests on a ROUTER socket. */
   readonly serves?: boolean;
-  /** Whether a failed query is begun again when it is asked for. FlowKit: no. */
+  /** True if a failed query is rerun when it is requested again. False in FlowKit. */
   readonly retriesFailed?: boolean;
-  /** Whether what it knows of queries is in the process alone. FlowKit: no, in Redis. */
+  /** True if query states are stored only in the process. FlowKit stores them in Redis. */
   readonly isKeptInProcess?: boolean;
-  /** Those who look at a new query, or store it. */
+  /** Users that register a new query, and may also store it. */
   readonly makers?: Readonly<Record<string, Making & { readonly rest: Range }>>;
-  /** Whether it is the only process that makes tables. Usual: no. */
+  /** True if no other process creates tables. Defaults to false. */
   readonly isAlone?: boolean;
-  /** Of the query pool. */
+  /** Size of the query pool. */
   readonly threads?: number;
-  /** Of the server pool: they hand queries in. */
+  /** Size of the server pool, whose threads submit queries. */
   readonly serverThreads?: number;
   readonly connections?: number;
   readonly poll?: Range;
-  /** How long it takes to make the text of a query’s SQL, if it needs others. */
+  /** Time to build the SQL text of a query that has dependencies. */
   readonly builds?: Range;
 }
 
-/** What is usual: each mistake that a lesson is about is asked for. */
+/** Default behaviour. A lesson must opt in to each bug that it demonstrates. */
 const USUAL = {
   queues: 'caller',
   reads: 'once',
@@ -80,7 +83,7 @@ const USUAL = {
   lease: null,
 } as const;
 
-/** A process with FlowMachine in it. */
+/** Creates a FlowMachine process. */
 export function flowMachine(name: NodeId, options: FlowMachineOptions): NodeSpec {
   const { redis, database, users, poll = DEFAULTS.poll, builds = DEFAULTS.builds } = options;
   const {
@@ -91,9 +94,9 @@ export function flowMachine(name: NodeId, options: FlowMachineOptions): NodeSpec
   const how = { ...USUAL, ...options };
   const circle = circleIn(options.queries);
   const needs = circle?.map((one, place) => `${one} needs ${circle[place + 1] ?? circle[0]}`);
-  assert(circle === null, `no query needs itself, but ${needs?.join(', and ')}`);
-  assert(threads > 0 && size > 0, `${name} has a thread and a connection`);
-  assert(how.lease === null || how.lease > 0, `the lease of ${name} lasts for a while`);
+  assert(circle === null, `queries have no dependency cycle, but ${needs?.join(', and ')}`);
+  assert(threads > 0 && size > 0, `${name} has at least one thread and one connection`);
+  assert(how.lease === null || how.lease > 0, `the lease of ${name} is positive`);
   return defineNode(name, 'flowmachines', [
     ...Object.entries(users).map(([who, steps]) => user(who, { ...how, steps }, poll)),
     ...Object.entries(options.makers ?? {}).map(([who, { rest, ...making }]) =>
@@ -133,13 +136,13 @@ function serving(options: FlowMachineOptions): readonly Part[] {
 }
 
 export interface FlowApiOptions {
-  /** Where its sockets connect: to all of them. */
+  /** The FlowMachine processes. Each socket connects to all of them. */
   readonly flowmachines: readonly NodeId[];
-  /** How long it waits for an answer before it asks again; left out: for ever, as FlowAPI does. */
+  /** Timeout before a retry. If omitted, the node waits forever, as FlowAPI does. */
   readonly patience?: Range;
 }
 
-/** FlowAPI: HTTP on the one side, ZeroMQ on the other. */
+/** Creates FlowAPI, which translates HTTP requests into ZeroMQ requests. */
 export function flowApi(name: NodeId, { flowmachines, patience }: FlowApiOptions): NodeSpec {
   const connects = flowmachines.map((one) => address(one, 'router'));
   return defineNode(name, 'servers', [
@@ -155,7 +158,7 @@ export function flowApi(name: NodeId, { flowmachines, patience }: FlowApiOptions
   ]);
 }
 
-/** Stands in FlowMachine’s place, and hands on to it. @param patience until it hands out again */
+/** Creates a broker in front of FlowMachine. @param patience the redelivery timeout */
 export function flowBroker(name: NodeId, flowmachine: NodeId, patience: Range): NodeSpec {
   return defineNode(name, 'queues', [
     broker(patience),
@@ -164,7 +167,7 @@ export function flowBroker(name: NodeId, flowmachine: NodeId, patience: Range): 
   ]);
 }
 
-/** A program that uses flowclient. */
+/** Creates a client that uses flowclient. */
 export function flowClient(name: NodeId, api: NodeId, asking: Asking, pace: AskingPace): NodeSpec {
   return defineNode(name, 'clients', [
     flowclient(asking, pace),
@@ -181,11 +184,11 @@ export function flowClient(name: NodeId, api: NodeId, asking: Asking, pace: Aski
 export interface ClaimantsOptions extends Pick<Claiming, 'query' | 'takes' | 'by' | 'looksAgain'> {
   readonly database: NodeId;
   readonly redis?: NodeId;
-  /** When each of those who use it begins. */
+  /** Start time of each user. */
   readonly users: Readonly<Record<string, Range>>;
 }
 
-/** A process with FlowMachine in it, as it was before its state machine. */
+/** Creates a FlowMachine process as it worked before it had a query state machine. */
 export function flowMachineOf2018(name: NodeId, options: ClaimantsOptions): NodeSpec {
   const { database, redis, users, ...claiming } = options;
   return defineNode(name, 'flowmachines', [
@@ -210,7 +213,7 @@ function keeper(lease: number): Part {
   });
 }
 
-/** Redis, with the scripts of the query machine. */
+/** Creates a Redis server with the scripts of the query state machine. */
 export function flowRedis(name: NodeId, options: RedisOptions & MachineOptions = {}): NodeSpec {
   const { isNumbered = false, isInRedis = false, ...redis } = options;
   return redisServer(name, { ...redis, scripts: queryScripts({ isNumbered, isInRedis }) });

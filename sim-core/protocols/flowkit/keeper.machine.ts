@@ -1,7 +1,8 @@
 /**
- * Renews what its process owns in Redis, as long as the process lives: each half of a lease.
+ * Lease renewal. While its process is alive, this part renews the process's leases in Redis every
+ * half lease.
  *
- *   idle --keep--> keeping --renews: asks for more time--> keeping --the last is dropped--> idle
+ *   idle --keep--> keeping --renews: extends the leases--> keeping --the last is dropped--> idle
  */
 import { call, chartOf, update, when } from '../../kernel/chart.ts';
 import type { PartCall } from '../../kernel/effects.ts';
@@ -9,7 +10,7 @@ import { redis } from '../redis/index.ts';
 
 export type Keeper = {
   readonly lease: number;
-  /** A list, because leases are renewed in the order in which they were taken. */
+  /** The leases held. This is a list because they are renewed in acquisition order. */
   readonly kept: readonly { readonly query: string; readonly number: string }[];
 };
 

@@ -1,4 +1,7 @@
-/** The query machine and the HTTP answers, row by row as the originals have them. */
+/**
+ * Known-answer tests. The query state machine and the HTTP status codes must match the originals
+ * row by row.
+ */
 import { describe, expect, it } from 'vitest';
 import { sequencesIn } from '../locks/testing/known-answers.ts';
 import { redis, redisClient, redisServer } from '../redis/index.ts';
@@ -14,15 +17,18 @@ const rows = (table) =>
     .split('\n')
     .map((line) => line.trim().split(/\s+/));
 
-it.each(rows(TRANSITIONS))('%s: each event leads on, or is refused', (state, ...ways) => {
-  const told = ways
-    .join(' ')
-    .split(', ')
-    .map((way) => way.split(' '));
-  for (const event of EVENTS) {
-    expect(next(state, event), event).toBe(told.find(([name]) => name === event)?.[1] ?? null);
-  }
-});
+it.each(rows(TRANSITIONS))(
+  '%s: each event makes its transition or is rejected',
+  (state, ...ways) => {
+    const told = ways
+      .join(' ')
+      .split(', ')
+      .map((way) => way.split(' '));
+    for (const event of EVENTS) {
+      expect(next(state, event), event).toBe(told.find(([name]) => name === event)?.[1] ?? null);
+    }
+  },
+);
 
 it.each(rows(HTTP_ANSWERS))('%s: run %s and %s, poll %s, get %s', (state, run, does, poll, get) => {
   expect(RUN_ANSWER).toBe(Number(run));
@@ -39,7 +45,8 @@ describe('in Redis', () => {
 
   it.each(sequencesIn(SEQUENCES))('$name', ({ steps }) => {
     const met = new Set();
-    // What is told by no step: making a machine object, and faults.
+    // The flag is false for commands whose replies the table omits: creating a machine object, and
+    // faults.
     const asked = steps.flatMap(([said]) => {
       if (FAULTS[said]) return FAULTS[said].map((one) => ['fault', one, false]);
       const [who, event] = said.split(' ');

@@ -1,4 +1,4 @@
-/** What FlowMachine cannot be asked for is said in words, and does not hang. */
+/** Tests that invalid FlowMachine options throw a readable error instead of hanging. */
 import { expect, it } from 'vitest';
 import { flowMachine, query } from './index.ts';
 import { circleIn } from './queries.ts';
@@ -7,19 +7,19 @@ const SOON = { low: 1, high: 2 };
 const USUAL = { redis: 'Redis', database: 'FlowDB', queries: {}, users: {} };
 
 it.each([
-  [{ queries: { Q: query(SOON, 'Q') } }, 'no query needs itself, but Q needs Q'],
+  [{ queries: { Q: query(SOON, 'Q') } }, 'queries have no dependency cycle, but Q needs Q'],
   [
     { queries: { A: query(SOON, 'B'), B: query(SOON, 'C'), C: query(SOON, 'B') } },
-    'no query needs itself, but B needs C, and C needs B',
+    'queries have no dependency cycle, but B needs C, and C needs B',
   ],
-  [{ threads: 0 }, 'A has a thread and a connection'],
-  [{ connections: 0 }, 'A has a thread and a connection'],
-  [{ lease: 0 }, 'the lease of A lasts for a while'],
+  [{ threads: 0 }, 'A has at least one thread and one connection'],
+  [{ connections: 0 }, 'A has at least one thread and one connection'],
+  [{ lease: 0 }, 'the lease of A is positive'],
 ])('%o: %s', (options, sentence) => {
   expect(() => flowMachine('A', { ...USUAL, ...options })).toThrow(`Broken invariant: ${sentence}`);
 });
 
-it('takes two ways to one query for no circle', () => {
+it('does not treat a diamond dependency as a cycle', () => {
   const queries = { A: query(SOON, 'B', 'C'), B: query(SOON, 'D'), C: query(SOON, 'D') };
   expect(circleIn({ ...queries, D: query(SOON) })).toBe(null);
 });

@@ -1,6 +1,6 @@
 /**
- * The query pool: a few threads that run queries (Python’s ThreadPoolExecutor). What is handed in
- * waits for a free one, in order; a job has its thread until it is over, whatever it waits for.
+ * The query thread pool (Python's ThreadPoolExecutor). Submitted jobs wait for a free thread in
+ * FIFO order. A job holds its thread until it ends, even while it is blocked.
  *
  *              submit / open the job, if a thread is free
  *   serving <----------------------------------------------> serving
@@ -13,9 +13,9 @@ import type { Fact } from '../../kernel/facts.ts';
 export type Pool = {
   readonly self: string;
   readonly threads: number;
-  /** Whether its process is the only one that makes tables: then a query alone names its job. */
+  /** True if no other process creates tables. The query's name alone then identifies a job. */
   readonly isAlone: boolean;
-  /** Jobs that have a thread, and those that wait for one. */
+  /** Jobs that hold a thread, followed by jobs that wait for one. */
   readonly running: readonly Job[];
   readonly waiting: readonly Job[];
   readonly submitted: number;
@@ -30,9 +30,9 @@ type Job = {
 interface Submit {
   readonly type: 'submit';
   readonly from: string;
-  /** The query that it is about. */
+  /** The query to run. */
   readonly query: string;
-  /** What the job is opened with. */
+  /** The job's opening payload. */
   readonly given: Payload;
 }
 
@@ -74,7 +74,7 @@ function isFree({ running, threads }: Pool): boolean {
   return running.length < threads;
 }
 
-/** Said only if it has to wait. */
+/** Emits `wants` only if the job has to wait. */
 function wants(pool: Pool, { query }: Submit): readonly Fact[] {
   return isFree(pool) ? [] : [{ fact: 'wants', pool: true, ...share(pool, query) }];
 }
@@ -110,7 +110,9 @@ function isFrom(from: string) {
   return ({ key }: Job): boolean => from === `job#${key}`;
 }
 
-/** Two jobs for one query have two threads: it lets go when the last of them does. */
+/**
+ * Two jobs for the same query hold two threads. Emits `releases` only when the last of them ends.
+ */
 function releases(pool: Pool, { from }: Over): readonly Fact[] {
   const over = pool.running.find(isFrom(from));
   if (!over) return [];

@@ -1,14 +1,14 @@
-/** The queries of a run: how long each takes, and what it needs. */
+/** The queries of a run, with their durations and dependencies. */
 import type { Range } from '../../base/integers.ts';
 
 export type Query = {
-  /** How long the database works on it alone. */
+  /** Database time for this query, without its dependencies. */
   readonly takes: Takes;
-  /** Queries whose results it reads, in this order. */
+  /** Queries whose results this query reads, in order. */
   readonly needs: readonly string[];
 };
 
-/** In microseconds. */
+/** A range of durations in microseconds. */
 type Takes = { readonly low: number; readonly high: number };
 
 export type Queries = { readonly [query: string]: Query };
@@ -26,11 +26,14 @@ export function together(one: Takes, other: Takes): Takes {
   return { low: one.low + other.low, high: one.high + other.high };
 }
 
-/** What a query needs, what that needs, and so on: the deepest first, each once, itself last. */
+/**
+ * Returns the query's transitive dependencies, deepest first and each once, followed by the query
+ * itself.
+ */
 export function withDependencies(queries: Queries, name: string): readonly string[] {
   const found: string[] = [];
   const visit = (one: string, above: readonly string[]): void => {
-    // One that needs itself would never begin: it is taken for known, and refused by `circleIn`.
+    // Stops at a dependency cycle, which could never start. `findCycle` rejects such queries.
     if (above.includes(one) || found.includes(one)) return;
     for (const need of queries[one]?.needs ?? []) visit(need, [...above, one]);
     found.push(one);
@@ -39,7 +42,7 @@ export function withDependencies(queries: Queries, name: string): readonly strin
   return found;
 }
 
-/** The queries of which each needs the next, and the last one the first; null if there is none. */
+/** Returns the queries of a dependency cycle in order, or null if there is none. */
 export function circleIn(queries: Queries): readonly string[] | null {
   const free = new Set<string>();
   const visit = (one: string, above: readonly string[]): readonly string[] | null => {

@@ -1,6 +1,6 @@
 /**
- * FlowKit’s QueryStateMachine (`query_state.py`): what state a query is in, and which event leads
- * to which. An event that does not lead anywhere is refused, and changes nothing.
+ * FlowKit's QueryStateMachine (`query_state.py`): the states of a query and their transitions. An
+ * event without a transition is rejected and changes nothing.
  */
 
 export type QueryState =
@@ -11,7 +11,7 @@ export type QueryState =
   | 'cancelled'
   | 'errored'
   | 'resetting'
-  /** In one version: a reset that went wrong. */
+  /** A failed reset. Only one version of FlowKit has this state. */
   | 'reset_failed';
 
 export type QueryEvent =
@@ -40,17 +40,17 @@ export const TRANSITIONS: Readonly<Record<QueryEvent, Ways>> = {
   finish_resetting: { resetting: 'known' },
 };
 
-/** In the order in which a machine object writes them to Redis. */
+/** The events, in the order in which a machine object writes them to Redis. */
 export const EVENTS: readonly QueryEvent[] = [
   ...(['queue', 'execute', 'error', 'finish', 'cancel', 'reset', 'finish_resetting'] as const),
 ];
 
-/** @returns null if the event is refused */
+/** @returns the next state, or null if the event is rejected */
 export function next(state: QueryState, event: QueryEvent): QueryState | null {
   return TRANSITIONS[event][state] ?? null;
 }
 
-/** One who needs the result waits as long as the query is in one of these. */
+/** True if the query is in a state in which callers wait for its result. */
 export function isUnderway(state: QueryState): boolean {
   return state === 'queued' || state === 'executing' || state === 'resetting';
 }

@@ -1,35 +1,37 @@
 /**
- * The query machine in Redis (Finist): an event is one script, which reads the state, looks up the
- * next one and writes it. The answer is the state, and whether this call has changed it: the caller
- * that has does the work.
+ * The query state machine in Redis (Finist). Each event is one script that reads the state, looks
+ * up the next state and writes it. The reply contains the state and says whether this call changed
+ * it. The caller that changed it does the work.
  *
- * FlowKit keeps the table of events in Redis as well, and writes it in a command for each way; see
- * `queries/half-built-machine`. Everywhere else it is in the code.
+ * FlowKit also stores the transition table in Redis, with one command per transition.
+ * `queries/half-built-machine` models that. All other lessons keep the table in code.
  */
 import type { Call, Scripts } from '../redis/index.ts';
 import type { Reply } from '../redis/index.ts';
 import { EVENTS, next, type QueryEvent, type QueryState } from './query-state.ts';
 
 export interface MachineOptions {
-  /** Each execution has a number, and an owner of an earlier one has no say. Usual: no. */
+  /**
+   * Numbers each execution and rejects events from the owner of an earlier one. Defaults to false.
+   */
   readonly isNumbered?: boolean;
-  /** Whether the table of events is in Redis too, as FlowKit has it. Usual: no. */
+  /** Stores the transition table in Redis, as FlowKit does. Defaults to false. */
   readonly isInRedis?: boolean;
 }
 
-/** What an event came to; the number is that of the execution, where they have one. */
+/** Result of an event. The number is the execution number, if executions are numbered. */
 export type Moved = readonly [state: QueryState, was: 'accepted' | 'refused', number?: number];
 
 export function stateKey(query: string): string {
   return `${query}-state`;
 }
 
-/** A hash for each event, from state to state. */
+/** Returns the key of an event's hash, which maps each state to the next. */
 export function eventKey(query: string, event: QueryEvent): string {
   return `${query}-state:${event}`;
 }
 
-/** What redis-py raises where the state is gone: a look-up of nothing. */
+/** The error that redis-py raises if the state is missing, because the script then looks up nil. */
 const GONE: Reply = {
   error: 'ERR Lua redis() command arguments must be strings or integers',
 };
@@ -42,7 +44,7 @@ export function queryScripts(options: MachineOptions = {}): Scripts {
 function move(event: QueryEvent, { isNumbered, isInRedis }: MachineOptions): Scripts[string] {
   return (call, [query = ''], [number = '', lease = '']) => {
     const key = stateKey(query);
-    // A process that puts a query to work has just made its machine, and that writes `known`.
+    // A process that submits a query has just created its machine object, which writes `known`.
     if (event === 'queue' && !isInRedis) call({ type: 'SETNX', key, value: 'known' });
     const state = call({ type: 'GET', key }) as QueryState | null;
     if (state === null) return GONE;
@@ -61,14 +63,14 @@ function written(call: Call, query: string, event: QueryEvent, state: QueryState
   return call({ type: 'HGET', key: eventKey(query, event), field: state }) as QueryState | null;
 }
 
-/** Gives an execution more time, if it is not over, and still the one with this number. */
+/** Extends the lease if the query is still executing under this number. */
 const renew: Scripts[string] = (call, [query = ''], [number = '', lease = '0']) => {
   if (call({ type: 'GET', key: stateKey(query) }) !== 'executing') return 0;
   if (call({ type: 'GET', key: `${query}-number` }) !== number) return 0;
   return call({ type: 'PEXPIRE', key: stateKey(query), milliseconds: Number(lease) });
 };
 
-/** What a process may do when it starts: whatever is underway is taken for left behind. */
+/** Startup cleanup. Resets every queued or executing query, assuming that it is orphaned. */
 const tidy: Scripts[string] = (call, queries) => {
   const left = queries.filter((query) => {
     return ['queued', 'executing'].includes(String(call({ type: 'GET', key: stateKey(query) })));
@@ -77,7 +79,9 @@ const tidy: Scripts[string] = (call, queries) => {
   return left.length;
 };
 
-/** Making a machine object writes `known` where there is no state; then it is read. */
+/**
+ * Reads the state. Like creating a machine object, this first writes `known` if there is no state.
+ */
 const look: Scripts[string] = (call, [query = '']) => {
   const key = stateKey(query);
   call({ type: 'SETNX', key, value: 'known' });

@@ -1,7 +1,7 @@
 /**
- * FlowMachine’s server (`server.py`): one ROUTER, and one loop that reads it. Each message is an
- * action. `run_query` gives the loop away, to a thread of the server pool, or waits for one; every
- * other action holds up all that come after it.
+ * FlowMachine's server (`server.py`): one ROUTER socket and one loop that reads it. Each message is
+ * an action. `run_query` runs on a thread of the server pool, or waits for one, and does not block
+ * the loop. Every other action blocks all later messages.
  *
  *   reading --run_query / open it--> reading
  *   reading --another / open it--> acting --acted--> reading
@@ -12,13 +12,13 @@ import { recvFrom, sendTo, type Received, type Sent } from '../zeromq/index.ts';
 
 type Server = {
   readonly actions: number;
-  /** Of the server pool: how many there are, and how many hand a query in. */
+  /** Size of the server pool, and the number of its threads that are submitting a query. */
   readonly threads: number;
   readonly busy: number;
   readonly waiting: readonly Open[];
 };
 
-/** An action is over: what it answers, and to whom. */
+/** Call from a finished action, with the reply and its recipient. */
 interface Acted {
   readonly type: 'acted';
   readonly key: string;
@@ -75,7 +75,10 @@ export const serverChart = createMachine({
   },
 });
 
-/** Three frames, and the second is empty: all else is logged, and has no answer. */
+/**
+ * A valid message has three frames, of which the second is empty. Anything else is logged and gets
+ * no reply.
+ */
 function isMalformed(_server: Server, { envelope }: Received): boolean {
   return envelope.length !== 2 || envelope[1] !== '';
 }
@@ -105,7 +108,7 @@ function hasNext(server: Server, acted: Acted): boolean {
   return isForRun(server, acted) && server.waiting.length > 0;
 }
 
-/** Asked only where there is one. */
+/** Called only if an action is waiting. */
 function next({ waiting: [first] }: Server): Open {
   return first ?? { part: 'action', key: '' };
 }
@@ -114,7 +117,10 @@ function takeNext({ waiting }: Server): Partial<Server> {
   return { waiting: waiting.slice(1) };
 }
 
-/** A run that began before, and is over now: the loop waits for another one. */
+/**
+ * True if the finished action is a `run_query`. It ran in the background, so the loop may be
+ * waiting for a different action.
+ */
 function isForRun(_server: Server, { key }: Acted): boolean {
   return key.startsWith('run_query');
 }

@@ -1,4 +1,4 @@
-/** Claims about what the list in Redis says of a query, and who said so. */
+/** Claims about the query states in Redis and the processes that write them. */
 import { count, eachOf } from '../../base/numbers-in-words.ts';
 import { holds, violated, type Claim } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
@@ -13,12 +13,15 @@ import {
   TWO_OWNERS,
 } from './claim-words.ts';
 
-/** What Redis says of a query from now on, and the process that said so; else null. */
+/**
+ * Returns the query, its new state and the writing process, or null if the event is not a state
+ * change.
+ */
 function saidOf(event: TraceEvent) {
   const committed = stated(event, 'committed');
   const [, query] = /^(.+)-state$/.exec(committed?.key ?? '') ?? [];
   if (!committed || query === undefined) return null;
-  // `A:12` is the twelfth request of A.
+  // `A:12` is A's twelfth request.
   return { query, state: committed.value, by: event.request.split(':')[0] ?? '' };
 }
 
@@ -28,7 +31,7 @@ interface Run {
 }
 
 function endedWords(times: number): string {
-  return `${eachOf(times, 'run', 'ended by the process that began it')}.`;
+  return `${eachOf(times, 'run', 'ended by the process that started it')}.`;
 }
 
 export function oldOwnerEndsNewRun(): Claim {
@@ -45,7 +48,7 @@ export function oldOwnerEndsNewRun(): Claim {
         const run = runs.get(query);
         if (!run || (state !== 'completed' && state !== 'errored')) return null;
         if (run.by === by) return 'fine';
-        const sentence = `${by} says that ${query} is ${state}, but ${run.by} is working on it.`;
+        const sentence = `${by} marks ${query} as ${state}, but ${run.by} is running it.`;
         return violated(sentence, [run.event, event.index]);
       },
     };
@@ -53,15 +56,15 @@ export function oldOwnerEndsNewRun(): Claim {
 }
 
 function madeWords(times: number): string {
-  return `${eachOf(times, 'table', 'made by one process at a time')}.`;
+  return `${eachOf(times, 'table', 'created by one process at a time')}.`;
 }
 
-/** "A", of "A: Q": the process, whatever it works on. */
+/** Returns the process in a job's name: "A" for "A: Q". */
 function processOf(by: string): string {
   return by.split(': ')[0] ?? by;
 }
 
-/** The one has begun, and not ended, when the other begins. */
+/** Detects a process that starts creating a table before another has finished creating it. */
 export function twoOwners(): Claim {
   return firstBreach(TWO_OWNERS, madeWords, () => {
     const making = new Map<string, string>();
@@ -85,7 +88,7 @@ export function twoOwners(): Claim {
           return 'fine';
         }
         const [one, next] = [other, by].map(processOf);
-        const sentence = `${one} is making ${resource}, and ${next} begins to make it, too.`;
+        const sentence = `${one} is creating ${resource}, and ${next} starts creating it too.`;
         return violated(sentence, [began.get(resource) ?? index, index]);
       },
     };
@@ -113,19 +116,19 @@ export function failedThoughThere(): Claim {
             return state === 'errored' && done.has(query);
           });
           if (!failed) {
-            const sentence = `The list is right about ${count(states.size, 'query')}.`;
-            return holds(states.size === 0 ? 'The list is empty.' : sentence, states.size);
+            const sentence = `The registry is correct for ${count(states.size, 'query')}.`;
+            return holds(states.size === 0 ? 'The registry is empty.' : sentence, states.size);
           }
           const [query, { event }] = failed;
           const witness = [done.get(query) ?? event, event].toSorted((a, b) => a - b);
-          return violated(`${query} has a result, but the list says that it has failed.`, witness);
+          return violated(`${query} has a result, but is marked as failed.`, witness);
         },
       };
     },
   };
 }
 
-/** @param operation with which a query is handed in */
+/** @param operation the operation that submits a query */
 export function acceptedAndNeverRun(operation = 'store'): Claim {
   return {
     ...ACCEPTED_AND_NEVER_RUN,
@@ -149,11 +152,11 @@ export function acceptedAndNeverRun(operation = 'store'): Claim {
         verdict(run) {
           const left = [...accepted].find(([query]) => !done.has(query));
           if (!left) {
-            const sentence = `${eachOf(accepted.size, 'query', 'accepted and worked out')}.`;
+            const sentence = `${eachOf(accepted.size, 'query', 'accepted and computed')}.`;
             return holds(accepted.size === 0 ? 'No query was accepted.' : sentence, accepted.size);
           }
           const [query, event] = left;
-          return notYet(`${query} was accepted, but never worked out.`, run, { witness: [event] });
+          return notYet(`${query} was accepted but never computed.`, run, { witness: [event] });
         },
       };
     },

@@ -1,4 +1,4 @@
-/** What is stored along with a query, and that a cleared one can be stored again. */
+/** Tests of storing queries: dependencies, storing again after a clear, and the server pool. */
 import { expect, it } from 'vitest';
 import { ms, seconds } from '../../base/time.ts';
 import { stated } from '../../checkers/stated.ts';
@@ -21,7 +21,7 @@ function workedOut(events) {
   return events.flatMap((event) => stated(event, 'executed')?.request ?? []);
 }
 
-it('a request over HTTP stores what the query needs, the deepest first', () => {
+it('an HTTP request stores the query’s dependencies, deepest first', () => {
   const pace = { rest: SOON, poll: SOON, again: SOON };
   const client = flowClient('C', 'FlowAPI', { query: 'Q', tries: 1 }, pace);
   const events = played({}, client, flowApi('FlowAPI', { flowmachines: ['A'] }));
@@ -40,7 +40,7 @@ it('a cleared query can be stored again', () => {
   expect(states.slice(-2)).toEqual(['executing', 'completed']);
 });
 
-it('three requests at a time are served by one thread, one after the other', () => {
+it('one server thread handles three concurrent requests in sequence', () => {
   const pace = { rest: SOON, poll: SOON, again: SOON };
   const clients = ['C1', 'C2', 'C3'].map((name, place) =>
     flowClient(name, 'FlowAPI', { query: Object.keys(QUERIES)[place], tries: 1 }, pace),

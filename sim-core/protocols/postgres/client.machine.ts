@@ -1,6 +1,6 @@
 /**
- * The connections of a process to PostgreSQL (SQLAlchemy’s pool). A part that wants one and finds
- * none waits for it, without end. Each statement goes over the connection that its part has.
+ * A process's PostgreSQL connection pool (SQLAlchemy's pool). If no connection is free, the caller
+ * waits without a timeout. Each statement uses the calling part's connection.
  */
 import type { Json } from '../../base/json.ts';
 import { address, type NodeId } from '../../base/names.ts';
@@ -13,15 +13,15 @@ import type { LinkChange, Replied, Statement } from './messages.ts';
 export type Connections = {
   readonly self: NodeId;
   readonly server: NodeId;
-  /** How many there are. */
+  /** Number of connections in the pool. */
   readonly size: number;
-  /** Those that have one: a part may have several. */
+  /** Holders of connections. One part may hold several. */
   readonly taken: readonly Taken[];
   readonly waiting: readonly Taken[];
   readonly isDown: boolean;
-  /** How often it has lost them: what comes after is a session of its own. */
+  /** Number of times the connections were lost. Each loss starts new sessions. */
   readonly losses: number;
-  /** How many statements it has sent, in all lives of its process. */
+  /** Number of statements sent, across all restarts of the process. */
   readonly sent: number;
   readonly pending: { readonly [request: string]: string };
 };
@@ -31,14 +31,14 @@ type Taken = { readonly part: string; readonly by: string };
 export interface ConnectCall {
   readonly type: 'connect' | 'disconnect';
   readonly from: string;
-  /** On whose behalf. */
+  /** The job or user on whose behalf the call is made. */
   readonly by: string;
 }
 
 export interface StatementCall extends Omit<ConnectCall, 'type'> {
   readonly type: 'execute';
   readonly statement: Statement;
-  /** Over which of its connections, where it has several. Usual: the first. */
+  /** Uses the caller's second connection instead of its first. */
   readonly second?: true;
 }
 
@@ -103,7 +103,7 @@ function has({ taken }: Connections, by: string): boolean {
   return taken.some((one) => one.by === by);
 }
 
-/** A job that has one already has another one more. */
+/** Emits `holds` only for a job's first connection. */
 function holds(pool: Connections, { by }: ConnectCall): readonly Fact[] {
   return has(pool, by) ? [] : [{ fact: 'holds', ...share(pool, by) }];
 }
@@ -158,7 +158,7 @@ function takeNext(pool: Connections): Partial<Connections> {
   return next ? { taken: [...pool.taken, next], waiting: pool.waiting.slice(1) } : {};
 }
 
-// Statements.
+// Statement execution.
 
 function requestOf({ self, sent }: Connections): string {
   return `${self}.${sent}`;

@@ -1,9 +1,9 @@
 /**
- * PostgreSQL, as far as FlowKit’s cache needs it: queries that run for a while, tables and rows
- * that others see at the commit, who waits for whose transaction, and a pool of connections.
+ * The subset of PostgreSQL that FlowKit's cache needs: long-running queries, tables and rows that
+ * become visible at commit, waits between transactions, and a connection pool.
  *
- * Left out: everything else, its own search for deadlocks too. The circles that the lessons are
- * about go through a second system, and it would not see them.
+ * Everything else is omitted, including deadlock detection. The wait cycles in the lessons pass
+ * through a second system, so PostgreSQL could not detect them.
  */
 import type { NodeId } from '../../base/names.ts';
 import { defineNode, definePart, type NodeSpec, type Part } from '../../kernel/part.ts';
@@ -31,7 +31,7 @@ export function postgres(name: NodeId): NodeSpec {
   ]);
 }
 
-/** A process’s connections, as its part `database`. @param size how many it may have at once */
+/** Creates a process's connection pool, as the part `database`. @param size the pool size */
 export function connections(server: NodeId, size: number): Part {
   return definePart({
     name: 'database',
@@ -41,7 +41,7 @@ export function connections(server: NodeId, size: number): Part {
   });
 }
 
-/** Answered with a `result` once there is a connection. @param by on whose behalf */
+/** Requests a connection. A `result` call follows once one is free. @param by the job or user */
 export function connect(by: string): PartCall {
   return { part: 'database', type: 'connect', payload: { by } };
 }
@@ -50,7 +50,7 @@ export function disconnect(by: string): PartCall {
   return { part: 'database', type: 'disconnect', payload: { by } };
 }
 
-/** Answered with a `result`. @param second whether it goes over its second connection */
+/** Executes a statement. A `result` call follows. @param second use the second connection */
 export function execute(by: string, statement: Statement, second = false): PartCall {
   const payload = { by, statement: { ...statement }, ...(second ? { second } : {}) };
   return { part: 'database', type: 'execute', payload };

@@ -1,6 +1,6 @@
 /**
- * Which statements may go on, and which wait for a transaction to end: after PostgreSQL’s manual,
- * 13.3 (Explicit Locking), as far as the lessons need it.
+ * Locking rules: which statements may proceed, and which wait for a transaction to end. They follow
+ * section 13.3 (Explicit Locking) of PostgreSQL's manual, as far as the lessons need it.
  */
 import type { NodeId } from '../../base/names.ts';
 import type { PartCall, ReplyEffect } from '../../kernel/effects.ts';
@@ -8,18 +8,21 @@ import type { Fact } from '../../kernel/facts.ts';
 import type { Asked, LinkChange, Ran } from './messages.ts';
 
 export type Postgres = {
-  /** By name: the session that has made it and not committed yet; '' for all to see. */
+  /**
+   * The uncommitted session that created each table or row, by name. '' means that it is committed
+   * and visible to all.
+   */
   readonly tables: Made;
   readonly rows: Made;
-  /** Who reads what, in a transaction that is open. */
+  /** Tables that open transactions are reading. */
   readonly reading: readonly { readonly table: string; readonly session: string }[];
-  /** Statements that run or wait, in order of arrival. */
+  /** Running and waiting statements, in order of arrival. */
   readonly asked: readonly Pending[];
-  /** Sessions by whose client is gone: they end with the statement that runs. */
+  /** Sessions whose client has disconnected. Each ends when its running statement ends. */
   readonly gone: readonly string[];
-  /** By session: on whose behalf it acts, and from which node. */
+  /** The job or user of each session, and its node. */
   readonly sessions: { readonly [session: string]: Party };
-  /** By client: the number of its last statement. */
+  /** The number of each client's last statement. */
   readonly heard: { readonly [client: string]: number };
 };
 
@@ -37,7 +40,7 @@ export const EMPTY: Postgres = {
   heard: {},
 };
 
-/** What a statement is about that it has to have for itself. */
+/** Returns the table or row that a statement needs exclusively, if any. */
 function wantedBy(asked: Asked): { readonly of: 'tables' | 'rows'; readonly name: string } | null {
   switch (asked.type) {
     case 'CREATE TABLE':
@@ -56,7 +59,10 @@ function resourceOf(asked: Asked): string {
   return wanted ? `${wanted.of === 'tables' ? 'table' : 'row'} ${wanted.name}` : '';
 }
 
-/** Another transaction has it and is open; what becomes of it decides about this statement. */
+/**
+ * True if another open transaction holds the statement's resource. The outcome of that transaction
+ * determines the statement's result.
+ */
 function mustWait({ tables, rows, reading }: Postgres, asked: Asked): boolean {
   const wanted = wantedBy(asked);
   if (!wanted) return false;
@@ -68,7 +74,7 @@ function mustWait({ tables, rows, reading }: Postgres, asked: Asked): boolean {
   return isMade || isRead;
 }
 
-/** What it answers at once; null if it has to run first. */
+/** Returns the immediate reply to a statement, or null if the statement has to run first. */
 function answerTo({ tables, rows }: Postgres, asked: Asked): ReplyEffect | null {
   const { replyTo: to, request } = asked;
   const says = (payload: ReplyEffect['payload']): ReplyEffect => {
@@ -94,7 +100,7 @@ function answerTo({ tables, rows }: Postgres, asked: Asked): ReplyEffect | null 
   }
 }
 
-/** After a statement that takes no time, or once a query has been worked out. */
+/** Returns the state after an instantaneous statement, or after a query has been computed. */
 function after(postgres: Postgres, asked: Asked): Postgres {
   const { session } = asked;
   switch (asked.type) {
@@ -117,7 +123,10 @@ function after(postgres: Postgres, asked: Asked): Postgres {
   }
 }
 
-/** A transaction is over: what it made is there for all, or was never there. */
+/**
+ * Ends a transaction. Its tables and rows become visible to all on commit, and are discarded
+ * otherwise.
+ */
 function ended(postgres: Postgres, session: string, isCommitted: boolean): Postgres {
   const settled = (made: Made): Made =>
     Object.fromEntries(
@@ -137,7 +146,7 @@ function ended(postgres: Postgres, session: string, isCommitted: boolean): Postg
   };
 }
 
-/** What a transaction gives back when it is over. */
+/** Returns `releases` facts for everything that a transaction holds. */
 function letGo({ tables, rows, reading, sessions }: Postgres, session: string): readonly Fact[] {
   const by = sessions[session]?.by ?? session;
   const own = (made: Made, what: string) =>
@@ -157,14 +166,17 @@ function letGo({ tables, rows, reading, sessions }: Postgres, session: string): 
   ];
 }
 
-// What the chart does with a statement.
+// Rule functions that the state machine applies to a statement.
 
-/** A connection delivers nothing twice: what a viewer has doubled is dropped. */
+/**
+ * True for a duplicate. A real connection never delivers twice, so a message that the user
+ * duplicates is dropped.
+ */
 export function isRepeated({ heard }: Postgres, asked: Asked): boolean {
   return numberOf(asked) <= (heard[asked.from] ?? 0);
 }
 
-/** `A.12` is the twelfth statement of A. */
+/** `A.12` is A's twelfth statement. */
 function numberOf({ request }: Asked): number {
   return Number(request.slice(request.lastIndexOf('.') + 1));
 }
@@ -184,7 +196,7 @@ export function wants(postgres: Postgres, asked: Asked): readonly Fact[] {
   return [{ fact: 'wants', resource: resourceOf(asked), mode: 'exclusive', by, in: 'PostgreSQL' }];
 }
 
-/** The first that waits and need not. */
+/** Returns the first pending statement that is not blocked. */
 function nextIn(postgres: Postgres): Pending | undefined {
   return postgres.asked.find((one) => !one.runs && !mustWait(postgres, one));
 }
@@ -198,7 +210,7 @@ export function isLong(postgres: Postgres): boolean {
   return next !== undefined && answerTo(postgres, next) === null;
 }
 
-/** It has what it wants from now on. */
+/** Returns facts for the locks that the next statement acquires or releases. */
 export function gets(postgres: Postgres): readonly Fact[] {
   const next = nextIn(postgres);
   if (!next) return [];
@@ -223,7 +235,7 @@ export function gets(postgres: Postgres): readonly Fact[] {
   ];
 }
 
-/** A process works it out. */
+/** Starts a backend process for the next statement. */
 export function run(postgres: Postgres): PartCall | readonly PartCall[] {
   const next = nextIn(postgres);
   if (!next || !('takes' in next)) return [];
@@ -255,7 +267,7 @@ export function answered(postgres: Postgres): Partial<Postgres> {
   return after(rest, next);
 }
 
-// What was worked out.
+// Finds the statement whose query has finished.
 
 function ranIn({ asked }: Postgres, { session }: Ran): Pending | undefined {
   return asked.find((one) => one.runs && one.session === session);
@@ -291,7 +303,8 @@ export function letGoRan(postgres: Postgres, { session }: Ran): readonly Fact[] 
   return letGo(postgres, session);
 }
 
-// A client is gone. What runs for it runs on; all else is rolled back.
+// Splits a disconnected client's sessions into running and idle ones. Running statements continue,
+// and idle sessions are rolled back.
 
 function lostWith({ sessions, asked }: Postgres, { peer }: LinkChange) {
   const own = Object.keys(sessions).filter((session) => sessions[session]?.from === peer);

@@ -1,29 +1,31 @@
-/** What processes ask of PostgreSQL, each over a session of its own, and what it answers. */
+/** PostgreSQL statements and replies. Each process uses its own sessions. */
 import type { Json } from '../../base/json.ts';
 import type { Address, NodeId } from '../../base/names.ts';
 
-/** The shortest and the longest, in microseconds. */
+/** Minimum and maximum duration, in microseconds. */
 export type Takes = { readonly low: number; readonly high: number };
 
 export type Statement =
   | {
-      /** Works a query out; tables that it reads may not be dropped until the transaction ends. */
+      /**
+       * Computes a query. The tables that it reads cannot be dropped until the transaction ends.
+       */
       readonly type: 'SELECT';
       readonly query: string;
       readonly reads?: readonly string[];
-      /** How long it runs, in microseconds. */
+      /** Running time, in microseconds. */
       readonly takes: Takes;
     }
   | {
-      /** `CREATE TABLE … AS`: others see the table when the transaction is committed. */
+      /** `CREATE TABLE … AS`. Others see the table once the transaction commits. */
       readonly type: 'CREATE TABLE';
       readonly query: string;
       readonly reads?: readonly string[];
-      /** Its rows were worked out before, by a `SELECT`. */
+      /** True if an earlier `SELECT` has already computed the rows. */
       readonly isWorkedOut?: true;
-      /** `IF NOT EXISTS`: one that is there is as good. */
+      /** `IF NOT EXISTS`: an existing table is not an error. */
       readonly ifNotExists?: true;
-      /** Other queries that are worked out on the way. */
+      /** Other queries that are computed as part of this one. */
       readonly includes?: readonly string[];
       readonly takes: Takes;
     }
@@ -39,17 +41,17 @@ export const STATEMENTS: readonly StatementName[] = [
   ...(['INSERT', 'DELETE', 'COMMIT', 'ROLLBACK'] as const),
 ];
 
-/** A statement as it arrives. */
+/** A statement as the server receives it. */
 export type Asked = Statement & {
   readonly session: string;
-  /** On whose behalf: who has a lock, and who waits for it. */
+  /** The job or user that is reported as holding or waiting for locks. */
   readonly by: string;
   readonly from: NodeId;
   readonly replyTo: Address;
   readonly request: string;
 };
 
-/** Of a session’s own process: its query is worked out. */
+/** Call from a session's backend process when its query has finished. */
 export interface Ran {
   readonly type: 'ran';
   readonly session: string;

@@ -1,9 +1,10 @@
 /**
- * PostgreSQL, as FlowDB is: transactions, and tables that others see when they are committed.
+ * The PostgreSQL server behind FlowDB. It has transactions, and tables that become visible when
+ * they are committed.
  *
- *              a statement / takes its place
+ *              a statement / enqueue it
  *   serving ------------------------------------> serving
- *      each that need not wait (any more): is answered, or runs in a process of its own
+ *      each unblocked statement gets a reply at once, or runs in its own process
  */
 import { call, chartOf, fact, reply, update, when } from '../../kernel/chart.ts';
 import type { AnyStateMachine } from 'xstate';
@@ -17,7 +18,7 @@ const statement = [
   { actions: [fact(rules.wants), update(rules.take)] },
 ];
 
-// XState reads a chart's type off its literal, and the statements are made out of a list.
+// XState infers a machine's type from its literal, but these transitions are generated from a list.
 export const postgresChart = (createMachine as unknown as (chart: object) => AnyStateMachine)({
   id: 'postgres',
   context: rules.EMPTY,

@@ -1,4 +1,4 @@
-/** Transactions and locks, as PostgreSQL’s manual describes them, by two or three clients. */
+/** Tests of transactions and locks with two or three clients, following PostgreSQL's manual. */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';
@@ -12,7 +12,7 @@ const exists = (table) => ({ type: 'SELECT EXISTS', table });
 const insert = (row) => ({ type: 'INSERT', row });
 const COMMIT = { type: 'COMMIT' };
 
-/** @returns when each was answered, in ms, and what; by client */
+/** @returns one line per reply: its time in ms, the client and the result */
 function answersTo(clients, script = []) {
   const nodes = Object.entries(clients).map(([who, acts]) =>
     puppet(
@@ -29,7 +29,7 @@ function answersTo(clients, script = []) {
 }
 
 describe('a table', () => {
-  it('is seen by others when it is committed', () => {
+  it('becomes visible to others at the commit', () => {
     const answers = answersTo({
       A: [
         [0, create('Q')],
@@ -48,7 +48,7 @@ describe('a table', () => {
     ]);
   });
 
-  it('is made once: the second waits for the first transaction, and fails', () => {
+  it('is created once: a second attempt waits for the first, then fails', () => {
     expect(
       answersTo({
         A: [
@@ -60,7 +60,7 @@ describe('a table', () => {
     ).toEqual(['52 A null', '82 A null', '82 B relation "Q" already exists']);
   });
 
-  it('is dropped when no open transaction reads it any more', () => {
+  it('is dropped only when no open transaction is reading it', () => {
     const answers = answersTo({
       A: [
         [0, create('Q')],
@@ -77,7 +77,7 @@ describe('a table', () => {
 });
 
 describe('a row with a unique key', () => {
-  it('makes a second one wait, and refuses it once the first is committed', () => {
+  it('blocks a second insert, and rejects it once the first commits', () => {
     expect(
       answersTo({
         A: [
@@ -89,7 +89,7 @@ describe('a row with a unique key', () => {
     ).toEqual(['2 A null', '52 A null', '52 B duplicate key value violates unique constraint']);
   });
 
-  it('is gone with the connection of its transaction', () => {
+  it('is rolled back when its transaction’s connection breaks', () => {
     const answers = answersTo({ A: [[0, insert('Q')]], B: [[10, insert('Q')]] }, [
       at(ms(40), crash('A')),
     ]);
@@ -98,7 +98,7 @@ describe('a row with a unique key', () => {
   });
 });
 
-it('connections are lent, and there is no more than there is', () => {
+it('the pool never lends more connections than it has', () => {
   const acts = [
     [0, connect('Q1')],
     [1, connect('Q2')],

@@ -1,4 +1,4 @@
-/** Queries that are being worked out, each in a process of its own: this starts them. */
+/** Backend processes. Each running query has its own process, which this part starts. */
 import { begin, call, chartOf, close, end, open, update } from '../../kernel/chart.ts';
 import type { Begin, Close, End, Open, PartCall } from '../../kernel/effects.ts';
 import type { Takes } from './messages.ts';

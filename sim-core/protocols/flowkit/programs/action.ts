@@ -1,9 +1,9 @@
 /**
- * An action of FlowMachine’s server (`action_handlers.py`). It looks the query up, reads its state,
- * and answers with that; *awol* is the answer for a query that is not in the look-up.
+ * An action handler of FlowMachine's server (`action_handlers.py`). It looks up the query and
+ * replies with its state, or with `awol` if the query is not in the lookup table.
  *
- * `run_query` puts a query to work that is not known, or has been cancelled. Of any other it only
- * tells the id, and starts nothing: of a failed one, too.
+ * `run_query` starts a query that is new or cancelled. For any other query, including a failed one,
+ * it only returns the id.
  */
 import type { PartCall } from '../../../kernel/effects.ts';
 import type { Part } from '../../../kernel/part.ts';
@@ -15,7 +15,7 @@ import type { Action } from './api-request.ts';
 import { look, move, stateIn, submit, type Result } from './calls.ts';
 
 export interface Acting {
-  /** Whether a failed query is begun again, as a cancelled one is. FlowKit: no. */
+  /** True if a failed query is rerun like a cancelled one. False in FlowKit. */
   readonly retriesFailed: boolean;
   readonly queries: Queries;
 }
@@ -26,7 +26,7 @@ type Memory = {
   readonly query: string;
   readonly envelope: readonly string[];
   readonly about: string;
-  /** What is still to be stored, the query itself last. */
+  /** Queries that remain to be stored. The requested query is last. */
   readonly left: readonly string[];
 };
 
@@ -39,7 +39,7 @@ const NOTHING: Memory = {
   left: [],
 };
 
-/** Where a query’s id is looked up. */
+/** Returns the Redis key under which a query's id is looked up. */
 function lookUpKey({ query }: Memory): string {
   return `lookup ${query}`;
 }
@@ -82,14 +82,15 @@ export function action({ retriesFailed, queries }: Acting): Part {
         learns: toStore,
         go: 'queueing',
       }),
-      // What it needs comes first.
+      // Dependencies are queued first.
       queueing: asks<Memory, Result>((memory) => move('queue', first(memory)), 'submitting'),
       submitting: asks<Memory, Result>(
         (memory) => submit(first(memory)),
         { if: hasMore, learns: onwards, go: 'queueing' },
         'entering',
       ),
-      // The look-up is written last: an equal request that comes before has a job of its own.
+      // The lookup entry is written last, so an identical request that arrives earlier gets its own
+      // job.
       entering: asks<Memory, Result>(
         (memory) => redis({ type: 'SET', key: lookUpKey(memory), value: memory.query }),
         { asks: (memory) => acted(memory, 'queued'), go: 'over' },

@@ -1,9 +1,10 @@
 /**
- * One HTTP request in FlowAPI (`query_endpoints.py`). `poll` and `get` ask FlowMachine twice over
- * one socket: for the query’s parameters, to see whether the user may, and then for what they want.
+ * Handler of one HTTP request in FlowAPI (`query_endpoints.py`). `poll` and `get` send FlowMachine
+ * two requests over one socket. The first fetches the query's parameters for the permission check,
+ * and the second is the action itself.
  *
  *   asking --sent--> waiting --reply--> asking (the action itself) --> waiting --> answered
- *                       | patience, if it has one: a new socket, and the same again
+ *                       | timeout, if set: retry over a new socket
  */
 import type { Range } from '../../../base/integers.ts';
 import type { Address } from '../../../base/names.ts';
@@ -14,7 +15,7 @@ import { callSocket, recvFrom, sendTo, type Received, type Sent } from '../../ze
 import type { Endpoint } from '../http.machine.ts';
 import { getAnswer, pollAnswer, RUN_ANSWER, type Known } from '../http.ts';
 
-/** What FlowMachine’s actions are called. */
+/** The names of FlowMachine's actions. */
 export type Action = 'run_query' | 'poll_query' | 'get_query_params' | 'get_sql_for_query_result';
 
 type Memory = {
@@ -35,13 +36,13 @@ const NOTHING: Memory = {
   isAllowed: false,
 };
 
-/** Who may see a query’s result depends on what it is about: so that is asked first. */
+/** Permission to see a result depends on the query's parameters, so they are fetched first. */
 function needsLeave({ endpoint, isAllowed }: Memory, received: Received | Sent): boolean {
   const isKnown = received.type === 'received' && stateIn(received) !== 'awol';
   return endpoint !== 'POST run' && !isAllowed && isKnown;
 }
 
-/** @param patience how long it waits for FlowMachine; null: for ever, as FlowAPI does */
+/** @param patience the timeout for FlowMachine's reply, or null to wait forever as FlowAPI does */
 export function apiRequest(patience: Range | null): Part {
   const waiting: ProgramState<Memory, Received | Sent> = {
     asks: ({ key }) => recvFrom(`req#${key}`),
@@ -89,7 +90,7 @@ function ask({ key, endpoint, query, isAllowed, about }: Memory): PartCall {
   return sendTo(`req#${key}`, { as, body: { query }, about });
 }
 
-/** FlowMachine answers with the query’s state; *awol* where it has never heard of it. */
+/** Returns the query state in FlowMachine's reply, or `awol` for an unknown query. */
 function stateIn({ body }: Received): Known {
   return (body as { readonly state: Known }).state;
 }

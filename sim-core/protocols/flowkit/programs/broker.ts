@@ -1,10 +1,10 @@
 /**
- * What FlowKit decided against: a broker between FlowAPI and FlowMachine. It hands out one message
- * at a time, and hands it out again until it is acknowledged; here an answer acknowledges. Its
- * messages are in memory: a broker that dies loses them.
+ * A broker between FlowAPI and FlowMachine, the design that FlowKit rejected. It delivers one
+ * message at a time and redelivers it until it is acknowledged. A reply counts as the
+ * acknowledgement. Messages are stored in memory, so a crash loses them.
  *
- *   reading --a request--> handingOut --sent--> waiting --its answer / passed back--> reading
- *                              ^                   | patience: over a new socket
+ *   reading --a request--> handingOut --sent--> waiting --its reply / forward it----> reading
+ *                              ^                   | timeout: use a new socket
  *                              +--------------------+
  */
 import type { Range } from '../../../base/integers.ts';
@@ -31,7 +31,7 @@ export function broker(patience: Range): Part {
         on: { received: { asks: passBack, go: 'reading' } },
         waits: { patience: 'renewing' },
       },
-      // What is still answered on the old one is not heard.
+      // A late reply on the old socket is dropped.
       renewing: {
         asks: [() => callSocket('req', 'close'), () => callSocket('req', 'open'), handOut],
         on: { sent: 'waiting' },

@@ -1,6 +1,5 @@
 /**
- * What is done to the cache as a whole: a result is cleared, what is underway is taken for left
- * behind, and an emptied Redis learns again what there is.
+ * Cache maintenance: clearing a result, resetting orphaned queries and resyncing an emptied Redis.
  */
 import { execute } from '../../postgres/index.ts';
 import { asks, type Path } from '../../program/index.ts';
@@ -8,7 +7,10 @@ import { redis } from '../../redis/index.ts';
 import { hasFailed, hasMoved, move, type Result } from './calls.ts';
 import type { Memory, States } from './user.ts';
 
-/** The one whose `reset` is accepted drops the table; the query is in its hands meanwhile. */
+/**
+ * Clears a result. The caller whose `reset` is accepted owns the query until it has dropped the
+ * table.
+ */
 export function clearing(
   name: string,
   queryOf: (memory: Memory) => string,
@@ -37,7 +39,7 @@ export function clearing(
       { if: hasFailed, go: 'done' },
       'forgetting',
     ),
-    // Its record goes as well: else it could not be stored again.
+    // Deletes the cache record too. Otherwise the query could not be stored again.
     forgetting: asks<Memory, Result>(
       (memory) => execute(name, { type: 'DELETE', row: `cached ${queryOf(memory)}` }),
       'letting',
@@ -52,7 +54,7 @@ export function clearing(
   };
 }
 
-/** `redis_resync`: for each table that is there, the events that lead to *completed*. */
+/** `redis_resync`: for each existing table, replays the events that lead to `completed`. */
 export function resyncing(
   name: string,
   all: readonly string[],

@@ -1,11 +1,11 @@
-/** How FlowMachine’s threads call the query machine, its pool and its database. */
+/** Calls from FlowMachine's threads to the query state machine, the pool and the database. */
 import type { PartCall, Payload } from '../../../kernel/effects.ts';
 import type { Json } from '../../../base/json.ts';
 import { redis } from '../../redis/index.ts';
 import type { QueryEvent, QueryState } from '../query-state.ts';
 import type { Moved } from '../scripts.ts';
 
-/** What Redis, the database and the pool return. */
+/** Result of a call to Redis, the database or the pool. */
 export interface Result {
   readonly type: 'result';
   readonly value: Json;
@@ -13,8 +13,8 @@ export interface Result {
 }
 
 /**
- * @param number of the execution that speaks; left out: it has none
- * @param lease how long `execute` counts, in milliseconds; null: without end
+ * @param number the caller's execution number, omitted if executions are not numbered
+ * @param lease the lease that `execute` takes, in milliseconds, or null for no expiry
  */
 export function move(
   event: QueryEvent,
@@ -26,12 +26,12 @@ export function move(
   return redis({ type: 'EVAL', script: event, keys: [query], args });
 }
 
-/** Makes a machine object, and reads the state. */
+/** Creates a machine object and reads the state. */
 export function look(query: string): PartCall {
   return redis({ type: 'EVAL', script: 'look', keys: [query], args: [] });
 }
 
-/** Answered at once, whether there is a thread for it or not. */
+/** Submits a job. The pool replies at once, even if no thread is free. */
 export function submit(query: string, given: Payload = {}): PartCall {
   return { part: 'pool', type: 'submit', payload: { query, given } };
 }

@@ -1,11 +1,10 @@
 /**
- * FlowMachine before its state machine: one who wants a result looks for its table, and has the
- * query worked out if there is none. What keeps two from doing so at a time is tried in several
- * places:
+ * FlowMachine before it had a query state machine. A user checks for the result's table and runs
+ * the query if there is none. One of these locks can stop two users from doing so at the same time:
  *
- *   an RLock      of the process. It has to look for the table again once it has the lock
- *   a row         in the database, in the transaction that makes the table: a second one waits
- *   a key         in Redis: it is seen at once, and removed when the table is there
+ *   an RLock      in the process. The holder must check for the table again
+ *   a row         in the transaction that creates the table. A second insert blocks
+ *   a key         in Redis. It is visible at once, and is removed when the table exists
  */
 import type { Range } from '../../../base/integers.ts';
 import type { End } from '../../../kernel/effects.ts';
@@ -20,20 +19,20 @@ import { hasFailed, type Result } from './calls.ts';
 export interface Claiming {
   readonly query: string;
   readonly takes: Query['takes'];
-  /** What it claims the query with; null: with nothing. */
+  /** The kind of lock, or null for none. */
   readonly by: 'an RLock' | 'a row' | 'a key' | null;
-  /** Whether it looks for the table again when it has the lock. */
+  /** True if the user checks for the table again after acquiring the lock. */
   readonly looksAgain: boolean;
 }
 
-/** Before it begins; until it looks again for a key that is taken. */
+/** `rest` is the delay before starting. `poll` is the polling interval while the key is taken. */
 export type ClaimingPace = Readonly<Record<'rest' | 'poll', Range>>;
 
 type Memory = { readonly found: boolean };
 
 type States = Readonly<Record<string, ProgramState<Memory, Result>>>;
 
-/** The lock of a query, as a part of its process. */
+/** Name of the part that implements a query's in-process lock. */
 export const QUERY_LOCK = 'RLock';
 
 export function claimant(name: string, claiming: Claiming, timers: ClaimingPace): Part {
@@ -64,7 +63,7 @@ export function claimant(name: string, claiming: Claiming, timers: ClaimingPace)
   return { ...part, name };
 }
 
-/** Whatever it claims the query with, it waits until it has it, or the table is there. */
+/** States that wait until the lock is acquired or the table exists. */
 function claimed(name: string, { query, by }: Claiming, next: string): States {
   switch (by) {
     case 'an RLock':
@@ -73,7 +72,7 @@ function claimed(name: string, { query, by }: Claiming, next: string): States {
       return {
         claiming: asks(
           () => execute(name, { type: 'INSERT', row: `running ${query}` }),
-          // The other one has committed: the table is there.
+          // The other user has committed, so the table exists.
           { if: hasFailed, learns: () => ({ found: true }), go: 'committing' },
           next,
         ),
@@ -106,7 +105,7 @@ function share(by: string, query: string, fact: 'wants' | 'releases') {
   return { fact, resource: `the result of ${query}`, mode: 'shared', by } as const;
 }
 
-/** The table is made in the transaction: others see it at the commit. */
+/** States that create the table in a transaction. Others see it after the commit. */
 function making(name: string, { query, takes, by }: Claiming): States {
   const isLocked = by === 'an RLock';
   const ends = ({ found }: Memory): End => {

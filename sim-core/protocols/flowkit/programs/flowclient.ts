@@ -1,9 +1,9 @@
 /**
- * flowclient (`client.py`): it hands a query in, polls each second until it is told where the
- * result is, and gets it. 404 is a FileNotFoundError to its user, all else a
+ * flowclient (`client.py`). It submits a query, polls every second until it is redirected to the
+ * result, and fetches the result. A 404 raises FileNotFoundError, and any other failure raises
  * FlowclientConnectionError.
  *
- *   handing in --202--> polling --202--> (1 s) --> polling --303--> getting --200--> done
+ *   submitting --202--> polling --202--> (1 s) --> polling --303--> getting --200--> done
  */
 import type { Range } from '../../../base/integers.ts';
 import type { End } from '../../../kernel/effects.ts';
@@ -13,11 +13,11 @@ import { http } from '../http.machine.ts';
 
 export interface Asking {
   readonly query: string;
-  /** How often its user tries, if it fails. */
+  /** Maximum number of attempts. */
   readonly tries: number;
 }
 
-/** Before it begins; from one poll to the next; before its user tries again. */
+/** Delays before the first attempt, between polls and before a retry. */
 export type AskingPace = Readonly<Record<'rest' | 'poll' | 'again', Range>>;
 
 type Memory = { readonly tried: number };

@@ -1,11 +1,11 @@
 /**
- * `get_query()`: how one finds out whether a query’s result can be read from its table. As long as
- * the query is underway it waits, and looks again each second. If there is no result then, its full
- * SQL takes the place of the table: the query is worked out once more.
+ * `get_query()`: decides whether a query's result can be read from its table. While the query is in
+ * progress, the caller polls every second. If there is still no result afterwards, the query's full
+ * SQL replaces the table, so the query is computed again.
  *
- * FlowKit reads the state anew for each question. Between two of them it may have changed:
+ * FlowKit reads the state separately for each check, and the state can change between two checks:
  *
- *     executing? no (it is queued)    queued? no (it is executing)    so it is not underway
+ *     executing? no (it is queued)    queued? no (it is executing)    so it is not in progress
  */
 import type { Fact } from '../../../kernel/facts.ts';
 import { asks, waits, type Path, type ProgramState } from '../../program/index.ts';
@@ -15,20 +15,20 @@ import { look, stateIn, type Result } from './calls.ts';
 export type Reads = 'once' | 'separately';
 
 export interface Getting<Memory> {
-  /** Whose result it wants, and who wants it. */
+  /** The query whose result is needed, and the caller. */
   readonly of: (memory: Memory) => string;
   readonly by: (memory: Memory) => string;
   readonly reads: Reads;
-  /** Where it goes if Redis cannot be asked. */
+  /** Transitions for when Redis is unreachable. */
   readonly failed?: readonly Path<Memory, Result>[];
-  /** Where it goes if the table is there, and if not. */
+  /** Transitions for when the table exists, and for when it does not. */
   readonly found: readonly Path<Memory, Result>[];
   readonly missing: readonly Path<Memory, Result>[];
 }
 
 type States<Memory> = Readonly<Record<string, ProgramState<Memory, Result>>>;
 
-/** States that begin with `getting`; the timer `poll` is from one look to the next. */
+/** Returns states that start at `getting`. The timer `poll` is the polling interval. */
 export function getQuery<Memory>(getting: Getting<Memory>): States<Memory> {
   const { of, by, reads, failed = [], found, missing } = getting;
   const asked = (memory: Memory) => look(of(memory));

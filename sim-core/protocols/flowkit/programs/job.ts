@@ -1,10 +1,10 @@
 /**
- * A job of the query pool (`write_query_to_cache`): the one whose `execute` was accepted makes the
- * table, all others wait until it is there.
+ * A job in the query pool (`write_query_to_cache`). The job whose `execute` is accepted creates the
+ * table. All other jobs for that query wait until the table exists.
  *
  *   claiming --accepted--> getting what it needs --> connecting --> running --> recording
  *      |                        (may wait)                                          |
- *      +--refused--> awaiting the owner --> over <-- finishing <-- committing <-----+
+ *      +--rejected--> awaiting the owner --> over <-- finishing <-- committing <----+
  */
 import type { Part } from '../../../kernel/part.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
@@ -18,31 +18,31 @@ import { getQuery, type Reads } from './get-query.ts';
 
 export interface Working {
   readonly queries: Queries;
-  /** Whether `queue` is said by the caller, or only when the job begins. */
+  /** The sender of `queue`: the caller, or the job when it starts. */
   readonly queues: 'caller' | 'job';
   readonly reads: Reads;
-  /** Over which connection it writes its record: a second one, as FlowKit does, or its own. */
+  /** The connection for the cache record: a second one, as in FlowKit, or the job's own. */
   readonly records: 'over a second connection' | 'over its own';
-  /** For its record it builds its SQL once more, and so asks for what it needs once more. */
+  /** True if the job rebuilds its SQL for the record, which checks its dependencies again. */
   readonly buildsAgain: boolean;
-  /** `IF NOT EXISTS`: a table that another one has made meanwhile is as good. */
+  /** Use `IF NOT EXISTS`, so a table that another job has created in the meantime is accepted. */
   readonly ifNotExists: boolean;
-  /** How long its `execute` counts unless it is renewed, in milliseconds; null: without end. */
+  /** Lease that `execute` takes, in milliseconds, or null for no expiry. */
   readonly lease: number | null;
 }
 
 type Memory = {
   readonly query: string;
-  /** What it is called in facts: where several processes make tables, with the process. */
+  /** The job's name in facts. It includes the process if several processes create tables. */
   readonly by: string;
-  /** Which execution this is; '' where they are not numbered. */
+  /** The execution number, or '' if executions are not numbered. */
   readonly number: string;
-  /** What it still has to ask for, and what it can read from tables. */
+  /** Dependencies that remain to be checked, and those that can be read from tables. */
   readonly needs: readonly string[];
   readonly reads: readonly string[];
-  /** What it works out itself, since there is no table. */
+  /** Dependencies without a table, which the job computes itself. */
   readonly includes: readonly string[];
-  /** How long it will run: with what it has to work out itself. */
+  /** Running time, including the dependencies that the job computes itself. */
   readonly takes: Query['takes'];
 };
 
@@ -58,7 +58,7 @@ const NOTHING: Memory = {
   takes: { low: 0, high: 0 },
 };
 
-/** How long until a waiter looks again, and how long it takes to make the text of its SQL. */
+/** The polling interval and the time to build the SQL text. */
 export type WorkingPace = Readonly<Record<'poll' | 'builds', Range>>;
 
 export function job(working: Working, { poll, builds }: WorkingPace): Part {
@@ -80,7 +80,7 @@ function isOver(): PartCall {
   return { part: 'pool', type: 'over' };
 }
 
-/** What it owns is kept for it, until it is over. */
+/** Asks the keeper to renew the job's lease until the job ends. */
 function keep({ query, number }: Memory): PartCall {
   return { part: 'keeper', type: 'keep', payload: { query, number } };
 }
@@ -100,7 +100,7 @@ function claiming({ queries, lease }: Working): States {
   const isBusy = (_memory: Memory, result: Result) => isUnderway(stateIn(result));
   return {
     queueing: asks<Memory, Result>(({ query }) => move('queue', query), 'claiming'),
-    // It makes the text of its SQL, and only then asks for what that reads.
+    // The job builds its SQL text before it checks its dependencies.
     building: waits('builds', 'getting'),
     claiming: asks(
       ({ query }) => move('execute', query, '', lease),
@@ -119,7 +119,7 @@ function claiming({ queries, lease }: Working): States {
   };
 }
 
-/** `get_query()` of each query that it needs, one after the other. */
+/** States that call `get_query()` for each dependency in turn. */
 function getting({ queries, reads }: Working): States {
   const isLast = ({ needs }: Memory) => needs.length < 2;
   const has = ({ needs: [first = '', ...rest], reads: read }: Memory): Partial<Memory> => {
@@ -145,7 +145,10 @@ function getting({ queries, reads }: Working): States {
   });
 }
 
-/** One transaction: the table, and a row that says so. Others see both at the commit. */
+/**
+ * States that write the table and its cache record in one transaction. Others see both after the
+ * commit.
+ */
 function storing({ records, buildsAgain, ifNotExists }: Working): States {
   const isSecond = records === 'over a second connection';
   const record = isSecond ? 'connectingAgain' : 'recording';
@@ -155,7 +158,7 @@ function storing({ records, buildsAgain, ifNotExists }: Working): States {
     execute(by, { type: 'INSERT', row: `cached ${query}` }, isSecond);
   return {
     connecting: asks<Memory, Result>(({ by }) => connect(by), 'isItThere'),
-    // Where the table is there, there is no SQL to run.
+    // If the table exists, there is no SQL to run.
     isItThere: asks(
       ({ by, query }) => execute(by, { type: 'SELECT EXISTS', table: query }),
       failed,
@@ -184,7 +187,7 @@ function storing({ records, buildsAgain, ifNotExists }: Working): States {
       asks: ({ by }) => disconnect(by),
       go: 'committing',
     }),
-    // An exception at the commit itself says nothing to Redis: the query goes on executing.
+    // An exception during the commit is not reported to Redis, so the query stays `executing`.
     committing: asks<Memory, Result>(
       ({ by }) => execute(by, { type: 'COMMIT' }),
       { if: hasFailed, asks: ({ by }) => disconnect(by), go: 'over' },
@@ -206,7 +209,10 @@ function isThere(_memory: Memory, { value }: Result): boolean {
   return value === true;
 }
 
-/** The text of its SQL says which tables it reads, so it asks for the first of them once more. */
+/**
+ * States that rebuild the SQL text. The text names the tables that it reads, so the job checks the
+ * first of them again.
+ */
 function buildingAgain(next: string): States {
   const isResetting = (_memory: Memory, result: Result) => isUnderway(stateIn(result));
   const first = ({ reads }: Memory) => reads[0] ?? '';

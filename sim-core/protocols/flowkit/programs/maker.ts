@@ -1,12 +1,12 @@
 /**
- * How FlowKit makes a query’s machine in Redis, command by command: the state, then a hash for each
- * event. It does so whenever it looks at a query, if only to say how far it is.
+ * Non-atomic creation of a query's state machine in Redis, as in FlowKit: first the state, then one
+ * hash per event. FlowKit does this whenever it accesses a query, even just to report its status.
  *
  *     GET state      there is none
  *     SETNX state known
  *     HSET queue known queued
  *     HSET execute queued executing
- *     …                                 a look in between finds a state, and takes it for all
+ *     …                                 a concurrent reader finds a state and assumes the rest
  */
 import type { Range } from '../../../base/integers.ts';
 import type { Part } from '../../../kernel/part.ts';
@@ -18,12 +18,15 @@ import { move, submit, type Result } from './calls.ts';
 
 export interface Making {
   readonly query: string;
-  /** Whether it only looks, or also puts the query to work. */
+  /** `look` only reads the query. `store` also submits it. */
   readonly does: 'look' | 'store';
   readonly order: 'state first' | 'table first' | readonly Piece[];
 }
 
-/** Of a machine: its state, the hashes for these events, and those for all others. */
+/**
+ * A piece of the machine: its state, the hash for `queue` or `execute`, or the hashes for all other
+ * events.
+ */
 export type Piece = 'state' | 'queue' | 'execute' | 'others';
 
 type Memory = { readonly sent: number };
@@ -56,7 +59,7 @@ export function maker(name: string, { query, does, order }: Making, rest: Range)
         onwards,
       ),
       queueing: asks(() => move('queue', query), 'submitting'),
-      // Whatever `queue` was answered, a job is submitted and the user told that it is accepted.
+      // The job is submitted and reported as accepted, whatever `queue` returned.
       submitting: asks(() => submit(query), over),
       done: {},
     },
@@ -84,7 +87,7 @@ function pieceOf(event: QueryEvent): Piece {
 function hashFor(query: string, event: QueryEvent): readonly Command[] {
   return (
     Object.entries(TRANSITIONS[event])
-      // The state `reset_failed` came later.
+      // The state `reset_failed` was added in a later version.
       .filter((way) => !way.includes('reset_failed'))
       .map(([field, value]) => ({ type: 'HSET', key: eventKey(query, event), field, value }))
   );

@@ -1,15 +1,15 @@
 /**
- * Somebody who uses FlowMachine’s library in a process of their own: one step after the other, each
- * after a while.
+ * A user of FlowMachine's library in the same process. The user runs a list of steps in order, each
+ * after a delay.
  *
- *   store    puts a query to work, with what it needs: `queue`, then a job for the pool
- *   get      wants the result: from its table, or else worked out
- *   report   wants it as well, and has opened a transaction of its own before
- *   cancel   says so in Redis; the SQL runs on
- *   rerun    a cancelled query is reset, and stored again
- *   clear    shrinks the cache: `reset`, then the table is dropped
- *   tidy     takes all that is underway for left behind, as a process might when it starts
- *   resync   empties Redis, and enters the tables that are there
+ *   store    submits a query and its dependencies: `queue`, then a job for the pool
+ *   get      reads the result from its table, or computes it
+ *   report   is like get, but opens its own transaction first
+ *   cancel   changes the state in Redis, while the SQL keeps running
+ *   rerun    resets a cancelled query and stores it again
+ *   clear    shrinks the cache: sends `reset`, then drops the table
+ *   tidy     resets all unfinished queries as orphaned, as a process might at startup
+ *   resync   empties Redis and registers the existing tables
  */
 import type { Range } from '../../../base/integers.ts';
 import type { End } from '../../../kernel/effects.ts';
@@ -26,7 +26,7 @@ type Doing = 'store' | 'get' | 'report' | 'cancel' | 'rerun' | 'clear' | 'tidy' 
 export interface Step {
   readonly does: Doing;
   readonly query: string;
-  /** Since the step before was over. */
+  /** Delay after the end of the previous step. */
   readonly after: Range;
 }
 
@@ -34,23 +34,23 @@ export interface Using {
   readonly steps: readonly Step[];
   readonly queries: Queries;
   readonly reads: Reads;
-  /** Whether what a query needs is stored before it. */
+  /** Controls whether a query's dependencies are stored before it. */
   readonly stores: 'dependencies first' | 'the query alone';
-  /** Whether it says `queue` itself, or leaves that to the job. */
+  /** The sender of `queue`: the user or the job. */
   readonly queues: 'caller' | 'job';
 }
 
 export type Memory = {
   readonly place: number;
-  /** What is still to be stored in this step. */
+  /** Queries that remain to be stored in this step. */
   readonly left: readonly string[];
-  /** Whether it has had a connection since before it asked. */
+  /** True if the user opened a connection before asking for the result. */
   readonly isOpen: boolean;
 };
 
 export type States = Readonly<Record<string, ProgramState<Memory, Result>>>;
 
-/** @param poll how long until it looks again for a result that is underway */
+/** @param poll the polling interval for a result that is in progress */
 export function user(name: string, using: Using, poll: Range): Part {
   const { steps } = using;
   const stepOf = ({ place }: Memory): Step | undefined => steps[place];
@@ -105,7 +105,7 @@ function doing(name: string, using: Using) {
   const moreToStore = ({ left }: Memory) => ({ left: left.slice(1) });
   const states: States = {
     queueing: asks((memory) => move('queue', first(memory)), ...failing(over), 'submitting'),
-    // Whatever `queue` was answered, a job is submitted.
+    // The job is submitted whatever `queue` returned.
     submitting: asks(
       (memory) => submit(first(memory)),
       { if: hasMore, learns: moreToStore, go: storing },
@@ -113,7 +113,7 @@ function doing(name: string, using: Using) {
     ),
     ...getting(name, using, { queryOf, over }),
     cancelling: asks((memory) => move('cancel', queryOf(memory)), ...over(stateTold)),
-    // As `run_query` does: only a cancelled query is begun again.
+    // As in `run_query`, only a cancelled query is restarted.
     isItCancelled: asks(
       (memory) => look(queryOf(memory)),
       { if: (_memory, result) => stateIn(result) === 'cancelled', go: 'resetting' },
@@ -127,7 +127,7 @@ function doing(name: string, using: Using) {
   return { states, toStore };
 }
 
-/** Where a step ends, and with what. */
+/** Builds the transitions that end a step with the given outcome. */
 type Over = (ends: (memory: Memory, result: Result) => End) => readonly Path<Memory, Result>[];
 
 interface Around {
@@ -135,7 +135,7 @@ interface Around {
   readonly over: Over;
 }
 
-/** A result from its table, or worked out once more where there is none. */
+/** States that read a result from its table, or compute it again if there is no table. */
 function getting(name: string, { queries, reads }: Using, { queryOf, over }: Around): States {
   const isOpen = ({ isOpen }: Memory) => isOpen;
   const letsGo = () => disconnect(name);
@@ -167,7 +167,7 @@ function getting(name: string, { queries, reads }: Using, { queryOf, over }: Aro
   };
 }
 
-/** An exception reaches the user. */
+/** Transitions that pass an exception on to the user. */
 function failing(over: Over): readonly Path<Memory, Result>[] {
   const ends = (_memory: Memory, { error }: Result): End => ({ outcome: 'fail', error });
   return over(ends).map((way) => ({ ...way, if: and(hasFailed, way.if) }));

@@ -1,6 +1,9 @@
-/** What the real classes answered, and what their HTTP endpoints do: to be read by a test. */
+/**
+ * Known-answer tables for the tests: the results of FlowKit's real classes, and the status codes of
+ * its HTTP endpoints.
+ */
 
-/** By state: the events that lead on, and where; every other one is refused. */
+/** Accepted events and their target states, by state. All other events are rejected. */
 export const TRANSITIONS = `
   known        queue queued
   queued       execute executing, cancel cancelled
@@ -13,8 +16,9 @@ export const TRANSITIONS = `
 `;
 
 /**
- * Calls of several owners, each with a machine object of its own that is made at its first step.
- * Steps with `!` are faults; `look` makes a new object and reads the state.
+ * Call sequences of several owners. Each owner has its own machine object, which is created at its
+ * first step. Steps that start with `!` are faults. `look` creates a new object and reads the
+ * state.
  */
 export const SEQUENCES = `
   two equal requests: one owner
@@ -24,7 +28,7 @@ export const SEQUENCES = `
     B execute           executing, refused
     A finish            completed
     B finish            completed, refused
-  execute without queue is refused
+  execute without queue is rejected
     A execute           known, refused
     A queue             queued
     A execute           executing
@@ -32,17 +36,17 @@ export const SEQUENCES = `
     A queue             queued
     X cancel            cancelled
     A execute           cancelled, refused
-  cancel before finish: finish is refused
+  cancel before finish: finish is rejected
     A queue             queued
     A execute           executing
     X cancel            cancelled
     A finish            cancelled, refused
-  finish before cancel: cancel is refused
+  finish before cancel: cancel is rejected
     A queue             queued
     A execute           executing
     A finish            completed
     X cancel            completed, refused
-  an error stays until somebody resets
+  an error persists until the query is reset
     A queue             queued
     A execute           executing
     A error             errored
@@ -67,7 +71,7 @@ export const SEQUENCES = `
     Y reset             resetting, refused
     X finish_resetting  known
     Y finish_resetting  known, refused
-  queue during a reset is refused
+  queue during a reset is rejected
     A queue             queued
     A execute           executing
     A finish            completed
@@ -102,12 +106,12 @@ export const SEQUENCES = `
     B queue             queued
     A execute           executing
     B execute           executing, refused
-  Redis emptied while executing; nobody has looked since
+  Redis emptied while executing, with no read since
     A queue             queued
     A execute           executing
     ! flush
     A finish            ResponseError
-  Redis emptied while executing; somebody has looked since
+  Redis emptied while executing, followed by a read
     A queue             queued
     A execute           executing
     ! flush
@@ -115,14 +119,17 @@ export const SEQUENCES = `
     A finish            known, refused
     B queue             queued
     B execute           executing
-  the first builder died after writing the state: nothing moves any more
+  the first builder crashed after writing the state: every event is rejected
     ! half-built
     A queue             known, refused
     A execute           known, refused
     A look              known
 `;
 
-/** By state: what run answers, whether it puts the query to work, what poll and get answer. */
+/**
+ * Columns: the state, the status of `run`, whether `run` starts the query, and the statuses of
+ * `poll` and `get`.
+ */
 export const HTTP_ANSWERS = `
   awol          202 starts   404 404
   known         202 starts   404 404
