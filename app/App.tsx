@@ -1,4 +1,4 @@
-/** Which place the visitor is in: the gallery, the lab, Explore, a run in a frame. */
+/** Root component. Renders the current route: the gallery, the lab, Explore or an embedded run. */
 import { useStore } from 'zustand';
 import { Broken } from './Broken.tsx';
 import { fetched } from './controls/fetched.tsx';
@@ -40,12 +40,12 @@ function PlaceOf({ state }: { readonly state: Current }) {
   return isOpening(state) ? <Skeleton /> : <Gallery />;
 }
 
-/** A link was followed, and there is nothing to show of it yet. */
+/** True if the URL names a run and no run has loaded yet. */
 function isEmpty({ run }: Current): boolean {
   return run === null && !isGallery(location.hash) && !pageIn(location.hash);
 }
 
-/** A first run is on its way, and there is nothing else to look at. */
+/** True while the first run is loading and there is no error to show. */
 function isOpening({ pending, problem }: Current): boolean {
   return pending !== null && problem === null;
 }

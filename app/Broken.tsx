@@ -1,11 +1,11 @@
-/** A page with nothing else to show: what failed, said plainly, with the link that leads to it. */
+/** Full-page error screen. Shows the error and the link that reproduces it. */
 import type { ReactNode } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
 import { NotFetched, WHY_LOST } from './page/loads.ts';
 import styles from './app.module.css';
 import controls from './style/controls.module.css';
 
-/** The outermost boundary, for what no section has kept to itself. */
+/** Outermost error boundary. Catches errors that no section has caught. */
 export function BrokenBoundary({ children }: { readonly children: ReactNode }) {
   return (
     <ErrorBoundary fallbackRender={({ error }) => <Broken error={error} />}>
@@ -20,12 +20,12 @@ export function Broken({ error }: { readonly error: unknown }) {
       <div className={styles['page']} role="alert">
         {error instanceof NotFetched ? <Missing /> : <Mistake error={error} />}
         <p className={styles['ways']}>
-          {/* Without a # the browser loads the page afresh: what is in memory may be wrong. */}
+          {/* A link without # reloads the page, which discards possibly corrupt state. */}
           <a className={controls['primary']} href={location.pathname + location.search}>
-            See all scenarios
+            See all lessons
           </a>
           <button type="button" className={controls['button']} onClick={() => location.reload()}>
-            Try this link again
+            Reload this link
           </button>
         </p>
       </div>
@@ -36,11 +36,11 @@ export function Broken({ error }: { readonly error: unknown }) {
 function Mistake({ error }: { readonly error: unknown }) {
   return (
     <>
-      <h1>Something in Lightcone is broken</h1>
+      <h1>Lightcone hit an internal error</h1>
       <p>
         <code>{error instanceof Error ? error.message : String(error)}</code>
       </p>
-      <p>It is a mistake of ours, not of yours. This link leads to it again:</p>
+      <p>This is a bug in Lightcone. This link reproduces it:</p>
       <p className={styles['address']}>
         <code>{location.href}</code>
       </p>
@@ -51,8 +51,8 @@ function Mistake({ error }: { readonly error: unknown }) {
 function Missing() {
   return (
     <>
-      <h1>A part of Lightcone did not arrive</h1>
-      <p>{`${WHY_LOST} Your run is in the link: try it again, and you are where you were.`}</p>
+      <h1>Part of Lightcone failed to load</h1>
+      <p>{`${WHY_LOST} The link contains your run, so reloading restores it.`}</p>
     </>
   );
 }

@@ -1,4 +1,4 @@
-/** The page: what it listens to, and what it shows. */
+/** Application entry point. Installs the listeners and renders the page. */
 import { useEffect } from 'react';
 import { createRoot } from 'react-dom/client';
 import { App } from './App.tsx';
@@ -22,12 +22,12 @@ startAutomation();
 startTitle();
 startFailures();
 startAddress();
-/** The page is not at rest before its elements stand there. */
+/** The page is not idle until it has rendered. */
 const isShown = wait();
-// After the address: the page is at rest once that is written.
+// Must come after the URL listener, because the page is idle only once the URL is written.
 startPageState();
 
-/** The first script does not wait for the page's elements. */
+/** The startup script is async and may run before the document is parsed. */
 if (document.readyState === 'loading') addEventListener('DOMContentLoaded', show, { once: true });
 else show();
 
@@ -44,7 +44,7 @@ function show(): void {
   );
 }
 
-/** Its effect comes after those of all before it. */
+/** Its effect runs after the effects of all earlier components. */
 function Last() {
   useEffect(isShown, []);
   return null;

@@ -1,6 +1,8 @@
 /**
- * The first script of the page, and a small one: the worker that will make the run, and the page
- * that will draw it, are fetched and begin beside each other.
+ * Startup script. It is small, so that a link shows its diagram quickly. It starts the worker,
+ * which computes the URL's run while the page's code is still loading, and loads the gallery or the
+ * lab. None of this code grows with the number of lessons. The lesson cards do, and are a separate
+ * file with its own size limit.
  */
 import { begin } from './worker/begin.ts';
 import './style/tokens.css';
@@ -11,12 +13,12 @@ const PLACES = {
   gallery: () => import('./gallery/Gallery.tsx'),
 } as const;
 
-/** Whether the address leads to a run: `#/raft/election?seed=7`. */
+/** True if the URL names a run: `#/raft/election?seed=7`. */
 const isLink = /^#\/[\w-]+\/[\w-]+/.test(location.hash);
 
 begin(isLink ? location.hash.replace('#/explore/', '#/') : '');
-// Where the visitor will be, before the page has found that out.
+// Preloads the route before the router has started.
 void PLACES[isLink ? 'lab' : 'gallery']();
-// A lesson that is named alone asks before it shows.
+// A bare lesson link starts with its question.
 if (isLink && /^[^?]*$|[?&]ask\b/.test(location.hash)) void import('./ask/Asked.tsx');
 void import('./main.tsx');

@@ -1,4 +1,4 @@
-/** `window.lightcone`: the page for scripts. Stable, documented, and nothing else is promised. */
+/** Automation API (`window.lightcone`). This is the page's only stable interface for scripts. */
 import { CARDS } from '../../scenarios/cards.ts';
 import type { Result } from '../../sim-core/base/result.ts';
 import type { Measured } from '../../sim-core/checkers/measure.ts';
@@ -19,11 +19,11 @@ import { hasRecipe } from '../run/open-run.ts';
 
 interface Lightcone {
   catalogue(): readonly CatalogueEntry[];
-  /** Makes a run without showing it. What the spec leaves out is the lesson's. */
+  /** Computes a run without showing it. Omitted fields take the lesson's defaults. */
   run(spec: Partial<LooseSpec> & { readonly scenario: string }): Promise<RunMade>;
-  /** Holds a scenario's expectations against seeds 1 .. seeds. */
+  /** Checks a lesson's expectations on seeds 1 to `seeds`. */
   check(scenario: string, options?: CheckOptions): Promise<readonly CheckRow[]>;
-  /** Follows a link, and is done when the page is at rest. */
+  /** Opens a link. Resolves when the page is idle. */
   open(link: string): Promise<void>;
   state(): PageState;
 }
@@ -32,7 +32,7 @@ interface RunMade {
   readonly fingerprint: string;
   readonly events: number;
   readonly verdicts: readonly (Verdict & VerdictFlags)[];
-  /** Numbers of the run, for lessons about cost. */
+  /** Measurements of the run, for lessons about cost. */
   readonly measured: readonly Measured[];
 }
 
@@ -48,7 +48,7 @@ interface PageState {
   /** The event at the playhead. */
   readonly event: number | null;
   readonly selected: number | null;
-  /** Microseconds. */
+  /** Playhead time in microseconds. */
   readonly at: number;
   readonly playing: boolean;
   readonly problem: string | null;
@@ -85,10 +85,10 @@ async function check(scenario: string, options: CheckOptions = {}): Promise<read
 function open(link: string): Promise<void> {
   const before = location.hash;
   const hash = link.includes('#') ? link.slice(link.indexOf('#')) : `#${link}`;
-  // For a visitor a lesson that is named alone asks before it shows; a script is not asked.
+  // A bare lesson link opens with a question for the user. Scripts skip the question.
   location.hash = /^#\/?[\w-]+\/[\w-]+$/.test(hash) ? `${hash}?show` : hash;
   return new Promise((done) => {
-    // An address that stays as it is changes nothing that could be heard of.
+    // Setting the same hash fires no `hashchange` event.
     if (location.hash === before) {
       void follow(before);
       whenIdle(done);
@@ -98,7 +98,7 @@ function open(link: string): Promise<void> {
   });
 }
 
-/** The address is heard of after this turn; by then the page has begun to move. */
+/** Calls back in the task after the next `hashchange`, when the page has started to navigate. */
 function onHeard(heard: () => void): void {
   const turn = new MessageChannel();
   turn.port1.onmessage = heard;
@@ -124,7 +124,7 @@ function state(): PageState {
   };
 }
 
-/** A script is told what is wrong by a rejection, with the sentence a visitor would read. */
+/** Unwraps a result. Throws the error message that a user would see. */
 function valueOf<T>(result: Result<T>): T {
   if (!result.ok) throw new Error(result.error);
   return result.value;

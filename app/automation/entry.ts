@@ -1,4 +1,4 @@
-/** What scripts may know of a lesson: the promised part of it, and nothing that may change. */
+/** Catalogue entries of the automation API. They expose only the stable fields of a lesson. */
 import type { ClaimWords } from '../../sim-core/checkers/claim.ts';
 import { parameterCard } from '../../sim-core/run/lesson.ts';
 import type { LessonCard, ParameterCard, Variant } from '../../sim-core/run/lesson.ts';
@@ -7,7 +7,7 @@ export interface CatalogueEntry extends Pick<
   LessonCard,
   'id' | 'title' | 'theme' | 'source' | 'seed'
 > {
-  /** The first is the one a visitor meets first. */
+  /** The first variant is the default. */
   readonly variants: readonly Pick<Variant, 'id' | 'title'>[];
   readonly parameters: readonly ParameterCard[];
   readonly claims: readonly Pick<ClaimWords, 'name' | 'kind' | 'sentence'>[];

@@ -1,6 +1,6 @@
 /**
- * What the page says about itself to programs that drive it: `data-idle` on the body while nothing
- * moves, `data-fingerprint` with the run's.
+ * Page state for browser automation. The body has `data-idle` while nothing is loading or
+ * animating, and `data-fingerprint` while a run is open.
  */
 import { wanted } from '../session/wanted.ts';
 import { drawOnNextFrame, onRest } from '../page/frames.ts';
@@ -29,7 +29,7 @@ export function startPageState(): void {
   stir();
 }
 
-/** Calls back once the page is at rest. */
+/** Calls back once the page is idle. */
 export function whenIdle(callback: () => void): void {
   if (isIdle()) {
     callback();
@@ -47,7 +47,7 @@ function isIdle(): boolean {
   return document.body.hasAttribute('data-idle');
 }
 
-/** Something may be about to move: at rest is what the page is after a frame without more to do. */
+/** Clears the idle flag. The flag is set again after a frame that leaves no work pending. */
 function stir(): void {
   document.body.removeAttribute('data-idle');
   drawOnNextFrame(showFingerprint);

@@ -1,6 +1,6 @@
 /**
- * What stands beside the picture comes after it: the first thing that a link promises is the
- * diagram. Once one has been drawn, the rest is there as soon as its place is.
+ * Deferred rendering for the controls and panels around the diagram, so that a link shows its
+ * diagram as early as possible. After the first diagram is drawn, children render immediately.
  */
 import { startTransition, useEffect, useState, type ReactNode } from 'react';
 import { drawOnNextFrame, forgetDrawing } from '../page/frames.ts';
@@ -12,9 +12,9 @@ export function AfterPicture({ children }: { readonly children: ReactNode }) {
   const [shown, setShown] = useState(isDrawn);
   useEffect(() => {
     if (shown) return;
-    // Until then the page is not at rest.
+    // The page is not idle until the children are shown.
     const isOver = wait();
-    // The picture is drawn on the same frame, or on one before.
+    // The diagram is drawn in the same frame or an earlier one.
     const follow = (): void => {
       isDrawn = true;
       startTransition(() => setShown(true));

@@ -1,4 +1,4 @@
-/** A section that can be folded away. What is folded is not there: it costs nothing. */
+/** Collapsible section. Collapsed content is unmounted, so it costs nothing to render. */
 import { useId, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { Section } from '../failures/Section.tsx';
@@ -8,11 +8,11 @@ import styles from './fold.module.css';
 export interface FoldProps {
   readonly name: FoldName;
   readonly title: string;
-  /** A name that it is about, in its own letters. */
+  /** An identifier shown after the title, in code font. */
   readonly of?: string;
-  /** As it is until the visitor opens or closes it. */
+  /** True if the section is open until the user toggles it. */
   readonly usually: boolean;
-  /** If it fails, it is tried again when this is another one. */
+  /** A section that failed is rendered again when this value changes. */
   readonly about?: unknown;
   readonly children: ReactNode;
 }

@@ -1,6 +1,6 @@
 /**
- * A time among others, under each other: always with three digits behind the point, so that they
- * can be compared at a glance. The tooltip of a rounded one has it exactly.
+ * Timestamp for table columns. It always has three decimals, so that rows are easy to compare. A
+ * rounded value has the exact time in its tooltip.
  */
 import { seconds, timeWords, type Micros } from '../../sim-core/base/time.ts';
 

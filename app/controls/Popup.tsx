@@ -1,4 +1,4 @@
-/** What a button opens beside it, over the page: within a `Popover.Root`, as high as has room. */
+/** Popover content, limited to the available height. Must be inside a `Popover.Root`. */
 import { Popover } from 'radix-ui';
 import controls from '../style/controls.module.css';
 

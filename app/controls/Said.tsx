@@ -1,6 +1,6 @@
 /**
- * A sentence in which something may be quoted that a stranger wrote. Their words are text, stay
- * between their quotes whichever way they are written, and have no invisible characters.
+ * Message that may quote untrusted text. Quoted text is never markup, is isolated so that its
+ * writing direction cannot affect the rest, and has no invisible characters.
  */
 import { printable } from '../../sim-core/base/quoted.ts';
 

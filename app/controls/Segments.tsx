@@ -1,11 +1,11 @@
-/** One of a few, side by side. */
+/** Segmented control: a horizontal radio group. */
 import { RadioGroup } from 'radix-ui';
 import type { MouseEvent } from 'react';
 import controls from '../style/controls.module.css';
 
 export interface SegmentsProps<T extends string> {
   readonly name: string;
-  /** What each is called, in order. */
+  /** Label of each option, in display order. */
   readonly words: Readonly<Record<T, string>>;
   readonly hints?: Readonly<Record<T, string>>;
   readonly value: T;
@@ -15,7 +15,7 @@ export interface SegmentsProps<T extends string> {
 
 export function Segments<T extends string>(props: SegmentsProps<T>) {
   const { name, words, hints, value, onChange, onMouseDown } = props;
-  // The keys are those of the words.
+  // `Object.keys` loses the key type.
   const values = Object.keys(words) as T[];
   return (
     <RadioGroup.Root

@@ -1,4 +1,4 @@
-/** Dark or light, one button. */
+/** Button that toggles between the light and dark themes. */
 import { MoonIcon, SunIcon } from './icons.tsx';
 import { switchTheme, useTheme } from './theme.ts';
 import controls from '../style/controls.module.css';

@@ -1,4 +1,4 @@
-/** What lies over the page: a dialog in its middle, or a sheet at a side. */
+/** Modal window: a centred dialog or a side sheet. */
 import { Dialog } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { Section } from '../failures/Section.tsx';
@@ -15,7 +15,7 @@ export interface WindowProps {
 export function Window({ title, side, children }: WindowProps) {
   return (
     <Dialog.Portal>
-      {/* Radix's own locks the page's scrolling by a style element, which the policy forbids. */}
+      {/* Radix's overlay locks scrolling with a style element, which the CSP forbids. */}
       <div className={styles['overlay']} />
       <Dialog.Content
         className={styles[side ? 'sheet' : 'window'] ?? ''}

@@ -1,7 +1,6 @@
 /**
- * A part of the page that is fetched when it is first wanted, and shown as soon as it is there.
- * React's own `lazy` holds back for 300 ms what comes soon after something else has: on a first
- * visit that is everything.
+ * Lazy-loaded components that render as soon as their code arrives. `React.lazy` delays a component
+ * by 300 ms if it resolves soon after another, which on a first visit affects all of them.
  */
 import { useEffect, useState, type ComponentType, type ReactNode } from 'react';
 import { load, wait } from '../page/loads.ts';
@@ -9,7 +8,7 @@ import { Fetching } from './Fetching.tsx';
 
 type Came<Props> = { readonly part: ComponentType<Props> } | { readonly thrown: unknown };
 
-/** @param meanwhile what stands in its place */
+/** @param meanwhile rendered while the component loads */
 export function fetched<Props extends object>(
   fetch: () => Promise<ComponentType<Props>>,
   meanwhile: ReactNode = <Fetching />,
@@ -20,7 +19,7 @@ export function fetched<Props extends object>(
     const [came, setCame] = useState(known);
     useEffect(() => {
       if (came) return;
-      // Not at rest before it stands there: its keys, for one, would not be heard.
+      // The page is not idle until the component mounts. Its key handlers are not active yet.
       const isOver = wait();
       const tell = (now: Came<Props>): void => {
         if ('part' in now) known = now;
@@ -33,7 +32,7 @@ export function fetched<Props extends object>(
       return isOver;
     }, [came]);
     if (!came) return <>{meanwhile}</>;
-    // The section around it says that it did not arrive.
+    // The enclosing section reports the load failure.
     if ('thrown' in came) throw came.thrown;
     return <came.part {...props} />;
   };

@@ -1,9 +1,9 @@
-/** Which sections of the inspector are open, for as long as the page is. */
+/** Expanded state of the inspector's sections. It lasts until the page is reloaded. */
 import { createStore } from 'zustand/vanilla';
 
 export type FoldName = 'about' | 'operation' | 'chart' | 'source' | 'context' | 'why' | 'hand';
 
-/** What was opened or closed by hand; the rest is as each section likes it. */
+/** Sections that the user has toggled. The others use their default. */
 export type Folds = { readonly [name in FoldName]?: boolean };
 
 export const folds = createStore<Folds>(() => ({}));

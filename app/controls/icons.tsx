@@ -1,4 +1,4 @@
-/** The drawings on buttons. They say nothing to a screen reader: the button has a name. */
+/** Button icons. They are hidden from screen readers, because each button has its own name. */
 import type { ReactNode } from 'react';
 
 export function Logo() {
@@ -58,7 +58,7 @@ export const UnknownIcon = () => (
     <path d="M8 11v.1M6.5 6.2a1.6 1.6 0 1 1 2.2 1.6c-.5.2-.7.5-.7 1" />
   </Icon>
 );
-/** Empty: nothing was there to judge. */
+/** Empty circle for a claim that was not exercised. */
 export const UntestedIcon = () => (
   <Icon>
     <circle cx="8" cy="8" r="6" strokeDasharray="2 2.7" />
@@ -111,7 +111,7 @@ export const LensIcon = () => (
     <path d="M10.3 10.3l3.5 3.5" />
   </Icon>
 );
-/** A page with a panel at one side, filled while it is there. */
+/** A window with a side panel, which is filled while the panel is open. */
 export function SideIcon({
   side,
   open,
@@ -134,7 +134,7 @@ export const ChevronIcon = ({ down }: { readonly down: boolean }) => (
   </Icon>
 );
 
-/** A list, and on to its next line. */
+/** A list with an arrow. */
 export function NextStepIcon() {
   return (
     <Icon>
@@ -143,7 +143,7 @@ export function NextStepIcon() {
   );
 }
 
-/** A screen on its stand. */
+/** A projection screen. */
 export function ScreenIcon() {
   return (
     <Icon>

@@ -1,4 +1,4 @@
-/** Dark or light: as the system says, unless the visitor chose; a choice is kept. */
+/** Colour theme. It follows the system setting until the user chooses one. The choice is stored. */
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { StoredValue } from '../page/storage.ts';
@@ -7,9 +7,9 @@ export type ColourTheme = 'light' | 'dark';
 
 export interface ThemeState {
   readonly system: ColourTheme;
-  /** The visitor's own choice, or null: as the system. */
+  /** The user's choice, or null to follow the system. */
   readonly chosen: ColourTheme | null;
-  /** Fixed by the page that embeds this one; null: not fixed. */
+  /** The theme set by the embedding page, or null. */
   readonly fixed: ColourTheme | null;
 }
 
@@ -30,7 +30,7 @@ function shownTheme({ system, chosen, fixed }: ThemeState): ColourTheme {
   return fixed ?? chosen ?? system;
 }
 
-/** As the link of an embedded run says; anywhere else the visitor alone chooses. */
+/** Applies the theme of an embed link. Other links cannot override the user's choice. */
 export function fixTheme(asked: string | undefined) {
   const fixed = themeIn(asked);
   return (): Partial<ThemeState> => ({ fixed });
@@ -40,7 +40,7 @@ export function useTheme(): ColourTheme {
   return useStore(theme, shownTheme);
 }
 
-/** Watches system and choice, and writes the theme where the style sheets read it. */
+/** Watches the system setting and the user's choice, and sets `data-theme` for the style sheets. */
 export function startTheme(): void {
   const dark = matchMedia('(prefers-color-scheme: dark)');
   const system = (): ColourTheme => (dark.matches ? 'dark' : 'light');

@@ -1,6 +1,7 @@
 /**
- * A section of the page that may fail by itself: it says what failed, and leaves the rest of the
- * page as it is. What it draws later, in a frame or after an answer, fails here too: `useFailing`.
+ * Error boundary for one section of the page. An error in rendering, layout or loading is shown
+ * inside the section, and the rest of the page keeps working. Asynchronous errors reach the
+ * boundary through `useReportError`.
  */
 import type { ReactNode } from 'react';
 import { ErrorBoundary, useErrorBoundary, type FallbackProps } from 'react-error-boundary';
@@ -10,9 +11,11 @@ import controls from '../style/controls.module.css';
 import { breakDown } from './broken.ts';
 
 export interface SectionProps {
-  /** What it shows, as a sentence begins: “The chart”. */
+  /** The section's name as the subject of a sentence, such as “The diagram”. */
   readonly name: string;
-  /** It is tried again when this is another one: the next event may well be drawn. */
+  /**
+   * The section is rendered again when this value changes, since the next event may render fine.
+   */
   readonly about?: unknown;
   readonly children: ReactNode;
 }
@@ -30,15 +33,15 @@ export function Section({ name, about, children }: SectionProps) {
 
 export interface PassingProps {
   readonly about?: unknown;
-  /** What is there in its place. */
+  /** Rendered after an error. */
   readonly instead?: ReactNode;
   readonly onFail?: () => void;
   readonly children: ReactNode;
 }
 
 /**
- * Something over the page or in the place of something else, as a menu is: it has no room to say
- * what failed, so that is said above the run.
+ * Error boundary for menus and other overlays. They have no room for an error message, so the error
+ * is shown in the banner above the run.
  */
 export function Passing({ about, instead = null, onFail, children }: PassingProps) {
   const fail = (thrown: unknown): void => {
@@ -52,7 +55,7 @@ export function Passing({ about, instead = null, onFail, children }: PassingProp
   );
 }
 
-/** For what fails outside a render: the section that the caller is in shows it. */
+/** Returns a function that reports an error from outside rendering to the enclosing section. */
 export function useFailing(): (thrown: unknown) => void {
   return useErrorBoundary().showBoundary;
 }
@@ -66,10 +69,10 @@ function Failed({ name, error, resetErrorBoundary }: FailedProps) {
   return (
     <div role="alert" className={styles['failed']}>
       {missing ? (
-        <p>{`${name} did not arrive. ${WHY_LOST}`}</p>
+        <p>{`${name} failed to load. ${WHY_LOST}`}</p>
       ) : (
         <>
-          <p>{`${name} could not be shown. It is a mistake of ours, and the rest still works.`}</p>
+          <p>{`${name} could not be shown because of a bug in Lightcone. The rest still works.`}</p>
           <code>{error instanceof Error ? error.message : String(error)}</code>
         </>
       )}
@@ -78,7 +81,7 @@ function Failed({ name, error, resetErrorBoundary }: FailedProps) {
         className={controls['button']}
         onClick={missing ? () => location.reload() : resetErrorBoundary}
       >
-        {missing ? 'Load the page again' : 'Try again'}
+        {missing ? 'Reload the page' : 'Try again'}
       </button>
     </div>
   );

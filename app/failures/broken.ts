@@ -1,4 +1,6 @@
-/** What failed outside every section of the page. It is said above the run, and the rest stays. */
+/**
+ * Errors outside any section. They are shown in a banner above the run, and the page keeps working.
+ */
 import { createStore } from 'zustand/vanilla';
 
 export interface Broken {

@@ -10,7 +10,7 @@ it.each([
   ],
   ['Firefox', `step@${HOME}index-1.js:1:2\nrun@moz-extension://a/b.js:1:2`],
   ['Safari', `step@${HOME}index-1.js:1:2\n@https://example.org/other.js:1:2`],
-])('knows an error of ours in %s by where it was thrown', (_, stack) => {
+])('recognises a Lightcone error in %s by its top stack frame', (_, stack) => {
   expect(isOurs(thrown(stack), '', HOME)).toBe(true);
 });
 
@@ -20,17 +20,17 @@ it.each([
     `Error: broken\n    at run (chrome-extension://a/b.js:1:2)\n    at ${HOME}index-1.js:1:2`,
   ],
   [
-    'an extension that names us',
+    'an extension that mentions our URL',
     `Error: no ${HOME}index-1.js\n    at run (chrome-extension://a/b.js:1:2)`,
   ],
-  ['a script of the host', 'run@https://example.org/analytics.js:1:2'],
-  ['a script in the page', 'Error: broken\n    at https://example.org/lightcone/:3:4'],
-  ['a console', 'Error: broken\n    at <anonymous>:1:7'],
-])('leaves to others what %s throws', (_, stack) => {
+  ['a host script', 'run@https://example.org/analytics.js:1:2'],
+  ['an inline script', 'Error: broken\n    at https://example.org/lightcone/:3:4'],
+  ['the console', 'Error: broken\n    at <anonymous>:1:7'],
+])('ignores an error thrown by %s', (_, stack) => {
   expect(isOurs(thrown(stack), '', HOME)).toBe(false);
 });
 
-it('goes by the file that the browser names where nothing else is known', () => {
+it('falls back to the reported file name when there is no stack', () => {
   expect(isOurs('a word', `${HOME}index-1.js`, HOME)).toBe(true);
   expect(isOurs('a word', '', HOME)).toBe(false);
 });

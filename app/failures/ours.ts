@@ -1,12 +1,12 @@
 /**
- * What fails outside React's boundaries: in a frame, a listener, a promise. The page shares its
- * window with extensions and with scripts of its host, and their failures are not ours to tell.
+ * Uncaught errors from animation frames, listeners and promises. Browser extensions and the host's
+ * scripts share the window, so only errors from Lightcone's own scripts are reported.
  */
 import { breakDown } from './broken.ts';
 
 export function startFailures(): void {
   addEventListener('error', ({ error, filename }) => {
-    // A worker's failure comes without an error; who asked the worker is told of it, too.
+    // A worker's error event has no `error`. The code that called the worker handles it.
     if (error && isOurs(error, filename, HOME)) breakDown(error);
   });
   addEventListener('unhandledrejection', ({ reason }) => {
@@ -14,21 +14,21 @@ export function startFailures(): void {
   });
 }
 
-/** Where our scripts are; while they are being developed they are all over the server. */
+/** Base URL of Lightcone's scripts. The development server serves them from its root. */
 const HOME = new URL(import.meta.env.DEV ? '/' : '.', import.meta.url).href;
 
 /**
- * Whether one of our scripts threw it. @param filename the script that the browser names, for what
- * has no stack
+ * True if one of Lightcone's scripts threw the error. @param filename the script that the browser
+ * reports, used when there is no stack
  */
 export function isOurs(thrown: unknown, filename: string, home: string): boolean {
   const stack = thrown instanceof Error ? (thrown.stack ?? '') : '';
-  // The first place is where it was thrown, by whatever was called before.
+  // The first URL in the stack is where the error was thrown. The rest are callers.
   const [place = filename] = /[a-z][\w+.-]*:\/\/[^\s)]+/.exec(withoutMessage(stack)) ?? [];
   return place.startsWith(home);
 }
 
-/** Chromium begins a stack with the message, which may name an address too. */
+/** Chromium starts a stack with the message, which may also contain a URL. */
 function withoutMessage(stack: string): string {
   const first = stack.search(/^\s+at /m);
   return first < 0 ? stack : stack.slice(first);

@@ -1,4 +1,4 @@
-/** One scenario in the gallery: a live picture of its first run, and what it is about. */
+/** Gallery card for one lesson, with a live thumbnail of its default run. */
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { LessonCard } from '../../sim-core/run/lesson.ts';
@@ -17,7 +17,7 @@ import styles from './gallery.module.css';
 
 export interface CardProps {
   readonly lesson: LessonCard;
-  /** One that answers what was searched for, where the rest of the card does not say it. */
+  /** The claim that matched the search, if nothing else on the card did. */
   readonly claim?: LessonCard['claims'][number] | null;
 }
 
@@ -51,7 +51,7 @@ export function Card({ lesson, claim }: CardProps) {
         {isKnown ? (
           <Variants lesson={lesson} />
         ) : (
-          <p className={styles['unplayed']}>What will happen? You predict it first.</p>
+          <p className={styles['unplayed']}>Predict the outcome first.</p>
         )}
         <p className={styles['source']}>
           <span>{source.document}</span> <span>{counted(variants.length, 'variant')}</span>
@@ -61,7 +61,7 @@ export function Card({ lesson, claim }: CardProps) {
   );
 }
 
-/** Lanes on which nothing has happened yet, where the picture will be. */
+/** Empty lanes, shown until the thumbnail is ready. */
 function Waiting() {
   return (
     <div className={styles['waiting']}>
@@ -72,7 +72,7 @@ function Waiting() {
   );
 }
 
-/** The variant a visitor meets first, and one that is spared, where there is one. */
+/** Shows the rate for the default variant, and for a safe variant if there is one. */
 function Variants({ lesson }: { readonly lesson: LessonCard }) {
   const rates = lesson.variants.map((variant) => ({ variant, rate: strikes(lesson, variant) }));
   const first = rates[0];
@@ -86,7 +86,7 @@ function Variants({ lesson }: { readonly lesson: LessonCard }) {
               <dt>{shown.variant.title}</dt>
               <dd data-spared={shown.rate === 'no run' || undefined}>
                 {shown.rate === 'no run'
-                  ? 'strikes in no run'
+                  ? 'does not occur'
                   : `${shown.rate}: ${shown.variant.ends}`}
               </dd>
             </div>
@@ -96,11 +96,11 @@ function Variants({ lesson }: { readonly lesson: LessonCard }) {
   );
 }
 
-/** The other cards are none the worse for it. */
+/** A failure affects only this card. */
 function failureWords(failure: Error): string {
   return failure instanceof NotFetched
-    ? `Its picture did not arrive. ${WHY_LOST}`
-    : `Its first run could not be made: ${failure.message}`;
+    ? `The preview failed to load. ${WHY_LOST}`
+    : `The preview run failed: ${failure.message}`;
 }
 
 interface FirstRun {
@@ -110,8 +110,8 @@ interface FirstRun {
 
 const NOT_YET: FirstRun = { run: null, failure: null };
 
-/** Run in the worker once the card comes near the screen; given up if the card goes. */
-/** @param isKnown how it ends may be seen; else only its beginning is drawn */
+/** Computes the run in the worker when the card nears the viewport. Cancels on unmount. */
+/** @param isKnown true if the outcome may be shown; otherwise only the start is drawn */
 function useFirstRun(
   lesson: LessonCard,
   card: React.RefObject<HTMLElement | null>,
@@ -120,7 +120,7 @@ function useFirstRun(
   const [first, setFirst] = useState(NOT_YET);
   useEffect(() => {
     let stop = () => undefined as void;
-    // Whether it is near is told a little later; until then the page is not at rest.
+    // The observer reports asynchronously. The page is not idle until it has.
     const isTold = wait();
     const seen = new IntersectionObserver(
       (entries) => {
@@ -150,7 +150,7 @@ function showFirstRun(
   const variant = lesson.variants[0]?.id ?? '';
   const spec = { scenario, variant, seed, parameters: {}, interventions: [] };
   const asked = askRun(spec, !isKnown);
-  // A card without a picture is still a card: what is wrong with the run, the lab will say.
+  // The card works without a thumbnail. The lab reports the error when the run is opened.
   const draw = (answer: Awaited<typeof asked.answer>) => {
     if (!answer.ok) return;
     const run = openRun(answer.value);

@@ -1,4 +1,4 @@
-/** A search field, and the themes to choose from. */
+/** Gallery filters: a search field and theme buttons. */
 import { ToggleGroup } from 'radix-ui';
 import { CARDS } from '../../scenarios/cards.ts';
 import type { Theme } from '../../sim-core/run/lesson.ts';
@@ -20,7 +20,7 @@ export function Filters({ words, theme, onWords, onTheme }: FiltersProps) {
     <div className={styles['filters']} role="search">
       <label className={styles['search']}>
         <LensIcon />
-        <span className={controls['hidden']}>Search scenarios</span>
+        <span className={controls['hidden']}>Search lessons</span>
         <input
           id="find-scenario"
           type="search"

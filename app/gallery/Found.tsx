@@ -1,4 +1,4 @@
-/** What a search has found, the best matches first; where there is nothing, what to try. */
+/** Search results, best match first. Shows suggestions if nothing matches. */
 import { useEffect, useState } from 'react';
 import { printable } from '../../sim-core/base/quoted.ts';
 import { CARDS } from '../../scenarios/cards.ts';
@@ -11,16 +11,16 @@ import { breakDown } from '../failures/broken.ts';
 
 type Searching = typeof import('./search.ts');
 
-/** The search is large, so it is fetched with the first query. */
+/** The search module is large, so it is loaded with the first query. */
 const fetchSearching = load(() => import('./search.ts'));
 
-/** Null while nothing is searched for, and until it can be. */
+/** Returns null if the query is empty or the search module has not loaded yet. */
 export function useFinding(wanted: Wanted): Finding | null {
   const [searching, setSearching] = useState<Searching | null>(null);
   const isWanted = isSearched(wanted);
   const { words } = wanted;
   useEffect(() => {
-    // Once more with each letter, if it did not arrive.
+    // Retries a failed load on each keystroke.
     if (isWanted && !searching) fetchSearching().then(setSearching).catch(breakDown);
   }, [isWanted, searching, words]);
   if (!isWanted || !searching) return null;
@@ -30,7 +30,7 @@ export function useFinding(wanted: Wanted): Finding | null {
 
 export interface Finding {
   readonly found: ReturnType<Searching['search']>;
-  /** What would find something. */
+  /** Suggested queries that have results. */
   readonly tries: readonly string[];
 }
 
@@ -61,7 +61,7 @@ function Nothing({ wanted: { words, theme }, tries }: NothingProps) {
   return (
     <div className={styles['nothing']}>
       <p>
-        No scenario{theme === null ? '' : ' of this theme'} matches <bdi>“{printable(words)}”</bdi>.
+        No lesson{theme === null ? '' : ' in this theme'} matches <bdi>“{printable(words)}”</bdi>.
       </p>
       <p className={styles['tries']}>
         Try{' '}
@@ -77,7 +77,7 @@ function Nothing({ wanted: { words, theme }, tries }: NothingProps) {
         ))}
       </p>
       <button type="button" className={controls['button']} onClick={() => wanted.setState(ALL)}>
-        Show all scenarios
+        Show all lessons
       </button>
     </div>
   );

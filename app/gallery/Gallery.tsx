@@ -1,4 +1,4 @@
-/** "What do you want to understand?": every scenario, by theme, with a picture of a run. */
+/** Gallery page. Lists every lesson by theme, each with a thumbnail of a run. */
 import type { KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
 import { CARDS } from '../../scenarios/cards.ts';
@@ -41,12 +41,12 @@ export function Gallery() {
           <div>
             <h1>What do you want to understand?</h1>
             <p className={styles['lead']}>
-              Real protocols, run in this tab, drawn as space-time diagrams. See what races, ask
-              why, change one message, and share a link that rebuilds the same run to the last bit.
+              Real protocols, simulated in this tab and drawn as space-time diagrams. Watch races,
+              trace their causes, change one message, and share a link that replays the run exactly.
             </p>
             <p className={styles['begin']}>
               <a className={controls['primary']} href="#/teach?course=ninety-minutes">
-                Begin with ninety minutes
+                Start the 90-minute course
               </a>
               <a className={controls['button']} href="#/challenges">
                 Break something
@@ -61,7 +61,7 @@ export function Gallery() {
           onTheme={(theme) => wanted.setState({ theme })}
         />
         <p className={controls['hidden']} role="status">
-          {counted(finding?.found.length ?? shown, 'scenario')}
+          {counted(finding?.found.length ?? shown, 'lesson')}
         </p>
         {finding && <Found wanted={asked} finding={finding} />}
         {!finding && shelves.map((shelf) => <ShelfOf key={shelf.theme} shelf={shelf} />)}
@@ -85,7 +85,7 @@ function ShelfOf({ shelf: { theme, title, about, lessons } }: { readonly shelf: 
   );
 }
 
-/** Arrow keys go from card to card, as Tab does; up and down to the one above or below. */
+/** Moves the focus between cards. Left and Right follow the tab order. Up and Down change rows. */
 function walkCards(event: KeyboardEvent<HTMLElement>): void {
   if (keyName(event.nativeEvent) === '/' && !(event.target instanceof HTMLInputElement)) {
     event.preventDefault();

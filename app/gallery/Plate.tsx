@@ -1,13 +1,13 @@
 /**
- * The drawing beside the question, as a plate in a physics book: an event, what could have caused
- * it, what it could affect, and what neither knows of.
+ * Light cone illustration at the top of the gallery. It shows an event, its causal past, its causal
+ * future and the events concurrent with it.
  */
 import styles from './plate.module.css';
 
 const LANES = [34, 100, 166] as const;
 const HERE = { x: 236, y: LANES[1] };
 
-/** Times and lanes, from and to. */
+/** Each arrow is [start time, start lane, end time, end lane]. */
 const REQUESTS = [
   [58, 0, 96, 1],
   [124, 2, 170, 1],

@@ -1,4 +1,4 @@
-/** The gallery's words and filters, over the real catalogue. */
+/** Gallery labels, search and filters, tested on the real catalogue. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { CATALOGUE } from '../../scenarios/catalogue.ts';
@@ -18,28 +18,28 @@ it.each([
   [0.1, '1 run in 10'],
   [0.02, '1 run in 50'],
   [0.005, '1 run in 200'],
-])('says %f as “%s”', (share, words) => {
+])('formats %f as “%s”', (share, words) => {
   expect(shareWords(share)).toBe(words);
 });
 
 describe.each(CATALOGUE)('$id', (lesson) => {
-  it('strikes in some variant', () => {
+  it('has a variant in which the problem occurs', () => {
     expect(lesson.variants.some((variant) => claimAtStake(lesson, variant) !== null)).toBe(true);
   });
 
-  it('says of each variant how often', () => {
+  it('states a rate for each variant', () => {
     for (const variant of lesson.variants) {
       expect(strikes(lesson, variant)).toMatch(/^(no run|every run|\d+ runs? in \d+)$/);
     }
   });
 
-  it('is found by its title, and by each word of it', () => {
+  it('is found by its title and by each word of the title', () => {
     expect(idsFor(lesson.title)[0]).toBe(lesson.id);
     for (const word of lesson.title.split(' ')) expect(idsFor(word)).toContain(lesson.id);
   });
 });
 
-it('shows every lesson on one shelf, and none that is not wanted', () => {
+it('lists every lesson once, and none for an unknown theme', () => {
   const all = shelve(CATALOGUE, null).flatMap(({ lessons }) => lessons);
   expect(all).toHaveLength(CATALOGUE.length);
   expect(shelve(CATALOGUE, 'no such theme')).toEqual([]);
@@ -66,23 +66,23 @@ it.each([
   ['split brain', 'store/split-ring'],
   ['What is a deadlock?', 'locks/lock-order'],
   ['raft lock', 'raft/duplicate-command'],
-])('finds for “%s” first %s', (words, id) => {
-  // Among the released lessons: a new one may well be a better match.
+])('ranks first for “%s”: %s', (words, id) => {
+  // Only released lessons count, because a new lesson may be a better match.
   expect(idsFor(words).find((found) => RELEASED.includes(`#/${found}?`))).toBe(id);
 });
 
-it('finds the same while the last word is still typed', () => {
+it('finds the same lessons while the last word is incomplete', () => {
   expect(idsFor('split bra')).toEqual(idsFor('split brain'));
   expect(idsFor('linea')).toEqual(idsFor('linearizable'));
 });
 
-it('says by which claim it found a lesson whose card does not say the word', () => {
+it('reports the matching claim if the card itself does not match', () => {
   const [election] = search(CATALOGUE, { words: 'split vote', theme: null });
   expect(election?.claim?.name).toBe('split-vote');
   expect(search(CATALOGUE, { words: 'counter', theme: null })[0]?.claim).toBeNull();
 });
 
-it('says what to try where nothing is found, and all of it finds something', () => {
+it('suggests queries that have results when nothing matches', () => {
   const tries = (words: string) => suggest(CATALOGUE, { words, theme: null });
   expect(idsFor('linearisablity')).toEqual([]);
   expect(tries('linearisablity')[0]).toBe('linearisability');
@@ -90,11 +90,14 @@ it('says what to try where nothing is found, and all of it finds something', () 
   for (const one of [...tries('no such word'), ...tries('')]) expect(idsFor(one)).not.toEqual([]);
 });
 
-it.each(SYNONYMS.flatMap(({ said }) => said))('knows a card that says “%s”', (said) => {
-  expect(idsFor(said)).not.toEqual([]);
-});
+it.each(SYNONYMS.flatMap(({ said }) => said))(
+  'has a lesson that matches the synonym “%s”',
+  (said) => {
+    expect(idsFor(said)).not.toEqual([]);
+  },
+);
 
-describe('the address of the gallery', () => {
+describe('the gallery URL', () => {
   it.each([
     ['#/', ALL],
     ['', ALL],
@@ -103,19 +106,19 @@ describe('the address of the gallery', () => {
       '#/?theme=waiting&find=an+%C2%ABodd%C2%BB+%26+%2B',
       { words: 'an «odd» & +', theme: 'waiting' },
     ],
-  ] as const)('%s is read, and written again', (hash, wanted) => {
+  ] as const)('%s round-trips', (hash, wanted) => {
     expect(isGallery(hash)).toBe(true);
     expect(readGallery(hash)).toEqual([wanted, []]);
     expect(writeGallery(wanted)).toBe(hash || '#/');
   });
 
-  it('leaves out a theme that there is not, and says so', () => {
+  it('ignores an unknown theme and shows a notice', () => {
     const [wanted, notices] = readGallery('#/?theme=nix&find=lock&utm_source=mail');
     expect(wanted).toEqual({ words: 'lock', theme: null });
-    expect(notices).toEqual([expect.stringMatching(/^There is no theme “nix”; there are .*\.$/)]);
+    expect(notices).toEqual([expect.stringMatching(/^Unknown theme “nix”\. The themes are .*\.$/)]);
   });
 
-  it('is no run’s', () => {
+  it('is distinguished from a run’s URL', () => {
     expect(isGallery('#/store/counter?theme=dark')).toBe(false);
     expect(isGallery('#/store')).toBe(false);
   });

@@ -1,7 +1,4 @@
-/**
- * Finds lessons by the words that visitors search with. Fetched with the first query: the first
- * picture does not wait for it.
- */
+/** Lesson search. It is loaded with the first query, so that it does not delay the first render. */
 import type { LessonCard } from '../../sim-core/run/lesson.ts';
 import { nearest } from '../../sim-core/base/nearest.ts';
 import { RACE, SYNONYMS, TRY } from './synonyms.ts';
@@ -10,11 +7,11 @@ import type { Wanted } from '../session/wanted.ts';
 
 export interface Found {
   readonly lesson: LessonCard;
-  /** The claim by which it was found, where its card says nothing of what was typed. */
+  /** The claim that matched, if no other text on the card did. */
   readonly claim: LessonCard['claims'][number] | null;
 }
 
-/** The lessons of which every word is true in some way, the best matches first. */
+/** Returns the lessons that match every term or one of its synonyms, best match first. */
 export function search(lessons: readonly LessonCard[], wanted: Wanted): readonly Found[] {
   const terms = termsOf(wanted.words);
   return lessons
@@ -25,7 +22,7 @@ export function search(lessons: readonly LessonCard[], wanted: Wanted): readonly
     .map(({ lesson, hits }) => ({ lesson, claim: hits.find(({ claim }) => claim)?.claim ?? null }));
 }
 
-/** What to type instead: a word that was meant, those that find something by themselves, others. */
+/** Suggests queries: a spelling correction, then single words that have results, then defaults. */
 export function suggest(lessons: readonly LessonCard[], { words }: Wanted): readonly string[] {
   const typed = plain(words);
   const meant = typed.length > 3 ? nearest(typed, KNOWN) : null;
@@ -38,17 +35,17 @@ export function suggest(lessons: readonly LessonCard[], { words }: Wanted): read
 
 const KNOWN = SYNONYMS.flatMap(({ typed, said }) => [...typed, ...said]);
 
-/** One thing that was typed, in all the ways in which a card may say it, the plainest first. */
+/** A search term followed by its synonyms, closest first. */
 type Term = readonly string[];
 
-/** Words that are in every question. */
+/** Stop words, which a query ignores. */
 const IDLE = new Set(
   'a an and are by do does for how i in is it my no of on or the to what when why with'.split(' '),
 );
 
 function termsOf(words: string): readonly Term[] {
   const typed = plain(words).split(' ').filter(Boolean);
-  // An id is meant whole.
+  // A lesson id is a single term.
   if (/^\s*\w+\/[\w-]*\s*$/.test(words)) return [[typed.join(' ')]];
   const terms: Term[] = [];
   for (let place = 0; place < typed.length;) {
@@ -64,7 +61,9 @@ function termsOf(words: string): readonly Term[] {
   return terms;
 }
 
-/** How many of the words are this phrase; 0 if they are not. The last one may still be typed. */
+/**
+ * Returns the phrase's length if the words start with it, or 0. The last word may be incomplete.
+ */
 function lengthIn(words: readonly string[], phrase: readonly string[]): number {
   const fits = phrase.every((word, place) => {
     const typed = words[place] ?? '';
@@ -74,7 +73,7 @@ function lengthIn(words: readonly string[], phrase: readonly string[]): number {
   return fits ? phrase.length : 0;
 }
 
-/** Without its ending: "elections" finds an election, "locking" a lock. */
+/** Strips a suffix, so that "elections" matches "election" and "locking" matches "lock". */
 function stem(word: string): string {
   const ending = ['ing', 'es', 'ed', 's'].find((end) => {
     return word.endsWith(end) && word.length - end.length >= 4;
@@ -82,7 +81,9 @@ function stem(word: string): string {
   return ending === undefined ? word : word.slice(0, -ending.length);
 }
 
-/** Only letters and digits, so that `compare_and_swap` and "exactly-once" are words. */
+/**
+ * Keeps only letters and digits, so that `compare_and_swap` and "exactly-once" split into words.
+ */
 function plain(text: string): string {
   return text
     .toLowerCase()
@@ -90,7 +91,7 @@ function plain(text: string): string {
     .trim();
 }
 
-/** Something that a card says, and how much a word in it tells of the lesson. */
+/** A searchable text of a lesson, with the weight of a match in it. */
 interface Said {
   readonly text: string;
   readonly worth: number;
@@ -129,10 +130,10 @@ interface Hit {
 function bestHit(said: readonly Said[], term: Term): Hit {
   let best: Hit = { worth: 0 };
   for (const [place, words] of term.entries()) {
-    // What was typed tells more than what it may stand for.
+    // The typed term scores higher than its synonyms.
     const share = 1 - place / 20;
     for (const one of said) {
-      // All that it says: "lease" is more about leases than "lease read".
+      // An exact match scores higher: "lease" ranks above "lease read".
       const whole = one.text === ` ${words}` ? 1 : 0;
       const worth = (one.worth + whole) * share;
       if (worth > best.worth && one.text.includes(` ${words}`)) best = { ...one, worth };

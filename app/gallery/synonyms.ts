@@ -1,10 +1,10 @@
 /**
- * What people type who learned the subject elsewhere, and what the cards say instead. Either may be
- * several words; a word also stands for those that begin with it.
+ * Search synonyms. Each entry maps terms that users type to phrases that appear in lessons. Both
+ * may have several words, and a word also matches longer words that start with it.
  */
 export interface Synonym {
   readonly typed: readonly string[];
-  /** Titles, claims, variants or ids; one of them is enough. */
+  /** Phrases from titles, claims, variants or ids. One match is enough. */
   readonly said: readonly string[];
 }
 
@@ -104,8 +104,8 @@ export const SYNONYMS: readonly Synonym[] = [
   { typed: ['etcd', 'zookeeper', 'consul'], said: ['watch chaining', 'as a lock'] },
 ];
 
-/** What a race is called: all lessons are about one in which luck decides. */
+/** Search terms for every lesson whose outcome depends on the seed. */
 export const RACE = 'race condition data race concurrency bug heisenbug flaky nondeterminism';
 
-/** What to try where nothing was found. */
+/** Default suggestions for a search without results. */
 export const TRY = ['lost update', 'stale read', 'split brain', 'lock', 'deadlock'] as const;

@@ -1,4 +1,4 @@
-/** The same while the page is being developed, where React also wants to know who wrote what. */
+/** Development version of the JSX runtime. It also passes source locations to React. */
 import type { ElementType } from 'react';
 import * as react from 'react/jsx-dev-runtime';
 import { withOwnTexts } from './jsx-runtime.ts';
@@ -12,5 +12,5 @@ export function jsxDEV(type: ElementType, props: Written[1], ...written: Rest) {
   return react.jsxDEV(type, withOwnTexts(type, props as object), ...written);
 }
 
-/** The key, whether the children are written out, and where. */
+/** The remaining arguments: the key, the static-children flag and the source location. */
 type Rest = Written extends [unknown, unknown, ...infer More] ? More : never;

@@ -1,12 +1,15 @@
 /**
- * What JSX becomes in this page: React's elements, in which no text stands beside anything else.
+ * Custom JSX runtime. Every text node that has siblings gets its own element, so that browser
+ * translation cannot break React.
  *
- * A browser's translator puts elements of its own in the place of texts. React still holds the text
- * that was there: it goes on changing what is no longer on the page, and fails when it has to put
- * something before it or take it away. Where a text is all that an element contains, React sets the
- * element's whole content, and nothing can go wrong. So a text among others gets an element:
+ * A translator replaces text nodes with its own elements. React still refers to the old text node.
+ * It keeps updating the detached node, and throws when it inserts before the node or removes it. A
+ * text that is an element's only child is safe, because React then sets the element's whole
+ * content. Other texts are wrapped:
  *
  *     <b>{name}</b> is {state}.     <b>A</b><own-text> is waiting.</own-text>
+ *
+ * A component must therefore return elements, never a bare string. Every browser test checks this.
  */
 import { createElement, Fragment, type ElementType, type ReactNode } from 'react';
 import * as react from 'react/jsx-runtime';
@@ -22,7 +25,7 @@ export function jsx(type: ElementType, props: Props, key?: string) {
   return react.jsx(type, withOwnTexts(type, props), key);
 }
 
-/** For children that are written one after the other, and so need no keys. */
+/** Variant for static children, which need no keys. */
 export function jsxs(type: ElementType, props: Props, key?: string) {
   return react.jsxs(type, withOwnTexts(type, props), key);
 }
@@ -30,7 +33,7 @@ export function jsxs(type: ElementType, props: Props, key?: string) {
 export function withOwnTexts(type: ElementType, props: Props): Props {
   const { children } = props;
   if (isText(children)) {
-    // What a fragment contains will stand among others.
+    // A fragment's text will have siblings in the parent element.
     return type === Fragment ? { ...props, children: ownText(type, String(children)) } : props;
   }
   if (!Array.isArray(children)) return props;
@@ -42,7 +45,7 @@ export function withOwnTexts(type: ElementType, props: Props): Props {
   return { ...props, children: among(type, nodes) };
 }
 
-/** Texts that follow each other are one. Everything else stays in its place, which React knows. */
+/** Joins adjacent texts and wraps them. Other children keep their index, which React relies on. */
 function among(type: ElementType, nodes: readonly ReactNode[]): readonly ReactNode[] {
   const placed: ReactNode[] = [...nodes];
   let first = -1;
@@ -59,7 +62,9 @@ function among(type: ElementType, nodes: readonly ReactNode[]): readonly ReactNo
   return placed.map((node, place) => (isText(node) ? ownText(type, String(node), place) : node));
 }
 
-/** Spaces between elements are nothing to translate, and where a row has gaps, nothing at all. */
+/**
+ * White space is not wrapped. It is never translated, and a wrapper would add a gap in a flex row.
+ */
 function ownText(type: ElementType, text: string, place = 0): ReactNode {
   if (text.trim() === '') return text;
   const element = type === 'text' || type === 'tspan' ? 'tspan' : 'own-text';

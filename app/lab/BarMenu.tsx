@@ -1,4 +1,4 @@
-/** What stands behind one button of a bar: a list of its own, or what has no room beside it. */
+/** Toolbar menu. It holds a list, or controls that do not fit in the toolbar. */
 import { Popover } from 'radix-ui';
 import { Suspense, useState, type MouseEvent, type ReactNode } from 'react';
 import { Popup } from '../controls/Popup.tsx';
@@ -9,9 +9,9 @@ import controls from '../style/controls.module.css';
 
 export interface BarMenuProps {
   readonly name: string;
-  /** Something in it is not as usual. */
+  /** Highlights the button when a setting inside differs from its default. */
   readonly lit?: boolean;
-  /** It closes after a choice. */
+  /** Closes the menu after a choice. */
   readonly brief?: boolean;
   readonly children: ReactNode;
 }

@@ -1,4 +1,4 @@
-/** The picture, where there is something to draw it on; else a sentence about the tables. */
+/** Canvas check. Renders the diagram if canvas is available, and otherwise points to the tables. */
 import type { ReactNode } from 'react';
 import styles from './lab.module.css';
 
@@ -9,8 +9,8 @@ export function Drawable({ children }: { readonly children: ReactNode }) {
   if (drawable) return children;
   return (
     <div className={styles['undrawn']} role="note">
-      <p>This browser gives the page no canvas to draw on.</p>
-      <p>All that the picture would show is also in the tables below it, and in the story.</p>
+      <p>The diagram needs canvas, which this browser does not provide.</p>
+      <p>The tables below and the story contain the same information.</p>
     </div>
   );
 }

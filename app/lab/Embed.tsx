@@ -1,4 +1,4 @@
-/** A run embedded in another page: the picture, the transport, and a link out. */
+/** Embedded view of a run: the diagram, playback controls and a link to the full page. */
 import { useEffect, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
 import { Pictures } from '../compare/Pictures.tsx';
@@ -56,7 +56,9 @@ function WholeEmbed({ run }: { readonly run: OpenRecording }) {
   );
 }
 
-/** What the run showed of the claim that is looked at, and how; else the gravest verdict. */
+/**
+ * Shows the verdict of the selected claim with its explanation, or else the most severe verdict.
+ */
 function Verdict({ run }: { readonly run: OpenRecording }) {
   const claim = useStore(player, (state) => state.claim);
   const chosen = run.verdicts.find((verdict) => verdict.claim === claim);
@@ -73,7 +75,7 @@ function Verdict({ run }: { readonly run: OpenRecording }) {
   );
 }
 
-/** While the run plays, the address is that of the moment when the link is pressed or focused. */
+/** Link to the full page. During playback its URL is refreshed on press and on focus. */
 function WayOut({ run }: { readonly run: OpenRun }) {
   const rests = useStore(player, (state) => !state.playing);
   const pending = useStore(current, (state) => state.pending !== null);

@@ -1,12 +1,10 @@
-/** What a frame shows in which nothing can be shown. */
+/** Error screen for an embedded run. */
 import type { PageProblem } from '../session/current.ts';
 import { Said } from '../controls/Said.tsx';
 import { WaysOn } from '../panels/notices/Banners.tsx';
 import styles from './embedded-problem.module.css';
 
-/**
- * An embedded page with nothing to show: why, and links out. The gallery has no place there.
- */
+/** Shows the error and links to the full page. An embed never falls back to the gallery. */
 export function EmbeddedProblem({ problem }: { readonly problem: PageProblem }) {
   return (
     <main>
@@ -22,7 +20,7 @@ export function EmbeddedProblem({ problem }: { readonly problem: PageProblem }) 
   );
 }
 
-/** Whether an address that cannot be followed was meant to be embedded. */
+/** True if a hash asks for an embed. Works on links that cannot be parsed. */
 export function isEmbedded(hash: string): boolean {
   return /[?&;]embed(?:[=&]|$)/.test(hash);
 }

@@ -1,4 +1,4 @@
-/** Under the picture: the transport, always; and the tables, which fold and resize. */
+/** Lab footer: the playback controls, and the tables, which can be collapsed and resized. */
 import { useRef, type MouseEvent } from 'react';
 import { useStore } from 'zustand';
 import { Section } from '../failures/Section.tsx';
@@ -27,11 +27,11 @@ export function Foot({ run }: { readonly run: OpenRecording }) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const small = useMedia(SMALL);
-  // A link that names a table means it to be seen.
+  // A link that names a table opens the panel.
   const named = useStore(player, ({ tab, find }) => tab !== START.tab || find !== START.find);
-  // Two pictures want the room.
+  // A comparison needs the space for its two diagrams.
   const compares = useStore(current, ({ beside }) => beside !== null);
-  // Pictures take their room in height: a ring, a circle of those who wait, a machine of states.
+  // Graphical tabs need more height: a ring, a wait-for graph or a state machine.
   const tall = useStore(player, (state) => {
     const tab = tabOf(state, run.trace);
     return TALL.has(tab) || (tab === 'store' && PICTURES.has(keptIn(run.trace)?.shape ?? ''));
@@ -41,7 +41,7 @@ export function Foot({ run }: { readonly run: OpenRecording }) {
     <footer className={styles['foot']}>
       {open && <Splitter panel="tables" label="Height of the tables" box={box} size={size} />}
       <div className={styles['row']}>
-        <Section name="The playback" about={run}>
+        <Section name="The playback controls" about={run}>
           <Transport run={run} />
         </Section>
         <div className={styles['buttons']}>
@@ -73,7 +73,7 @@ function Fold({ open }: { readonly open: boolean }) {
       className={controls['icon']}
       aria-label="Tables"
       aria-expanded={open}
-      title={`${open ? 'Fold' : 'Show'} the tables`}
+      title={`${open ? 'Hide' : 'Show'} the tables`}
       onClick={() => openPanel('tables', !open)}
     >
       <ChevronIcon down={open} />
@@ -81,7 +81,7 @@ function Fold({ open }: { readonly open: boolean }) {
   );
 }
 
-/** Choosing a table unfolds the panel. */
+/** Choosing a tab expands the panel. */
 function unfoldAtTab({ target }: MouseEvent): void {
   if (target instanceof Element && target.closest('[role="tab"]')) openPanel('tables');
 }

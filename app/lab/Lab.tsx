@@ -1,4 +1,4 @@
-/** One run, and everything around it: story, picture, inspector, transport, tables. */
+/** Lab page for one run: story, diagram, inspector, playback controls and tables. */
 import { useEffect, type CSSProperties, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { Pictures } from '../compare/Pictures.tsx';
@@ -60,7 +60,7 @@ function WholeLab({ run }: { readonly run: OpenRecording }) {
   const inspectorButton = <SideButton side="inspector">{inspector}</SideButton>;
   return (
     <Room>
-      <Section name="The head of the page" about={run}>
+      <Section name="The header" about={run}>
         {hasRecipe(run) ? <Header run={run} /> : <RecordingHeader recording={run} />}
       </Section>
       <Busy />
@@ -72,7 +72,7 @@ function WholeLab({ run }: { readonly run: OpenRecording }) {
         {story && <Side side="story">{story}</Side>}
         <div className={styles['picture']}>
           {phone && story && <p className={styles['question']}>{run.lesson.question}</p>}
-          <Section name="The row of tools" about={run}>
+          <Section name="The toolbar" about={run}>
             <PictureBar
               run={run}
               start={
@@ -91,14 +91,14 @@ function WholeLab({ run }: { readonly run: OpenRecording }) {
         <Side side="inspector">{inspector}</Side>
       </main>
       <Foot run={run} />
-      <Section name="What is read aloud" about={run}>
+      <Section name="The screen reader announcements" about={run}>
         <Announcer run={run} />
       </Section>
     </Room>
   );
 }
 
-/** What is to be brought about in this run, where it is played for that. */
+/** Shows the goal of the active challenge, if there is one. */
 function ChallengeOf({ run }: { readonly run: OpenRecording }) {
   const challenge = useStore(current, (state) => state.challenge);
   if (challenge === null || !hasRecipe(run)) return null;
@@ -109,7 +109,7 @@ function ChallengeOf({ run }: { readonly run: OpenRecording }) {
   );
 }
 
-/** The panels' sizes, where the style sheet finds them; a size not chosen is left to it. */
+/** Passes the user's panel sizes to CSS as custom properties. Other sizes use the CSS defaults. */
 function Room({ children }: { readonly children: ReactNode }) {
   const sizes = useStore(panels);
   return (
@@ -158,7 +158,7 @@ function Shown({ run }: { readonly run: OpenRecording }) {
   );
 }
 
-/** A line that appears when a run takes longer than a moment. */
+/** Progress bar that appears when a run takes longer than a moment. */
 function Busy() {
   const pending = useStore(current, ({ pending: wish, beside, against }) => {
     return wish !== null || (beside !== null && against === null);

@@ -1,4 +1,4 @@
-/** Every lane with what can be done to it, and a way back. Fetched when it is first wanted. */
+/** Lane menu: controls for each lane and a reset button. Loaded on first use. */
 import { useStore } from 'zustand';
 import { arrange, player } from '../session/player.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
@@ -44,14 +44,14 @@ export default function LanesList({ run: { trace } }: { readonly run: OpenRecord
           disabled={isAsAtFirst(lanes, trace)}
           onClick={() => player.setState(arrange(null))}
         >
-          As at first
+          Reset
         </button>
       </div>
     </>
   );
 }
 
-/** What a toggle says, whether it is on or not. */
+/** Toggle labels, which are the same in both states. */
 const TOGGLES = { fold: 'Fold', unfold: 'Apart', pin: 'Pin', hide: 'Hide' } as const;
 const ARROWS = { up: '↑', down: '↓' } as const;
 

@@ -1,4 +1,4 @@
-/** Beside the playback: on to Explore, to the story's next step, and large for a projector. */
+/** Buttons beside the playback controls: Explore, the next story step and presentation mode. */
 import type { OpenRecording } from '../run/open-run.ts';
 import { hasRecipe } from '../run/open-run.ts';
 import { present } from '../session/presenting.ts';
@@ -29,7 +29,7 @@ export function LessonButtons({ run }: { readonly run: OpenRecording }) {
         type="button"
         className={controls['icon']}
         aria-label="Present"
-        title="Present: large, for a projector"
+        title="Present on a projector"
         onClick={() => {
           present(true);
           beginStory();

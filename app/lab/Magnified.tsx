@@ -1,14 +1,14 @@
 /**
- * What is projected: drawn so much larger that no letter is smaller than a forty-fifth of the
- * screen's height. The back row can read that.
+ * Zoom for presentation mode. The smallest text is scaled to 1/45 of the screen height, so that the
+ * back row can read it.
  */
 import { useLayoutEffect, useSyncExternalStore, type ReactNode } from 'react';
 import { magnify } from '../page/magnified.ts';
 import styles from './presented.module.css';
 
-/** Letters over one another on a screen. */
+/** Screen height divided by the height of the smallest text. */
 const LINES = 45;
-/** The smallest letters of the page, in pixels. */
+/** The page's smallest font size, in pixels. */
 const SMALLEST = 11;
 
 export function Magnified({ children }: { readonly children: ReactNode }) {

@@ -1,4 +1,4 @@
-/** Over the picture: the selected tool, the run as it was before; and menus at the pointer. */
+/** Diagram overlays: chips for the selected tool and the previous run, and context menus. */
 import { lazy, Suspense, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { load } from '../page/loads.ts';
@@ -34,7 +34,7 @@ export function OverPicture({ run, children }: OverPictureProps) {
   );
 }
 
-/** Menus and commands: wherever in the lab they are asked for. */
+/** Renders the context menu and the command palette, wherever in the lab they were opened. */
 export function HandMenus({ run }: { readonly run: OpenRecording }) {
   const menu = useStore(holding, (state) => (takesEdits(run) ? menuOver(state, run) : null));
   const commands = useStore(holding, (state) => state.commands);

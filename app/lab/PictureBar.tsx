@@ -1,6 +1,6 @@
 /**
- * Over the picture: what is drawn of the run, how time runs along it, what can be done to it. All
- * of it is in one row at any width: what has no room stands behind a button with its name.
+ * Diagram toolbar: view, time axis and editing tools. It is one row at every width. Controls that
+ * do not fit move into menus.
  */
 import { lazy, useRef, type ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -19,23 +19,23 @@ import { hasRecipe, takesEdits, type OpenRecording } from '../run/open-run.ts';
 import styles from './picture-bar.module.css';
 
 const SHOW_WORDS = { timeline: 'Timeline', topology: 'Topology' } as const;
-const AXIS_WORDS = { physical: 'Time', logical: 'Order', warped: 'Warped' } as const;
+const AXIS_WORDS = { physical: 'Time', logical: 'Logical', warped: 'Compressed' } as const;
 const AXIS_HINTS = {
-  physical: 'True to time: a slope is a latency',
-  logical: 'One event after the other, evenly spaced',
-  warped: 'Time, stretched where words need room',
+  physical: 'Real time: an arrow’s slope shows its latency',
+  logical: 'Logical time: events are evenly spaced',
+  warped: 'Compressed time: rescaled so that labels fit',
 } as const;
 
-/** From which width on, in CSS pixels, each of them stands in the row itself. */
+/** Minimum toolbar width, in CSS pixels, at which each control is shown inline. */
 const ROOM = { axis: 840, tools: 660, show: 480 } as const;
-/** What the panels' buttons take more where both stand at the start, in words. */
+/** Extra width of the panel buttons when both are at the start and have text labels. */
 const IN_WORDS = 70;
 
 const LanesList = lazy(load(() => import('./LanesList.tsx')));
 
 export interface PictureBarProps {
   readonly run: OpenRecording;
-  /** At its two ends: the buttons of the panels that stand there. */
+  /** The side panels' buttons, at the two ends of the toolbar. */
   readonly start: ReactNode;
   readonly end: ReactNode;
 }
@@ -49,7 +49,7 @@ export function PictureBar({ run, start, end }: PictureBarProps) {
   const lanes = <LanesList run={run} />;
   const edited = takesEdits(run) ? run : null;
   return (
-    <div className={styles['bar']} role="toolbar" aria-label="Picture" ref={box}>
+    <div className={styles['bar']} role="toolbar" aria-label="Diagram" ref={box}>
       <AfterPicture>
         {start}
         {width >= ROOM.show && <Show />}
@@ -86,7 +86,7 @@ export function PictureBar({ run, start, end }: PictureBarProps) {
 function Show() {
   return (
     <Segments
-      name="Picture"
+      name="Diagram"
       words={SHOW_WORDS}
       value={useStore(player, (state) => state.show)}
       onChange={(chosen) => player.setState(showAs(chosen))}

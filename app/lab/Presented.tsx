@@ -1,4 +1,4 @@
-/** A lesson as it is projected: the picture, and under it the step of the story, for a speaker. */
+/** Presentation mode: the diagram, with the current story step below it. */
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { fetched } from '../controls/fetched.tsx';
@@ -78,7 +78,7 @@ const KEYS: Readonly<Record<string, () => void>> = {
   escape: () => present(false),
 };
 
-/** Those of a clicker, and of slides. Listens until the returned function is called. */
+/** Handles the standard slide and clicker keys until the returned function is called. */
 function startPresentingKeys(): () => void {
   const listening = new AbortController();
   const hear = (event: KeyboardEvent): void => {

@@ -1,6 +1,6 @@
 /**
- * The playhead as a slider, with a mark where each verdict was decided and under each fault. It
- * runs at the pace of the picture, so that a minute in which nothing happens does not take all.
+ * Playhead slider, with marks for verdicts and faults. It uses the diagram's time scale, so that an
+ * idle minute does not fill the track.
  */
 import { Slider } from 'radix-ui';
 import { useMemo, type KeyboardEvent } from 'react';
@@ -55,7 +55,7 @@ export function Scrubber({ run }: { readonly run: OpenRecording }) {
   );
 }
 
-/** By key the slider goes from event to event, as the rest of the lab does. */
+/** Arrow keys move the slider from event to event, as elsewhere in the lab. */
 function stepInstead(event: KeyboardEvent): void {
   const by = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 } as const;
   const direction = by[event.key as keyof typeof by];
@@ -66,7 +66,7 @@ function stepInstead(event: KeyboardEvent): void {
   event.preventDefault();
 }
 
-/** For the pointer only: the verdicts' table and the chip say the same. */
+/** Pointer-only shortcut. The verdict table and the verdict chip have the same information. */
 function Mark({ verdict, share }: { readonly verdict: ToldVerdict; readonly share: Share }) {
   const last = verdict.witness.at(-1);
   if (!isMarked(verdict) || verdict.tone === 'holds' || last === undefined) return null;
@@ -87,7 +87,7 @@ interface FaultsProps {
   readonly share: Share;
 }
 
-/** What was not as usual, under the track: walls and weather as stretches, a crash as a cross. */
+/** Marks faults under the track: partitions and clogs as intervals, crashes as crosses. */
 function Faults({ run: { spans }, share }: FaultsProps) {
   const walls = spans.walls.map(({ raised, fell }) => ({ from: raised, until: fell }));
   const clogs = spans.stretches.filter(({ kind }) => kind === 'clogged');
@@ -107,10 +107,10 @@ function Faults({ run: { spans }, share }: FaultsProps) {
   );
 }
 
-/** More than these are a colour, and no marks. */
+/** More marks would merge into a solid colour. */
 const MOST_MARKS = 60;
 
-/** Which share of the track lies before an event. */
+/** Maps an event to its fraction of the track. */
 interface Share {
   readonly of: (event: number) => number;
 }
@@ -120,7 +120,7 @@ function shareOf(trace: Trace, pace: Pace): Share {
   return { of: (event) => pace.shown(trace.at(event)) / ends };
 }
 
-/** The thumb's middle never leaves the track. */
+/** The thumb's centre stays inside the track. */
 function leftOf(share: number): string {
   return `calc(7px + (100% - 14px) * ${share})`;
 }

@@ -1,4 +1,4 @@
-/** A panel beside the picture, or, where there is no room, a sheet; and the button for either. */
+/** Side panels and their buttons. On a narrow screen a panel opens as a sheet. */
 import { Dialog } from 'radix-ui';
 import { useRef, useState, type MouseEvent, type ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -22,7 +22,7 @@ export interface SideProps {
 const TITLES = { story: 'Story', inspector: 'Inspector' } as const;
 const WHERE = { story: 'left', inspector: 'right' } as const;
 
-/** Nothing where it is folded, or where its button opens a sheet. */
+/** Renders nothing if the panel is collapsed or the screen is narrow. */
 export function Side({ side, children }: SideProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
@@ -44,7 +44,7 @@ export function Side({ side, children }: SideProps) {
   );
 }
 
-/** Folds the panel away and back; or opens its sheet. */
+/** Toggles the panel, or opens its sheet on a narrow screen. */
 export function SideButton({ side, children }: SideProps) {
   const open = useStore(panels, (state) => state[side].open ?? true);
   const narrow = useMedia(NARROW);
@@ -55,7 +55,7 @@ export function SideButton({ side, children }: SideProps) {
       className={controls['icon']}
       aria-label={TITLES[side]}
       aria-expanded={open}
-      title={`${open ? 'Fold' : 'Show'} the ${side}`}
+      title={`${open ? 'Hide' : 'Show'} the ${side}`}
       onClick={() => openPanel(side, !open)}
     >
       <SideIcon side={WHERE[side]} open={open} />
@@ -63,10 +63,10 @@ export function SideButton({ side, children }: SideProps) {
   );
 }
 
-/** What in a sheet leads to something in the picture. */
+/** Selector for the controls in a sheet that navigate in the diagram. */
 const LEAVING = 'li button, [data-leaves-story]';
 
-/** The sheet closes when a link in the story leads to a moment: it would cover the picture. */
+/** The sheet covers the diagram, so it closes when a story link moves the playhead. */
 function Sheet({ side, children }: SideProps) {
   const [open, setOpen] = useState(false);
   const leave = ({ target }: MouseEvent): void => {

@@ -1,4 +1,4 @@
-/** The lab before its first run is there: everything in its place, and nothing in it yet. */
+/** Loading skeleton of the lab, shown until the first run is ready. */
 import { Logo } from '../controls/icons.tsx';
 import styles from './skeleton.module.css';
 

@@ -1,4 +1,7 @@
-/** The edge between a panel and the picture: pulled, pushed by keys, put back by a double click. */
+/**
+ * Resize handle between a panel and the diagram. It supports dragging and keys, and a double click
+ * resets it.
+ */
 import type { KeyboardEvent, PointerEvent, RefObject } from 'react';
 import { holdPointer } from '../page/hold-pointer.ts';
 import type { Size } from '../page/use-size.ts';
@@ -9,11 +12,11 @@ export interface SplitterProps {
   readonly panel: PanelName;
   readonly label: string;
   readonly box: RefObject<HTMLElement | null>;
-  /** Of the box, as it was drawn last. */
+  /** Size of the panel at the last render. */
   readonly size: Size | null;
 }
 
-/** Which way a panel grows, and along which axis. */
+/** The axis and direction in which each panel grows. */
 const GROWS = {
   story: { axis: 'x', by: 1 },
   inspector: { axis: 'x', by: -1 },
@@ -28,7 +31,7 @@ export function Splitter({ panel, label, box, size }: SplitterProps) {
   const { least, most } = LIMITS[panel];
   const across = axis === 'x';
   const now = Math.round((across ? size?.width : size?.height) ?? 0);
-  // Of this moment: keys and pointers are quicker than what is drawn.
+  // Reads the live size, because input events can arrive faster than renders.
   const measured = (): number =>
     (across ? box.current?.clientWidth : box.current?.clientHeight) ?? now;
   const pull = (event: PointerEvent<HTMLElement>): void => {
@@ -50,7 +53,7 @@ export function Splitter({ panel, label, box, size }: SplitterProps) {
       aria-valuemin={Math.min(least, now)}
       aria-valuemax={Math.max(most, now)}
       aria-valuenow={now}
-      title="Drag to resize, double-click to put back"
+      title="Drag to resize, double-click to reset"
       onPointerDown={(event) => takeHold(event, axis)}
       onPointerMove={pull}
       onDoubleClick={() => resetSize(panel)}
@@ -59,7 +62,7 @@ export function Splitter({ panel, label, box, size }: SplitterProps) {
   );
 }
 
-/** The edge stays under the finger where it was taken. */
+/** Records the grab offset, so that the edge stays under the pointer. */
 function takeHold(event: PointerEvent<HTMLElement>, axis: 'x' | 'y'): void {
   const edge = event.currentTarget;
   const { left, top } = edge.getBoundingClientRect();

@@ -1,4 +1,4 @@
-/** The bar under the picture: step, play, scrub, and how fast. */
+/** Playback controls: step, play, scrub and speed. */
 import { useStore } from 'zustand';
 import { useSpan } from '../session/span.ts';
 import { isAtEnd, player, playAt, SPEEDS } from '../session/player.ts';
@@ -17,7 +17,7 @@ import { positionWords } from './position.ts';
 import styles from './transport.module.css';
 import controls from '../style/controls.module.css';
 
-/** The picture does not wait for it. */
+/** Loaded lazily, so that it does not delay the diagram. */
 const Scrubber = fetched(
   async () => (await import('./Scrubber.tsx')).Scrubber,
   <div className={styles['scrubber']} />,

@@ -1,4 +1,4 @@
-/** The lab's small arithmetic: rows by key, times in one unit. */
+/** Grid row geometry and playhead time formatting. */
 import { expect, it } from 'vitest';
 import { positionWords } from './position.ts';
 import {
@@ -16,7 +16,7 @@ it.each([
   [73_823, 60_073_823, '73.8 ms / 60.1 s'],
   [30_000_000, 60_000_000, '30.0 / 60.0 s'],
   [1_200_000, 1_500_000, '1200.0 / 1500.0 ms'],
-])('shows %i of %i µs as “%s”', (at, ends, words) => {
+])('formats %i of %i µs as “%s”', (at, ends, words) => {
   expect(positionWords(at, ends)).toBe(words);
 });
 
@@ -27,29 +27,29 @@ it.each([
   ['PageUp', 0],
   ['Home', 0],
   ['End', 9],
-])('walks from row 4 of 10 by %s to %i', (key, row) => {
+])('moves from row 4 of 10 with %s to row %i', (key, row) => {
   expect(rowAfterKey(key, 4, { count: 10, page: 6 })).toBe(row);
 });
 
-it('walks nowhere by other keys, or in an empty table', () => {
+it('ignores other keys, and all keys in an empty table', () => {
   expect(rowAfterKey('x', 4, { count: 10, page: 6 })).toBeNull();
   expect(rowAfterKey('ArrowDown', -1, { count: 0, page: 6 })).toBeNull();
 });
 
-it('draws only what is in sight, and a little more', () => {
+it('renders only the visible rows and a small margin', () => {
   expect(rowsInSight(0, 200, { count: 100_000, each: ROW })).toEqual({ first: 0, last: 14 });
   expect(rowsInSight(280, 200, { count: 100_000, each: ROW })).toEqual({ first: 4, last: 24 });
   expect(rowsInSight(280, 200, { count: 12, each: ROW })).toEqual({ first: 4, last: 12 });
   expect(rowsInSight(0, 0, { count: 0, each: ROW })).toEqual({ first: 0, last: 0 });
 });
 
-it('scrolls as little as brings a row into sight, below the head', () => {
+it('scrolls as little as needed to show a row below the header', () => {
   expect(scrollTo(3, 0, 196, { each: ROW })).toBe(0);
   expect(scrollTo(6, 0, 196, { each: ROW })).toBe(28);
   expect(scrollTo(2, 280, 196, { each: ROW })).toBe(56);
 });
 
-it.each([150, 168, 195])('shows whole rows only when it follows, in a box of %i', (height) => {
+it.each([150, 168, 195])('scrolls by whole rows in a container of height %i', (height) => {
   const whole = Math.floor(height / ROW) - 1;
   const lowest = bodyHeight({ count: 100, each: ROW }, height) + ROW - height;
   expect(scrollTo(99, 0, height, { each: ROW })).toBe(lowest);
@@ -57,12 +57,12 @@ it.each([150, 168, 195])('shows whole rows only when it follows, in a box of %i'
   expect(lowest % ROW).toBe(0);
 });
 
-it('leaves no air below a table that fits its box, nor one that is too low for a row', () => {
+it('adds no padding if the table fits or the container is shorter than a row', () => {
   expect(bodyHeight({ count: 3, each: ROW }, 150)).toBe(3 * ROW);
   expect(bodyHeight({ count: 100, each: ROW }, 20)).toBe(100 * ROW);
 });
 
-it('follows by whole rows where they are higher than the head', () => {
+it('scrolls by whole rows when rows are taller than the header', () => {
   const each = 62;
   const lowest = bodyHeight({ count: 8, each }, 160) + ROW - 160;
   expect(scrollTo(7, 0, 160, { each })).toBe(lowest);
@@ -70,7 +70,7 @@ it('follows by whole rows where they are higher than the head', () => {
   expect(rowsInSight(2 * each, 132, { count: 100, each })).toEqual({ first: 0, last: 11 });
 });
 
-it('makes room for the one row that is open, and brings all of it into sight', () => {
+it('makes room for the expanded row and scrolls all of it into view', () => {
   const rows = { count: 100, each: ROW, open: { row: 4, extra: 40 } };
   expect(topOf(4, rows)).toBe(4 * ROW);
   expect(topOf(5, rows)).toBe(5 * ROW + 40);

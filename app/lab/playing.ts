@@ -1,11 +1,13 @@
-/** While the player plays, every frame moves the playhead on. */
+/** Playback loop. Advances the playhead on every animation frame. */
 import { spanNow } from '../session/span.ts';
 import { current } from '../session/current.ts';
 import { onEveryFrame } from '../page/frames.ts';
 import { wantsNoMotion } from '../page/motion.ts';
 import { advance, currentEvent, player } from '../session/player.ts';
 
-/** After a pause of the page itself, time goes on from where it was, not with a jump. */
+/**
+ * Maximum step in milliseconds, so that the playhead does not jump after the page was suspended.
+ */
 const LONGEST_FRAME = 100;
 
 export function startPlaying(): void {
@@ -31,7 +33,7 @@ function playFrom(over: () => void): (now: number) => boolean {
     owed += last < 0 ? 0 : Math.min(now - last, LONGEST_FRAME);
     last = now;
     const next = { ...state, ...advance(owed, spanNow(run))(state) };
-    // Where no motion is wanted, the playhead waits and goes from event to event.
+    // With reduced motion, the playhead jumps from event to event.
     const waits = currentEvent(next, run.trace) === currentEvent(state, run.trace);
     if (still && waits && next.playing) return true;
     owed = 0;

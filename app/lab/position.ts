@@ -1,4 +1,4 @@
-/** Times as they are shown while they run: with one digit, in a unit that fits them. */
+/** Playhead time formatting, with one decimal and a suitable unit. */
 
 interface Unit {
   readonly name: string;
@@ -12,7 +12,7 @@ const UNITS: readonly Unit[] = [
   MICROSECOND,
 ];
 
-/** "40.4 / 60.0 ms"; "73.8 ms / 60.1 s" while the end is far away. */
+/** Returns "40.4 / 60.0 ms", or "73.8 ms / 60.1 s" while the end is far away. */
 export function positionWords(at: number, ends: number): string {
   const whole = unitFor(ends / 3);
   const far = ends > 100 * at && at > 0;

@@ -1,4 +1,4 @@
-/** Stands where a part that is being fetched will be: until it is shown the page is not at rest. */
+/** Invisible Suspense fallback. The page is not idle while it is mounted. */
 import { useLayoutEffect } from 'react';
 import { wait } from './loads.ts';
 

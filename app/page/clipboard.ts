@@ -1,6 +1,6 @@
-/** Puts a text where Ctrl+V finds it. */
+/** Clipboard access. */
 
-/** Whether it is there now: a page in a frame, or without a secure origin, may not be let. */
+/** Returns true on success. A frame or an insecure origin may be denied access. */
 export async function copyText(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
@@ -10,7 +10,7 @@ export async function copyText(text: string): Promise<boolean> {
   }
 }
 
-/** The older way, for pages without the newer one: as if Ctrl+C had been pressed. */
+/** Fallback without the Clipboard API: triggers a copy event, as Ctrl+C does. */
 function copyAsKeysDo(text: string): boolean {
   let taken = false;
   const give = (event: ClipboardEvent): void => {

@@ -1,4 +1,6 @@
-/** What opens by a key has no button to return the focus to: it returns to where it was. */
+/**
+ * Focus restoration for dialogs that a shortcut opens, which have no trigger button to return to.
+ */
 import { useEffect, useState } from 'react';
 
 /** Remembers which element had the focus on opening, and focuses it again on closing. */

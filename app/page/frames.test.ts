@@ -12,7 +12,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-it('advances before it draws, and draws what was asked twice once', () => {
+it('advances before drawing, and coalesces repeated draws', () => {
   const log: string[] = [];
   const draw = () => void log.push('draw');
   drawOnNextFrame(draw);
@@ -25,7 +25,7 @@ it('advances before it draws, and draws what was asked twice once', () => {
   expect(log).toEqual(['advance to 16', 'draw']);
 });
 
-it('asks for one frame at a time, and for none once nothing moves', () => {
+it('requests one frame at a time, and none when idle', () => {
   const stop = onEveryFrame(() => true);
   drawOnNextFrame(() => {});
   expect(asked).toHaveLength(1);
@@ -36,7 +36,7 @@ it('asks for one frame at a time, and for none once nothing moves', () => {
   expect(asked).toHaveLength(0);
 });
 
-it('draws at once what an advance asks for, and in the next frame what a drawing asks for', () => {
+it('draws an animation’s request in this frame, and a draw’s in the next', () => {
   const log: string[] = [];
   onEveryFrame(() => {
     drawOnNextFrame(() => {
@@ -51,7 +51,7 @@ it('draws at once what an advance asks for, and in the next frame what a drawing
   expect(log).toEqual(['first', 'second']);
 });
 
-it('goes on with the rest after one that fails, and reports it', () => {
+it('reports a failing task and runs the others', () => {
   const reported = vi.fn<(thrown: unknown) => void>();
   vi.stubGlobal('reportError', reported);
   const log: string[] = [];
@@ -72,7 +72,7 @@ it('goes on with the rest after one that fails, and reports it', () => {
   ]);
 });
 
-it('says when all has come to rest, and not before', () => {
+it('calls idle listeners only when all animations have ended', () => {
   const rested = vi.fn<() => void>();
   const stop = onRest(rested);
   let left = 2;
@@ -84,7 +84,7 @@ it('says when all has come to rest, and not before', () => {
   stop();
 });
 
-it('forgets a drawing that is no longer wanted', () => {
+it('cancels a scheduled draw', () => {
   const draw = vi.fn<() => void>();
   drawOnNextFrame(draw);
   forgetDrawing(draw);

@@ -1,9 +1,10 @@
 /**
- * The only animation frame of the app. A frame advances what moves, then draws what was asked to be
- * drawn; when neither is left, the page is at rest and says so.
+ * Animation frame loop, the only one in the app. Each frame advances the animations and then runs
+ * the scheduled draws. When neither remains, the loop notifies its idle listeners, which set
+ * `data-idle`.
  */
 
-/** Moves something to a time in milliseconds; false when it has come to its end. */
+/** Advances an animation to a time in milliseconds. Returns false when the animation has ended. */
 export type Advance = (now: number) => boolean;
 
 export type DrawFrame = () => void;
@@ -13,7 +14,7 @@ const resting = new Set<() => void>();
 let drawings = new Set<DrawFrame>();
 let frame = 0;
 
-/** Advances on every frame, until it answers false or the returned function is called. */
+/** Calls `advance` on every frame until it returns false or the returned function is called. */
 export function onEveryFrame(advance: Advance): () => void {
   moving.add(advance);
   ask();
@@ -22,18 +23,18 @@ export function onEveryFrame(advance: Advance): () => void {
   };
 }
 
-/** Draws once on the next frame, after everything has moved, however often it is asked to. */
+/** Draws once on the next frame, after the animations. Repeated requests are coalesced. */
 export function drawOnNextFrame(draw: DrawFrame): void {
   drawings.add(draw);
   ask();
 }
 
-/** Takes back what was asked of the next frame. */
+/** Cancels a scheduled draw. */
 export function forgetDrawing(draw: DrawFrame): void {
   drawings.delete(draw);
 }
 
-/** Calls back whenever everything has come to rest; returns how to stop that. */
+/** Calls back whenever the loop becomes idle. Returns a function that unsubscribes. */
 export function onRest(callback: () => void): () => void {
   resting.add(callback);
   return () => {
@@ -45,7 +46,7 @@ function ask(): void {
   if (frame === 0) frame = requestAnimationFrame(pass);
 }
 
-/** `frame` keeps its number during the pass: what is asked meanwhile waits for the next one. */
+/** `frame` stays non-zero during the pass, so that new requests do not schedule a second frame. */
 function pass(now: number): void {
   for (const advance of [...moving]) {
     if (moving.has(advance) && !attempt(() => advance(now))) moving.delete(advance);
@@ -58,7 +59,7 @@ function pass(now: number): void {
   for (const callback of [...resting]) attempt(callback);
 }
 
-/** What fails does not stop the rest; it is reported as what a listener throws is. */
+/** Reports an exception as an uncaught error, and lets the other tasks run. */
 function attempt<T>(task: () => T): T | undefined {
   try {
     return task();

@@ -1,7 +1,7 @@
 /**
- * Keeps a pointer with an element while it is down, wherever it goes. A press that an extension or
- * a test made up has no pointer behind it: there is nothing to hold then, and it is a press.
- * @returns whether there was a pointer
+ * Pointer capture. A synthetic event from an extension or a test has no active pointer, so
+ * capturing fails. The event still counts as a press.
+ * @returns true if the pointer was captured
  */
 export function holdPointer(element: Element, pointerId: number): boolean {
   try {
@@ -13,7 +13,9 @@ export function holdPointer(element: Element, pointerId: number): boolean {
   }
 }
 
-/** For what takes hold by itself, as Radix's sliders do: a made-up press is none to them. */
+/**
+ * Cancels synthetic presses on controls that capture the pointer themselves, like Radix sliders.
+ */
 export function passOverMadeUp(event: React.PointerEvent<HTMLElement>): void {
   if (!holdPointer(event.currentTarget, event.pointerId)) event.preventDefault();
 }

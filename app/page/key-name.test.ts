@@ -1,4 +1,4 @@
-/** Presses as real keyboards send them: what they type, where the key is, and what is held. */
+/** Key events as real keyboards send them: character, position and modifiers. */
 import { expect, it } from 'vitest';
 import { keyName, type Press } from './key-name.ts';
 
@@ -53,18 +53,18 @@ it.each([
   ['German', '/', 'Digit7', SHIFT, false],
   ['German', '?', 'Minus', SHIFT, false],
   ['Russian', '?', 'Digit7', SHIFT, false],
-] as const)('%s: %s is that sign, with whatever it needs', (_layout, key, code, held, graph) => {
+] as const)('%s: %s is recognised with any modifiers', (_layout, key, code, held, graph) => {
   expect(named(key, code, held, graph)).toBe(key);
 });
 
 it.each([
-  ['Alt and a letter, a menu', 'f', 'KeyF', ALT, false],
-  ['Alt and an arrow, the page before', 'ArrowLeft', 'ArrowLeft', ALT, false],
+  ['Alt and a letter (browser menu)', 'f', 'KeyF', ALT, false],
+  ['Alt and an arrow (browser history)', 'ArrowLeft', 'ArrowLeft', ALT, false],
   ['Option and a letter on a Mac', '∑', 'KeyW', ALT, false],
-  ['AltGr and E, the euro', '€', 'KeyE', CTRL_ALT, true],
+  ['AltGr and E (euro sign)', '€', 'KeyE', CTRL_ALT, true],
   ['AltGr and E on Linux', '€', 'KeyE', {}, true],
-  ['a letter that is still being made', 'w', 'KeyW', { isComposing: true }, false],
-] as const)('leaves alone %s', (_what, key, code, held, graph) => {
+  ['a key during IME composition', 'w', 'KeyW', { isComposing: true }, false],
+] as const)('ignores %s', (_what, key, code, held, graph) => {
   expect(named(key, code, held, graph)).toBe('');
 });
 
@@ -72,12 +72,12 @@ it.each([
   ['German -, where English has /', '-', 'Slash'],
   ['German ü, where English has [', 'ü', 'BracketLeft'],
   ['French !, where English has /', '!', 'Slash'],
-  ['an accent that waits for its letter', 'Dead', 'BracketLeft'],
-])('takes for no other sign %s', (_what, key, code) => {
+  ['a dead key', 'Dead', 'BracketLeft'],
+])('does not remap %s', (_what, key, code) => {
   expect(named(key, code)).toBe(key.toLowerCase());
 });
 
-it('names the keys that type nothing', () => {
+it('names non-character keys', () => {
   expect(named('ArrowLeft', 'ArrowLeft')).toBe('arrowleft');
   expect(named('F10', 'F10', SHIFT)).toBe('shift+f10');
   expect(named(' ', 'Space')).toBe(' ');

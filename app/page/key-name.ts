@@ -1,6 +1,6 @@
 /**
- * Which key was pressed, on whatever keyboard: by the character that it types, and where that is of
- * another script by its place.
+ * Key names that work on any keyboard layout. A key is identified by the character that it types,
+ * or by its position if the character is not Latin.
  */
 
 /** As in `KeyboardEvent`. */
@@ -10,28 +10,28 @@ export type Press = Pick<
 > & { getModifierState(name: string): boolean };
 
 /**
- * As in `KeyboardEvent.key`, in lower case; `ctrl+` for Control or Command, and `shift+` before the
- * name of a function key. '' if the press is the browser's, or a letter is still being made.
+ * Returns `KeyboardEvent.key` in lower case. Adds `ctrl+` for Control or Command, and `shift+` for
+ * a shifted function key. Returns '' for a browser shortcut or during IME composition.
  */
 export function keyName(press: Press): string {
   const { key, ctrlKey, metaKey, altKey, shiftKey, isComposing } = press;
   if (isComposing) return '';
-  // AltGr says Control and Alt on Windows, and Option Alt on a Mac: many keyboards need it for "[".
+  // Many layouts need AltGr for "[". Windows reports it as Ctrl+Alt, and a Mac's Option as Alt.
   if (altKey || press.getModifierState('AltGraph')) return SIGNS.has(key) ? key : '';
   const ctrl = ctrlKey || metaKey ? 'ctrl+' : '';
   return `${ctrl}${shiftKey && /^F\d+$/.test(key) ? 'shift+' : ''}${characterOf(press)}`;
 }
 
-/** They are known by what is typed, never mind with which other keys. */
+/** Symbols that are identified by the typed character, regardless of modifiers. */
 const SIGNS = new Set(['[', ']', '.', '/', '?']);
 
 function characterOf({ key, code, shiftKey }: Press): string {
-  // Names of keys are long; so are letters that one Arabic key types together.
+  // Named keys have several characters, but so do the ligatures that one Arabic key types.
   const isKnown = /^[ -~]{2,}$|^[a-z ]$/i.test(key) || SIGNS.has(key);
   if (isKnown || /\p{Script=Latin}/u.test(key)) return key.toLowerCase();
   const letter = /^Key([A-Z])$/.exec(code)?.[1];
   if (letter) return letter.toLowerCase();
-  // A sign that we do not know is no other sign: "-" is where others have "/".
+  // Other ASCII symbols are not mapped by position: a German "-" is where English has "/".
   if (/^[ -~]$/.test(key)) return key;
   return shiftKey && code === 'Slash' ? '?' : (PLACES[code] ?? key);
 }

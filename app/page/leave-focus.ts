@@ -1,7 +1,10 @@
-/** For buttons that choose by mouse and by arrow keys. */
+/** Focus handling for radio buttons, which respond to both clicks and arrow keys. */
 import type { MouseEvent } from 'react';
 
-/** After a click the arrow keys go on stepping through the run; by Tab they choose. */
+/**
+ * Stops a click from taking the focus, so that arrow keys still step through the run. Tab still
+ * focuses the button.
+ */
 export function leaveFocus(event: MouseEvent): void {
   event.preventDefault();
 }

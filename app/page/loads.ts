@@ -1,9 +1,6 @@
-/**
- * Parts of the page that are fetched when they are first wanted. While one is under way the page is
- * not at rest.
- */
+/** Lazy loading. The page is not idle while a load is pending. */
 
-/** Fetches a part, as `React.lazy` and `import()` want it. */
+/** Wraps a dynamic `import()`. The result can be passed to `React.lazy`. */
 export function load<T>(fetch: () => Promise<T>): () => Promise<T> {
   return async () => {
     const isOver = wait();
@@ -17,25 +14,28 @@ export function load<T>(fetch: () => Promise<T>): () => Promise<T> {
   };
 }
 
-/** A part that arrived and then failed is a mistake of ours; one that did not is none. */
+/** Distinguishes a network failure from a module that loaded and then threw, which is a bug. */
 export function failureOf(message: string, thrown = new Error(message)): Error {
   return LOST.test(message) ? new NotFetched({ cause: thrown }) : thrown;
 }
 
-/** Browsers have no name for it: Chromium and Firefox, Safari, and Vite of a style sheet. */
+/**
+ * There is no error type for this. These are the messages of Chromium and Firefox, Safari, and
+ * Vite's CSS preloader.
+ */
 const LOST = /dynamically imported module|^Importing a module script|^Unable to preload/;
 
-/** Without a connection, or where the page has been published anew since it was opened. */
+/** Thrown when offline, or when a new version was deployed after the page was opened. */
 export class NotFetched extends Error {
   constructor(options?: ErrorOptions) {
-    super('A part of the page could not be fetched.', options);
+    super('Part of the page could not be fetched.', options);
   }
 }
 
 export const WHY_LOST =
   'The connection was lost, or Lightcone has been updated since you opened this page.';
 
-/** For what else has to be waited for; returns how to say that it is over. */
+/** Registers other pending work. Returns a function that marks it as done. */
 export function wait(): () => void {
   let isOver = false;
   underWay++;
@@ -48,12 +48,12 @@ export function wait(): () => void {
   };
 }
 
-/** How many are under way. */
+/** Returns the number of pending loads. */
 export function pendingLoads(): number {
   return underWay;
 }
 
-/** Calls back when a fetch begins, and when it is over. */
+/** Calls back when a load starts or ends. */
 export function onLoads(callback: () => void): void {
   told.add(callback);
 }

@@ -1,6 +1,6 @@
 /**
- * How many times larger than usual the page is drawn. What is on a canvas has to know: the browser
- * enlarges the element, and its pixels would be seen.
+ * The page's zoom factor. Canvases must render at this scale, or the browser would enlarge their
+ * pixels.
  */
 import { useSyncExternalStore } from 'react';
 

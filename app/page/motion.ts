@@ -1,4 +1,4 @@
-/** Whether the visitor's system asks for no motion: then nothing plays by itself. */
+/** True if the user prefers reduced motion. Runs then do not play automatically. */
 export function wantsNoMotion(): boolean {
   return matchMedia('(prefers-reduced-motion: reduce)').matches;
 }

@@ -1,11 +1,11 @@
-/** What is worked out once for a thing, and kept beside it: in a `WeakMap`, as long as it is. */
+/** Memoization. With a `WeakMap` as the cache, a value lives as long as its key. */
 
 interface Kept<Key, Value> {
   get(key: Key): Value | undefined;
   set(key: Key, value: Value): unknown;
 }
 
-/** What is kept for a key; found now if nothing is yet. */
+/** Returns the cached value for a key, and computes it on the first call. */
 export function once<Key, Value>(known: Kept<Key, Value>, key: Key, find: () => Value): Value {
   const before = known.get(key);
   if (before !== undefined) return before;

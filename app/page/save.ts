@@ -1,4 +1,4 @@
-/** Gives the visitor a file. */
+/** File downloads. */
 
 export function save(name: string, content: Blob | string): void {
   const blob = typeof content === 'string' ? new Blob([content], { type: 'text/plain' }) : content;
@@ -14,7 +14,7 @@ export function saveJson(name: string, text: string): void {
   save(name, new Blob([text], { type: 'application/json' }));
 }
 
-/** A name that any system takes: `store-put-versus-update-both-put-7.txt`. */
+/** Returns a portable file name, such as `store-put-versus-update-both-put-7.txt`. */
 export function fileName(words: readonly (string | number)[], ending: string): string {
   const name = words
     .join('-')

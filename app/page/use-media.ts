@@ -1,12 +1,12 @@
-/** How much room there is. The style sheets have the same limits. */
+/** Layout breakpoints. The style sheets use the same values. */
 import { useSyncExternalStore } from 'react';
 
-/** No room for panels beside the picture. */
+/** Too narrow for side panels. */
 export const NARROW = matchMedia('(width < 1080px)');
-/** No room for words beside the playback. */
+/** Too narrow for text buttons beside the playback controls. */
 export const CRAMPED = matchMedia('(width < 768px)');
 export const PHONE = matchMedia('(width < 600px)');
-/** No room for tables under the picture, until they are opened: a phone, or a page zoomed in. */
+/** Too small to show the tables by default, as on a phone or a zoomed page. */
 export const SMALL = matchMedia('(width < 600px), (height < 600px)');
 
 export function useMedia(query: MediaQueryList): boolean {

@@ -1,4 +1,4 @@
-/** The size of an element, as long as it is on the page. */
+/** Hooks that track an element's size. */
 import { useLayoutEffect, useState, type RefObject } from 'react';
 
 export interface Size {
@@ -6,7 +6,7 @@ export interface Size {
   readonly height: number;
 }
 
-/** Null until it has been measured. */
+/** Returns null until the element has been measured. */
 export function useSize(element: RefObject<HTMLElement | null>): Size | null {
   const [size, setSize] = useState<Size | null>(null);
   useLayoutEffect(() => {
@@ -27,10 +27,10 @@ export function useSize(element: RefObject<HTMLElement | null>): Size | null {
 }
 
 /**
- * The most height that an element has needed, in CSS pixels: for a legend whose lines take room
- * from the picture that it is about. Begins anew with another width, subject or room.
+ * Returns the maximum height that an element has had, in CSS pixels. Used for a legend, whose lines
+ * take space from its diagram. Resets when the width, the subject or the shared height changes.
  *
- * @param room the height that the two of them share
+ * @param room the height that the legend and the diagram share
  */
 export function useMostHeight(
   element: RefObject<HTMLElement | null>,

@@ -1,11 +1,14 @@
 /**
- * How often a page may write its address, and what browsers do beyond it. Safari throws at the
- * 101st change within ten seconds; Chromium and Firefox leave the address as it is after the 200th,
- * and say nothing. A held key would get there in a few seconds.
+ * Rate limiting for URL updates. Safari throws on the 101st change in ten seconds. Chromium and
+ * Firefox silently ignore changes after the 200th. A held key would reach these limits in a few
+ * seconds.
  */
 export type How = 'push' | 'replace';
 
-/** Too soon: it should be written a little later. Refused: the browser did not let us. */
+/**
+ * 'too soon' means that our rate limit applied. 'refused' means that the browser rejected the
+ * write.
+ */
 export type Outcome = 'written' | 'too soon' | 'refused';
 
 export function writeHash(how: How, hash: string): Outcome {
@@ -22,16 +25,18 @@ export function writeHash(how: How, hash: string): Outcome {
   return location.hash === hash ? 'written' : 'refused';
 }
 
-/** In milliseconds. */
+/** Length of the rate-limit window, in milliseconds. */
 const WITHIN = 10_000;
-/** So many are written at once, as long as they are all of the last ten seconds. */
+/** Number of writes per window that are not delayed. */
 const FREE = 60;
-/** After that, one in so many milliseconds: together they stay below a hundred. */
+/**
+ * Minimum interval in milliseconds between further writes. The total stays below 100 per window.
+ */
 export const APART = 300;
 
 let written: number[] = [];
 
-/** @param times of what was written within the last ten seconds, the earliest first */
+/** @param times the times of the writes in the last ten seconds, oldest first */
 export function mayWrite(times: readonly number[], now: number): boolean {
   return times.length < FREE || now - (times.at(-1) ?? 0) >= APART;
 }

@@ -1,6 +1,7 @@
 /**
- * The address bar is the document: whatever is on the screen is in it, so that reload, bookmark and
- * Back rebuild it. Written when everything has come to rest, never while something moves.
+ * URL synchronization. The URL holds the run spec and the whole view state, so reload, bookmarks
+ * and Back restore the screen. It is written only when the page is idle. Writes are rate-limited
+ * (`address-bar.ts`), and retried if the browser rejects one.
  */
 import { isGallery, readGallery, wanted, writeGallery } from './wanted.ts';
 import { drawOnNextFrame, onRest } from '../page/frames.ts';
@@ -12,10 +13,10 @@ import { current } from './current.ts';
 import { follow, onMoved } from './visit.ts';
 import { hasRecipe } from '../run/open-run.ts';
 
-/** The hash that was last followed or written. Another one in the bar has not been heard of yet. */
+/** The last hash that was followed or written. A different hash in the URL is not handled yet. */
 let heard = '';
 
-/** What is still to be written: put off by us, or refused by the browser. */
+/** A write that was delayed by the rate limit or rejected by the browser. */
 let due: Due | null = null;
 
 interface Due {
@@ -24,7 +25,9 @@ interface Due {
   readonly timer: ReturnType<typeof setTimeout>;
 }
 
-/** Whether the page is where the address bar says, as far as the browser lets it say so. */
+/**
+ * True if the page and the URL agree, or the browser has rejected the write that would sync them.
+ */
 export function isAddressHeard(): boolean {
   return location.hash === heard && (due === null || due.refused);
 }
@@ -33,14 +36,14 @@ export function startAddress(): void {
   onMoved(() => write('push'));
   onRest(() => write('replace'));
   current.subscribe(soon);
-  // To compare, and to stop, are ways that Back goes back.
+  // Starting or stopping a comparison adds a history entry.
   current.subscribe((now, before) => {
     if ((now.beside === null) !== (before.beside === null)) write('push');
   });
   player.subscribe(soon);
   presenting.subscribe(soon);
   wanted.subscribe(soon);
-  // What we write ourselves fires no such event: this one was typed, followed or gone back to.
+  // Our own writes fire no `hashchange`, so this event comes from typing, a link or Back.
   addEventListener('hashchange', hear);
   hear();
 }
@@ -54,7 +57,7 @@ function soon(): void {
   drawOnNextFrame(nothing);
 }
 
-/** A frame without a drawing, after which the page is at rest. */
+/** Empty draw task. It forces a frame, after which the idle callbacks run. */
 function nothing(): void {
   return;
 }
@@ -72,20 +75,22 @@ function write(how: How): void {
   due = { how: meant, refused, timer: setTimeout(soon, refused ? REFUSED : APART) };
 }
 
-/** Null: the address should stay. A wrong one does as long as its problem is on the screen. */
+/**
+ * Returns the hash to write, or null for no change. An invalid URL stays while its error is shown.
+ */
 function hashNow(): string | null {
   const { run, place, problem, pending, embed } = current.getState();
   if (problem || pending || location.hash !== heard) return null;
-  // What came as a file is not in the address, and cannot be.
+  // An imported recording cannot be represented in the URL.
   if (place === 'lab') {
     return run && hasRecipe(run) ? addressBarHashOf(run, player.getState(), embed) : null;
   }
   if (place === 'explore' && run && hasRecipe(run)) return exploringHashOf(run, player.getState());
   if (!isGallery(heard)) return null;
   const asked = writeGallery(wanted.getState());
-  // There are several ways to ask for everything.
+  // Several URLs mean the unfiltered gallery.
   return asked === writeGallery(readGallery(heard)[0]) ? null : asked;
 }
 
-/** A browser that has refused is asked again after so many milliseconds. */
+/** Delay in milliseconds before retrying a write that the browser rejected. */
 const REFUSED = 1000;

@@ -1,4 +1,4 @@
-/** Arriving in a run: as a link says, and as one stood before. */
+/** Initial view state, from a link and from the previous run. */
 import { expect, it } from 'vitest';
 import { currentEvent, START } from './player.ts';
 import { linkOf } from './link-now.ts';
@@ -8,12 +8,12 @@ import { arriveAfterIntervention, arriveByLink, arriveElsewhere, sameEvent } fro
 const run = sampleRun();
 const { trace, spans } = run;
 
-it('plays a first visit from the start, or shows the whole run where no motion is wanted', () => {
+it('plays from the start, or shows the whole run with reduced motion', () => {
   expect(arriveByLink(run, {}, false).player).toMatchObject({ at: 0, playing: true });
   expect(arriveByLink(run, {}, true).player).toMatchObject({ at: trace.ends, playing: false });
 });
 
-it('rebuilds from a link the view that the link was made of', () => {
+it('restores the view that a link was made from', () => {
   const state = {
     ...START,
     at: trace.at(20),
@@ -30,7 +30,7 @@ it('rebuilds from a link the view that the link was made of', () => {
   expect(linkOf(run, arrival.player)).toEqual(linkOf(run, state));
 });
 
-it('rebuilds a playhead between events, a cone that is off, and the table of all events', () => {
+it('restores a playhead between events, a hidden cone and the full event table', () => {
   const at = trace.at(20) + 1;
   expect(trace.lastBefore(at)).toBe(trace.lastBefore(at - 1));
   const state = { ...START, at, cone: false, all: true };
@@ -40,10 +40,10 @@ it('rebuilds a playhead between events, a cone that is off, and the table of all
   expect(linkOf(run, { ...state, at: at + 0.7 }).view).toEqual(view);
   const late = arriveByLink(run, { time: trace.ends + 1 }, false);
   expect(late.player).toMatchObject({ at: trace.ends, playing: false });
-  expect(late.notices).toEqual([expect.stringMatching(/^The link points at .* is over at .*\.$/)]);
+  expect(late.notices).toEqual([expect.stringMatching(/^The link points at .* ends at .*\.$/)]);
 });
 
-it('stands where an event or a verdict is seen, if the link names no moment', () => {
+it('opens at the event or verdict if the link has no time', () => {
   const { claim, witness } = run.verdicts.find((verdict) => verdict.witness.length > 0)!;
   for (const still of [true, false]) {
     const chosen = arriveByLink(run, { selected: 20 }, still).player;
@@ -54,12 +54,12 @@ it('stands where an event or a verdict is seen, if the link names no moment', ()
   }
 });
 
-it('looks where the link looks, even past the moment: it is the same picture', () => {
+it('keeps the link’s time range even if the playhead is outside it', () => {
   const elsewhere = { from: trace.ends - 9000, until: trace.ends - 1000 };
   expect(arriveByLink(run, { at: 20, ...elsewhere }, true).player.view).toEqual(elsewhere);
 });
 
-it('says in sentences what a link asks for and this run does not have', () => {
+it('shows a notice for each link field that does not fit the run', () => {
   const { player, notices } = arriveByLink(
     run,
     { at: 9999, selected: 9998, tab: 'nix', claim: 'nix' },
@@ -70,7 +70,7 @@ it('says in sentences what a link asks for and this run does not have', () => {
   for (const notice of notices) expect(notice).toMatch(/^The link .*\.$/);
 });
 
-it('keeps the time between two seeds, and the end at the end', () => {
+it('keeps the time across seeds, and stays at the end', () => {
   const other = sampleRun({ seed: 8 });
   const midway = { ...START, at: 1000, selected: 3 };
   expect(arriveElsewhere(other, midway, run)).toMatchObject({ at: 1000, selected: null });
@@ -78,7 +78,7 @@ it('keeps the time between two seeds, and the end at the end', () => {
   expect(arriveElsewhere(other, atEnd, run).at).toBe(other.trace.ends);
 });
 
-it('stays where it was when a message is dropped: the past does not move', () => {
+it('keeps the playhead when a message is dropped', () => {
   const { sent, until } = spans.journeys[1]!;
   const dropped = sampleRun({ interventions: [dropAt(trace, until)] });
   const before = { ...START, at: trace.at(until), stepped: until, selected: until };
@@ -89,7 +89,7 @@ it('stays where it was when a message is dropped: the past does not move', () =>
   expect(sameEvent(trace, dropped.trace, sent)).toBe(sent);
 });
 
-it('leaves a verdict open between runs that have its claim, and its own event behind', () => {
+it('keeps a verdict open across runs with its claim, but not its selection', () => {
   const claim = 'silent-conflict';
   const { witness } = run.verdicts.find((verdict) => verdict.claim === claim)!;
   const { sent } = spans.journeys[0]!;
@@ -106,7 +106,7 @@ it('leaves a verdict open between runs that have its claim, and its own event be
   expect(arriveAfterIntervention(run, strange, run).claim).toBeNull();
 });
 
-it('refuses to run what is not in the catalogue, with a sentence', () => {
+it('rejects an invalid spec with an error message', () => {
   expect(() => sampleRun({ variant: 'nix' })).toThrow(/no variant “nix”/);
   expect(() => sampleRun({ seed: -1 })).toThrow(/seed should be/);
   const stranger = { do: 'drop', from: 'Z', to: 'server', type: 'put', n: 0, copy: 0 } as const;
@@ -114,7 +114,7 @@ it('refuses to run what is not in the catalogue, with a sentence', () => {
   expect(SAMPLE.interventions).toEqual([]);
 });
 
-it('lists an intervention that found nothing', () => {
+it('reports an edit that had no effect', () => {
   const absent = { do: 'drop', from: 'A', to: 'server', type: 'put', n: 7, copy: 0 } as const;
   const { notApplied, fingerprint } = sampleRun({ interventions: [absent] });
   expect(notApplied).toEqual([

@@ -1,4 +1,4 @@
-/** Where a viewer stands in a run that has just come: as the link says, or as they stood before. */
+/** Initial view state for a newly loaded run, taken from the link or from the previous run. */
 import { timeWords, type Micros } from '../../sim-core/base/time.ts';
 import type { LinkView } from '../../sim-core/run/link.ts';
 import type { ComparedRun } from '../../sim-core/run/schema.ts';
@@ -15,11 +15,11 @@ import { AXES, type Axis } from '../axis/axis.ts';
 
 export interface Arrival {
   readonly player: Player;
-  /** Sentences about what the link asked for and this run does not have. */
+  /** Notices about things that the link refers to and this run does not have. */
   readonly notices: readonly string[];
 }
 
-/** @param still the visitor's system asks for no motion: then nothing plays by itself */
+/** @param still true if the user prefers reduced motion, which disables autoplay */
 export function arriveByLink(run: OpenRecording, view: LinkView, still: boolean): Arrival {
   const { trace } = run;
   const notices: string[] = [];
@@ -31,9 +31,9 @@ export function arriveByLink(run: OpenRecording, view: LinkView, still: boolean)
   const stepped = event(view.at, 'points at');
   const selected = event(view.selected, 'selects');
   const claim = claimOf(run, view.claim, notices);
-  // A link to an event or a verdict without a moment means the moment in which it is seen.
+  // A link that names an event or a verdict but no time opens at that event or verdict.
   const meant = view.at === undefined ? (selected ?? shownBy(run, claim)) : stepped;
-  const axis = oneOf(AXES, view.axis, 'asks for an axis');
+  const axis = oneOf(AXES, view.axis, 'names the unknown axis');
   const looked = windowOf(view, trace, axis) ?? (isPlain(view) ? storyStretch(run, axis) : null);
   const moment: Partial<Player> | null =
     view.time === undefined ? (meant === null ? null : atEvent(meant)) : atTime(view.time);
@@ -45,9 +45,12 @@ export function arriveByLink(run: OpenRecording, view: LinkView, still: boolean)
     all: view.all ?? START.all,
     view: looked,
     claim,
-    tab: view.tab === undefined ? START.tab : oneOf(tabsOf(trace), view.tab, 'opens a table'),
+    tab:
+      view.tab === undefined
+        ? START.tab
+        : oneOf(tabsOf(trace), view.tab, 'names the unknown table'),
     axis,
-    show: oneOf(SHOWS, view.show, 'shows a picture'),
+    show: oneOf(SHOWS, view.show, 'names the unknown view'),
     lanes: view.lanes === undefined ? null : readArrangement(view.lanes, trace.nodes.length),
     find: view.find ?? START.find,
     order: view.claim === undefined ? START.order : (view.order ?? START.order),
@@ -56,7 +59,7 @@ export function arriveByLink(run: OpenRecording, view: LinkView, still: boolean)
   };
   return { player, notices };
 
-  /** The first is what is meant when nothing is said. */
+  /** Validates a link field. The first option is the default. */
   function oneOf<T extends string>(
     known: readonly [T, ...T[]],
     asked: string | undefined,
@@ -64,7 +67,7 @@ export function arriveByLink(run: OpenRecording, view: LinkView, still: boolean)
   ): T {
     const found = known.find((one) => one === asked);
     if (asked !== undefined && !found) {
-      notices.push(`The link ${what} “${asked}”; there are ${known.join(', ')}.`);
+      notices.push(`The link ${what} “${asked}”. The options are ${known.join(', ')}.`);
     }
     return found ?? known[0];
   }
@@ -75,9 +78,9 @@ export function arriveByLink(run: OpenRecording, view: LinkView, still: boolean)
 
   function atTime(time: Micros): Partial<Player> {
     const { ends } = trace;
-    // Beside a longer run there is time after the end of this one.
+    // In a comparison, the other run may last longer than this one.
     if (time > ends && !view.against) {
-      const over = `this run is over at ${timeWords(ends)}`;
+      const over = `this run ends at ${timeWords(ends)}`;
       notices.push(`The link points at ${timeWords(time)}, but ${over}.`);
     }
     return { stepped: null, at: view.against ? time : Math.min(time, ends), playing: false };
@@ -85,8 +88,8 @@ export function arriveByLink(run: OpenRecording, view: LinkView, still: boolean)
 }
 
 /**
- * A first visit sees something move, unless it asked for no motion: then it sees all of what is on
- * the screen. There playing pauses too: what a story is not about can wait.
+ * Starts playing, or with reduced motion jumps to the end of the visible range. Playback pauses
+ * there, because the story does not cover the rest.
  */
 function freshStart({ ends }: Trace, looked: TimeView | null, still: boolean): Partial<Player> {
   const from = Math.max(0, Math.floor(looked?.from ?? 0));
@@ -95,13 +98,13 @@ function freshStart({ ends }: Trace, looked: TimeView | null, still: boolean): P
   return { at: from, playing: true, pauseAt: until < ends ? until : null };
 }
 
-/** From the beginning, where the story is; playing, unless the visitor asked for no motion. */
+/** Restarts at the story's time range. Plays unless the user prefers reduced motion. */
 export function startOver(run: OpenRecording, axis: Axis, still: boolean): Partial<Player> {
   const view = storyStretch(run, axis);
   return { ...freshStart(run.trace, view, false), playing: !still, view, claim: null };
 }
 
-/** How this run and the one beside it are looked at. */
+/** Returns the view state of a comparison. */
 function pairOf(against: ComparedRun | undefined, trace: Trace, axis: Axis): Partial<Player> {
   if (!against) return {};
   const { apart = false, under = false } = against;
@@ -115,12 +118,12 @@ function windowOf({ from, until }: Window, trace: Trace, axis: Axis): TimeView |
   return clamp({ from, until }, paceOf(trace, axis));
 }
 
-/** Whether the link leaves it to us where to look. */
+/** True if the link specifies no position, selection, claim or comparison. */
 function isPlain({ at, time, selected, claim, against }: LinkView): boolean {
   return [at, time, selected, claim, against].every((asked) => asked === undefined);
 }
 
-/** The last event that shows a verdict. */
+/** Returns the last event of a verdict's witness. */
 function shownBy({ verdicts }: OpenRecording, claim: string | null): number | null {
   return verdicts.find((verdict) => verdict.claim === claim)?.witness.at(-1) ?? null;
 }
@@ -128,13 +131,13 @@ function shownBy({ verdicts }: OpenRecording, claim: string | null): number | nu
 function claimOf({ verdicts }: OpenRecording, claim: string | undefined, notices: string[]) {
   if (claim === undefined) return null;
   if (verdicts.some((verdict) => verdict.claim === claim)) return claim;
-  notices.push(`The link asks for the claim “${claim}”, which this variant does not have.`);
+  notices.push(`The link names the claim “${claim}”, which this variant does not have.`);
   return null;
 }
 
 /**
- * Another seed or variant: time stays, so that two runs can be compared, and so does the verdict
- * that is open; the event that was chosen goes.
+ * Returns the view state after a change of seed or variant. Keeps the time and the open verdict, so
+ * that the runs can be compared, and clears the selection.
  */
 export function arriveElsewhere(run: OpenRecording, before: Player, left: OpenRecording): Player {
   const at = isAtEnd(before, left.trace)
@@ -146,7 +149,7 @@ export function arriveElsewhere(run: OpenRecording, before: Player, left: OpenRe
   return { ...START, ...kept, at, claim: sameClaim(run, before) };
 }
 
-/** The same run with an intervention: the past does not move, and so neither does the viewer. */
+/** Returns the view state after an edit. Earlier events are unchanged, so the playhead stays. */
 export function arriveAfterIntervention(
   run: OpenRecording,
   before: Player,
@@ -161,20 +164,23 @@ export function arriveAfterIntervention(
   return { ...before, stepped, selected, causes: [], at, playing: false, claim, order: 0 };
 }
 
-/** The verdict that is open stays open where the run has one of that claim. */
+/** Keeps the open verdict if the new run has the same claim. */
 function sameClaim({ verdicts }: OpenRecording, { claim }: Player): string | null {
   return verdicts.some((verdict) => verdict.claim === claim) ? claim : null;
 }
 
-/** The event that a viewer chose; not the one that came with a verdict, which has another now. */
+/**
+ * Returns the event that the user selected. Ignores a selection made by opening a verdict, because
+ * the new verdict has its own witness.
+ */
 function chosenBy({ selected, claim }: Player, { verdicts }: OpenRecording): number | null {
   const open = verdicts.find((verdict) => verdict.claim === claim);
   return selected === open?.witness.at(-1) ? null : selected;
 }
 
 /**
- * The event that stands in another run where this one stood: the same, or what became of the same
- * message, or its cause.
+ * Maps an event to another run. Returns the same event, the new outcome of the same message, or the
+ * event's cause.
  */
 export function sameEvent(left: Trace, now: Trace, event: number): number | null {
   if (event < now.length && isAlike(left, now, event)) return event;

@@ -1,4 +1,11 @@
-/** Asking before showing: a prediction, the run played on to its answer, and ways past all that. */
+/**
+ * Prediction flow. A lesson asks its question first, then plays the run to the answer. Users can
+ * also skip the question.
+ *
+ * Until the user answers, the page holds only the start of the run, so that the tables, the
+ * inspector and the URL cannot reveal the outcome. The worker derives the question and its answer
+ * from the run.
+ */
 import type { PosedQuestion } from '../../sim-core/run/question.ts';
 import { beginningOf, stretchAsked, stretchTold } from '../run/asking.ts';
 import type { Asking, GivenChoice } from '../run/asking.ts';
@@ -8,7 +15,10 @@ import { current } from './current.ts';
 import { noteOften, notePrediction } from './notebook.ts';
 import { player, START, type Player } from './player.ts';
 
-/** Where a visitor stands in a run that is asked about: at its beginning, which plays. */
+/**
+ * Returns the initial state for a question. The run is cut off at the question and plays from its
+ * start.
+ */
 export function arriveAsking(
   whole: OpenRun,
   question: PosedQuestion,
@@ -23,7 +33,7 @@ export function arriveAsking(
   return { asking, run, player: { ...START, view, ...moves } };
 }
 
-/** The visitor has predicted: now the run goes on, until the answer can be seen. */
+/** Records the user's prediction, and plays the run until the answer is visible. */
 export function predict(given: GivenChoice, still: boolean): void {
   const { asking } = current.getState();
   if (!asking || asking.given) return;
@@ -36,7 +46,7 @@ export function predict(given: GivenChoice, still: boolean): void {
   const until = whole.trace.at(question.answer.shows);
   const at = whole.trace.at(question.stop);
   const moves = still || until <= at ? { at: until } : { at, playing: true, pauseAt: until };
-  // The player first: what is on the screen is of the run that it knows.
+  // Update the player first, so that its state never refers to a different run than the one shown.
   player.setState(({ view, axis }) => {
     return { ...START, view: view && stretchTold(asking, view, axis), axis, ...moves };
   });
@@ -44,12 +54,12 @@ export function predict(given: GivenChoice, still: boolean): void {
   tellWhenSeen();
 }
 
-/** While it plays on, its verdicts would tell how it ends. */
+/** Removes the verdicts, which would reveal the outcome during playback. */
 function unjudged(run: OpenRun): OpenRun {
   return { ...run, verdicts: [], measured: [], conflict: null, solved: null };
 }
 
-/** How many of a hundred runs were guessed to end so. */
+/** Records the user's guess of how many of 100 runs have this outcome. */
 export function guessOften(often: number): void {
   const { asking } = current.getState();
   const { choice = null, sure = 'guess' } = asking?.given ?? {};
@@ -58,7 +68,7 @@ export function guessOften(often: number): void {
   noteOften({ lesson, variant, seed, parameters, choice, sure }, often);
 }
 
-/** All of the run at once, and of those that are opened after it. */
+/** Skips the question of this lesson and of later ones. */
 export function showAtOnce(): void {
   remember(true);
   const { asking } = current.getState();
@@ -67,13 +77,13 @@ export function showAtOnce(): void {
   current.setState({ run: asking.whole, asking: null });
 }
 
-/** Into the lab, where the visitor stands. */
+/** Opens the full lab at the current position. */
 export function lookInside(): void {
   const { asking } = current.getState();
   if (asking?.given) current.setState({ run: asking.whole, asking: null });
 }
 
-/** From the player's last move on the answer is there to be seen. */
+/** Reveals the answer when playback reaches it. */
 export function startAsking(): void {
   player.subscribe(tellWhenSeen);
 }
@@ -89,7 +99,7 @@ function tellWhenSeen(): void {
 
 const KEY = 'lightcone.shown';
 
-/** Whether this visitor would rather see lessons at once, for as long as this visit. */
+/** True if the user has chosen to skip questions in this browser session. */
 export function wantsAllShown(): boolean {
   try {
     return sessionStorage.getItem(KEY) !== null;
@@ -98,12 +108,12 @@ export function wantsAllShown(): boolean {
   }
 }
 
-/** A visitor who asks for a question wants the next ones as well. */
+/** Turns questions back on, for this lesson and later ones. */
 export function askFirstAgain(): void {
   remember(false);
 }
 
-/** Without storage it is forgotten with the next lesson. */
+/** If storage is unavailable, the choice applies only to the current lesson. */
 function remember(shown: boolean): void {
   try {
     if (shown) sessionStorage.setItem(KEY, '1');

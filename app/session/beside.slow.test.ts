@@ -1,4 +1,4 @@
-/** The run beside the one on the screen: asked for, followed, given up, refused in a sentence. */
+/** Loading, updating and cancelling the compared run, and its errors. */
 import { beforeEach, expect, it, vi } from 'vitest';
 import { ok, wrong, type Result } from '../../sim-core/base/result.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
@@ -36,7 +36,7 @@ beforeEach(() => {
   current.setState({ run, place: 'lab', against: null, beside: null, ...still });
 });
 
-it('is asked for with all that it shares, and stands in the link', async () => {
+it('requests the compared run with the shared fields, and adds it to the link', async () => {
   const done = compareWith({ variant: 'both-update' });
   expect(questions[0]!.spec).toEqual({ ...run.spec, variant: 'both-update' });
   expect(current.getState().against).toBeNull();
@@ -56,7 +56,7 @@ it('is asked for with all that it shares, and stands in the link', async () => {
   expect(linkOf(run, player.getState()).view.against).toBeUndefined();
 });
 
-it('is another one under another seed: both have the same luck', async () => {
+it('applies a new seed to both runs', async () => {
   void compareWith({ variant: 'both-update' });
   void vary(() => ({ seed: 9 }));
   const wish = questions.at(-1)!;
@@ -67,7 +67,7 @@ it('is another one under another seed: both have the same luck', async () => {
   expect(questions[2]!.spec).toMatchObject({ variant: 'both-update', seed: 9 });
 });
 
-it('is refused in a sentence, and the run on the screen stays alone', async () => {
+it('shows an error and keeps the active run if the compared run is invalid', async () => {
   const done = compareWith({ variant: 'nonsense' });
   questions[0]!.settle(wrong('There is no such variant.'));
   await done;
@@ -75,7 +75,7 @@ it('is refused in a sentence, and the run on the screen stays alone', async () =
   expect(current.getState().problem?.sentence).toBe('There is no such variant.');
 });
 
-it('keeps the edits of each run for when it is active again', async () => {
+it('keeps each run’s edit history across swaps', async () => {
   const done = compareWith({ variant: 'both-update' });
   questions[0]!.settle(ok(shownSample(questions[0]!.spec)));
   await done;
@@ -88,12 +88,12 @@ it('keeps the edits of each run for when it is active again', async () => {
   expect(player.getState()).toMatchObject({ selected: 4, under: false });
 });
 
-it('is not asked for where there is none', async () => {
+it('requests nothing when there is no comparison', async () => {
   await bringOther();
   expect(questions).toEqual([]);
 });
 
-it('changes places with the run on the screen when that one becomes it', async () => {
+it('swaps the runs when the user switches to the compared variant', async () => {
   current.setState({ beside: { variant: 'both-update' } });
   void vary(() => ({ variant: 'both-update' }));
   questions[0]!.settle(ok(shownSample(questions[0]!.spec)));

@@ -1,6 +1,6 @@
 /**
- * The run that the one on the screen is compared with. It is named by what differs, so that it
- * follows: another seed, or another edit, applies to both.
+ * Run comparison. The compared run is stored as its differences from the active run, so that a new
+ * seed or edit applies to both.
  */
 import type { ComparedRun } from '../../sim-core/run/schema.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
@@ -12,14 +12,14 @@ import { NO_HISTORY, type EditHistory } from './history.ts';
 import type { ShownRun } from '../worker/messages.ts';
 import { openRun, type OpenRun, hasRecipe } from '../run/open-run.ts';
 
-/** What the other run has otherwise than this one. */
+/** The fields in which the compared run differs from the active run. */
 export type Beside = Pick<ComparedRun, 'variant' | 'seed' | 'interventions'>;
 
 export function specBeside(spec: RunSpec, beside: Beside): RunSpec {
   return { ...spec, ...beside };
 }
 
-/** The variant is always said: a comparison without a word about it would not be one. */
+/** Always includes the variant, so that the result is never empty. */
 export function besideOf(spec: RunSpec, other: RunSpec): Beside {
   const { variant, seed, interventions } = other;
   const sameHands = JSON.stringify(interventions) === JSON.stringify(spec.interventions);
@@ -30,16 +30,16 @@ export function besideOf(spec: RunSpec, other: RunSpec): Beside {
   };
 }
 
-/** If the next run is the one that was compared with, the run that is left takes its place. */
+/** If the new run is the compared run, the two runs swap. */
 export function besideNext(spec: RunSpec, beside: Beside, left: RunSpec): Beside {
   const other = specBeside(spec, beside);
   const isSame = other.variant === spec.variant && other.seed === spec.seed;
   return isSame && beside.interventions === undefined ? besideOf(spec, left) : beside;
 }
 
-/** Done when the other run is there, or a sentence says why not. */
+/** Resolves when the compared run has loaded or an error is shown. */
 export async function compareWith(beside: Beside): Promise<void> {
-  // What matters here is the difference; a light cone is shown on request.
+  // The light cone is off by default, because a comparison highlights differences.
   player.setState({ ...ALONE, cone: false, show: 'timeline' });
   current.setState({ beside });
   await bringOther();
@@ -51,7 +51,7 @@ export function stopComparing(): void {
   void bringOther();
 }
 
-/** Makes the other run anew, if there is to be one. */
+/** Recomputes the compared run, if a comparison is active. */
 export async function bringOther(): Promise<void> {
   asked?.stop();
   asked = null;
@@ -73,8 +73,8 @@ export async function bringOther(): Promise<void> {
 }
 
 /**
- * The viewer turns to the other run: from now on it is the one that is inspected, stepped through
- * and done things to. @param selected an event of that run
+ * Makes the compared run the active one, which the user inspects, steps through and edits.
+ * @param selected an event of the compared run
  */
 export function turnToOther(selected: number | null): void {
   const { run, against, history } = current.getState();
@@ -92,12 +92,12 @@ export function turnToOther(selected: number | null): void {
   });
 }
 
-/** How two runs stand at first, and one. */
+/** View state for a single run, and at the start of a comparison. */
 const ALONE = { apart: false, viewThere: null, under: false } as const;
 
 let asked: PendingAnswer<ShownRun> | null = null;
 
-/** What was done to each run, while the viewer looks at the other. */
+/** Edit history of each run while the other run is active. */
 const histories = new WeakMap<OpenRun, EditHistory>();
 
 function turnedOver({ verdicts }: OpenRun, selected: number | null): PlayerChange {

@@ -1,4 +1,4 @@
-/** The page's side of the worker, with a worker that says what the test tells it to say. */
+/** Worker client, tested with a fake worker. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 import type { Ask, Tell } from '../worker/messages.ts';
@@ -27,7 +27,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-it('gives each question its own answer, in whatever order they come', async () => {
+it('matches responses to requests in any order', async () => {
   const { askRun, pendingAnswers } = await import('./client.ts');
   const first = askRun(spec);
   const second = askRun(spec);
@@ -39,7 +39,7 @@ it('gives each question its own answer, in whatever order they come', async () =
   expect(pendingAnswers()).toBe(0);
 });
 
-it('asks for the charts of a run, and for what its steps did', async () => {
+it('requests a run’s state machines and the transitions of its steps', async () => {
   const { askCharts, askSteps } = await import('./client.ts');
   const charts = askCharts(spec);
   const steps = askSteps(spec, [3, 8]);
@@ -54,7 +54,7 @@ it('asks for the charts of a run, and for what its steps did', async () => {
   expect(await steps.answer).toEqual({ ok: true, value: [step] });
 });
 
-it('does not hear the answer to a question that was given up', async () => {
+it('ignores the response to a cancelled request', async () => {
   const { askRun, onAnswered, pendingAnswers } = await import('./client.ts');
   const answered = vi.fn<() => void>();
   onAnswered(answered);
@@ -67,7 +67,7 @@ it('does not hear the answer to a question that was given up', async () => {
   expect(answered).toHaveBeenCalledTimes(1);
 });
 
-it('replaces a worker that is long busy with an unwanted run, and asks the rest anew', async () => {
+it('replaces a worker that is stuck on a cancelled run, and resends the rest', async () => {
   const { askCheck, askRun } = await import('./client.ts');
   const long = askRun(spec);
   const other = askCheck({ scenario: 'store/counter', seeds: 3 });
@@ -79,7 +79,7 @@ it('replaces a worker that is long busy with an unwanted run, and asks the rest 
   expect(await other.answer).toEqual({ ok: true, value: [] });
 });
 
-it('rejects where an invariant is broken, and when the worker dies or is lost', async () => {
+it('rejects on an internal error, a worker crash and a load failure', async () => {
   const { askRun } = await import('./client.ts');
   const broken = askRun(spec);
   workers[0]!.say({ tell: 'broken', id: 1, error: 'Broken invariant: it holds' });
@@ -122,7 +122,7 @@ class FakeWorker {
     this.listeners.get('message')?.({ data });
   }
 
-  /** @param message what it threw; none where its file did not load */
+  /** @param message the error message; omitted if the worker's script failed to load */
   fail(message?: string) {
     this.listeners.get('error')?.(message === undefined ? {} : { message });
   }

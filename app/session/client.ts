@@ -1,4 +1,4 @@
-/** The page's side of the worker: a question, and a promise of its answer. */
+/** Worker client. Sends requests to the simulation worker and returns promises of the responses. */
 import { unreachable } from '../../sim-core/base/assert.ts';
 import { ok, wrong, type Result } from '../../sim-core/base/result.ts';
 import type { Recording } from '../../sim-core/exchange/recording/recording.ts';
@@ -15,41 +15,41 @@ import type { ChallengeAnswer } from '../../sim-core/teaching/answer.ts';
 import type { Ask, Grade, ShownRun, Tell } from '../worker/messages.ts';
 import { isForbidden, nextWorker } from '../worker/begin.ts';
 
-/** A question under way. Rejects only where an invariant of ours is broken. */
+/** A pending request. The promise rejects only on an internal error. */
 export interface PendingAnswer<T> {
   readonly answer: Promise<Result<T>>;
-  /** No answer is wanted any more: the promise stays open for ever. */
+  /** Cancels the request. The promise then never settles. */
   stop(): void;
 }
 
 export type Progress = (done: number, of: number) => void;
 
-/** @param asks the lesson's question is wanted too */
+/** @param asks true to include the lesson's question */
 export function askRun(spec: RunSpec, asks = false): PendingAnswer<ShownRun> {
   return ask<ShownRun>((id) => ({ ask: 'run', id, spec, asks }));
 }
 
-/** Asks which corrections changed the run of a link. The answer is null if none did. */
+/** Finds the corrections that changed a link's run. The response is null if none did. */
 export function askCorrection(link: ParsedLink): PendingAnswer<CorrectionReport | null> {
   return ask<CorrectionReport | null>((id) => ({ ask: 'correction', id, ...link }));
 }
 
-/** Reads a file off the page: a large one takes a second or two. */
+/** Parses a recording off the main thread, because a large file takes a second or two. */
 export function askRecording(file: Blob): PendingAnswer<Recording> {
   return ask<Recording>((id) => ({ ask: 'recording', id, file }));
 }
 
-/** The charts of every node of a run, as data. */
+/** Requests the state machines of every node in a run, as data. */
 export function askCharts(spec: RunSpec): PendingAnswer<readonly NodeChart[]> {
   return ask<readonly NodeChart[]>((id) => ({ ask: 'charts', id, spec }));
 }
 
-/** What the *nevers* of a run's variant stand on. */
+/** Requests the coverage of the safety claims of a run's variant. */
 export function askFootings(spec: RunSpec): PendingAnswer<Footings> {
   return ask<Footings>((id) => ({ ask: 'footings', id, spec }));
 }
 
-/** Which transitions these steps of a run took. */
+/** Requests the transitions that the given steps took. */
 export function askSteps(
   spec: RunSpec,
   events: readonly number[],
@@ -57,12 +57,12 @@ export function askSteps(
   return ask<readonly StepTaken[]>((id) => ({ ask: 'steps', id, spec, events }));
 }
 
-/** Whether an attempt solves its challenge: it is run, which takes up to two seconds. */
+/** Grades an attempt at a challenge by running it, which takes up to two seconds. */
 export function askGrade(attempt: ChallengeAnswer): PendingAnswer<Grade> {
   return ask<Grade>((id) => ({ ask: 'grade', id, attempt }));
 }
 
-/** Which pairs of deliveries decide a verdict. */
+/** Finds the pairs of deliveries whose order decides a verdict. */
 export function askRaces(
   { spec, most }: Pick<Exploring, 'spec' | 'most'>,
   onSoFar: (races: Races) => void,
@@ -70,7 +70,7 @@ export function askRaces(
   return ask<Races>((id) => ({ ask: 'races', id, spec, most }), undefined, onSoFar);
 }
 
-/** The chance that a claim is violated, along a run. */
+/** Estimates the probability of a violation at points along a run. */
 export function askChances(
   asked: Exploring,
   onSoFar: (chances: Chances) => void,
@@ -93,17 +93,17 @@ export function askCheck(
   return ask<readonly CheckRow[]>((id) => ({ ask: 'check', id, ...check }), onProgress);
 }
 
-/** Questions that wait for an answer. */
+/** Returns the number of pending requests. */
 export function pendingAnswers(): number {
   return waiting.size;
 }
 
-/** Calls back when the last answer has come, or was given up. */
+/** Calls back when the last pending request completes or is cancelled. */
 export function onAnswered(callback: () => void): void {
   answered.add(callback);
 }
 
-/** How long a new question waits for a run that is no longer wanted, in milliseconds. */
+/** Cancelling a request older than this many milliseconds replaces the worker. */
 const PATIENCE = 500;
 
 type Answer =
@@ -121,7 +121,7 @@ type Answer =
 
 interface Waiting {
   readonly question: Ask;
-  /** When it was asked, by the page's clock. */
+  /** Time of the request, from `performance.now()`. */
   readonly since: number;
   readonly settle: (answer: Result<Answer>) => void;
   readonly fail: (error: Error) => void;
@@ -132,18 +132,18 @@ interface Waiting {
 const waiting = new Map<number, Waiting>();
 const answered = new Set<() => void>();
 let worker: Worker | null = null;
-let asked = 0;
+let lastId = 0;
 
 function ask<T extends Answer>(
   question: (id: number) => Ask,
   onProgress?: Progress,
   onSoFar?: (answer: T) => void,
 ): PendingAnswer<T> {
-  const id = ++asked;
+  const id = ++lastId;
   const asking = question(id);
   const answer = new Promise<Result<T>>((settle, fail) => {
     const since = performance.now();
-    // Which of the answers it is follows from the question.
+    // The request determines the response type.
     const told = { settle, onSoFar } as Pick<Waiting, 'settle' | 'onSoFar'>;
     waiting.set(id, { question: asking, since, ...told, fail, onProgress });
   });
@@ -157,10 +157,13 @@ function ask<T extends Answer>(
 }
 
 const SANDBOXED =
-  'The frame that Lightcone is in does not let it make runs: its sandbox has to say ' +
-  '“allow-scripts allow-same-origin”.';
+  'Lightcone cannot run in this frame. Add “allow-scripts allow-same-origin” to the frame’s ' +
+  'sandbox attribute.';
 
-/** A worker in the middle of a long run hears nothing: it is replaced, and the others ask anew. */
+/**
+ * Cancels a request. A worker in a long run cannot receive messages, so it is replaced and the
+ * other requests are sent again.
+ */
 function giveUp(id: number): void {
   const given = waiting.get(id);
   if (!given) return;
@@ -187,7 +190,7 @@ function theWorker(): Worker {
   return worker;
 }
 
-/** An answer that is no longer waited for is ignored. */
+/** Handles a response. Responses to cancelled requests are ignored. */
 function hear(said: Tell): void {
   const who = waiting.get(said.id);
   if (!who) return;
@@ -213,7 +216,7 @@ function hear(said: Tell): void {
     case 'often':
     case 'tally':
     case 'search':
-      // Asked by a crew of its own.
+      // Only dedicated workers get these requests.
       return;
     case 'grade':
       who.settle(ok(said.grade));
@@ -243,8 +246,8 @@ function hear(said: Tell): void {
 }
 
 /**
- * The worker did not arrive, which has no message, or died of a fault: it will answer nothing. The
- * next question starts another.
+ * Fails all pending requests after the worker crashed or failed to load. A load failure has no
+ * message. The next request starts a new worker.
  */
 function breakDown(message: string | undefined): void {
   worker = null;

@@ -1,4 +1,4 @@
-/** Where a lesson stands in the open course, and what comes after it. */
+/** A lesson's position in the open course, and the step after it. */
 import { beforeEach, expect, test } from 'vitest';
 import { CARDS } from '../../scenarios/cards.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
@@ -21,13 +21,13 @@ const PACK: Pack = {
 
 beforeEach(() => enterCourse(PACK));
 
-test('lessons are counted, and what comes next may be a question', () => {
+test('only lessons are counted, and the next step may be a question', () => {
   const question = { title: 'Who knew?', href: '#/teach?course=mine&step=3' };
   expect(stepAfter('store/counter')).toMatchObject({ number: 1, of: 2, next: question });
   expect(stepAfter('store/last-seat')).toMatchObject({ number: 2, of: 2, next: null });
 });
 
-test('a course that comes back to a lesson goes on from the run that is on the screen', () => {
+test('a repeated lesson continues from the step that matches the open run', () => {
   const lesson = SAMPLE.scenario;
   const at = (change: Partial<RunSpec>) => {
     current.setState({ run: sampleRun(change) });
@@ -52,13 +52,13 @@ test('a course that comes back to a lesson goes on from the run that is on the s
   expect(at({ seed: 2, parameters: { think: 80 } })).toEqual([4, 'The last seat']);
 });
 
-test('other lessons are in no course, and none is once it is left', () => {
+test('a lesson has no position outside the course, or after leaving it', () => {
   expect(stepAfter('store/aba')).toBeNull();
   leaveCourse();
   expect(stepAfter('store/counter')).toBeNull();
 });
 
-test('a run is shown without what its course hides, and whole again outside of it', () => {
+test('a course hides parts of a run, and leaving the course restores them', () => {
   const shown = shownSample(SAMPLE, true);
   expect(shown.question?.next).toBeTruthy();
   const { scenario: lesson } = SAMPLE;

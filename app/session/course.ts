@@ -1,6 +1,6 @@
 /**
- * The course that the visitor is in, as far as a lesson needs to know it: where it stands there,
- * and what comes next. Kept on this device, for the next visit.
+ * Active course. Tracks a lesson's position in the course and the step after it. The course is
+ * stored on this device for the next visit.
  */
 import { createStore } from 'zustand/vanilla';
 import { CARDS } from '../../scenarios/cards.ts';
@@ -16,14 +16,14 @@ import { hasRecipe } from '../run/open-run.ts';
 import type { ShownRun } from '../worker/messages.ts';
 import { current } from './current.ts';
 
-/** A step that can be gone to. */
+/** A course step that has a link. */
 interface Stop {
   readonly title: string;
   readonly href: string;
-  /** Null: it is no lesson. */
+  /** The lesson id, or null if the step is not a lesson. */
   readonly lesson: string | null;
   readonly hide: readonly Hidden[];
-  /** What the teacher says of it. */
+  /** The teacher's note on the step. */
   readonly text?: string;
 }
 
@@ -42,7 +42,7 @@ const lastCourse = new StoredValue<Course | null>({
   merge: (base, mine, theirs) => mine ?? (theirs?.id === base?.id ? null : theirs),
 });
 
-/** This tab's course. Null: the visitor looks around without one. */
+/** This tab's course, or null if the user is not in one. */
 export const course = createStore<{ readonly open: Course | null }>(() => ({
   open: lastCourse.getState(),
 }));
@@ -74,24 +74,24 @@ export function leaveCourse(id = course.getState().open?.id): void {
 }
 
 export interface InCourse {
-  /** Among the lessons of the course, from 1. */
+  /** Position among the course's lessons, from 1. */
   readonly number: number;
   readonly of: number;
   /** Null at the end. */
   readonly next: Pick<Stop, 'title' | 'href'> | null;
-  /** What its teacher says of the lesson; '' for nothing. */
+  /** The teacher's note on the lesson, or ''. */
   readonly text: string;
 }
 
-/** Null for a lesson that is not in the open course. */
+/** Returns null for a lesson that is not in the open course. */
 export function stepAfter(lesson: string): InCourse | null {
   const stops = course.getState().open?.stops ?? [];
   const { run } = current.getState();
-  // The one on the screen is meant.
+  // If the lesson occurs several times, use the step that matches the open run.
   const stop = stopFor(lesson, stops, run && hasRecipe(run) ? run.spec : null);
   if (!stop) return null;
   const lessons = stops.filter((one) => one.lesson !== null);
-  // The same once more would lead nowhere.
+  // Skip steps with the same link, which would not navigate.
   const next = stops.slice(stops.indexOf(stop)).find(({ href }) => href !== stop.href);
   return {
     number: lessons.indexOf(stop) + 1,
@@ -101,7 +101,7 @@ export function stepAfter(lesson: string): InCourse | null {
   };
 }
 
-/** Whether the open course hides the verdicts of a run. */
+/** True if the open course hides a run's verdicts. */
 export function hidesVerdicts(spec: RunSpec): boolean {
   const stops = course.getState().open?.stops ?? [];
   return stopFor(spec.scenario, stops, spec)?.hide.includes('verdicts') ?? false;
@@ -125,15 +125,15 @@ export function findMissedStep(spec: RunSpec, answers: readonly GivenAnswer[]): 
 }
 
 /**
- * A run without what the open course does not show of its lesson. Where nothing is claimed, nothing
- * on the page speaks of verdicts, or of variants that are spared.
+ * Removes the parts of a run that the open course hides. Removing the claims also hides the
+ * verdicts and safe variants everywhere on the page.
  */
 export function asInCourse(shown: ShownRun): ShownRun {
   const { lesson, spec } = shown;
   const stops = course.getState().open?.stops ?? [];
   const hide = stopFor(lesson.id, stops, spec)?.hide ?? [];
   if (hide.length === 0) return shown;
-  // The challenge, the second question and the table speak of how runs end, and what is claimed.
+  // The challenge, the follow-up question and the outcome table would reveal outcomes and claims.
   const question = shown.question && { ...shown.question, next: null };
   const { outcomes: _table, ...plain } = lesson;
   const once = { ...shown, question, lesson: { ...plain, challenge: '' } };
@@ -152,22 +152,24 @@ export function asInCourse(shown: ShownRun): ShownRun {
   };
 }
 
-/** What stands where a lesson would explain itself. */
+/** Placeholders for a lesson's hidden explanations. */
 const UNTOLD = {
-  beats: [{ text: 'In this course the story is yours to tell.', event: 0 }],
+  beats: [{ text: 'This course hides the story. Work it out yourself.', event: 0 }],
   lesson: {
-    text: ['This course leaves it to you, and to your teacher.'],
-    advice: 'Write down your own first.',
+    text: ['This course leaves the explanation to you and your teacher.'],
+    advice: 'Write down your own advice first.',
     isOurAdvice: true,
   },
 } as const;
 
-/** Where a step is that is no run: `#/teach?course=databases&step=4`. */
+/** Returns the link of a step that is not a run: `#/teach?course=databases&step=4`. */
 function placeInCourse(id: string, place: number): string {
   return `#/teach?course=${id}&step=${place + 1}`;
 }
 
-/** A course may come back to a lesson: with another variant, seed or parameters. */
+/**
+ * Finds the step for a run. A course may repeat a lesson with another variant, seed or parameters.
+ */
 function stopFor(lesson: string, stops: readonly Stop[], run: WhichRun | null): Stop | undefined {
   const its = stops.filter((stop) => stop.lesson === lesson);
   const card = CARDS.find(({ id }) => id === lesson);
@@ -180,7 +182,7 @@ function statedRunOf({ href }: Stop): StatedRun {
   return link.ok ? link.value.spec : {};
 }
 
-/** Null for a heading, and for a lesson that is not built yet. */
+/** Returns null for a heading, and for a lesson that does not exist yet. */
 function stopOf(step: Step, href: string): Stop | null {
   const plain = { href, lesson: null, hide: [] };
   if ('question' in step) return { ...plain, title: step.ask };
@@ -203,7 +205,7 @@ function parseCourse(text: string): Course | null | undefined {
 function isStop(one: unknown): one is Stop {
   if (typeof one !== 'object' || one === null) return false;
   const { title, href, hide } = one as Partial<Stop>;
-  // Only ever to a place on this page.
+  // Only links within this page are allowed.
   const leadsHere = typeof href === 'string' && href.startsWith('#/');
   return typeof title === 'string' && leadsHere && Array.isArray(hide);
 }

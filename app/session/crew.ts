@@ -1,6 +1,7 @@
 /**
- * Many runs at once, on every core: seeds are dealt out in small hands, and a worker that is done
- * gets the next. What has come can be drawn while the rest is still on its way.
+ * Worker pool for running many seeds on all cores, such as the 100 runs after a lesson's question.
+ * Seeds are split into small batches, and an idle worker takes the next batch. Results are reported
+ * as they arrive, so that they can be drawn early.
  */
 import type { SeedRange } from '../../sim-core/explore/tally.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
@@ -8,37 +9,37 @@ import { wait } from '../page/loads.ts';
 import type { Ask, Tell } from '../worker/messages.ts';
 import { nextWorker } from '../worker/begin.ts';
 
-/** The seeds up to `seeds` of one spec. */
+/** A range of seeds to run for one spec, up to `seeds`. */
 export interface SeedsWanted {
   readonly spec: RunSpec;
   readonly seeds: number;
-  /** Left out: 1. */
+  /** Defaults to 1. */
   readonly first?: number;
-  /** Seeds that a worker gets at a time; left out: ten. */
+  /** Number of seeds per batch. Defaults to 10. */
   readonly hand?: number;
-  /** The claim whose endings are asked for. */
+  /** The claim whose outcomes are requested. */
   readonly claim?: string;
 }
 
 export interface Crew {
-  /** What is still on its way is given up. */
+  /** Cancels the remaining batches. */
   stop(): void;
 }
 
-/** What can be asked of many runs: how they end, how often each claim does, or how one does. */
+/** Request kinds: the outcomes of the runs, the rates of all claims, or the rate of one claim. */
 type Kind = 'often' | 'tally' | 'endings';
 
 export interface CrewTold<Asked extends Kind> {
-  /** @param place of the spec among those that were wanted */
+  /** @param place index of the spec in the request */
   found(place: number, answer: Extract<Tell, { tell: Asked }>): void;
-  /** Null: all is there. Else a sentence for the visitor. */
+  /** Called at the end, with null on success or with an error message. */
   over(trouble: string | null): void;
 }
 
 const HAND = 10;
-/** Each takes some 50 MB. */
+/** Each worker uses about 50 MB. */
 const MOST_WORKERS = 8;
-/** A phone says that it has eight cores, too; it has not the memory, and gets hot. */
+/** Phones also report eight cores, but have less memory and overheat. */
 const MOST_ON_A_PHONE = 3;
 
 interface Hand {
@@ -80,7 +81,7 @@ export function runSeeds<Asked extends Kind>(
       hand = hands.shift();
       if (hand) worker.postMessage(asked(ask, hand));
     });
-    worker.addEventListener('error', () => end('These runs could not be made.'));
+    worker.addEventListener('error', () => end('The runs could not be computed.'));
     if (hand) worker.postMessage(asked(ask, hand));
   }
   return { stop };

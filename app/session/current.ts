@@ -1,4 +1,4 @@
-/** What the visitor has before them: the gallery or a run, and what is said about it. */
+/** Session store: the current route, the open run, and the notices about it. */
 import { createStore } from 'zustand/vanilla';
 import type { CorrectionReport } from '../../sim-core/run/explain-correction.ts';
 import type { Link } from '../../sim-core/run/link.ts';
@@ -11,7 +11,7 @@ import type { Asking } from '../run/asking.ts';
 import type { OpenRun, OpenRecording } from '../run/open-run.ts';
 import type { AskedPage, PageName } from './page-names.ts';
 
-/** What was asked for cannot be shown: why, and where one can go from here. */
+/** An error that prevents showing what was requested, with links to go on from. */
 export interface PageProblem {
   readonly sentence: string;
   readonly ways: readonly ExitLink[];
@@ -22,13 +22,16 @@ interface ExitLink {
   readonly href: string;
 }
 
-/** A run that was asked for, and what undo and redo will know once it is there. */
+/** A requested run, with the edit history that applies once it has loaded. */
 export interface Wish {
   readonly spec: RunSpec;
   readonly history: EditHistory;
 }
 
-/** A link's run compared with the one that its maker saw, and the corrections that explain it. */
+/**
+ * The result of comparing a run with its link's fingerprint, and the corrections that explain a
+ * difference.
+ */
 interface LinkReplay extends Replay {
   readonly correction?: CorrectionReport;
 }
@@ -36,38 +39,40 @@ interface LinkReplay extends Replay {
 /** A link whose run has changed since the link was made. */
 export interface OutdatedLink {
   readonly link: Link;
-  /** The run that it gives today, without the skipped edits. */
+  /** The run that the link gives today, without the skipped edits. */
   readonly spec: RunSpec;
 }
 
 export interface Current {
   readonly place: PageName;
-  /** What the address asks of the place, where that is neither the gallery nor a run. */
+  /** The URL's query string, for routes other than the gallery and runs. */
   readonly query: string;
   readonly run: OpenRecording | null;
-  /** What is being run. */
+  /** The run that is being computed. */
   readonly pending: Wish | null;
   readonly problem: PageProblem | null;
-  /** What became of the fingerprint in the link; null once the viewer has gone elsewhere. */
+  /** The result of checking the link's fingerprint. Null once the user opens another run. */
   readonly replay: LinkReplay | null;
-  /** The last followed link, if it is or may be outdated. The address of its run repeats it. */
+  /** The last followed link, if it is or may be outdated. The URL of its run repeats it. */
   readonly outdated: OutdatedLink | null;
-  /** Sentences about what the link asked for and this run does not have. */
+  /** Notices about things that the link refers to and this run does not have. */
   readonly notices: readonly string[];
   readonly history: EditHistory;
-  /** The run as it was before the viewer's last edits, drawn behind it until dismissed. */
+  /** The run before the user's last edit. It is drawn behind the current run until dismissed. */
   readonly ghost: OpenRun | null;
-  /** The run that the viewer's last change was made to; null where this one was asked for anew. */
+  /**
+   * The run that the user's last edit was applied to. Null if this run did not come from an edit.
+   */
   readonly before: OpenRun | null;
-  /** The run that this one is compared with; null too while it is being made. */
+  /** The compared run. Null when not comparing, and while the run is being computed. */
   readonly against: OpenRun | null;
-  /** What that one has otherwise; null if there is to be none. */
+  /** The fields in which the compared run differs from this one. Null when not comparing. */
   readonly beside: Beside | null;
-  /** Timeline, transport and a link out; nothing else. */
+  /** True in an embed, which shows only the timeline, playback controls and a link. */
   readonly embed: boolean;
-  /** The run's end is held back, or has just been told; null: it is looked at as it is. */
+  /** State of the lesson's question, before or just after the answer. Null if none is shown. */
   readonly asking: Asking | null;
-  /** What is to be brought about in the run by hand: `make/lost-booking`. */
+  /** Id of the active challenge, such as `make/lost-booking`. */
   readonly challenge: string | null;
 }
 
@@ -94,7 +99,7 @@ export function enterGallery(): Partial<Current> {
   return enterPage({ place: 'gallery', query: '' });
 }
 
-/** A place without a run. The run that was open stays, for the way back. */
+/** Enters a route without a run. The open run is kept, so that Back can return to it. */
 export function enterPage({ place, query }: AskedPage): Partial<Current> {
   return {
     place,
@@ -112,7 +117,7 @@ export function beginRun(pending: Wish) {
   return (): Partial<Current> => ({ pending });
 }
 
-/** Where the visitor is, and what they had there, stays on the screen beside the sentence. */
+/** Shows an error. The current route and run stay on the screen. */
 export function meetProblem(problem: PageProblem) {
   return (): Partial<Current> => ({ problem, pending: null });
 }
@@ -135,7 +140,7 @@ export function dismissNotices(): Partial<Current> {
   return { notices: [] };
 }
 
-/** A run could not be made, by a fault of ours. What is on the screen stays there. */
+/** Reports an internal error in computing a run. The current run stays on the screen. */
 export function failToRun(thrown: unknown): void {
   current.setState({ pending: null });
   breakDown(thrown);

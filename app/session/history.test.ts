@@ -1,4 +1,4 @@
-/** Undo and redo, as a walk along a line. */
+/** Linear undo and redo. */
 import { expect, it } from 'vitest';
 import { NO_HISTORY, redone, remember, undone, type Interventions } from './history.ts';
 
@@ -6,7 +6,7 @@ const drop = (n: number): Interventions => [
   { do: 'drop', from: 'A', to: 'server', type: 'put', n, copy: 0 },
 ];
 
-it('goes back through what was done, and forth again', () => {
+it('undoes and redoes edits in order', () => {
   const done = remember(remember(NO_HISTORY, []), drop(1));
   const back = undone(done, drop(2))!;
   expect(back.interventions).toEqual(drop(1));
@@ -18,7 +18,7 @@ it('goes back through what was done, and forth again', () => {
   expect(redone(forth.history, drop(1))!.interventions).toEqual(drop(2));
 });
 
-it('forgets what was taken back once something else is done', () => {
+it('clears the redo stack after a new edit', () => {
   const back = undone(remember(NO_HISTORY, []), drop(1))!;
   expect(redone(remember(back.history, []), drop(3))).toBeNull();
 });

@@ -1,4 +1,4 @@
-/** Undo and redo of what the viewer did to a run: lists of interventions, older and newer. */
+/** Undo and redo for the user's edits. Each history entry is a complete list of interventions. */
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 
 export type Interventions = RunSpec['interventions'];
@@ -7,13 +7,13 @@ export type Intervention = Interventions[number];
 export interface EditHistory {
   /** Newest last. */
   readonly before: readonly Interventions[];
-  /** What undo took back; the next to be redone last. */
+  /** Undone states. The next one to redo is last. */
   readonly after: readonly Interventions[];
 }
 
 export const NO_HISTORY: EditHistory = { before: [], after: [] };
 
-/** After a new edit, the edits that had been undone are gone. */
+/** Records an edit and clears the redo stack. */
 export function remember(history: EditHistory, now: Interventions): EditHistory {
   return { before: [...history.before, now], after: [] };
 }
@@ -23,14 +23,14 @@ export interface Turned {
   readonly history: EditHistory;
 }
 
-/** The list before the last change, or null. */
+/** Returns the state before the last edit, or null. */
 export function undone({ before, after }: EditHistory, now: Interventions): Turned | null {
   const interventions = before.at(-1);
   if (!interventions) return null;
   return { interventions, history: { before: before.slice(0, -1), after: [...after, now] } };
 }
 
-/** The list that undo took back, or null. */
+/** Returns the state that was last undone, or null. */
 export function redone({ before, after }: EditHistory, now: Interventions): Turned | null {
   const interventions = after.at(-1);
   if (!interventions) return null;

@@ -1,4 +1,4 @@
-/** The link that rebuilds exactly what is on the screen. */
+/** Link generation. A link restores exactly what is on the screen. */
 import { writeLink, type Link, type LinkView, type ParsedLink } from '../../sim-core/run/link.ts';
 import { ENGINE_FORMAT } from '../../sim-core/trace/fingerprint.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
@@ -20,7 +20,7 @@ export function linkOf(run: OpenRun, state: Player, embed = false): Link {
     ...(presenting.getState().on ? { present: true } : {}),
   };
   const made = { spec, fingerprint, format: ENGINE_FORMAT };
-  // What is held back on the page is held back in its address, too.
+  // The URL must not reveal the answer to an open question.
   if (isHeldBack()) return { ...made, view: { ...framed, ask: true } };
   return {
     ...made,
@@ -55,25 +55,28 @@ function isHeldBack(): boolean {
   return asking !== null && !asking.told;
 }
 
-/** Nothing where the run would open with it anyway. */
+/** Omits the tab if it is the run's default. */
 function tableOf(state: Player, trace: Trace): Pick<LinkView, 'tab'> {
   const tab = tabOf(state, trace);
   return tab === tabOf({ ...state, tab: null }, trace) ? {} : { tab };
 }
 
-/** The page that embeds a run may have fixed the theme: the link keeps it. */
+/** Keeps a theme that the embedding page has set. */
 function themeFixed(): Pick<LinkView, 'theme'> {
   const { fixed } = theme.getState();
   return fixed === null ? {} : { theme: fixed };
 }
 
-/** From the `#` on. */
+/** Returns the URL fragment, including the `#`. */
 export function hashOf(run: OpenRun, state: Player, embed = false): string {
   const link = linkOf(run, state, embed);
   return writeLink(link.view.ask ? withoutAnswer(link, run) : link);
 }
 
-/** As `hashOf`, for the address bar: a reload or Back must show an outdated link's notices. */
+/**
+ * Returns the fragment for the address bar. It keeps an outdated link, so that reload and Back show
+ * its notices again.
+ */
 export function addressBarHashOf(run: OpenRun, state: Player, embed: boolean): string {
   const outdated = outdatedLinkOf(run);
   if (!outdated) return hashOf(run, state, embed);
@@ -82,7 +85,7 @@ export function addressBarHashOf(run: OpenRun, state: Player, embed: boolean): s
   return writeLink(view.ask ? { ...link, ...withoutAnswer(link, run) } : link);
 }
 
-/** Of where the viewer is in a run, only the claim counts there. */
+/** Returns the fragment for Explore, which uses only the claim from the view state. */
 export function exploringHashOf(run: OpenRun, { claim }: Player): string {
   const { spec, fingerprint } = run;
   const link = outdatedLinkOf(run) ?? { spec, fingerprint, format: ENGINE_FORMAT };
@@ -98,7 +101,7 @@ function outdatedLinkOf({ spec }: OpenRun): Link | null {
   return { ...link, spec: { ...spec, interventions: link.spec.interventions } };
 }
 
-/** A variant's name may tell how it ends: where it is the lesson's first, it is not said. */
+/** Omits the default variant and seed, because a variant's name may reveal the outcome. */
 function withoutAnswer({ spec, view }: Link, { lesson }: OpenRun): ParsedLink {
   const { scenario, parameters, interventions, variant, seed } = spec;
   const isFirst = variant === lesson.variants[0]?.id && seed === lesson.seed;
@@ -106,12 +109,12 @@ function withoutAnswer({ spec, view }: Link, { lesson }: OpenRun): ParsedLink {
   return { spec: { scenario, parameters, interventions, ...named }, view };
 }
 
-/** The whole address, as it is shared. */
+/** Returns the full URL for sharing. */
 export function addressOf(hash: string): string {
   return `${location.origin}${location.pathname}${location.search}${hash}`;
 }
 
-/** The run that this one is compared with, and how the two are looked at. */
+/** Returns the compared run and the comparison's view state. */
 function againstOf({ apart, viewThere, under }: Player): Pick<LinkView, 'against'> {
   const { beside } = current.getState();
   if (!beside) return {};
@@ -125,14 +128,14 @@ function againstOf({ apart, viewThere, under }: Player): Pick<LinkView, 'against
   };
 }
 
-/** By its event, which is there to be seen; by its time where it stands between two. */
+/** Identifies the playhead by its event, or by its time if it is between events. */
 function playheadOf(state: Player, trace: Trace): Pick<LinkView, 'at' | 'time'> {
   const at = currentEvent(state, trace);
   const time = Math.floor(state.at);
   return at >= 0 && trace.at(at) === time ? { at } : { time };
 }
 
-/** The air before the run's beginning is not worth a sign. */
+/** Rounds to whole microseconds. The margin before time 0 is dropped to avoid a minus sign. */
 function wholeMicros({ from, until }: NonNullable<Player['view']>) {
   return { from: Math.max(0, Math.round(from)), until: Math.round(until) };
 }

@@ -1,4 +1,4 @@
-/** What a viewer does, by button and by key alike. */
+/** Navigation actions, shared by buttons and keyboard shortcuts. */
 import type { ComponentProps } from 'react';
 import type { Verdict } from '../../sim-core/checkers/claim.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
@@ -28,7 +28,7 @@ import { vary } from './visit.ts';
 import { paceOf } from '../axis/pace.ts';
 import { fit, fitTo, isWhole, pan, zoom } from '../axis/view.ts';
 
-/** The next seed, in the order of the checks: so a visitor counts the same races as they do. */
+/** Opens the next seed. Checks use the same order, so the user counts the same races as they do. */
 export function newSeed(): void {
   withRun(() => void vary(({ seed }) => ({ seed: seedAfter(seed) })));
 }
@@ -48,7 +48,7 @@ export function togglePlay(): void {
   withRun((run) => player.setState(playOrPause(spanNow(run))));
 }
 
-/** To the next or previous event; of the same lane only, if asked. */
+/** Moves to the next or previous event, optionally on the same lane. */
 export function step(by: Direction, onLane = false): void {
   withRun(({ trace }) => {
     const state = player.getState();
@@ -75,7 +75,7 @@ function toEdge(pick: (shown: readonly number[]) => number | undefined): void {
   });
 }
 
-/** To the other end of the message that the inspected event sent or ended. */
+/** Moves to the other end of the inspected event's message. */
 export function followMessage(by: Direction): void {
   withRun(({ trace, spans }) => {
     const from = inspectedEvent(player.getState(), trace);
@@ -100,7 +100,7 @@ export function jumpTo(trace: Trace, target: number | (() => number | null)): Ju
   };
 }
 
-/** A window half or twice as long, about the playhead. */
+/** Scales the visible time range by a factor, around the playhead. */
 export function zoomBy(factor: number): void {
   withRun(({ trace }) => {
     const { view, at, axis } = player.getState();
@@ -110,7 +110,7 @@ export function zoomBy(factor: number): void {
   });
 }
 
-/** To one side by a share of what is on the screen. */
+/** Pans by a fraction of the visible range. */
 export function panBy(share: number): void {
   withRun(({ trace }) => {
     const { view, axis } = player.getState();
@@ -120,7 +120,7 @@ export function panBy(share: number): void {
 }
 
 /**
- * From the whole run to what is selected, its message whole; from anywhere else to the whole run.
+ * Zooms from the whole run to the selected event and its message. Otherwise shows the whole run.
  */
 export function fitSelection(): void {
   withRun(({ trace, spans }) => {
@@ -139,7 +139,7 @@ export function showVerdict({ claim, witness }: Verdict): void {
   withRun(({ trace }) => player.setState(showWitness(claim, witness, trace)));
 }
 
-/** From verdict to verdict: those that are marked on the axis, the gravest first. */
+/** Cycles through the verdicts that are marked on the axis, most severe first. */
 export function nextVerdict(): void {
   withRun(({ verdicts }) => {
     const shown = verdicts.filter(isMarked);
@@ -150,7 +150,7 @@ export function nextVerdict(): void {
   });
 }
 
-/** Only where a run is on the screen. */
+/** Runs an action only if the lab shows a run. */
 export function withRun(act: (run: OpenRecording) => void): void {
   const { run, place } = current.getState();
   if (run && place === 'lab') act(run);

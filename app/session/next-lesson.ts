@@ -1,4 +1,4 @@
-/** Where a lesson stands in the open course, or among those of its family; and what comes next. */
+/** Next lesson. Finds a lesson's position in the open course, or else in its family. */
 import { CARDS } from '../../scenarios/cards.ts';
 import { stepAfter, type InCourse } from './course.ts';
 
@@ -10,7 +10,7 @@ function stepInFamily(lesson: string): InCourse {
   const family = lesson.slice(0, lesson.indexOf('/') + 1);
   const lessons = CARDS.filter(({ id }) => id.startsWith(family));
   const place = lessons.findIndex(({ id }) => id === lesson);
-  // After a family's last lesson comes the next family.
+  // A family's last lesson is followed by the first lesson of the next family.
   const next = CARDS[CARDS.findIndex(({ id }) => id === lesson) + 1];
   return {
     number: place + 1,

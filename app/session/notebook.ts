@@ -6,7 +6,7 @@ import { mergeLists, mergeText } from '../page/merge.ts';
 import { StoredValue } from '../page/storage.ts';
 
 export interface Notebook {
-  /** One for each thing that was asked, the newest last. */
+  /** One answer per question, newest last. */
   readonly answers: readonly GivenAnswer[];
   /** Stored answers that this version cannot read. They are written back unchanged. */
   readonly unreadable: readonly unknown[];
@@ -51,7 +51,7 @@ export function notePrediction<Answer extends GivenAnswer>(answer: Answer): Answ
   return earlier;
 }
 
-/** Adds the guess of how often to a lesson's prediction, unless that has one. */
+/** Adds the guessed rate to a lesson's prediction, unless it already has one. */
 export function noteOften(answer: LessonAnswer, often: number): void {
   updateAnswers((answers) => {
     const first = findAnswer(answers, answer) ?? answer;
@@ -107,7 +107,7 @@ export function hasPredicted({ answers }: Notebook, run: LessonRun): boolean {
   return answers.some((answer) => questionKey(answer) === key);
 }
 
-/** Whether a lesson's question was answered: then its end is no secret any more. */
+/** True if the user has answered a lesson's question, so that its outcome may be shown. */
 export function hasPlayed({ answers }: Notebook, lesson: string): boolean {
   return answers.some((answer) => 'lesson' in answer && answer.lesson === lesson);
 }

@@ -1,4 +1,4 @@
-/** Two runs beside each other: from difference to difference, and what is said of them. */
+/** Compared runs: their differences, navigation and labels. */
 import { afterEach, describe, expect, it } from 'vitest';
 import { CATALOGUE } from '../../scenarios/catalogue.ts';
 import { player, START } from './player.ts';
@@ -27,8 +27,8 @@ afterEach(() => {
   current.setState({ run: null, against: null, beside: null });
 });
 
-describe('the differences of two runs', () => {
-  it('are in order of time, and each is of a shown event', () => {
+describe('the differences between two runs', () => {
+  it('are in time order and cover only shown events', () => {
     const times = differencesOf(pair(), false).map(({ at }) => at);
     expect(times).toEqual([...times].sort((a, b) => a - b));
     const { above, below, changed } = countsOf(differencesOf(pair(), false));
@@ -36,7 +36,7 @@ describe('the differences of two runs', () => {
     expect(Math.min(above, below)).toBeGreaterThan(0);
   });
 
-  it('are all gone to, one after the other, whichever run they are in', () => {
+  it('are each visited in turn, in either run', () => {
     show();
     const all = differencesOf(pair(), false);
     const visited: string[] = [];
@@ -54,7 +54,7 @@ describe('the differences of two runs', () => {
     expect(isAt(all.at(-1)!)).toBe(true);
   });
 
-  it('begin after where the viewer is', () => {
+  it('are searched from the playhead', () => {
     const all = differencesOf(pair(), false);
     const later = all.find(({ at }) => at > all[0]!.at)!;
     const here = { selected: null, at: later.at - 1 };
@@ -62,15 +62,15 @@ describe('the differences of two runs', () => {
     expect(nextDifference(all, pair(), here, -1)!.at).toBeLessThan(later.at);
   });
 
-  it('of a run and itself are none', () => {
+  it('are empty for identical runs', () => {
     const same = pairOf({ run: PUT, against: sampleRun({ variant: 'both-put' }) }, START)!;
     expect(differencesOf(same, true)).toEqual([]);
     expect(same.comparison.difference).toBeNull();
   });
 });
 
-describe('turning to the other run', () => {
-  it('leaves both pictures where they are, and says the same of the two', () => {
+describe('swapping the active run', () => {
+  it('keeps both diagrams in position', () => {
     show();
     turnToOther(null);
     expect(current.getState().run).toBe(SWAP);
@@ -80,7 +80,7 @@ describe('turning to the other run', () => {
     expect(now()).toMatchObject({ upper: PUT, lower: SWAP, looked: 'upper' });
   });
 
-  it('takes each view with its run when they are scrolled apart', () => {
+  it('keeps each run’s view when scrolling is unlinked', () => {
     show();
     const [here, there] = [
       { from: 0, until: 9 },
@@ -91,7 +91,7 @@ describe('turning to the other run', () => {
     expect(player.getState()).toMatchObject({ view: there, viewThere: here });
   });
 
-  it('goes to a difference that is in that run only', () => {
+  it('happens for a difference that is only in the other run', () => {
     show();
     const there = differencesOf(pair(), false).find(({ upper }) => upper < 0)!;
     goToDifference(now(), there);
@@ -101,7 +101,7 @@ describe('turning to the other run', () => {
 });
 
 describe('an event', () => {
-  it('is like one in the other run, and that one like it', () => {
+  it('is the counterpart of its own counterpart', () => {
     const { comparison } = pair();
     const [one, other] = [...comparison.pairs.entries()].findLast(([, like]) => like >= 0)!;
     expect(likeOf(pair(), 'upper', one)).toBe(other);
@@ -110,41 +110,41 @@ describe('an event', () => {
   });
 });
 
-describe('what the other run has otherwise', () => {
-  it('is said in as little as makes it the same run again', () => {
+describe('the compared spec', () => {
+  it('has only the fields needed to rebuild the run', () => {
     const other = { ...SAMPLE, variant: 'both-put', seed: 9 };
     expect(besideOf(SAMPLE, other)).toEqual({ variant: 'both-put', seed: 9 });
     expect(specBeside(SAMPLE, besideOf(SAMPLE, other))).toEqual(other);
     expect(besideOf(other, { ...other, seed: 7 })).toEqual({ variant: 'both-put', seed: 7 });
   });
 
-  it('is taken from a pasted link of the same scenario, and refused from others', () => {
+  it('is read from a link to the same lesson, and other links are rejected', () => {
     const link = 'https://example.org/#/store/put-versus-update?variant=both-put&seed=3';
     expect(besideInLink(link, SAMPLE)).toEqual({
       ok: true,
       value: { variant: 'both-put', seed: 3 },
     });
     expect(besideInLink(`#/${CATALOGUE[1]!.id}`, SAMPLE)).toMatchObject({
-      error: expect.stringMatching(/Only runs of one scenario are compared/) as string,
+      error: expect.stringMatching(/Only runs of the same lesson can be compared/) as string,
     });
     expect(besideInLink('#/store/put-versus-update?think=61', SAMPLE).ok).toBe(false);
     expect(besideInLink('nonsense', SAMPLE).ok).toBe(false);
   });
 });
 
-describe('in words', () => {
-  it('a run is its variant, its seed and how much was done to it', () => {
+describe('labels', () => {
+  it('name a run by its variant, seed and number of edits', () => {
     expect(runWords(PUT)).toBe(`${PUT.variant.title}, seed 7`);
   });
 
-  it('events are counted by where they are', () => {
+  it('count events by the run that they occur in', () => {
     expect(countWords({ above: 12, below: 0, changed: 3 })).toBe(
       '12 events only above, 3 changed.',
     );
     expect(countWords({ above: 0, below: 1, changed: 0 })).toBe('1 event only below.');
   });
 
-  it('verdicts are listed claim by claim, what differs first', () => {
+  it('list verdicts by claim, with differences first', () => {
     const rows = verdictRows(pair());
     expect(rows.map(({ differs }) => differs)).toEqual(
       rows.map(({ differs }) => differs).sort((a, b) => Number(b) - Number(a)),

@@ -1,6 +1,6 @@
 /**
- * Two runs on the screen, the upper and the lower one: where they differ, and the way from one
- * difference to the next.
+ * Differences between two compared runs, and navigation between them. Events are paired by identity
+ * and not by time, so an event that a lost message delays is still the same event.
  */
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import { goTo, player, type Player } from './player.ts';
@@ -19,18 +19,18 @@ export interface RunPair {
   readonly upper: OpenRun;
   readonly lower: OpenRun;
   readonly comparison: Comparison;
-  /** By event of the lower run: its like in the upper one, or -1. */
+  /** For each event of the lower run, its counterpart in the upper run, or -1. */
   readonly back: Int32Array;
-  /** The run that the viewer looks at: inspected, stepped through, done things to. */
+  /** The active run, which the user inspects, steps through and edits. */
   readonly looked: HalfName;
 }
 
-/** An event of one run that has no like in the other, or two that are like and not the same. */
+/** An event without a counterpart in the other run, or two counterparts that differ. */
 export interface Differing {
-  /** -1 where it is in the other run only. */
+  /** -1 if the event occurs only in the other run. */
   readonly upper: number;
   readonly lower: number;
-  /** When, in the upper run if it is there. */
+  /** The event's time, in the upper run if it occurs there. */
   readonly at: number;
 }
 
@@ -43,7 +43,7 @@ export function pairOf(
   return { upper, lower, looked: under ? 'lower' : 'upper', ...compared(upper.trace, lower.trace) };
 }
 
-/** The event of the other run that this one of the run at `place` is like, or null. */
+/** Returns an event's counterpart in the other run, or null. */
 export function likeOf(
   { comparison, back }: RunPair,
   place: HalfName,
@@ -54,7 +54,8 @@ export function likeOf(
 }
 
 /**
- * All differences, in order of time. Of bookkeeping only if it is shown, or nothing else differs.
+ * Lists the differences in time order. Includes bookkeeping events only if they are shown or
+ * nothing else differs.
  */
 export function differencesOf(pair: RunPair, all: boolean): readonly Differing[] {
   const { upper, lower, comparison } = pair;
@@ -76,7 +77,7 @@ export function differencesOf(pair: RunPair, all: boolean): readonly Differing[]
 export interface Counts {
   readonly above: number;
   readonly below: number;
-  /** In both, at another time or with other data. */
+  /** Events that occur in both runs, with a different time or data. */
   readonly changed: number;
 }
 
@@ -86,7 +87,7 @@ export function countsOf(differences: readonly Differing[]): Counts {
   return { above, below, changed: differences.length - above - below };
 }
 
-/** The next or previous difference from where the viewer is, or null. */
+/** Returns the next or previous difference from the current position, or null. */
 export function nextDifference(
   differences: readonly Differing[],
   { looked }: Pick<RunPair, 'looked'>,
@@ -103,13 +104,16 @@ export function nextDifference(
 export interface VerdictRow {
   readonly claim: string;
   readonly words: string;
-  /** Null where that variant is not asked. */
+  /** Null if the claim is not checked in that variant. */
   readonly above: ToldVerdict | null;
   readonly below: ToldVerdict | null;
   readonly differs: boolean;
 }
 
-/** Every claim that either run is asked, in the order of the upper one; what differs first. */
+/**
+ * Lists the claims of both runs. Those with different verdicts come first, in the upper run's
+ * order.
+ */
 export function verdictRows({ upper, lower }: RunPair): readonly VerdictRow[] {
   const claims = new Map(
     [...upper.verdicts, ...lower.verdicts].map((one) => [one.claim, nameWords(one)]),
@@ -123,7 +127,7 @@ export function verdictRows({ upper, lower }: RunPair): readonly VerdictRow[] {
   return [...rows.filter(({ differs }) => differs), ...rows.filter(({ differs }) => !differs)];
 }
 
-/** By key and by button; after the last comes the first. */
+/** Moves to the next or previous difference, wrapping around at the ends. */
 export function stepDifference(by: Direction): void {
   const pair = pairOf(current.getState(), player.getState());
   if (!pair) return;
@@ -133,7 +137,7 @@ export function stepDifference(by: Direction): void {
   if (next) goToDifference(pair, next);
 }
 
-/** In the run that the viewer looks at, if it is there; otherwise the viewer turns to the other. */
+/** Goes to a difference. Swaps the active run if the event occurs only in the other run. */
 export function goToDifference(pair: RunPair, events: Pick<Differing, HalfName>): void {
   const { looked } = pair;
   const place = events[looked] >= 0 ? looked : looked === 'upper' ? 'lower' : 'upper';

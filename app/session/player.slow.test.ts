@@ -1,4 +1,4 @@
-/** The player is a handful of functions from state to change: here they are put through a run. */
+/** Player actions, tested on a real run. */
 import { expect, it } from 'vitest';
 import { sampleRun } from '../testing/sample-run.ts';
 import {
@@ -22,7 +22,7 @@ import { alongMessage, neighbour, neighbourOnLane, shownEvents } from '../axis/s
 const { trace, spans } = sampleRun();
 const shown = shownEvents(trace, false);
 
-it('goes through a whole run in ten seconds at speed 1, and stops at its end', () => {
+it('plays a whole run in ten seconds at speed 1, and stops at the end', () => {
   let state = after(START, playOrPause(trace));
   for (let frame = 0; frame < 99; frame++) state = after(state, advance(SCREENFUL / 100, trace));
   expect(state.playing).toBe(true);
@@ -32,12 +32,12 @@ it('goes through a whole run in ten seconds at speed 1, and stops at its end', (
   expect(isAtEnd(state, trace)).toBe(true);
 });
 
-it('plays from the start again once it is over', () => {
+it('restarts from the beginning when played at the end', () => {
   const over = after(START, seek(trace.ends, trace));
   expect(after(over, playOrPause(trace))).toMatchObject({ playing: true, at: 0 });
 });
 
-it('puts away what was selected when it begins to play, and leaves it when it pauses', () => {
+it('clears the selection on play and keeps it on pause', () => {
   const judged = after(START, showWitness('silent-conflict', [3, 9], trace));
   const playing = after(judged, playOrPause(trace));
   expect(playing).toMatchObject({ playing: true, at: judged.at, claim: null, selected: null });
@@ -45,12 +45,12 @@ it('puts away what was selected when it begins to play, and leaves it when it pa
   expect(chosen).toMatchObject({ playing: false, selected: 3 });
 });
 
-it('never leaves the run', () => {
+it('clamps the playhead to the run', () => {
   expect(after(START, seek(-5, trace)).at).toBe(0);
   expect(after(START, seek(1e12, trace)).at).toBe(trace.ends);
 });
 
-it('tells events of one instant apart once it has stepped to one', () => {
+it('distinguishes simultaneous events after stepping to one', () => {
   const together = shown.find((event) => trace.at(event) === trace.at(event + 1)) ?? -1;
   const there = after(START, goTo(together, trace));
   expect(currentEvent(there, trace)).toBe(together);
@@ -59,23 +59,23 @@ it('tells events of one instant apart once it has stepped to one', () => {
   );
 });
 
-it('inspects what was selected, else the last event worth seeing', () => {
+it('inspects the selection, or else the last shown event', () => {
   const selected = after(START, goTo(shown[4] ?? 0, trace), seek(trace.ends, trace));
   expect(inspectedEvent(selected, trace)).toBe(shown[4]);
   expect(inspectedEvent(after(selected, clearSelection()), trace)).toBe(shown.at(-1));
 });
 
-it('leads from a verdict to the last event of its witness', () => {
+it('goes from a verdict to the last event of its witness', () => {
   const state = after(START, showWitness('silent-conflict', [3, 9], trace));
   expect(state).toMatchObject({ claim: 'silent-conflict', selected: 9, at: trace.at(9) });
 });
 
-it('leaves no event selected beside a verdict that none shows', () => {
+it('clears the selection for a verdict without a witness', () => {
   const state = after({ ...START, selected: 9, at: 5 }, showWitness('exactly-once', [], trace));
   expect(state).toMatchObject({ claim: 'exactly-once', selected: null, at: 5 });
 });
 
-it('shows the first order of a verdict, until another is asked for', () => {
+it('shows a verdict’s first order until another is chosen', () => {
   const second = after(START, showWitness('store-is-linearizable', [3], trace), showOrder(1));
   expect(second.order).toBe(1);
   expect(after(second, showWitness('silent-conflict', [3, 9], trace)).order).toBe(0);
@@ -83,14 +83,14 @@ it('shows the first order of a verdict, until another is asked for', () => {
   expect(after(second, goTo(3, trace)).order).toBe(1);
 });
 
-it('brings the event that it goes to into sight', () => {
+it('scrolls to the event that it goes to', () => {
   const view = { from: 0, until: trace.ends / 10 };
   const last = trace.length - 1;
   const there = after({ ...START, view }, goTo(last, trace));
   expect(there.view?.until).toBeGreaterThanOrEqual(trace.at(last));
 });
 
-it('steps to every shown event once, forth and back', () => {
+it('steps to every shown event once, in both directions', () => {
   const forth: number[] = [];
   for (let at = neighbour(shown, -1, 1); at !== null; at = neighbour(shown, at, 1)) forth.push(at);
   const back: number[] = [];
@@ -100,7 +100,7 @@ it('steps to every shown event once, forth and back', () => {
   expect(back.reverse()).toEqual(shown);
 });
 
-it('stays on its lane if asked', () => {
+it('can step within one lane', () => {
   const from = shown[6] ?? 0;
   const next = neighbourOnLane(trace, shown, from, 1) ?? -1;
   expect(trace.lane(next)).toBe(trace.lane(from));
@@ -109,7 +109,7 @@ it('stays on its lane if asked', () => {
   );
 });
 
-it('goes along a message and back to its sending', () => {
+it('follows a message to its delivery and back', () => {
   const { sent, until } = spans.journeys[0]!;
   expect(alongMessage(trace, spans.journeys, sent, 1)).toBe(until);
   expect(alongMessage(trace, spans.journeys, until, -1)).toBe(sent);

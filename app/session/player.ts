@@ -1,6 +1,7 @@
 /**
- * Where the viewer is in a run. What can be worked out from these is worked out, never stored.
- * Actions are functions from the state to what changes.
+ * View state of a run: playhead, selection and display options. The whole page is a function of
+ * this state and the run spec, and the link holds both. Derived values are computed, never stored.
+ * An action is a function from the state to the changed fields.
  */
 import { createStore } from 'zustand/vanilla';
 import type { Trace } from '../../sim-core/trace/trace.ts';
@@ -16,53 +17,55 @@ export const TABS = [
 ] as const;
 export type Tab = (typeof TABS)[number];
 
-/** What is drawn of a run. */
+/** Views of a run. */
 export const SHOWS = ['timeline', 'topology'] as const;
 export type Show = (typeof SHOWS)[number];
 
 export const SPEEDS = [0.25, 0.5, 1, 2, 4] as const;
 
-/** What is on the screen takes this long at speed 1, in milliseconds. */
+/** Time to play the visible range at speed 1, in milliseconds. */
 export const SCREENFUL = 10_000;
 
 export interface Player {
-  /** The playhead, in microseconds of the run; between two whole ones while playing. */
+  /** Playhead position in simulated microseconds. May be fractional during playback. */
   readonly at: number;
-  /** The event that was stepped to, or null: then the last one at or before the playhead counts. */
+  /**
+   * The event that was stepped to. If null, the current event is the last one up to the playhead.
+   */
   readonly stepped: number | null;
   readonly playing: boolean;
-  /** Where a run that began to play by itself pauses; null: at its end. */
+  /** The time at which automatic playback pauses, or null for the end of the run. */
   readonly pauseAt: number | null;
   readonly speed: number;
   readonly selected: number | null;
-  /** Events from which "Why?" was asked on the way to the selected one, the first one first. */
+  /** The events on which the user asked "Why?" to reach the selected event, in order. */
   readonly causes: readonly number[];
-  /** Whether the light cone of the selected event is shown. */
+  /** True if the selected event's light cone is shown. */
   readonly cone: boolean;
-  /** Null: the whole run. */
+  /** The visible time range, or null for the whole run. */
   readonly view: TimeView | null;
-  /** The claim whose witness is lit. */
+  /** The claim whose witness is highlighted. */
   readonly claim: string | null;
-  /** Which of the orders that its verdict rests on is drawn, from 0. */
+  /** Index of the verdict's operation order that is drawn. */
   readonly order: number;
-  /** Null: the one that a run is best met by (`tabs.ts`). */
+  /** The open tab, or null for the run's default (`tabs.ts`). */
   readonly tab: Tab | null;
   /**
-   * Bookkeeping events too, in the table and when stepping; and in the picture messages that the
-   * lesson is not about, as the others.
+   * True to include bookkeeping events in the table and in stepping, and to draw background traffic
+   * like other messages.
    */
   readonly all: boolean;
   readonly axis: Axis;
-  /** Null: every node, in the order of the run. */
+  /** The lane arrangement, or null for all nodes in their original order. */
   readonly lanes: Arrangement | null;
   readonly show: Show;
-  /** What the events table is searched for. */
+  /** Search query of the events table. */
   readonly find: string;
-  /** Beside another run: each of the two is scrolled by itself. */
+  /** True if two compared runs scroll independently. */
   readonly apart: boolean;
-  /** What is then on the screen of the other one; null: the whole run. */
+  /** The other run's visible range when scrolling is unlinked, or null for the whole run. */
   readonly viewThere: TimeView | null;
-  /** This run is the lower one of the two. */
+  /** True if this run is the lower of two compared runs. */
   readonly under: boolean;
 }
 
@@ -98,7 +101,7 @@ export const player = createStore<Player>(() => START);
 
 export type PlayerChange = (player: Player) => Partial<Player>;
 
-/** The playhead is put to a time by hand, in whole microseconds as a link has them. */
+/** Moves the playhead to a time, rounded down to whole microseconds as in a link. */
 export function seek(at: number, span: TimedRun): PlayerChange {
   const whole = Math.max(0, Math.min(Math.floor(at), span.ends));
   return ({ view, axis }) => {
@@ -106,7 +109,7 @@ export function seek(at: number, span: TimedRun): PlayerChange {
   };
 }
 
-/** The viewer goes to one event, and looks at it. */
+/** Moves the playhead to an event and selects it. */
 export function goTo(event: number, trace: Trace): PlayerChange {
   return (before) => {
     const at = trace.at(event);
@@ -115,7 +118,7 @@ export function goTo(event: number, trace: Trace): PlayerChange {
   };
 }
 
-/** From an event to its cause: the way back stays lit. */
+/** Goes from an event to its cause, and keeps the path highlighted. */
 export function goToCause(cause: number, of: number, trace: Trace): PlayerChange {
   return (before) => {
     const way = before.causes.filter((event) => event > of);
@@ -163,7 +166,7 @@ export function lookThere(viewThere: TimeView | null): PlayerChange {
   return () => ({ viewThere });
 }
 
-/** From one view of both runs to one of each, which begin as that one; or back. */
+/** Unlinks or links the scrolling of compared runs. Both start from the shared view. */
 export function scrollApart(apart: boolean): PlayerChange {
   return ({ view }) => ({ apart, viewThere: apart ? view : null });
 }
@@ -177,8 +180,8 @@ export function playAt(speed: number): PlayerChange {
 }
 
 /**
- * Plays or pauses; at the end, from the start again. What was drawn for a verdict or an event goes:
- * it would tell how the run ends.
+ * Plays or pauses. At the end, restarts from the beginning. Playing clears the selection and the
+ * open verdict, whose marks would reveal the outcome.
  */
 export function playOrPause(trace: TimedRun): PlayerChange {
   return (state) => {
@@ -188,14 +191,15 @@ export function playOrPause(trace: TimedRun): PlayerChange {
   };
 }
 
-/** What plays stops, at a whole microsecond. No event lies between it and where it was. */
+/** Pauses at a whole microsecond. Rounding down never passes an event. */
 export function pause({ at }: Player): Partial<Player> {
   return { playing: false, at: Math.floor(at) };
 }
 
 /**
- * Time goes on by some milliseconds of the viewer's, at the pace of the picture: what is drawn
- * short is passed quickly, and what is seen from near takes its time. At the end it stops.
+ * Advances the playhead by some milliseconds of real time, and stops at the end. The playhead moves
+ * at a constant speed on the screen, so compressed intervals pass quickly and zooming in slows
+ * playback.
  */
 export function advance(millis: number, trace: TimedRun): PlayerChange {
   return (state) => {
@@ -210,8 +214,8 @@ export function advance(millis: number, trace: TimedRun): PlayerChange {
 }
 
 /**
- * A verdict is asked for its evidence: its witness is lit, and its last event gone to. Where no
- * event shows it, none is left selected that could be taken for one.
+ * Highlights a verdict's witness and goes to its last event. An empty witness clears the selection,
+ * which could be mistaken for evidence.
  */
 export function showWitness(claim: string, witness: readonly number[], trace: Trace): PlayerChange {
   return (before) => {
@@ -220,12 +224,12 @@ export function showWitness(claim: string, witness: readonly number[], trace: Tr
   };
 }
 
-/** The last event that has happened, or -1 before the first. */
+/** Returns the last event up to the playhead, or -1 before the first. */
 export function currentEvent({ at, stepped }: Player, trace: Trace): number {
   return stepped ?? trace.lastBefore(at);
 }
 
-/** What the inspector looks at: what was selected, or the last thing worth seeing. */
+/** Returns the inspector's event: the selection, or else the last shown event. */
 export function inspectedEvent(state: Player, trace: Trace): number {
   if (state.selected !== null) return state.selected;
   let event = currentEvent(state, trace);
@@ -237,7 +241,7 @@ export function isAtEnd({ at }: Player, trace: TimedRun): boolean {
   return at >= trace.ends;
 }
 
-/** The part of the run on the screen, moved as little as brings the playhead into sight. */
+/** Returns the visible range, moved as little as needed to show the playhead. */
 function seen({ view, axis }: Player, at: number, trace: TimedRun): TimeView | null {
   return view && reveal(view, at, paceOf(trace, axis));
 }

@@ -1,4 +1,4 @@
-/** Whether the page is projected: large, without panels. It stays so from lesson to lesson. */
+/** Presentation mode: large text and no panels. The mode persists across lessons. */
 import { createStore } from 'zustand/vanilla';
 
 export interface Presenting {

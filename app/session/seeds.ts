@@ -1,4 +1,4 @@
-/** From seed to seed: to the next, or to the next whose run shows the race. */
+/** Seed navigation: the next seed, or the next seed in which the race occurs. */
 import { HIGHEST_SEED } from '../../sim-core/base/luck.ts';
 import { ok, wrong, type Result } from '../../sim-core/base/result.ts';
 import { hasStruck } from '../run/struck.ts';
@@ -7,7 +7,7 @@ import { failToRun, current } from './current.ts';
 import { type OpenRun, hasRecipe } from '../run/open-run.ts';
 import { vary } from './visit.ts';
 
-/** After the highest comes 0. */
+/** Wraps to 0 after the highest seed. */
 export function seedAfter(seed: number): number {
   return seed === HIGHEST_SEED ? 0 : seed + 1;
 }
@@ -17,12 +17,12 @@ export function parseSeed(typed: string): Result<number> {
   const seed = Number(text);
   if (/^\d+$/.test(text) && seed <= HIGHEST_SEED) return ok(seed);
   const given = text.slice(0, 40);
-  return wrong(`A seed is a whole number from 0 to ${HIGHEST_SEED}, not “${given}”.`);
+  return wrong(`The seed must be a whole number from 0 to ${HIGHEST_SEED}, not “${given}”.`);
 }
 
 /**
- * Takes the viewer to the first of the next seeds whose run shows the race. Answers what is to be
- * said of it: nothing when it was found, or when the viewer has gone elsewhere meanwhile.
+ * Opens the next seed in which the race occurs. Returns a message for the user, or '' if a seed was
+ * found or the user has navigated away.
  */
 export async function findStrike(): Promise<string> {
   const { run } = current.getState();
@@ -51,7 +51,7 @@ async function firstStrike(run: OpenRun): Promise<string> {
     await vary(() => ({ seed: struck }));
     return '';
   }
-  return `None of the next ${SEEDS_TRIED} seeds shows it.`;
+  return `It does not occur in the next ${SEEDS_TRIED} seeds.`;
 }
 
 /** Opening another run, or none, cancels the search. */

@@ -1,4 +1,4 @@
-/** One axis for two runs: a moment has one place, and like events of one moment are one. */
+/** Property tests of the shared time scale of two runs. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isSilent } from '../../sim-core/trace/event.ts';
@@ -13,7 +13,7 @@ import { AXES, type Axis } from '../axis/axis.ts';
 const PLACES = ['upper', 'lower'] as const;
 
 describe.each(AXES)('the %s axis of two runs', (axis) => {
-  it('puts a moment at one place in both, and never runs back', () => {
+  it('gives a time the same position in both runs, and is monotonic', () => {
     fc.assert(
       fc.property(pairs, (pair) => {
         const [above, below] = PLACES.map((place) => sharedPace(pair, place, axis));
@@ -27,7 +27,7 @@ describe.each(AXES)('the %s axis of two runs', (axis) => {
     );
   });
 
-  it('puts events in order, and what is the same at the same place', () => {
+  it('keeps events in order, and aligns identical events', () => {
     fc.assert(
       fc.property(pairs, (pair) => {
         const [above, below] = PLACES.map((place) => placesOn(pair, place, axis));
@@ -44,7 +44,7 @@ describe.each(AXES)('the %s axis of two runs', (axis) => {
     );
   });
 
-  it('finds from a place the first event that is not before it', () => {
+  it('finds the first event at or after a position', () => {
     fc.assert(
       fc.property(pairs, fc.nat(), (pair, choice) => {
         for (const place of PLACES) {
@@ -61,7 +61,7 @@ describe.each(AXES)('the %s axis of two runs', (axis) => {
 
 const few = { numRuns: 8 };
 
-/** Runs are made once: every axis is of the same ones. */
+/** Caches the runs, which the tests of all axes share. */
 const known = new Map<string, OpenRun>();
 
 function made(variant: string, seed: number): OpenRun {
@@ -71,7 +71,7 @@ function made(variant: string, seed: number): OpenRun {
   return run;
 }
 
-/** Two variants of one luck, or one variant under two. */
+/** Two variants with the same seed, or one variant with two seeds. */
 const pairs: fc.Arbitrary<RunPair> = fc
   .tuple(
     fc.constantFrom('both-put', 'both-update', 'compare-and-swap'),

@@ -1,7 +1,7 @@
 /**
- * One axis for two runs: made of the events of both, so that a moment is at one place in either
- * picture, quiet is where both are, and the axis goes on until the longer one is over. Like events
- * of one moment are one event of it.
+ * Shared time scale for two compared runs. It is built from the events of both, so a given time has
+ * the same position in both diagrams. An interval is idle only if it is idle in both runs, and the
+ * axis extends to the end of the longer run. Simultaneous counterparts count as one event.
  */
 import type { TraceData } from '../../sim-core/trace/columns.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
@@ -11,9 +11,9 @@ import { paceOf } from '../axis/pace.ts';
 import type { RunPair, HalfName } from './pair.ts';
 import type { Axis, Pace, TimedRun } from '../axis/axis.ts';
 
-/** Two runs as one, as far as an axis goes. */
+/** The events of two runs, merged for the time axis. */
 export interface Merged extends TimedRun {
-  /** By event of each run: its number among all. */
+  /** For each run, maps an event to its index in the merged sequence. */
   readonly numbers: Readonly<Record<HalfName, Uint32Array>>;
 }
 
@@ -23,7 +23,7 @@ export function mergedOf({ upper, lower, comparison, back }: Omit<RunPair, 'look
   return once(known, comparison, () => merge(upper.trace, lower.trace, comparison.pairs, back));
 }
 
-/** How one of the two goes along the axis of both. */
+/** Returns one run's time scale on the shared axis. */
 export function sharedPace(pair: Omit<RunPair, 'looked'>, place: HalfName, axis: Axis): Pace {
   const merged = mergedOf(pair);
   const numbers = merged.numbers[place];
@@ -47,7 +47,7 @@ function merge(a: Trace, b: Trace, pairs: Int32Array, back: Int32Array): Merged 
   while (i < a.length || j < b.length) {
     const order = j >= b.length ? -1 : i >= a.length ? 1 : a.at(i) - b.at(j);
     const both = order === 0 && pairs[i] === j;
-    // At the same moment, an event without a counterpart ahead does not wait for one.
+    // Among simultaneous events, one with no counterpart ahead in the other run goes first.
     const first =
       both || order < 0 || (order === 0 && !((pairs[i] ?? -1) > j && (back[j] ?? -1) < i));
     if (first) take(a.data, i);

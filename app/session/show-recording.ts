@@ -1,4 +1,4 @@
-/** Opens a recording from a file. It is in no address: a reload forgets it. */
+/** Opens a recording from a file. The recording is not in the URL, so a reload discards it. */
 import type { Result } from '../../sim-core/base/result.ts';
 import { openRecording } from '../run/open-recording.ts';
 import { askRecording } from './client.ts';
@@ -7,14 +7,14 @@ import { NO_HISTORY } from './history.ts';
 import { player, START } from './player.ts';
 import { stopAsking } from './visit.ts';
 
-/** @returns what is wrong with it, as a sentence */
+/** @returns an error message if the file is invalid */
 export async function showRecording(file: File): Promise<Result<null>> {
   stopAsking();
   try {
     const read = await askRecording(file).answer;
     if (!read.ok) return read;
     const run = openRecording(read.value, file.name.replace(/\.(?:jsonl?|ndjson)$/i, ''));
-    // All of it is seen at once: it is not known what in it matters.
+    // Show the whole run, because a recording has no story to focus on.
     player.setState({ ...START, at: run.trace.ends });
     current.setState({
       run,

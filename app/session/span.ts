@@ -1,4 +1,4 @@
-/** How long time goes on: until the run is over, or the longer one of two that are compared. */
+/** Playback duration: the length of the run, or of the longer of two compared runs. */
 import { useStore } from 'zustand';
 import { player } from './player.ts';
 import { current } from './current.ts';
@@ -13,7 +13,7 @@ export function useSpan(run: OpenRecording): TimedRun {
   return spanOf(run, against, under);
 }
 
-/** Of what is on the screen. */
+/** Returns the span for the current state, outside React. */
 export function spanNow(run: OpenRecording): TimedRun {
   return spanOf(run, current.getState().against, player.getState().under);
 }

@@ -1,4 +1,4 @@
-/** From step to step of a lesson's story, for a teacher who speaks between them. */
+/** Story steps. Playback pauses at each step, so that a teacher can talk. */
 import { wantsNoMotion } from '../page/motion.ts';
 import { paceOf } from '../axis/pace.ts';
 import { inSight } from '../axis/view.ts';
@@ -7,24 +7,24 @@ import type { BeatFound } from '../worker/messages.ts';
 import { withRun } from './navigate.ts';
 import { currentEvent, player, SCREENFUL, type Player } from './player.ts';
 
-/** The steps that this run has, in order; of those at one event the last. */
+/** Returns this run's steps in order. Of several steps at one event, only the last is kept. */
 export function stepsOf({ beats }: Pick<OpenRecording, 'beats'>): readonly BeatFound[] {
   const told = beats.filter(({ event }) => event >= 0).sort((a, b) => a.event - b.event);
   return told.filter(({ event }, place) => told[place + 1]?.event !== event);
 }
 
-/** The step that a viewer has come to; undefined before the first. */
+/** Returns the current step, or undefined before the first. */
 export function stepAt(run: OpenRecording, state: Player): BeatFound | undefined {
   const reached = currentEvent(state, run.trace);
   return stepsOf(run).findLast(({ event }) => event <= reached);
 }
 
-/** Plays on to the next step, and waits there; or goes back to the one before. */
+/** Plays to the next step and pauses, or jumps back to the previous step. */
 export function stepInStory(by: -1 | 1): void {
   withRun((run) => {
     if (!hasRecipe(run)) return;
     const state = player.getState();
-    // What is on its way to a step is taken to be there.
+    // While playing to a step, treat that step as reached.
     const at = state.playing && state.pauseAt !== null ? state.pauseAt : state.at;
     const reached = currentEvent({ ...state, at }, run.trace);
     const steps = stepsOf(run);
@@ -37,12 +37,12 @@ export function stepInStory(by: -1 | 1): void {
   });
 }
 
-/** For a speaker who begins to tell it. */
+/** Jumps to the first step, for the start of a presentation. */
 export function beginStory(): void {
   withRun((run) => player.setState(backTo(run, stepsOf(run)[0])));
 }
 
-/** So long at most, in milliseconds of the viewer's: what comes before is left out. */
+/** Maximum playback time to a step, in real milliseconds. Anything earlier is skipped. */
 const LONGEST = 2500;
 
 function playTo({ trace }: OpenRecording, event: number): (state: Player) => Partial<Player> {
@@ -61,7 +61,7 @@ function playTo({ trace }: OpenRecording, event: number): (state: Player) => Par
   };
 }
 
-/** Back to a step, or to the beginning. */
+/** Jumps back to a step, or to the beginning. */
 function backTo({ trace }: OpenRecording, step: BeatFound | undefined) {
   const event = step?.event ?? 0;
   return ({ view, axis }: Player): Partial<Player> => {

@@ -1,4 +1,4 @@
-/** Which tables a run has, and which of them is open. */
+/** Available tabs and the default tab. */
 import { expect, it } from 'vitest';
 import { arriveByLink } from './arrive.ts';
 import { linkOf } from './link-now.ts';
@@ -9,7 +9,7 @@ import { tabOf, tabsOf, tabTitle } from './tabs.ts';
 const store = sampleRun();
 const raft = sampleRun({ scenario: 'raft/election', variant: 'three' });
 
-it('a run that keeps entries is met by them, any other by its events', () => {
+it('a run opens on its store if it has one, and otherwise on its events', () => {
   expect(tabsOf(store.trace).map((tab) => tabTitle(tab, store.trace))).toEqual([
     'Store',
     'Events',
@@ -23,7 +23,7 @@ it('a run that keeps entries is met by them, any other by its events', () => {
   expect(tabOf({ ...START, tab: 'store' }, raft.trace)).toBe('events');
 });
 
-it('a link names a table only where the run would open with another', () => {
+it('a link names a tab only if it is not the default', () => {
   const tabIn = (state: Partial<typeof START>) =>
     linkOf(store, { ...START, ...state }).view.tab ?? null;
   expect(tabIn({ tab: 'store' })).toBeNull();
@@ -32,10 +32,11 @@ it('a link names a table only where the run would open with another', () => {
   expect(tabIn({ tab: 'store', find: 'kind=send' })).toBe('store');
 });
 
-it('a link to a table that this run does not have says so', () => {
+it('a link to a tab that the run lacks shows a notice', () => {
   const { player, notices } = arriveByLink(raft, { tab: 'store' }, true);
   expect(tabOf(player, raft.trace)).toBe('events');
   expect(notices).toEqual([
-    'The link opens a table “store”; there are events, state, operations, verdicts.',
+    'The link names the unknown table “store”. The options are events, state, operations, ' +
+      'verdicts.',
   ]);
 });

@@ -1,6 +1,5 @@
 /**
- * The tables of a run. What its nodes keep is a table too, where the trace's guide names something
- * that is worth one.
+ * Table tabs of a run. There is a tab for the nodes' stored data if the trace's guide declares it.
  */
 import { hasField } from '../../sim-core/trace/columns.ts';
 import type { Kept } from '../../sim-core/trace/guide.ts';
@@ -9,7 +8,7 @@ import { once } from '../page/once.ts';
 import { hasChangingMembers } from '../survey/logs/members.ts';
 import { TABS, type Player, type Tab } from './player.ts';
 
-/** Null: nothing that this run keeps has a table. */
+/** Returns the stored data that has a tab, or null. */
 export function keptIn(trace: Trace): Kept | null {
   const keeps = trace.data.guide?.keeps ?? [];
   return keeps.find((kept) => isIn(trace, kept)) ?? null;
@@ -22,14 +21,17 @@ function isIn(trace: Trace, kept: Kept): boolean {
   return hasField(trace.data.states, 'pipes');
 }
 
-/** The lanes of the nodes that keep it. A client's library is called like its store. */
+/**
+ * Returns the lanes of the nodes that store the data. Clients are excluded, because a client
+ * library's part has the same name as the store's.
+ */
 export function keepersOf({ nodes }: Trace, part: string): readonly number[] {
   return nodes.flatMap(({ group, parts }, lane) =>
     group !== 'clients' && parts.includes(part) ? lane : [],
   );
 }
 
-/** Those that a run has. The first is the one that a visitor meets. */
+/** Returns a run's tabs. The first is normally the default. */
 export function tabsOf(trace: Trace): readonly [Tab, ...Tab[]] {
   const [store, waits, majorities, events, ...others] = TABS;
   const [first = events, ...rest] = [
@@ -42,12 +44,12 @@ export function tabsOf(trace: Trace): readonly [Tab, ...Tab[]] {
   return [first, ...rest];
 }
 
-/** Whether anything in this run is said of waiting: for a resource, or for an answer. */
+/** True if the run has facts about waiting for a resource or a reply. */
 function hasWaits({ data: { types } }: Trace): boolean {
   return types.includes('wants') || types.includes('awaits');
 }
 
-/** The one that was asked for, if this run has it; a search for events opens theirs. */
+/** Returns the requested tab if the run has it. An event search opens the events tab. */
 export function tabOf({ tab, find }: Pick<Player, 'tab' | 'find'>, trace: Trace): Tab {
   const tabs = tabsOf(trace);
   if (tab !== null && tabs.includes(tab)) return tab;
@@ -55,7 +57,9 @@ export function tabOf({ tab, find }: Pick<Player, 'tab' | 'find'>, trace: Trace)
   return tabs.find((one) => one !== 'waits' || endsWaiting(trace)) ?? 'events';
 }
 
-/** Whether something is still waited for when the run is over: then that is what it is met by. */
+/**
+ * True if something is still waiting at the end of the run. The waits tab then opens by default.
+ */
 function endsWaiting(trace: Trace): boolean {
   return once(known, trace, () => {
     const waiting = new Set<string>();
@@ -76,14 +80,14 @@ const known = new WeakMap<Trace, boolean>();
 const BEGINS = new Set(['wants', 'awaits']);
 const ENDS = new Set(['holds', 'releases', 'resumes']);
 
-/** "Events", "KVS". */
+/** Returns a tab's title, such as "Events" or "KVS". */
 export function tabTitle(tab: Tab, trace: Trace): string {
   return (tab === 'store' ? keptIn(trace)?.title : null) ?? TITLES[tab];
 }
 
 const TITLES: Readonly<Record<Tab, string>> = {
   store: 'Store',
-  waits: 'Who waits',
+  waits: 'Waits',
   majorities: 'Majorities',
   events: 'Events',
   state: 'State',

@@ -1,4 +1,4 @@
-/** The page's title, as tabs, bookmarks and histories show it. */
+/** Document title, for tabs, bookmarks and browser history. */
 import { current, type Current } from './current.ts';
 import { hasRecipe } from '../run/open-run.ts';
 
@@ -15,7 +15,7 @@ function titleOf({ run, place, asking }: Current): string {
   if (!run || place !== 'lab') return 'Lightcone';
   if (!hasRecipe(run)) return `${run.title} · Lightcone`;
   const { lesson, variant, spec } = run;
-  // A variant's name may tell how it ends.
+  // A variant's name may reveal the outcome.
   if (asking && !asking.told) return `${lesson.title} · Lightcone`;
   return `${lesson.title}: ${variant.title}, seed ${spec.seed} · Lightcone`;
 }

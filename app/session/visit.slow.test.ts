@@ -1,4 +1,4 @@
-/** Going places while runs are on their way: the newest wish counts, and a search gives way. */
+/** Navigation while runs are pending. The latest request wins, and cancels a seed search. */
 import { beforeEach, expect, it, vi } from 'vitest';
 import { HIGHEST_SEED } from '../../sim-core/base/luck.ts';
 import type { Result } from '../../sim-core/base/result.ts';
@@ -42,14 +42,14 @@ beforeEach(() => {
   current.setState({ run, place: 'lab', ...still });
 });
 
-it('reckons the next seed from the newest wish, and goes round after the highest', () => {
+it('derives the next seed from the latest request, and wraps around', () => {
   for (let presses = 0; presses < 3; presses++) {
     void vary(({ seed }) => ({ seed: seedAfter(seed) }));
   }
   expect(questions.map(({ spec }) => spec.seed)).toEqual([0, 1, 2]);
 });
 
-it('adds to what is on its way, undoes it, and asks nothing for what changes nothing', () => {
+it('builds edits and undo on the pending run, and skips no-op edits', () => {
   void intervene((before) => withIntervention(before, drop));
   void intervene((before) => withIntervention(before, drop));
   void intervene((before) => withIntervention(before, other));
@@ -59,7 +59,7 @@ it('adds to what is on its way, undoes it, and asks nothing for what changes not
   expect(current.getState().pending?.history).toEqual({ before: [[]], after: [[drop, other]] });
 });
 
-it('sets a text of the newest wish, and refuses with a sentence what no run could take', () => {
+it('sets a text parameter on the latest request, and rejects invalid values', () => {
   const who = { name: 'who', title: 'Who', unit: 'text', most: 5, usual: 'A' } as const;
   const lesson = { ...run.lesson, parameters: [...run.lesson.parameters, who] };
   current.setState({ run: { ...run, lesson } });
@@ -79,7 +79,7 @@ it('sets a text of the newest wish, and refuses with a sentence what no run coul
   ]);
 });
 
-it('keeps the run as it was before the newest change, until another run is wanted', async () => {
+it('keeps the previous run after an edit, until another run is requested', async () => {
   const arrive = async (question: Question, shown: ShownRun) => {
     question.settle({ ok: true, value: shown });
     await Promise.resolve();
@@ -95,14 +95,14 @@ it('keeps the run as it was before the newest change, until another run is wante
   expect(current.getState().ghost).toBe(run);
   const { before, run: now } = current.getState();
   expect(doneSentence(before!, now as OpenRun)).toMatch(/^The connection is reset at .*\. /);
-  // After an undo the visitor is where they were, with nothing to undo.
+  // An undo returns to the original run, which has no overlay.
   void undo();
   await arrive(questions[1]!, shownOf([]));
   expect(current.getState().ghost).toBeNull();
   void redoLast();
   await arrive(questions[2]!, shownOf([drop]));
   expect(current.getState().ghost).not.toBeNull();
-  // A number that was changed and is put back: the list is as long as before.
+  // Undoing a replaced edit leaves the list the same length.
   void intervene(() => [other]);
   await arrive(questions[3]!, shownOf([other]));
   void undo();
@@ -113,7 +113,7 @@ it('keeps the run as it was before the newest change, until another run is wante
   expect(current.getState()).toMatchObject({ ghost: null, before: null });
 });
 
-it('gives a search up when another run is wanted, and when the lab is left', async () => {
+it('cancels a seed search when another run is requested or the lab is left', async () => {
   for (const leave of [
     () => void vary(() => ({ variant: 'both-put' })),
     () => current.setState(enterGallery),
@@ -130,14 +130,14 @@ it('gives a search up when another run is wanted, and when the lab is left', asy
   }
 });
 
-it('searches on from seed 0 after the highest, and says why it cannot go on', async () => {
+it('continues a seed search at 0 after the highest, and reports errors', async () => {
   const said = findStrike();
   expect(questions[0]!.spec.seed).toBe(0);
   questions[0]!.settle({ ok: false, error: 'It cannot be run.' });
   expect(await said).toBe('It cannot be run.');
 });
 
-it('closes a menu of the run that goes: its event may not be in the next one', async () => {
+it('closes a context menu when its run is replaced', async () => {
   void vary(() => ({ seed: 7 }));
   holding.setState(openMenu(run, { on: 'event', event: run.trace.length - 1 }, { x: 0, y: 0 }));
   const shown = showRun(SCENARIOS, questions[0]!.spec);
@@ -146,7 +146,7 @@ it('closes a menu of the run that goes: its event may not be in the next one', a
   expect(menuOver(holding.getState(), current.getState().run!)).toBeNull();
 });
 
-it('undoes in another variant, too, what the viewer did in the one before', async () => {
+it('can undo an edit after switching to another variant', async () => {
   const mine = { before: [[]], after: [] };
   const changed = { ...run, spec: { ...run.spec, interventions: [drop] } };
   current.setState({ run: changed, history: mine });

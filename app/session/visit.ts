@@ -1,6 +1,9 @@
 /**
- * Going places: an address is followed, a run is asked for, an answer arrives. Whatever was asked
- * before and not answered yet is given up.
+ * Navigation. Follows URLs, requests runs and shows the results. A new request cancels the pending
+ * one.
+ *
+ * An edit is an intervention in the run spec. The run is recomputed, and the previous run stays
+ * visible behind it until dismissed.
  */
 import { CARDS } from '../../scenarios/cards.ts';
 import { wrong, type Result } from '../../sim-core/base/result.ts';
@@ -46,10 +49,10 @@ import {
 import type { ShownRun } from '../worker/messages.ts';
 import { openRun, type OpenRun, hasRecipe } from '../run/open-run.ts';
 
-/** What can differ between two runs of one scenario. */
+/** The fields that can differ between two runs of one lesson. */
 export type Varied = Partial<Omit<RunSpec, 'scenario'>>;
 
-/** Goes where an address points: what follows its `#`. Done when there is something to see. */
+/** Navigates to a URL fragment. Resolves when the result or an error is shown. */
 export async function follow(hash: string): Promise<void> {
   stopAsking();
   dismissBroken();
@@ -81,7 +84,7 @@ export function followFile(hash: string, notices: readonly string[] = []): void 
 
 let fromFile: { readonly hash: string; readonly notices: readonly string[] } | null = null;
 
-/** Where a run can be looked at. */
+/** The routes that show a run. */
 type RunPlace = 'lab' | 'explore';
 
 async function followLink(hash: string, place: RunPlace): Promise<void> {
@@ -121,7 +124,7 @@ function explainLink(outdated: OutdatedLink, replay: Replay, hasSkipped: boolean
   question.answer.then((answer) => {
     const now = current.getState();
     const isOpen = now.run !== null && hasRecipe(now.run) && now.run.spec === outdated.spec;
-    // The user may have dismissed the notice or turned to another run meanwhile.
+    // The user may have dismissed the notice or opened another run meanwhile.
     if (!answer.ok || !isOpen || now.replay !== shown) return;
     if (answer.value) current.setState({ replay: { ...replay, correction: answer.value } });
     else if (replay.same === null && !hasSkipped) current.setState({ outdated: null });
@@ -129,8 +132,8 @@ function explainLink(outdated: OutdatedLink, replay: Replay, hasSkipped: boolean
 }
 
 /**
- * From the lab to what else could have become of the open run.
- * @param claim the one to look at; left out: the one that is open, if any
+ * Opens Explore for the current run.
+ * @param claim the claim to explore; defaults to the open one, if any
  */
 export function explore(claim = player.getState().claim): void {
   player.setState(pause);
@@ -139,15 +142,15 @@ export function explore(claim = player.getState().claim): void {
   moved();
 }
 
-/** And back, to where the viewer stood. */
+/** Returns from Explore to the same position in the lab. */
 export function stopExploring(): void {
   current.setState({ place: 'lab' });
   moved();
 }
 
 /**
- * The same scenario with something else about it: variant, seed or parameters.
- * @param arrive where the viewer stands then; left out: at the same time
+ * Opens the same lesson with another variant, seed or parameters.
+ * @param arrive computes the new view state; the default keeps the playhead time
  */
 export async function vary(
   change: (spec: RunSpec) => Varied,
@@ -164,19 +167,19 @@ export async function vary(
     }));
     const place = current.getState().place === 'explore' ? 'explore' : 'lab';
     settle(run, arrive(run, player.getState(), left), place);
-    // What was done before is done here too, and is undone as well.
+    // The edits carry over to the new run, so their history does too.
     current.setState({ history });
     moved();
   });
 }
 
 /**
- * Sets a text of the open run, and the run follows. Refused with a sentence where the lesson does
- * not take it; what the text means is for the run to say.
+ * Sets a text parameter and recomputes the run. Returns an error if the lesson rejects the value.
+ * The run itself interprets the text.
  */
 export function setText(name: string, text: string): Result<RunSpec> {
   const wish = newestWish();
-  if (!wish) return wrong('There is no run here that could be changed.');
+  if (!wish) return wrong('There is no open run to change.');
   const { spec, left } = wish;
   const asked = resolveSpec(
     { ...spec, parameters: { ...spec.parameters, [name]: text } },
@@ -186,7 +189,7 @@ export function setText(name: string, text: string): Result<RunSpec> {
   return asked;
 }
 
-/** Another variant without what was done by hand, from its beginning: it is a story of its own. */
+/** Opens another variant from the beginning and without edits, because it has its own story. */
 export async function seeVariant(variant: string, others: Varied = {}): Promise<void> {
   await vary(
     () => ({ ...others, variant, interventions: [] }),
@@ -197,7 +200,7 @@ export async function seeVariant(variant: string, others: Varied = {}): Promise<
   );
 }
 
-/** The viewer does something to the run. A list that stays the same list changes nothing. */
+/** Applies an edit to the run. Does nothing if `change` returns the same list. */
 export async function intervene(change: (before: Interventions) => Interventions): Promise<void> {
   const wish = newestWish();
   if (!wish) return;
@@ -205,7 +208,7 @@ export async function intervene(change: (before: Interventions) => Interventions
   const interventions = change(before);
   if (interventions === before) return;
   const history = remember(wish.history, before);
-  // After an undo, the visitor has seen both futures.
+  // Removing an edit needs no overlay, because the user has seen both runs.
   const isBack = interventions.length < before.length;
   await redo(wish, { interventions, history }, isBack);
 }
@@ -222,7 +225,7 @@ export async function redoLast(): Promise<void> {
   if (turned) await redo(wish, turned, false);
 }
 
-/** Called whenever the visitor is at another run than the address says: it is worth a way back. */
+/** Calls back when the user moves to another run or route, which deserves a history entry. */
 export function onMoved(callback: () => void): void {
   moved = callback;
 }
@@ -237,8 +240,9 @@ interface NewestWish extends Wish {
 }
 
 /**
- * What the visitor wants by now: a key pressed three times means three steps, however many runs
- * have come meanwhile. Another scenario on its way does not count: an edit is of what is shown.
+ * Returns the latest request, so that three key presses make three steps however many runs have
+ * loaded meanwhile. A pending run of another lesson is ignored, because edits apply to the run on
+ * the screen.
  */
 function newestWish(): NewestWish | null {
   const { run: left, pending, history } = current.getState();
@@ -247,7 +251,7 @@ function newestWish(): NewestWish | null {
   return { spec: left.spec, history, left };
 }
 
-/** @param isBack to what was before: then nothing is left behind the run */
+/** @param isBack true if the edit restores an earlier run, which needs no overlay */
 async function redo(
   wish: NewestWish,
   { interventions, history }: Turned,
@@ -264,13 +268,13 @@ async function redo(
 
 interface Followed {
   readonly hash: string;
-  /** The lesson's question is wanted too. */
+  /** True to include the lesson's question. */
   readonly asks: boolean;
 }
 
 const NOT_FOLLOWED: Followed = { hash: '', asks: false };
 
-/** Asks for a run, and forgets the answer if something else is wanted meanwhile. */
+/** Requests a run. The response is discarded if another request replaces this one. */
 async function request(
   wish: Wish,
   arrive: (shown: ShownRun) => void,
@@ -298,7 +302,7 @@ function receive(answer: Result<ShownRun>, arrive: (run: ShownRun) => void, hash
   current.setState(addNotices(answer.value.skipped));
 }
 
-/** Whatever was asked for is given up. */
+/** Cancels all pending requests. */
 export function stopAsking(): void {
   asked?.stop();
   asked = null;
@@ -328,7 +332,7 @@ function settleLink(shown: ShownRun, link: Link, place: RunPlace): void {
   if (link.view.present) present(true);
 }
 
-/** The player first: the new run must not be drawn with the event numbers of the old one. */
+/** Updates the player first, so that the new run is not drawn with the old run's event numbers. */
 function settle(run: OpenRun, arrived: Player, place: RunPlace = 'lab'): void {
   player.setState(arrived);
   current.setState({
@@ -345,7 +349,7 @@ function settle(run: OpenRun, arrived: Player, place: RunPlace = 'lab'): void {
   void bringOther();
 }
 
-/** What a link says about the other run itself, and not about how it is looked at. */
+/** Extracts the compared run's spec from a link, without its view state. */
 function otherIn({ variant, seed, interventions }: ComparedRun): Beside {
   return {
     ...(variant === undefined ? {} : { variant }),
@@ -354,7 +358,10 @@ function otherIn({ variant, seed, interventions }: ComparedRun): Beside {
   };
 }
 
-/** Interventions in vain; and the one claim that no lesson lists: that a run keeps its bounds. */
+/**
+ * Returns notices for edits that had no effect, and for the built-in claim that a run stays within
+ * its limits, which no lesson lists.
+ */
 function noticesOf({ lesson, verdicts, notApplied }: OpenRun): readonly string[] {
   const listed = lesson.claims.map(({ name }) => name);
   const unlisted = verdicts.filter(({ claim }) => !listed.includes(claim));
@@ -363,13 +370,13 @@ function noticesOf({ lesson, verdicts, notApplied }: OpenRun): readonly string[]
 
 function problemOf(sentence: string, hash: string): PageProblem {
   const lesson = nearestLesson(hash);
-  const gallery = { title: 'See all scenarios', href: '#/' };
+  const gallery = { title: 'See all lessons', href: '#/' };
   if (!lesson) return { sentence, ways: [gallery] };
   const nearby = { title: `Open “${lesson.title}”`, href: `#/${lesson.id}` };
   return { sentence, ways: [nearby, gallery] };
 }
 
-/** The scenario that a wrong address may have meant. */
+/** Returns the lesson whose id is closest to an invalid URL. */
 function nearestLesson(hash: string): LessonCard | null {
   const written = /^#?\/?([^?]{0,100})/.exec(hash)?.[1] ?? '';
   const id = nearest(

@@ -1,5 +1,5 @@
 /**
- * What the gallery is searched for. It is in the address, so that Back and reload find it again:
+ * Gallery filter. It is stored in the URL, so that Back and reload restore it:
  * `#/?theme=consensus&find=split+vote`.
  */
 import { createStore } from 'zustand/vanilla';
@@ -20,12 +20,12 @@ export function isSearched({ words }: Wanted): boolean {
   return words.trim() !== '';
 }
 
-/** Whether an address is the gallery's: what follows its `#`. */
+/** True if a URL fragment refers to the gallery. */
 export function isGallery(hash: string): boolean {
   return /^#?\/?(?:$|\/?\?)/.test(hash);
 }
 
-/** What an address asks the gallery for; and a sentence, where it asks for what there is not. */
+/** Parses the filter from a URL fragment. An unknown theme produces a notice. */
 export function readGallery(hash: string): readonly [wanted: Wanted, notices: readonly string[]] {
   const fields = new URLSearchParams(/\?(.*)/s.exec(hash)?.[1] ?? '');
   const words = (fields.get('find') ?? '').slice(0, LONGEST);
@@ -33,11 +33,11 @@ export function readGallery(hash: string): readonly [wanted: Wanted, notices: re
   const theme = THEMES.find((known) => known.theme === asked)?.theme ?? null;
   const known = THEMES.map((one) => one.theme).join(', ');
   const isWrong = asked !== null && theme === null;
-  const notices = isWrong ? [`There is no theme ${quoted(asked)}; there are ${known}.`] : [];
+  const notices = isWrong ? [`Unknown theme ${quoted(asked)}. The themes are ${known}.`] : [];
   return [{ words, theme }, notices];
 }
 
-/** Shows what an address asks for; returns the sentences about it. */
+/** Applies the filter in a URL fragment, and returns any notices. */
 export function followGallery(hash: string): readonly string[] {
   const [asked, notices] = readGallery(hash);
   wanted.setState(asked);

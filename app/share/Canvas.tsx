@@ -1,4 +1,4 @@
-/** A picture as it will be, as wide as there is room. */
+/** Preview of an exported image, scaled to the available width. */
 import { useCallback, useRef } from 'react';
 import type { Palette } from '../canvas/palette.ts';
 import { usePainting } from '../canvas/use-painting.ts';
@@ -23,7 +23,7 @@ export function Canvas({ picture, colors }: CanvasProps) {
       ref={canvas}
       className={styles['picture']}
       role="img"
-      aria-label={`Picture of ${picture.title}`}
+      aria-label={`Diagram of ${picture.title}`}
     />
   );
 }

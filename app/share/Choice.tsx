@@ -1,4 +1,4 @@
-/** One of a few, with its name before it. */
+/** Segmented control with a visible label. */
 import { Segments, type SegmentsProps } from '../controls/Segments.tsx';
 import styles from './share.module.css';
 

@@ -1,4 +1,4 @@
-/** A text to be copied: shown, selected by a click, and taken by a button. */
+/** Read-only text field with a copy button. Focusing the field selects its text. */
 import { useId, useRef, useState } from 'react';
 import { copyText } from '../page/clipboard.ts';
 import styles from './share.module.css';
@@ -18,7 +18,7 @@ export function Copied({ name, text, hint, rows = 1 }: CopiedProps) {
   const copy = async () => {
     field.current?.select();
     const taken = await copyText(text);
-    setCopied(taken ? 'Copied.' : 'Selected: copy it with Ctrl+C.');
+    setCopied(taken ? 'Copied.' : 'Press Ctrl+C to copy.');
   };
   return (
     <div className={styles['copied']}>

@@ -1,10 +1,10 @@
-/** A file that is dropped anywhere onto the page is opened: a run, a recording, a course. */
+/** File drop target. A run, recording or course that is dropped anywhere on the page is opened. */
 import { useEffect, useState } from 'react';
 import { openFile } from './open-file.ts';
 import styles from './share.module.css';
 
 export interface DropFileProps {
-  /** Embedded in another page, no file is opened; but nor does the frame navigate to it. */
+  /** True in an embed, which ignores dropped files and stops the frame from navigating to them. */
   readonly framed: boolean;
 }
 

@@ -1,4 +1,6 @@
-/** A run as a frame for slides, a page, a course: how large, how it looks, where it begins. */
+/**
+ * Embed tab of the Share dialog. Builds an iframe snippet with a size, theme and start position.
+ */
 import { useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { writeLink, type LinkView } from '../../sim-core/run/link.ts';
@@ -12,7 +14,7 @@ import { addressOf, linkOf } from '../session/link-now.ts';
 
 import styles from './share.module.css';
 
-/** In CSS pixels; two runs that are compared stand one above the other, and are `both` high. */
+/** Frame sizes in CSS pixels. `both` is the height for two compared runs, which are stacked. */
 const SIZES = {
   small: { width: 480, height: 320, both: 680 },
   medium: { width: 720, height: 420, both: 680 },
@@ -21,7 +23,7 @@ const SIZES = {
 type Size = keyof typeof SIZES | 'fill';
 
 const SIZE_WORDS = { small: 'Small', medium: 'Medium', large: 'Large', fill: 'Fill' } as const;
-const THEME_WORDS = { auto: 'As the reader has it', light: 'Light', dark: 'Dark' } as const;
+const THEME_WORDS = { auto: 'Automatic', light: 'Light', dark: 'Dark' } as const;
 const START_WORDS = {
   here: 'At the playhead',
   beginning: 'From the beginning',
@@ -33,8 +35,7 @@ export function EmbedWay({ run }: { readonly run: OpenRun }) {
   const [theme, setTheme] = useState<keyof typeof THEME_WORDS>('auto');
   const [start, setStart] = useState<keyof typeof START_WORDS>('here');
   const paired = useStore(current, ({ beside }) => beside !== null);
-  // A frame that fills its place is shown as one of medium size.
-  // A question needs as much room as two pictures do.
+  // A filling frame is previewed at medium size. A question needs the height of two diagrams.
   const isHigh = paired || start === 'asking';
   const measures = measuresOf(SIZES[size === 'fill' ? 'medium' : size], isHigh);
   const src = addressOf(framedHash(run, theme, start));
@@ -49,7 +50,7 @@ export function EmbedWay({ run }: { readonly run: OpenRun }) {
       <Copied
         name="Embed"
         text={snippetOf(src, title, size === 'fill' ? null : measures)}
-        hint="For slides, a page, a course."
+        hint="For slides, web pages and courses."
         rows={4}
       />
       <Preview src={src} size={measures} />
@@ -62,7 +63,7 @@ interface PreviewProps {
   readonly size: Measures;
 }
 
-/** The frame itself, as small as there is room for. */
+/** Live preview of the frame, scaled down to fit. */
 function Preview({ src, size: { width, height } }: PreviewProps) {
   const box = useRef<HTMLDivElement>(null);
   const room = useSize(box)?.width ?? 0;
@@ -87,7 +88,7 @@ function framedHash(
   return writeLink({ ...link, view: theme === 'auto' ? unfixed : { ...from, theme } });
 }
 
-/** Of a run that was changed by hand there is no question: it is shown as it is. */
+/** An edited run has no question, so it is shown directly. */
 const ASKING: LinkView = { embed: true, ask: true };
 
 interface Measures {
@@ -102,7 +103,7 @@ function measuresOf(
   return { width, height: isHigh ? both : height };
 }
 
-/** @param measures null: it fills its place */
+/** @param measures null if the frame fills its container */
 function snippetOf(address: string, title: string, measures: Measures | null): string {
   const [src, name] = [inQuotes(address), inQuotes(title)];
   const look = measures
@@ -111,7 +112,7 @@ function snippetOf(address: string, title: string, measures: Measures | null): s
   return `<iframe src="${src}" title="${name}" ${look}></iframe>`;
 }
 
-/** Within an attribute, whatever is in it. */
+/** Escapes text for an HTML attribute. */
 function inQuotes(text: string): string {
   return text
     .replaceAll('&', '&amp;')

@@ -1,4 +1,4 @@
-/** A run as a file, and a way back from one. */
+/** File tab of the Share dialog. Exports and opens run files. */
 import { writeRunFile } from '../../sim-core/run/write-run-file.ts';
 import { player } from '../session/player.ts';
 import type { OpenRun } from '../run/open-run.ts';
@@ -18,7 +18,7 @@ export function FileWay({ run }: { readonly run: OpenRun }) {
       <Copied
         name="File"
         text={text}
-        hint="What the link says, to be kept, changed or handed in."
+        hint="The link’s contents as a file to save, edit or submit."
         rows={10}
       />
       <div className={styles['choices']}>

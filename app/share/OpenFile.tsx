@@ -1,4 +1,4 @@
-/** A button that asks for a file with a run in it. */
+/** Button that opens a file picker for a run. */
 import { useRef } from 'react';
 import { openFile } from './open-file.ts';
 import controls from '../style/controls.module.css';
@@ -14,12 +14,12 @@ export function OpenFile() {
         ref={field}
         type="file"
         accept=".json,.jsonl,.ndjson,application/json"
-        aria-label="File with a run"
+        aria-label="Run file"
         hidden
         onChange={({ target }) => {
           const [file] = target.files ?? [];
           if (file) void openFile(file);
-          // The same file may be chosen again.
+          // Reset, so that the same file can be chosen again.
           target.value = '';
         }}
       />

@@ -1,4 +1,4 @@
-/** A run as a picture: SVG for print and slides, PNG for everything else. */
+/** Image tab of the Share dialog. Exports the diagram as SVG or PNG. */
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { player } from '../session/player.ts';
@@ -76,11 +76,11 @@ function Taken({ run, picture, colors }: TakenProps) {
   const savePng = async () => {
     const png = await pngOf(picture, colors, scale);
     if (png) save(fileName(nameOf(run), 'png'), png);
-    setTold(png ? 'Downloaded the PNG.' : 'This browser cannot make a picture of that size.');
+    setTold(png ? 'Downloaded the PNG.' : 'This browser cannot create an image of that size.');
   };
   const copy = async () => {
     const done = await copyPng(picture, colors, scale);
-    setTold(done ? 'Copied the picture.' : 'This browser does not let the page copy pictures.');
+    setTold(done ? 'Copied the image.' : 'The browser blocked copying the image.');
   };
   const { button } = controls;
   return (

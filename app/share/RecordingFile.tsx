@@ -1,4 +1,6 @@
-/** What there is to look at, as a file: it opens without being run again, and elsewhere too. */
+/**
+ * Recording download. A recording opens without re-running the simulation, also in other programs.
+ */
 import { useState } from 'react';
 import { recordingText } from './recording-text.ts';
 import { nameOf, type OpenRecording } from '../run/open-run.ts';
@@ -18,8 +20,8 @@ export function RecordingFile({ run }: { readonly run: OpenRecording }) {
   return (
     <>
       <p className={styles['hint']}>
-        A recording has all events, states and verdicts. It opens without being run again, in any
-        later release, and other programs can read it.
+        A recording contains all events, states and verdicts. Any later release can open it without
+        re-running it, and other programs can read it.
       </p>
       <div className={styles['choices']}>
         <button type="button" className={controls['button']} onClick={download}>

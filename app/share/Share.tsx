@@ -1,4 +1,4 @@
-/** Ways to hand a run on, behind one button. What is in the window is fetched when it opens. */
+/** Share button and dialog. The dialog's content is loaded when it opens. */
 import { Dialog } from 'radix-ui';
 import { lazy, Suspense } from 'react';
 import { load } from '../page/loads.ts';
@@ -12,7 +12,7 @@ const Ways = lazy(load(() => import('./Ways.tsx')));
 
 export function Share({ run }: { readonly run: OpenRecording }) {
   return (
-    // Another run closes it.
+    // The key closes the dialog when the run changes.
     <Dialog.Root key={run.fingerprint ?? run.title}>
       <Dialog.Trigger className={controls['primary'] ?? ''}>Share</Dialog.Trigger>
       <Window title={hasRecipe(run) ? 'Share this run' : 'Share this recording'}>
@@ -24,7 +24,7 @@ export function Share({ run }: { readonly run: OpenRecording }) {
   );
 }
 
-/** As high as what will stand there, so that the window does not jump. */
+/** Placeholder with the height of the content, so that the dialog does not jump. */
 function Waits() {
   return (
     <div className={styles['waits']}>

@@ -1,4 +1,4 @@
-/** Ways to hand a run on: a link, a frame for a page, a picture, a transcript, a file. */
+/** Tabs of the Share dialog: link, embed, image, transcript and file. */
 import { Tabs } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { LONGEST_LINK, writeLink } from '../../sim-core/run/link.ts';
@@ -28,10 +28,10 @@ interface Way {
   readonly way: ReactNode;
 }
 
-/** What came from elsewhere has no link: nothing else than its file can bring it back. */
+/** An imported recording has no link or embed, because only its file can restore it. */
 function waysOf(run: OpenRecording): readonly Way[] {
   const looks = [
-    { title: 'Picture', way: <PictureWay run={run} /> },
+    { title: 'Image', way: <PictureWay run={run} /> },
     { title: 'Transcript', way: <TranscriptWay run={run} /> },
   ];
   if (!hasRecipe(run)) return [{ title: 'File', way: <RecordingFile run={run} /> }, ...looks];
@@ -67,34 +67,30 @@ function LinkWay({ run }: WayProps) {
   const link = addressOf(hashOf(run, player.getState()));
   return (
     <>
-      <Copied
-        name="Link"
-        text={link}
-        hint="It rebuilds exactly this view, and checks that it did."
-      />
+      <Copied name="Link" text={link} hint="Restores exactly this view and verifies the replay." />
       {link.length > LONGEST_LINK && (
         <p role="alert" className={styles['long']}>
-          This link is too long to be followed: take back some interventions.
+          This link is too long to open. Remove some edits.
         </p>
       )}
       {run.spec.interventions.length === 0 && (
         <Copied
           name="Question"
           text={addressOf(writeLink({ spec: run.spec, view: { ask: true } }))}
-          hint="The same run, which stops and asks before it shows how it ends."
+          hint="The same run, with the question before the outcome."
         />
       )}
       <Copied
         name="Terminal"
         text={`node lightcone replay "${link}"`}
-        hint="The same run without a browser, in Lightcone’s folder."
+        hint="Replays the run without a browser. Run it in Lightcone’s folder."
         rows={2}
       />
     </>
   );
 }
 
-/** More characters than that stop a text field; the file has them all. */
+/** A longer text would freeze the field. The download has the full transcript. */
 const MOST_SHOWN = 200_000;
 
 function TranscriptWay({ run }: LookProps) {
@@ -105,7 +101,7 @@ function TranscriptWay({ run }: LookProps) {
       <Copied
         name="Transcript"
         text={isLong ? text.slice(0, text.lastIndexOf('\n', MOST_SHOWN)) : text}
-        hint={isLong ? 'The beginning of the run as text.' : 'The run as text, one event a line.'}
+        hint={isLong ? 'The beginning of the run as text.' : 'The run as text, one event per line.'}
         rows={12}
       />
       <button

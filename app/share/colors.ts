@@ -1,10 +1,12 @@
-/** The colours of a theme that the page may not have now: as its style sheets define them. */
+/**
+ * Export palette. Reads a theme's colours from the style sheets, even if the theme is not active.
+ */
 import type { ColourTheme } from '../controls/theme.ts';
 import { palette, propertyOf, type Palette } from '../canvas/palette.ts';
 
 export function paletteOf(theme: ColourTheme): Palette {
   const tokens = new Map<string, string>();
-  // The dark theme says only what is otherwise in it.
+  // The dark theme overrides only the tokens that differ.
   for (const { selectorText, style } of rootRules()) {
     if (selectorText !== ':root' && !(theme === 'dark' && DARK.test(selectorText))) continue;
     for (const name of style)
@@ -13,7 +15,7 @@ export function paletteOf(theme: ColourTheme): Palette {
   const entries = Object.entries(palette()).map(([name, now]) => {
     return [name, tokens.get(propertyOf(name))?.trim() ?? now];
   });
-  // The keys are those of the palette: they came from there.
+  // The keys come from a palette, so the cast is safe.
   return Object.fromEntries(entries) as Palette;
 }
 
@@ -23,7 +25,7 @@ function rootRules(): readonly CSSStyleRule[] {
   return [...document.styleSheets].flatMap(rulesOf).filter((rule) => rule instanceof CSSStyleRule);
 }
 
-/** A sheet that an extension links to is of another origin, and may not be read: it is not ours. */
+/** Reading a cross-origin style sheet, such as an extension's, throws. Such sheets are skipped. */
 function rulesOf(sheet: CSSStyleSheet): readonly CSSRule[] {
   try {
     return [...sheet.cssRules];

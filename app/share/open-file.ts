@@ -1,4 +1,4 @@
-/** Opens a file that was dropped or chosen. What knows their kinds is fetched for the first one. */
+/** Opens a dropped or chosen file. The format detection code is loaded on first use. */
 import { load } from '../page/loads.ts';
 import { failToRun } from '../session/current.ts';
 

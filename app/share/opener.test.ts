@@ -1,4 +1,4 @@
-/** What becomes of a file that is opened: where it leads, or what is wrong with it. */
+/** File import: navigation and errors. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { current, dismissProblem } from '../session/current.ts';
 import { openWhatItIs } from './opener.ts';
@@ -9,7 +9,7 @@ afterEach(() => {
   current.setState(dismissProblem());
 });
 
-test('a file with nothing but a lesson shows its run, and asks only if it says so', async () => {
+test('a file with only a lesson shows its run, and asks only on request', async () => {
   const run = { format: 'lightcone-run', version: 1, spec: { scenario: 'store/counter' } };
   expect(await opened(JSON.stringify(run))).toBe('#/store/counter?show');
   expect(await opened(JSON.stringify({ ...run, view: { ask: true } }))).toBe('#/store/counter?ask');
@@ -18,10 +18,10 @@ test('a file with nothing but a lesson shows its run, and asks only if it says s
 });
 
 test.each([
-  ['pack', 'a pack has at most 200000'],
-  ['answers', 'a file of answers has at most 500000'],
-  ['run', 'a run has at most 100000'],
-])('a file of two million bytes is too large for one of kind %s', async (kind, most) => {
+  ['pack', 'a pack may have at most 200000'],
+  ['answers', 'an answers file may have at most 500000'],
+  ['run', 'a run may have at most 100000'],
+])('a 2 MB file of kind %s is rejected as too large', async (kind, most) => {
   const head = { format: `lightcone-${kind}`, version: 1 };
   for (const fields of [
     { ...head, text: 'a'.repeat(2_000_000) },

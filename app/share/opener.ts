@@ -1,4 +1,4 @@
-/** Opens a file: a run, a recording of one, a course, or what a student handed in. */
+/** File import. Detects and opens a run, a recording, a course or a student's answers. */
 import { encodingOf } from '../../sim-core/base/encoding.ts';
 import { asksFirst, writeLink, type ParsedLink } from '../../sim-core/run/link.ts';
 import { LARGEST_RUN_FILE } from '../../sim-core/run/write-run-file.ts';
@@ -10,23 +10,23 @@ import { current, failToRun, meetProblem } from '../session/current.ts';
 import { showRecording } from '../session/show-recording.ts';
 import { followFile } from '../session/visit.ts';
 
-/** Goes to what is in the file, or says what is wrong with it. */
+/** Opens the file's content, or shows an error. */
 export async function openWhatItIs(given: File): Promise<void> {
   const file = await inUtf8(given);
   const opened = await (await openerOf(file))(file);
   if (opened.ok) return;
-  const gallery = { title: 'See all scenarios', href: '#/' };
+  const gallery = { title: 'See all lessons', href: '#/' };
   current.setState(meetProblem({ sentence: opened.error, ways: [gallery] }));
 }
 
-/** Other programs save texts in UTF-16 too; all that reads files here expects UTF-8. */
+/** Converts UTF-16, which some programs write, to the UTF-8 that the parsers expect. */
 async function inUtf8(file: File): Promise<File> {
   const encoding = encodingOf(new Uint8Array(await file.slice(0, 2).arrayBuffer()));
   if (encoding === 'utf-8') return file;
   return new File([new TextDecoder(encoding).decode(await file.arrayBuffer())], file.name);
 }
 
-/** Each says what it is, somewhere. */
+/** Chooses a handler by the format name in the file. */
 async function openerOf(file: File): Promise<(file: File) => Promise<Result<unknown>>> {
   const isLarge = file.size > LARGEST_READ;
   const text = await (isLarge ? endsOf(file) : file).text();
@@ -41,27 +41,29 @@ async function openerOf(file: File): Promise<(file: File) => Promise<Result<unkn
   return said === 'recording' || isLog || file.size > LARGEST_RUN_FILE ? showRecording : followRun;
 }
 
-/** Three bytes a character, in all but recordings. */
+/** Size limit in bytes for files other than recordings, at three bytes per character. */
 const LARGEST_READ = 1_500_000;
 
 function tooLarge(kind: 'pack' | 'answers' | 'run', bytes: number): string {
   const [called, most] = {
     pack: ['a pack', LARGEST_PACK],
-    answers: ['a file of answers', LARGEST_ANSWERS],
+    answers: ['an answers file', LARGEST_ANSWERS],
     run: ['a run', LARGEST_RUN_FILE],
   }[kind];
-  const limit = `${called} has at most ${most} characters`;
+  const limit = `${called} may have at most ${most} characters`;
   return `This file is too large: it has ${bytes} bytes, and ${limit}.`;
 }
 
-/** Where a file says its format, so that a recording is not read twice. */
+/**
+ * Returns the start and end of a file, where its format name is. Avoids reading a recording twice.
+ */
 function endsOf(file: File): Blob {
   return new Blob([file.slice(0, END), file.slice(-END)]);
 }
 
 const END = 10_000;
 
-/** The place for courses takes it out of the address, and keeps it. */
+/** Passes the file in the URL to the courses page, which stores it and removes it from the URL. */
 async function followCourse(file: File): Promise<Result<unknown>> {
   const { linkOfFile } = await fetchTeaching();
   const link = linkOfFile(await file.text());
@@ -83,7 +85,7 @@ async function followRun(file: File): Promise<Result<null>> {
   return { ok: true, value: null };
 }
 
-/** A file is opened for its run, and not for the lesson's question, unless it says so. */
+/** A run file skips the lesson's question unless the file asks for it. */
 function shownAtOnce(link: ParsedLink): ParsedLink {
   const { view } = link;
   return asksFirst(link) && view.ask === undefined ? { ...link, view: { ask: false } } : link;

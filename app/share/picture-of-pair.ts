@@ -1,11 +1,11 @@
-/** Two runs that are compared, as one picture: one above the other, as on the page. */
+/** Image of two compared runs, stacked as on the page. */
 import { likeOf, pairOf, type RunPair, type HalfName } from '../session/pair.ts';
 import { sharedPace } from '../session/shared-pace.ts';
 import type { Player } from '../session/player.ts';
 import type { OpenRun, OpenRecording } from '../run/open-run.ts';
 import { moved, pictureOf, type Picture, type PictureChoice } from './picture.ts';
 
-/** Of the run alone, where there is no other. */
+/** Returns the image of the single run if there is no comparison. */
 export function pictureBeside(
   run: OpenRecording,
   against: OpenRun | null,
@@ -39,7 +39,7 @@ function halfOf(pair: RunPair, place: HalfName, state: Player, choice: PictureCh
   });
 }
 
-/** The run that the viewer does not look at: there the like of the selected event is selected. */
+/** Returns the view state of the inactive run, with the selected event's counterpart selected. */
 function otherSeen(pair: RunPair, state: Player): Player {
   const { selected, apart, view, viewThere } = state;
   return {

@@ -1,6 +1,6 @@
 /**
- * A picture of a run to be taken along: the diagram as the page draws it, with names, and if wanted
- * with a title above and a legend below. Drawn by the page's own layout and painter, on any brush.
+ * Exported image of a run: the diagram with lane names, and an optional title and legend. It uses
+ * the page's layout and painter, and can be drawn with any brush.
  */
 import { pictureOf as lessonPicture } from '../run/lesson-picture.ts';
 import type { Player } from '../session/player.ts';
@@ -23,7 +23,7 @@ import { legendHeight, paintLegend, placeLegend } from './swatches.ts';
 import type { Pace } from '../axis/axis.ts';
 
 export interface PictureChoice {
-  /** The whole run, or the stretch of it that is on the screen, with the playhead. */
+  /** The whole run, or the visible range with the playhead. */
   readonly of: 'run' | 'screen';
   readonly title: boolean;
   readonly legend: boolean;
@@ -32,7 +32,7 @@ export interface PictureChoice {
 export interface Picture {
   readonly width: number;
   readonly height: number;
-  /** What it shows, in words. */
+  /** Text description of the image. */
   readonly title: string;
   draw(brush: Brush, palette: Palette): void;
 }
@@ -44,7 +44,7 @@ const TITLE_FONT = '600 16px "Inter Variable", sans-serif';
 const NAME_FONT = '600 13px "Inter Variable", sans-serif';
 const SMALL_FONT = '12px "Inter Variable", sans-serif';
 
-/** How one of two runs is drawn: along the axis of both, with what differs. */
+/** The shared time scale and the differing events, for one of two compared runs. */
 export interface Half {
   readonly pace: Pace;
   readonly differs: Uint8Array | null;

@@ -1,10 +1,10 @@
-/** A recording as the text of a file. */
+/** Recording serialization. */
 import type { Result } from '../../sim-core/base/result.ts';
 import { recordingOfRun } from '../../sim-core/exchange/recording/from-run.ts';
 import { writeRecording } from '../../sim-core/exchange/recording/write.ts';
 import { hasRecipe, type OpenRecording } from '../run/open-run.ts';
 
-/** What came as a file is written as it came, for it may say more than is shown of it. */
+/** An imported recording is written unchanged, because it may contain more than the page shows. */
 export function recordingText(run: OpenRecording): Result<string> {
   if (run.recorded) return writeRecording(run.recorded);
   const { trace, links, verdicts, measured } = run;

@@ -1,9 +1,9 @@
-/** A picture as SVG, as PNG, on a canvas. */
+/** Renders an image as SVG, as PNG or on a canvas. */
 import type { Palette } from '../canvas/palette.ts';
 import type { Picture } from './picture.ts';
 import { svgBrush } from './svg-brush.ts';
 
-/** How many pixels of a PNG stand for one of CSS's, in words. */
+/** Labels for the PNG scale, in image pixels per CSS pixel. */
 export const SCALES = { once: '1×', twice: '2×', thrice: '3×' } as const;
 export type Scale = keyof typeof SCALES;
 
@@ -15,14 +15,14 @@ export function svgOf(picture: Picture, colors: Palette): string {
   return finish(picture.title);
 }
 
-/** Null where no canvas can be so large. */
+/** Resolves to null if the image exceeds the browser's canvas size limit. */
 export function pngOf(picture: Picture, colors: Palette, scale: Scale): Promise<Blob | null> {
   const canvas = document.createElement('canvas');
   drawOn(canvas, picture, colors, FACTORS[scale]);
   return new Promise((done) => canvas.toBlob(done, 'image/png'));
 }
 
-/** Whether it is on the clipboard now. */
+/** Returns true if the image was copied to the clipboard. */
 export async function copyPng(picture: Picture, colors: Palette, scale: Scale): Promise<boolean> {
   try {
     const png = pngOf(picture, colors, scale).then((blob) => blob ?? new Blob());

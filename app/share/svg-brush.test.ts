@@ -1,4 +1,4 @@
-/** What a brush for SVG writes: held by a drawing of every stroke, and by names that mean harm. */
+/** SVG brush output: a snapshot of every stroke, and hostile names. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fillBox, fillDisc, hatch, strokeBox, strokePath, write } from '../canvas/brush.ts';
@@ -11,7 +11,7 @@ it('draws every kind of stroke', async () => {
   await expect(finish('Every stroke')).toMatchFileSnapshot('testdata/strokes.svg');
 });
 
-it('is the same text for the same drawing', () => {
+it('produces the same text for the same drawing', () => {
   const [one, other] = [1, 2].map(() => {
     const { brush, finish } = svgBrush({ width: 200, height: 100 });
     drawAll(brush);
@@ -20,7 +20,7 @@ it('is the same text for the same drawing', () => {
   expect(one).toBe(other);
 });
 
-it('closes the clips that it opened, however deep they are saved', () => {
+it('closes every clip group at any save depth', () => {
   const { brush, finish } = svgBrush({ width: 9, height: 9 });
   for (let depth = 0; depth < 3; depth++) {
     brush.save();
@@ -35,7 +35,7 @@ it('closes the clips that it opened, however deep they are saved', () => {
   expect(svg.match(/<\/g>/g)).toHaveLength(6);
 });
 
-it('keeps whatever a name holds text', () => {
+it('escapes any name as plain text', () => {
   const piece = fc.constantFrom(
     '</text>',
     '<script>',
@@ -66,7 +66,7 @@ it('keeps whatever a name holds text', () => {
       expect(lines).toHaveLength(5);
       expect(lines[1]).toMatch(/^<title>[^<>]*<\/title>$/);
       expect(lines[2]).toMatch(/^<text( [a-z-]+="[^"<>]*")+>[^<>]*<\/text>$/);
-      // What XML cannot carry is not in it, nor what turns the direction of the rest.
+      // The output has no characters that XML forbids, and no bidirectional overrides.
       expect(lines.join('')).not.toMatch(/[\p{Cc}\p{Cs}\u202a-\u202e\ufffe\uffff]/u);
       expect(lines.join('')).not.toMatch(/&(?!amp;|lt;|gt;|quot;)/);
     }),

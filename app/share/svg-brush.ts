@@ -1,15 +1,15 @@
 /**
- * A brush that draws SVG: what the painter tells a canvas becomes elements, so that a picture is
- * sharp at any size and its words stay words. Every point is put through the brush's place and turn
- * when it is told, so that elements stand in the picture's own coordinates. No style sheet, no
- * script, no id but those of clips, counted from 1: equal pictures are equal texts.
+ * SVG brush. It turns the painter's canvas calls into SVG elements, so that an image is sharp at
+ * any size and its text stays text. Translation and rotation are applied to each point, so all
+ * elements use the image's coordinates. The output has no style sheet or script, and its only ids
+ * are clip ids counted from 1. Equal images therefore give equal text.
  */
 import { printable } from '../../sim-core/base/quoted.ts';
 import type { Brush } from '../canvas/brush.ts';
 
 export interface SvgBrush {
   readonly brush: Brush;
-  /** The whole document. @param title for those who cannot see it */
+  /** Returns the SVG document. @param title its accessible name */
   finish(title: string): string;
 }
 
@@ -31,14 +31,14 @@ type Pen = Pick<
   | 'lineCap'
 >;
 
-/** What `save` keeps. */
+/** The state that `save` pushes. */
 interface Kept extends Pen {
   readonly dash: readonly number[];
-  /** Where the brush's origin is, and how it is turned, in radians. */
+  /** The brush's origin, and its rotation in radians. */
   readonly x: number;
   readonly y: number;
   readonly turn: number;
-  /** Clips that are open. */
+  /** Number of open clip groups. */
   readonly clips: number;
 }
 
@@ -135,7 +135,7 @@ function penOf(pen: Pen): Pen {
 type Arc = Parameters<Brush['arc']>;
 type At = (x: number, y: number) => string;
 
-/** A whole turn has no beginning that SVG could tell from its end: it is made of two halves. */
+/** SVG cannot draw a full circle as one arc, so every arc is drawn in two halves. */
 function arcOf(arc: Arc, at: At, isFirst: boolean): string[] {
   const [x, y, radius, from, until, back = false] = arc;
   const on = (angle: number) => at(x + radius * Math.cos(angle), y + radius * Math.sin(angle));
@@ -148,7 +148,7 @@ function arcOf(arc: Arc, at: At, isFirst: boolean): string[] {
   return [`${isFirst ? 'M' : 'L'}${on(from)}`, piece(half), piece(from + way * length)];
 }
 
-/** Corners of one roundness only: the painter knows no others. */
+/** Supports only a single corner radius, which is all that the painter uses. */
 function roundOf([x, y, w, h, radius]: Parameters<Brush['roundRect']>, at: At): string {
   const r = Math.max(0, Math.min(Number(radius ?? 0), w / 2, h / 2));
   const turn = (across: number, down: number) => `A${px(r)} ${px(r)} 0 0 1 ${at(across, down)}`;
@@ -187,7 +187,9 @@ const ANCHORS: Readonly<Record<CanvasTextAlign, string>> = {
   end: ' text-anchor="end"',
 };
 
-/** Below the middle of a line of words stands its foot: few programs know another way. */
+/**
+ * Distance from the middle of a line to its baseline, in ems. Few programs support other baselines.
+ */
 const FOOT = 0.35;
 
 interface Words {
@@ -211,7 +213,7 @@ function textOf({ text, at, turn }: Words, pen: Pen, look: string): string {
   ].join('');
 }
 
-/** Our typefaces by the names under which people have them, and what is nearest where they lack. */
+/** The fonts under their installed names, with the closest fallbacks. */
 const CODE = "'JetBrains Mono', 'JetBrains Mono Variable', Menlo, Consolas, monospace";
 const WORDS = "Inter, 'Inter Variable', 'Helvetica Neue', Arial, sans-serif";
 
@@ -223,7 +225,7 @@ function fontOf(font: string) {
 
 const SIGNS: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };
 
-/** Whatever a name holds, it is text: no markup, and nothing that XML cannot carry. */
+/** Escapes markup, and replaces characters that XML does not allow. */
 function escaped(text: string): string {
   return printable(text)
     .replace(/[&<>]/g, (sign) => SIGNS[sign] ?? '')

@@ -1,4 +1,4 @@
-/** The legend of a picture to be taken along: each mark in small, as strokes, with its words. */
+/** Legend of an exported image: a small drawing of each mark, with its label. */
 import { fillBox, fillDisc, fillPath, hatch, strokeBox, strokePath } from '../canvas/brush.ts';
 import { write, type Brush } from '../canvas/brush.ts';
 import { line, type Polyline } from '../canvas/geometry.ts';
@@ -16,7 +16,7 @@ export interface PlacedItem extends Item {
 const SWATCH = { width: 26, height: 14 } as const;
 const LINE = 20;
 
-/** In lines of that width. */
+/** Wraps the items into lines of the given width. */
 export function placeLegend(items: readonly Item[], width: number): readonly PlacedItem[] {
   let [x, y] = [0, 0];
   return items.map((item) => {
@@ -33,7 +33,7 @@ export function legendHeight(placed: readonly PlacedItem[]): number {
   return last ? last.y + LINE : 0;
 }
 
-/** About the brush's origin. */
+/** Paints relative to the brush's origin. */
 export function paintLegend(brush: Brush, placed: readonly PlacedItem[], palette: Palette): void {
   for (const { x, y, kind, words, tone } of placed) {
     brush.save();
@@ -143,7 +143,7 @@ function filled(path: Polyline): Draw {
 
 const hatched: Draw = (brush, color) => hatch(brush, BOX, { color, width: 1.2 }, 6);
 
-/** A mark that is not here has a dot. */
+/** Marks that are not listed here are drawn as a dot. */
 const SWATCHES: Readonly<Partial<Record<string, Draw>>> = {
   request: arrow([]),
   reply: arrow([5, 3]),

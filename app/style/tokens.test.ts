@@ -1,6 +1,6 @@
 /**
- * Contrast is arithmetic, so it is checked here and not by eye (WCAG 2.2, 1.4.3). So is whether
- * colours that mean different things look different, also with a colour vision deficiency.
+ * Colour tests. They check contrast (WCAG 2.2, 1.4.3), and that colours with different meanings are
+ * distinguishable, also with a colour vision deficiency.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -14,7 +14,7 @@ const MARKS = ['message', 'reply', 'wall'];
 
 const TERMS = [0, 1, 2, 3, 4, 5].map((term) => `term-${term}`);
 
-/** Colours that stand beside each other and say different things, beside shape and dash. */
+/** Sets of colours that appear together with different meanings. Shapes and dashes also differ. */
 const APART: readonly (readonly string[])[] = [
   ['ok', 'unknown', 'fail', 'bad'],
   ['message', 'reply', 'bad'],
@@ -24,7 +24,7 @@ const APART: readonly (readonly string[])[] = [
   TERMS.map((term) => `${term}-soft`),
 ];
 
-/** In Oklab, where black and white are 1 apart; grounds are large, and told apart sooner. */
+/** Minimum distance in Oklab, where black to white is 1. Backgrounds are large and need less. */
 const LEAST_APART = 0.05;
 const LEAST_APART_GROUNDS = 0.03;
 
@@ -86,7 +86,7 @@ describe.each([
     },
   );
 
-  it('keeps the edges of fields visible', () => {
+  it('keeps field borders visible', () => {
     expect(contrast(tokens, 'edge', 'panel')).toBeGreaterThanOrEqual(3);
     expect(contrast(tokens, 'on-accent', 'accent')).toBeGreaterThanOrEqual(4.5);
     expect(contrast(tokens, 'ink', 'changed')).toBeGreaterThanOrEqual(4.5);
@@ -101,7 +101,7 @@ describe.each([
   });
 
   describe.each(Object.keys(SIGHTS) as (keyof typeof SIGHTS)[])('seen with %s', (sight) => {
-    it.each(APART.map((set) => [set.join(', '), set] as const))('tells %s apart', (_, set) => {
+    it.each(APART.map((set) => [set.join(', '), set] as const))('distinguishes %s', (_, set) => {
       const least = set[0]?.endsWith('-soft') ? LEAST_APART_GROUNDS : LEAST_APART;
       for (const [place, one] of set.entries()) {
         for (const other of set.slice(place + 1)) {
@@ -132,7 +132,7 @@ function luminance(colour: string): number {
 
 type Three = readonly [number, number, number];
 
-/** As a colour is seen without one of the three kinds of cones, in Oklab. */
+/** Simulates a colour vision deficiency, and returns the colour in Oklab. */
 function seen(colour: string, sight: keyof typeof SIGHTS): Three {
   const light = times(SIGHTS[sight], partsOf(colour)).map((part) => Math.max(0, part));
   const cones = times(TO_CONES, three(light)).map(Math.cbrt);

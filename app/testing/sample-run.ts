@@ -1,7 +1,4 @@
-/**
- * A real run for tests, as the worker would hand it to the page: of the first lesson, unless
- * another is named.
- */
+/** Sample runs for tests, as the worker would send them. They default to the first lesson. */
 import { SCENARIOS } from '../../scenarios/all.ts';
 import type { RunSpec } from '../../sim-core/run/spec.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
@@ -18,21 +15,21 @@ export const SAMPLE: RunSpec = {
   interventions: [],
 };
 
-/** Throws the sentence if the spec is not to be run. */
+/** Throws the error message if the spec is invalid. */
 export function sampleRun(change: Partial<RunSpec> = {}): OpenRun {
   return openRun(shownSample({ ...SAMPLE, ...change }));
 }
 
-/** As the worker tells it; with its question, if that is asked for. */
+/** Returns the run as the worker sends it, optionally with its question. */
 export function shownSample(spec: RunSpec, asks = false): ShownRun {
   const shown = showRun(SCENARIOS, spec, asks);
   if (!shown.ok) throw new Error(shown.error);
   return shown.value;
 }
 
-/** The edit of dropping the message that an event sent or delivered. */
+/** Returns the edit that drops the message that an event sent or delivered. */
 export function dropAt(trace: Trace, event: number) {
   const message = messageAt(trace, event);
-  if (!message) throw new Error(`event ${event} is about no message`);
+  if (!message) throw new Error(`event ${event} has no message`);
   return { do: 'drop', ...message } as const;
 }

@@ -1,4 +1,7 @@
-/** Rows as text: by the keyboard's own copying those that are picked, by a button all of them. */
+/**
+ * Copying grid rows as text. Ctrl+C copies the selected rows. The button copies all rows if none
+ * are selected.
+ */
 import { useState, type ClipboardEvent } from 'react';
 import { count as counted } from '../../../sim-core/base/numbers-in-words.ts';
 import { spreadsheetCell } from '../../../sim-core/base/spreadsheet.ts';
@@ -10,22 +13,22 @@ import styles from './grid.module.css';
 import controls from '../../style/controls.module.css';
 
 export interface Copied {
-  /** What was copied, in words; '' before. */
+  /** Status message about the last copy, or '' before the first. */
   readonly told: string;
   readonly copy: (range: RowRange) => Promise<void>;
   readonly copyEvent: (event: ClipboardEvent, range: RowRange) => void;
 }
 
-/** More would stop the page, and no text editor would take it. */
+/** Copying more rows would freeze the page and overwhelm a text editor. */
 const MOST = 100_000;
 
 export function useCopied(props: GridProps): Copied {
   const [told, setTold] = useState('');
   const copy = async (range: RowRange) => {
     const done = await copyText(tabbed(props, range));
-    setTold(done ? copiedWords(range) : 'This browser does not let the page copy.');
+    setTold(done ? copiedWords(range) : 'The browser blocked clipboard access.');
   };
-  /** What is selected as text goes before rows. */
+  /** A text selection takes precedence over selected rows. */
   const copyEvent = (event: ClipboardEvent, range: RowRange) => {
     if (range.first < 0 || getSelection()?.isCollapsed === false) return;
     event.clipboardData.setData('text/plain', tabbed(props, range));
@@ -60,7 +63,7 @@ export function CopyRows({ told, copy, count, range }: CopyRowsProps) {
   );
 }
 
-/** A line a row, its cells by tabs, under a line with the columns' titles. */
+/** Formats rows as tab-separated text with a header line. */
 function tabbed(
   { columns, text }: Pick<GridProps, 'columns' | 'text'>,
   { first, last }: RowRange,

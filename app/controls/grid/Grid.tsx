@@ -1,7 +1,7 @@
 /**
- * A table of any length as a real grid: only what is in sight is in the page, and the keyboard
- * walks all of it. Focus is on the grid; the active row, or cell, is the one that it points to.
- * What is cut off in a row is shown when the row becomes active.
+ * Virtualized ARIA grid. Only visible rows are in the DOM, but the keyboard reaches all rows. The
+ * grid keeps the focus and names the active row or cell in `aria-activedescendant`. The active row
+ * expands to show truncated text.
  */
 import { useId, useLayoutEffect, useRef, useState } from 'react';
 import { useSize } from '../../page/use-size.ts';
@@ -64,14 +64,14 @@ export function Grid(props: GridProps) {
   );
 }
 
-/** The element, how high it is, how far it is scrolled, and that it goes with the active row. */
+/** Tracks the scroll container's height and position, and scrolls the active row into view. */
 function useFollowing(active: number, rows: Parameters<typeof scrollTo>[3]) {
   const box = useRef<HTMLDivElement>(null);
   const height = useSize(box)?.height ?? 0;
   const [scrolled, setScrolled] = useState(0);
   const { each, open } = rows;
   const [row, extra] = [open?.row ?? -1, open?.extra ?? 0];
-  // Before anything is painted: else the rows there would be missing for a moment.
+  // Runs before paint. Otherwise the rows at the new position would be missing for a frame.
   useLayoutEffect(() => {
     const scroller = box.current;
     if (!scroller || height === 0 || active < 0) return;

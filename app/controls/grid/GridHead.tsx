@@ -1,4 +1,4 @@
-/** The head of a grid: its columns' titles, and by which of them it is sorted. */
+/** Grid header with column titles and sort controls. */
 import type { GridColumn, Sorted } from './grid-props.ts';
 import styles from './grid.module.css';
 

@@ -1,4 +1,4 @@
-/** The rows of a grid that are in sight, and the active one, which the focus points to. */
+/** Grid body. Renders the visible rows, and the active row because the focus refers to it. */
 import { useLayoutEffect, useRef, type MouseEvent } from 'react';
 import { pointAt, type GridProps } from './grid-props.ts';
 import { widths } from './GridHead.tsx';
@@ -11,9 +11,9 @@ export interface GridRowsProps extends GridProps {
   readonly each: number;
   readonly walk: GridWalk;
   readonly scrolled: number;
-  /** Of the grid, in CSS pixels. */
+  /** Height of the grid in CSS pixels. */
   readonly height: number;
-  /** The rows that are picked together. */
+  /** The selected range of rows. */
   readonly range: RowRange | null;
 }
 
@@ -74,7 +74,7 @@ function Row({ id, row, each, range, ...props }: RowProps) {
   );
 }
 
-/** Tells how much higher an open row has become than the others. */
+/** Reports the extra height of the expanded row. */
 function useGrown(isOpen: boolean, each: number, { onGrown }: GridWalk) {
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
@@ -83,7 +83,7 @@ function useGrown(isOpen: boolean, each: number, { onGrown }: GridWalk) {
   return element;
 }
 
-/** Dragging over words selects them for copying, and does not enter the row. */
+/** Handles a row click. A drag that selects text does not activate the row. */
 function click(event: MouseEvent, row: number, { walk, onEnter, tree }: GridProps & Walking): void {
   if (event.detail === 1 && getSelection()?.isCollapsed === false && !event.shiftKey) return;
   if (event.shiftKey) {

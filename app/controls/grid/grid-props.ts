@@ -1,25 +1,25 @@
-/** What a grid is told: its columns, its rows, and what becomes of them. */
+/** Grid props: columns, rows and callbacks. */
 import type { ReactNode } from 'react';
 
 export interface GridProps {
   readonly label: string;
   readonly columns: readonly GridColumn[];
   readonly count: number;
-  /** How high a row is, in CSS pixels; left out: one line. */
+  /** Row height in CSS pixels. Defaults to one line. */
   readonly each?: number;
-  /** Whether the last cell stands under the others. */
+  /** True if the last cell is placed below the others. */
   readonly stacked?: boolean;
-  /** What a row is known by: the number of its event, its place. */
+  /** Stable key of a row, such as its event number or index. */
   readonly keyOf: (row: number) => number | string;
   readonly cells: (row: number) => readonly ReactNode[];
-  /** The same as plain text, for copying. */
+  /** The cells as plain text, for copying. */
   readonly text: (row: number) => readonly string[];
-  /** The row that the rest of the page is about, or -1. */
+  /** The row that the rest of the page currently shows, or -1. */
   readonly current: number;
   readonly onEnter: (row: number) => void;
   readonly empty: string;
   readonly sorted?: Sorted;
-  /** Rows that hold others. */
+  /** Present if rows can have child rows. */
   readonly tree?: GridTree;
 }
 
@@ -30,23 +30,23 @@ export interface GridColumn {
 }
 
 interface GridTree {
-  /** 1 for a row that may hold others, 2 for one within. */
+  /** 1 for a top-level row, 2 for a child row. */
   readonly level: (row: number) => number;
-  /** Null: it holds none. */
+  /** Null if the row has no children. */
   readonly isOpen: (row: number) => boolean | null;
   readonly turn: (row: number) => void;
 }
 
 export interface Sorted {
-  /** The columns that a grid can be sorted by. */
+  /** Titles of the sortable columns. */
   readonly by: readonly string[];
-  /** The one that it is sorted by now, or null: in the order of the run. */
+  /** The current sort column, or null for event order. */
   readonly column: string | null;
   readonly down: boolean;
   readonly onSort: (column: string) => void;
 }
 
-/** What the focus is on: a row, or a cell of it. */
+/** Returns the element id of a row, or of one of its cells. */
 export function pointAt(id: string, row: number, cell: number): string {
   return cell < 0 ? `${id}-${row}` : `${id}-${row}-${cell}`;
 }

@@ -1,19 +1,19 @@
 /**
- * Rows of one height in a box that scrolls: which are in sight, and where a key leads. One of them
- * may be open, and as high as what it says.
+ * Row geometry and keyboard movement for the virtualized grid. All rows have the same height,
+ * except that one row may be expanded to fit its text.
  */
 
-/** How high a row of one line is, in CSS pixels, and the head of every grid, which stays there. */
+/** Height in CSS pixels of a one-line row, and of the sticky header. */
 export const ROW = 28;
 
-/** Rows whose words take more than one line. */
+/** Heights of multi-line rows. */
 export const ROW_OF_TWO_LINES = 44;
 export const ROW_OF_THREE_LINES = 62;
 
-/** Rows beyond the edge, so that a scroll does not show a gap first. */
+/** Extra rows rendered beyond each edge, so that scrolling shows no gap. */
 const BEYOND = 6;
 
-/** The rows to be drawn, from first up to and without last. */
+/** Range of rows to render. `last` is exclusive. */
 export interface RowRange {
   readonly first: number;
   readonly last: number;
@@ -21,18 +21,18 @@ export interface RowRange {
 
 export interface Rows {
   readonly count: number;
-  /** How high each of them is. */
+  /** Row height in CSS pixels. */
   readonly each: number;
   readonly open?: OpenRow | undefined;
 }
 
-/** A row that shows all it says, and how much higher than the others that makes it. */
+/** The expanded row and its extra height. */
 export interface OpenRow {
   readonly row: number;
   readonly extra: number;
 }
 
-/** Where a row begins, in CSS pixels below the head. */
+/** Returns a row's offset below the header, in CSS pixels. */
 export function topOf(row: number, { each, open }: Pick<Rows, 'each' | 'open'>): number {
   return row * each + (open && row > open.row ? open.extra : 0);
 }
@@ -44,7 +44,7 @@ export function rowsInSight(scrolled: number, height: number, rows: Rows): RowRa
   return { first: Math.max(0, Math.min(first, count)), last: Math.max(0, Math.min(last, count)) };
 }
 
-/** Where to scroll so that a row is in sight: as little as that takes, by whole rows. */
+/** Returns the nearest scroll position, in whole rows, at which a row is visible. */
 export function scrollTo(
   row: number,
   scrolled: number,
@@ -58,25 +58,25 @@ export function scrollTo(
   return Math.min(top, Math.max(scrolled, lowest));
 }
 
-/** How high the rows are together, with the air below the last that lets it be scrolled to so. */
+/** Returns the total height of the rows, padded so that the last scroll position is a whole row. */
 export function bodyHeight({ count, each, open }: Rows, height: number): number {
   const rows = count * each + (open?.extra ?? 0);
   if (height < ROW + each || rows + ROW <= height) return rows;
   return rows + height - ROW - wholeRows(height, each) * each;
 }
 
-/** Rows that a box shows whole below its head; at least one. */
+/** Returns the number of fully visible rows below the header, at least one. */
 export function wholeRows(height: number, each: number): number {
   return Math.max(1, Math.floor((height - ROW) / each));
 }
 
 export interface Extent {
   readonly count: number;
-  /** Rows that are in sight at once. */
+  /** Number of rows visible at once. */
   readonly page: number;
 }
 
-/** The row after a key, or null: the key is not about rows. */
+/** Returns the row that a key moves to, or null if the key does not move between rows. */
 export function rowAfterKey(key: string, from: number, { count, page }: Extent): number | null {
   if (count === 0) return null;
   const within = (row: number) => Math.max(0, Math.min(count - 1, row));

@@ -1,20 +1,20 @@
-/** The active row of a grid, the selected ones, and what the keys do. */
+/** Keyboard navigation and selection in a grid. */
 import { useState, type KeyboardEvent } from 'react';
 import type { GridProps } from './grid-props.ts';
 import { keyName } from '../../page/key-name.ts';
 import { rowAfterKey, type OpenRow, type RowRange } from './rows.ts';
 
 export interface GridWalk {
-  /** The row that the keyboard is at, or -1. */
+  /** The active row, or -1. */
   readonly active: number;
-  /** The cell of it, or -1: all of the row. */
+  /** The active cell, or -1 for the whole row. */
   readonly cell: number;
-  /** The row that shows all it says. */
+  /** The expanded row. */
   readonly open: OpenRow | undefined;
-  /** The two ends of what is picked, in any order. */
+  /** Both ends of the selection, in either order. */
   readonly range: readonly [number, number] | null;
   goTo(row: number, cell?: number): void;
-  /** Picks all from where one is up to this row. */
+  /** Extends the selection to a row. */
   pick(row: number, from?: number): void;
   drop(): void;
   onGrown(extra: number): void;
@@ -23,10 +23,10 @@ export interface GridWalk {
 interface Walked {
   readonly row: number;
   readonly cell: number;
-  /** The row that the page was about then: when it goes to another, it takes the keyboard along. */
+  /** The page's current row at that time. When it changes, the active row follows it. */
   readonly since: number;
   readonly range: readonly [number, number] | null;
-  /** How many rows there were: among others, a range means nothing. */
+  /** The row count at that time. When it changes, the selection is discarded. */
   readonly among: number;
 }
 
@@ -57,7 +57,7 @@ export function useWalk({ current, keyOf, count }: GridProps): GridWalk {
   };
 }
 
-/** The rows between the two ends of what is picked, as far as there are any. */
+/** Returns the selection as an ordered range, clamped to the existing rows. */
 export function widestRange(range: GridWalk['range'], count: number): RowRange | null {
   if (!range || count === 0) return null;
   const [a, b] = range;
@@ -66,11 +66,14 @@ export function widestRange(range: GridWalk['range'], count: number): RowRange |
 
 export interface GridPress {
   readonly walk: GridWalk;
-  /** Rows that are in sight at once. */
+  /** Number of rows visible at once. */
   readonly page: number;
 }
 
-/** Up and down rows, right into their cells and left out again; with Shift they are picked. */
+/**
+ * Handles a key. Up and Down move between rows, and select with Shift. Right and Left move into and
+ * out of the cells.
+ */
 export function pressInGrid(event: KeyboardEvent, props: GridProps, press: GridPress): void {
   if (event.altKey || event.target !== event.currentTarget) return;
   const isDone = event.ctrlKey || event.metaKey ? withControl : plainly;
@@ -106,7 +109,7 @@ function plainly(event: KeyboardEvent, props: GridProps, { walk, page }: GridPre
   return true;
 }
 
-/** A row that holds others is opened first, and closed last. */
+/** Handles Left and Right. On a parent row, Right expands first and Left collapses last. */
 function across(key: string, { columns, count, tree }: GridProps, walk: GridWalk): boolean {
   const { active, cell } = walk;
   if (active < 0 || active >= count) return false;

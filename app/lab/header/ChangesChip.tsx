@@ -1,4 +1,4 @@
-/** Says, wherever the run is shown, that it has been edited; and undoes the edits. */
+/** Header chip that shows that the run was edited, with a button to undo the edits. */
 import { useStore } from 'zustand';
 import { count as counted } from '../../../sim-core/base/numbers-in-words.ts';
 import { stepsOf } from '../../../sim-core/run/steps.ts';
@@ -14,17 +14,17 @@ export function ChangesChip({ run }: { readonly run: OpenRun }) {
   if (length === 0) return null;
   const steps = stepsOf(run.spec)?.steps;
   const changes = `${counted(length, 'change')} ${yours ? 'by you' : 'in the link'}`;
-  // What came with the link was nothing that this visitor did, and so nothing to undo.
+  // Edits that came with the link are not in the undo history, so the button clears them.
   return (
     <span className={styles['changes']}>
-      {steps ? `goes by ${counted(steps.length, 'step')}` : changes}
+      {steps ? `follows ${counted(steps.length, 'step')}` : changes}
       <span aria-hidden="true"> · </span>
       <button
         type="button"
         className={controls['link']}
         onClick={() => void (yours ? undo() : intervene(() => []))}
       >
-        {yours ? 'Undo' : 'Take back'}
+        {yours ? 'Undo' : 'Clear'}
       </button>
     </span>
   );

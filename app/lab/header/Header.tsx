@@ -1,4 +1,4 @@
-/** The lab's head: what is being run, in which variant, under which luck, and how it ended. */
+/** Lab header: lesson, variant, seed, parameters and verdict. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson } from '../../../sim-core/run/lesson.ts';
@@ -27,7 +27,7 @@ export function Header({ run }: { readonly run: OpenRun }) {
     (replayed ? REPLAYED : 0) +
     (run.solved === null ? 0 : SOLVED) +
     Math.max(0, LETTER * longestVerdict(run) - VERDICT);
-  // A smallest configuration has none.
+  // A minimal model has no parameters.
   const hasParameters = lesson.parameters.length > 0 && !stepsOf(spec)?.smallest;
   const room = useMemo(() => roomFor(lesson, said), [lesson, said]);
   const [tight, folded] = [useMedia(room.inOneRow), useMedia(room.sideBySide)];
@@ -59,20 +59,23 @@ export function Header({ run }: { readonly run: OpenRun }) {
   );
 }
 
-/** In letters, of all that may happen in its lesson: what can be turned stays in its row. */
+/**
+ * Returns the length of the lesson's longest verdict. Reserving that much space keeps the controls
+ * in the same row for every outcome.
+ */
 function longestVerdict({ lesson, trace }: OpenRun): number {
   const { happened = {} } = trace.data.guide ?? {};
   return Math.max(0, ...lesson.claims.map(({ name }) => happened[name]?.length ?? 0));
 }
 
 interface Room {
-  /** Too little for what can be turned between the title and the verdict: it gets a second row. */
+  /** Matches if the controls do not fit between the title and the verdict and need a second row. */
   readonly inOneRow: MediaQueryList;
-  /** Too little for all variants in a row of their own. */
+  /** Matches if the variant buttons do not fit even in the second row. */
   readonly sideBySide: MediaQueryList;
 }
 
-/** @param said how wide what is said of this run is, beside its verdict */
+/** @param said width of the status chips beside the verdict */
 function roomFor({ title, variants, parameters }: Lesson, said: number): Room {
   const words = variants.map((variant) => variant.title).join('');
   const turned = BUTTON * variants.length + LETTER * words.length;
@@ -84,20 +87,20 @@ function roomFor({ title, variants, parameters }: Lesson, said: number): Room {
   };
 }
 
-/** In pixels, about: all that is always in the first row, a button without its words, a letter. */
+/** Approximate widths in pixels: the first row's fixed content, a button's padding, a character. */
 const FURNITURE = 690;
-/** So much of that is for the words of a verdict. */
+/** The part of the fixed width that is reserved for the verdict's text. */
 const VERDICT = 150;
 const BUTTON = 22;
 const LETTER = 6.8;
-/** With the air about them. */
+/** These widths include margins. */
 const SEED = 160;
 const PARAMETERS = 52;
 const CHANGES = 180;
 const REPLAYED = 110;
 const SOLVED = 56;
 
-/** A quiet word, where the link said what its maker saw and this is it. */
+/** Shows a note if the run's fingerprint matches the one in the link. */
 function Replayed() {
   const replay = useStore(current, (state) => state.replay);
   if (replay?.same !== true) return null;

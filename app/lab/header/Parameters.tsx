@@ -1,4 +1,4 @@
-/** What a visitor may set about a scenario. */
+/** Parameters button and its popover. */
 import { Popover } from 'radix-ui';
 import type { Lesson } from '../../../sim-core/run/lesson.ts';
 import type { RunSpec } from '../../../sim-core/run/spec.ts';
@@ -48,7 +48,7 @@ export function Parameters({ lesson, spec }: ParametersProps) {
   );
 }
 
-/** Escape is for what was typed first, and for the menu after that. */
+/** Escape first discards typed text. A second Escape closes the popover. */
 function stayForText(event: KeyboardEvent): void {
   if (event.target instanceof Element && event.target.matches('[data-typed]')) {
     event.preventDefault();

@@ -1,4 +1,4 @@
-/** The lab's head over a recording from elsewhere: it has no variants, no seed and no link. */
+/** Lab header for an imported recording, which has no variants, seed or link. */
 import { Breadcrumb } from '../../controls/Breadcrumb.tsx';
 import { ThemeSwitch } from '../../controls/ThemeSwitch.tsx';
 import { VerdictChip } from '../../panels/verdicts/VerdictChip.tsx';

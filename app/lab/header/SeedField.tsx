@@ -1,4 +1,4 @@
-/** The luck of a run: a number to type, and a button for the next one. */
+/** Seed field, with a button for the next seed. */
 import type { FormEvent } from 'react';
 import { current, meetProblem } from '../../session/current.ts';
 import { RenewIcon } from '../../controls/icons.tsx';
@@ -12,7 +12,7 @@ export function SeedField({ seed }: { readonly seed: number }) {
     <form className={styles['seed']} onSubmit={submit} noValidate>
       <label>
         seed
-        {/* Another run brings another number, whatever was typed and left. */}
+        {/* The key resets the field for a new seed, discarding any unsubmitted text. */}
         <input
           key={seed}
           name="seed"

@@ -1,4 +1,4 @@
-/** A text that a visitor may type. Escape puts back what was there; what is refused is told. */
+/** Field for a text parameter. Escape restores the previous value. Invalid text shows an error. */
 import { useState } from 'react';
 import type { TextParameter } from '../../../sim-core/run/lesson.ts';
 import type { RunSpec } from '../../../sim-core/run/spec.ts';
@@ -36,7 +36,7 @@ export function TextField({ parameter: { name, title, usual }, spec }: TextField
       <input
         id={`parameter-${name}`}
         value={typed ?? set}
-        placeholder={usual === '' ? 'the lesson’s own' : usual}
+        placeholder={usual === '' ? 'lesson default' : usual}
         autoComplete="off"
         spellCheck={false}
         aria-invalid={trouble !== ''}

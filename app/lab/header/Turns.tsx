@@ -1,6 +1,6 @@
 /**
- * The parameters of a scenario: a slider, a list or a field each. The run follows when a slider is
- * let go, and when a text is left or Enter ends it. Fetched when they are asked for.
+ * Parameter controls: a slider, select or text field for each parameter. The run updates when a
+ * slider is released, and when a text field loses the focus or gets Enter. Loaded on first use.
  */
 import { Slider } from 'radix-ui';
 import { useState } from 'react';
@@ -86,7 +86,7 @@ function turn(parameter: NumberParameter, value: number): void {
   void vary((wish) => ({ parameters: withParameter(wish, parameter, value) }));
 }
 
-/** What has its usual value is not named: one run has one spec. */
+/** Omits a parameter that has its default value, so that each run has exactly one spec. */
 function withParameter(spec: RunSpec, { name, usual }: NumberParameter, value: number) {
   const { [name]: _before, ...others } = spec.parameters;
   return value === usual ? others : { ...others, [name]: value };

@@ -1,4 +1,4 @@
-/** The ways a scenario can be built, side by side: the same luck, another design. */
+/** Variant switch. Switching keeps the seed, so that designs can be compared. */
 import { RadioGroup } from 'radix-ui';
 import type { Lesson } from '../../../sim-core/run/lesson.ts';
 import { leaveFocus } from '../../page/leave-focus.ts';
@@ -8,7 +8,7 @@ import styles from './header.module.css';
 export interface VariantSwitchProps {
   readonly lesson: Lesson;
   readonly variant: string;
-  /** Where they have no room side by side: one is seen, and a push shows all. */
+  /** True if the buttons do not fit side by side. A select is shown instead. */
   readonly folded: boolean;
 }
 
@@ -40,12 +40,7 @@ export function VariantSwitch({ lesson, variant, folded }: VariantSwitchProps) {
       onValueChange={choose}
     >
       {lesson.variants.map(({ id, title, ends }) => (
-        <RadioGroup.Item
-          key={id}
-          value={id}
-          title={`How it ends: ${ends}`}
-          onMouseDown={leaveFocus}
-        >
+        <RadioGroup.Item key={id} value={id} title={`Outcome: ${ends}`} onMouseDown={leaveFocus}>
           {title}
         </RadioGroup.Item>
       ))}

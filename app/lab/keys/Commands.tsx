@@ -1,4 +1,4 @@
-/** Every command in one list, to be searched: edits, views, runs, verdicts. Fetched when wanted. */
+/** Command palette: a searchable list of edits, views, runs and verdicts. Loaded on first use. */
 import { Command } from 'cmdk';
 import { Dialog } from 'radix-ui';
 import { useState } from 'react';
@@ -25,7 +25,7 @@ function Palette({ run }: { readonly run: OpenRecording }) {
   const [typed, type] = useState(() => holding.getState().typed);
   const asked = typedCommand(run, typed);
   const groups: readonly CommandGroup[] = asked
-    ? [{ name: 'As you typed', commands: [asked] }, ...commandsOf(run)]
+    ? [{ name: 'From your input', commands: [asked] }, ...commandsOf(run)]
     : commandsOf(run);
   return (
     <Command label="Search commands" shouldFilter={false} loop className={styles['palette'] ?? ''}>
@@ -37,7 +37,7 @@ function Palette({ run }: { readonly run: OpenRecording }) {
         onValueChange={type}
       />
       <Command.List className={styles['list'] ?? ''} label="Commands">
-        <Command.Empty className={styles['empty'] ?? ''}>No command says that.</Command.Empty>
+        <Command.Empty className={styles['empty'] ?? ''}>No matching command.</Command.Empty>
         {found(groups, typed).map((group) => (
           <Group key={group.name} {...group} />
         ))}

@@ -1,4 +1,4 @@
-/** The way to the help. */
+/** Help button and dialog. */
 import { Dialog } from 'radix-ui';
 import { fetched } from '../../controls/fetched.tsx';
 import { Window } from '../../controls/Window.tsx';
@@ -7,7 +7,7 @@ import controls from '../../style/controls.module.css';
 
 const Reading = fetched(async () => (await import('./Reading.tsx')).Reading);
 
-/** @param keys those that do something here; left out: all */
+/** @param keys the shortcuts that apply here; defaults to all */
 export function Help({ keys }: { readonly keys?: readonly Key[] }) {
   return (
     <Dialog.Root>
@@ -15,11 +15,11 @@ export function Help({ keys }: { readonly keys?: readonly Key[] }) {
         id="open-help"
         className={controls['icon'] ?? ''}
         aria-label="Help"
-        title="How to read the picture, and the keys (?)"
+        title="Diagram guide and keyboard shortcuts (?)"
       >
         ?
       </Dialog.Trigger>
-      <Window title="The picture and the keys">
+      <Window title="Diagram and keyboard shortcuts">
         <Reading {...(keys && { keys })} />
       </Window>
     </Dialog.Root>

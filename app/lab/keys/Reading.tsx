@@ -1,4 +1,4 @@
-/** What the help says: how to read the picture, then what the keys do. Fetched when it is asked. */
+/** Help content: how to read the diagram, and the keyboard shortcuts. Loaded on first use. */
 import { Example } from '../../timeline/Example.tsx';
 import { fetched } from '../../controls/fetched.tsx';
 import { openExample } from './example.ts';
@@ -13,18 +13,18 @@ const Picture = fetched(async () => {
   return () => <Example trace={trace} spans={spans} selection={selection} />;
 });
 
-/** @param keys those that do something here */
+/** @param keys the shortcuts that apply here */
 export function Reading({ keys = KEYS }: { readonly keys?: readonly Key[] }) {
   return (
     <>
-      <h3 className={controls['heading']}>How to read the picture</h3>
+      <h3 className={controls['heading']}>How to read the diagram</h3>
       <Picture />
       <p className={styles['words']}>
-        Every mark that is on the screen is explained under the picture. Drag to pan, wheel or pinch
-        to zoom, click an event to select it. Whatever is in the picture is also in the tables below
-        it.
+        The legend below the diagram explains every visible mark. Drag to pan, scroll or pinch to
+        zoom, and click an event to select it. The tables below the diagram contain the same
+        information.
       </p>
-      <h3 className={controls['heading']}>What the keys do</h3>
+      <h3 className={controls['heading']}>Keyboard shortcuts</h3>
       <dl className={styles['keys']}>
         {keys.map(({ shown, words }) => (
           <div key={shown}>
@@ -36,8 +36,8 @@ export function Reading({ keys = KEYS }: { readonly keys?: readonly Key[] }) {
         ))}
       </dl>
       <p className={styles['words']}>
-        On a keyboard with other letters, such as Greek or Cyrillic ones, press the key that has W
-        or N on an English one. Signs such as [ are typed as you always type them.
+        On a non-Latin keyboard, such as Greek or Cyrillic, press the key in the position of the
+        English letter. Type symbols such as [ as you normally do.
       </p>
     </>
   );

@@ -1,4 +1,4 @@
-/** The commands, as data: the edits that are possible now, and ways through the page. */
+/** Commands of the command palette: the edits that are currently possible, and navigation. */
 import { HIGHEST_SEED } from '../../../sim-core/base/luck.ts';
 import { stepsOf } from '../../../sim-core/run/steps.ts';
 import { KEYS, LOOKING, type Key } from './keys.ts';
@@ -29,7 +29,7 @@ export interface CommandGroup {
   readonly commands: readonly PageCommand[];
 }
 
-/** What is at hand first; edits on every node, at the playhead. */
+/** Lists the commands for the selection first. Edits on every node apply at the playhead. */
 export function commandsOf(run: OpenRecording): readonly CommandGroup[] {
   if (!hasRecipe(run)) return [waysGroup(run), keyGroup(LOOKING)];
   if (stepsOf(run.spec)) return [waysGroup(run), keyGroup(KEYS, [UNDO, REDO])];
@@ -50,7 +50,7 @@ export function commandsOf(run: OpenRecording): readonly CommandGroup[] {
   return groups.filter(({ commands }) => commands.length > 0);
 }
 
-/** "seed 12" is as good as a command of its own. */
+/** Turns input such as "seed 12" into a command. */
 export function typedCommand(run: OpenRecording, typed: string): PageCommand | null {
   if (!hasRecipe(run)) return null;
   const number = /^\s*(?:seed\s+)?(\d{1,10})\s*$/.exec(typed)?.[1];
@@ -63,14 +63,14 @@ function editGroup(name: string, offers: readonly Offer[]): CommandGroup {
   const titles = new Map(editsOf(offers).map((edit) => [edit.title, edit]));
   const commands = [...titles.values()].map((edit) => ({
     title: fullTitle(edit),
-    // A key acts on what is inspected only.
+    // A shortcut applies only to the inspected event.
     key: name === 'Here' ? keyOf(edit) : null,
     act: () => doEdit(edit),
   }));
   return { name, commands };
 }
 
-/** Where the sentence does not say the edit's own word, both. */
+/** Prefixes the edit's short name if the title does not contain it. */
 function fullTitle({ short, title }: Edit): string {
   const [word = ''] = short.toLowerCase().split(/\W/);
   return title.toLowerCase().includes(word) ? title : `${short}: ${title}`;
@@ -78,9 +78,9 @@ function fullTitle({ short, title }: Edit): string {
 
 const SHOW_WORDS = { timeline: 'Show the timeline', topology: 'Show the topology' } as const;
 const AXIS_WORDS = {
-  physical: 'Axis: time as it is',
-  logical: 'Axis: order, event by event',
-  warped: 'Axis: warped, so that words fit',
+  physical: 'Axis: real time',
+  logical: 'Axis: logical time',
+  warped: 'Axis: compressed time',
 } as const;
 
 function waysGroup(run: OpenRecording): CommandGroup {
@@ -108,7 +108,7 @@ function waysGroup(run: OpenRecording): CommandGroup {
         title: AXIS_WORDS[axis],
         act: () => player.setState(runAlong(axis)),
       })),
-      { title: 'Present: large, for a projector', act: () => present(true) },
+      { title: 'Present on a projector', act: () => present(true) },
       ...tabsOf(trace).map((tab) => ({
         title: `Table: ${tabTitle(tab, trace)}`,
         act: () => player.setState(openTab(tab)),
@@ -121,14 +121,14 @@ function exploreCommands(run: OpenRecording): readonly PageCommand[] {
   if (!hasRecipe(run)) return [];
   const failed = failedClaim(run);
   return [
-    ...(failed === null ? [] : [{ title: 'Show me the shortest', act: () => explore(failed) }]),
-    { title: 'Explore: other orders, other luck, all states', act: () => explore() },
+    ...(failed === null ? [] : [{ title: 'Minimal counterexample', act: () => explore(failed) }]),
+    { title: 'Explore: races, other seeds, model checking', act: () => explore() },
   ];
 }
 
 function toolGroup(): CommandGroup {
   return {
-    name: 'Take a tool',
+    name: 'Select a tool',
     commands: TOOLS.map(({ id, name }) => ({
       title: `Tool: ${name.toLowerCase()}`,
       act: () => holding.setState(takeUp(id)),
@@ -136,7 +136,7 @@ function toolGroup(): CommandGroup {
   };
 }
 
-/** What the keys do: those that need none of the keyboard's details. */
+/** Lists the shortcuts whose action does not need the keyboard event. */
 function keyGroup(keys: readonly Key[], others: readonly PageCommand[] = []): CommandGroup {
   const commands = keys.flatMap((key) => {
     const title = key.words.charAt(0).toUpperCase() + key.words.slice(1);
@@ -145,5 +145,9 @@ function keyGroup(keys: readonly Key[], others: readonly PageCommand[] = []): Co
   return { name: 'Commands', commands: [...commands, ...others] };
 }
 
-const UNDO: PageCommand = { title: 'Undo what you did', key: 'Ctrl Z', act: () => void undo() };
-const REDO: PageCommand = { title: 'Redo it', key: 'Ctrl Shift Z', act: () => void redoLast() };
+const UNDO: PageCommand = { title: 'Undo the last edit', key: 'Ctrl Z', act: () => void undo() };
+const REDO: PageCommand = {
+  title: 'Redo the edit',
+  key: 'Ctrl Shift Z',
+  act: () => void redoLast(),
+};

@@ -1,5 +1,5 @@
 /**
- * A run of ten events, for the help: what a newcomer meets first in a picture, once each.
+ * Example run for the help dialog. Its ten events show each of the basic marks once.
  *
  *     A       ─[ put car            ok ]─────
  *                ╲            ╱
@@ -14,7 +14,7 @@ import { askRecording } from '../../session/client.ts';
 const PUT = { type: 'put', data: { alias: 'car', content: 'sedan' } };
 const GET = { type: 'get', data: { alias: 'car' } };
 
-/** Times are in milliseconds here, which is easier to read. */
+/** Times are in milliseconds here, for readability. */
 const EVENTS = [
   { at: 3, kind: 'begin', node: 'A', type: 'put', args: PUT.data },
   { at: 3, kind: 'send', node: 'A', peer: 'server', ...PUT, id: 'put' },
@@ -28,7 +28,7 @@ const EVENTS = [
   { at: 37, kind: 'end', node: 'B', outcome: 'info', error: 'timeout' },
 ];
 
-/** Opened as a recording from elsewhere would be. */
+/** Opens the example like an imported recording. */
 export async function openExample(): Promise<OpenRecording> {
   const told = {
     format: 'lightcone-recording',

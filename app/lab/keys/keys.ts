@@ -1,4 +1,6 @@
-/** Which key does what. None acts in a text field, nor where the focus has its own keys. */
+/**
+ * Keyboard shortcuts. They are ignored in text fields and when the focused control uses the key.
+ */
 import { stepDifference } from '../../session/pair.ts';
 import { openMenuThere } from '../../editing/do.ts';
 import { holding, putDown, showCommands, typeAhead } from '../../editing/holding.ts';
@@ -26,17 +28,17 @@ import { clear, crashNode, dropMessage, listCommands, partition } from '../../ed
 export type Key = NamedKey &
   (
     | { readonly act: () => void }
-    /** One that does different things, with Shift or by its side. */
+    /** For shortcuts whose action depends on Shift or on which key of a pair was pressed. */
     | { readonly press: (event: KeyboardEvent) => void }
   );
 
 interface NamedKey {
-  /** As on the key, for the help. */
+  /** The key's label in the help dialog. */
   readonly shown: string;
-  /** As `keyName` says them. */
+  /** Key names as returned by `keyName`. */
   readonly keys: readonly string[];
   readonly words: string;
-  /** It makes another run: not of a recording from elsewhere. */
+  /** True if the shortcut needs a run spec, which an imported recording does not have. */
   readonly makes?: true;
 }
 
@@ -50,15 +52,20 @@ export const KEYS: readonly Key[] = [
     words: 'previous or next event; with Shift, on the same lane',
     press: (event) => step(by(event), event.shiftKey),
   },
-  { shown: 'Home', keys: ['home'], words: 'to the first event', act: toStart },
-  { shown: 'End', keys: ['end'], words: 'to the last event', act: toEnd },
+  { shown: 'Home', keys: ['home'], words: 'go to the first event', act: toStart },
+  { shown: 'End', keys: ['end'], words: 'go to the last event', act: toEnd },
   {
     shown: '[',
     keys: ['['],
-    words: 'back to where the message was sent',
+    words: 'go to where the message was sent',
     act: () => followMessage(-1),
   },
-  { shown: ']', keys: [']'], words: 'on to where the message ended', act: () => followMessage(1) },
+  {
+    shown: ']',
+    keys: [']'],
+    words: 'go to where the message arrived or was lost',
+    act: () => followMessage(1),
+  },
   { shown: 'W', keys: ['w'], words: 'zoom in', act: () => zoomBy(0.5) },
   { shown: 'S', keys: ['s'], words: 'zoom out', act: () => zoomBy(2) },
   { shown: 'A', keys: ['a'], words: 'pan earlier', act: () => panBy(-0.25) },
@@ -68,14 +75,14 @@ export const KEYS: readonly Key[] = [
   {
     shown: 'N',
     keys: ['n'],
-    words: 'next step of the story, or difference of two runs; Shift: back',
+    words: 'next story step, or next difference between runs; Shift: previous',
     makes: true,
     press: ({ shiftKey }) => goOn(shiftKey ? -1 : 1),
   },
   {
     shown: 'Page ↑ ↓',
     keys: ['pageup', 'pagedown'],
-    words: 'previous or next step of the story, as with a clicker',
+    words: 'previous or next story step (for clickers)',
     makes: true,
     press: ({ key }) => stepInStory(key === 'PageUp' ? -1 : 1),
   },
@@ -85,7 +92,7 @@ export const KEYS: readonly Key[] = [
   {
     shown: 'Delete',
     keys: ['delete'],
-    words: 'drop the selected message, or break its connection there',
+    words: 'drop the selected message, or reset its connection',
     makes: true,
     act: dropMessage,
   },
@@ -99,43 +106,43 @@ export const KEYS: readonly Key[] = [
   {
     shown: 'P',
     keys: ['p'],
-    words: 'partition: a wall between the two ends of the selected message',
+    words: 'partition the selected message’s sender from its receiver',
     makes: true,
     act: partition,
   },
   {
     shown: 'Shift F10',
     keys: ['contextmenu', 'shift+f10'],
-    words: 'all that can be done to what is selected; the menu key, too',
+    words: 'open the menu for the selection (also the Menu key)',
     makes: true,
     act: () => openMenuThere(),
   },
   {
     shown: 'H',
     keys: ['h'],
-    words: 'hide what would have happened without you',
+    words: 'hide the previous run',
     makes: true,
     act: hideGhost,
   },
   {
     shown: 'Ctrl Z',
     keys: ['ctrl+z'],
-    words: 'undo what you did; with Shift, redo',
+    words: 'undo the last edit; with Shift, redo',
     makes: true,
     press: ({ shiftKey }) => void (shiftKey ? redoLast() : undo()),
   },
   {
     shown: 'Esc',
     keys: ['escape'],
-    words: 'put the tool down, or clear the selection',
+    words: 'deselect the tool, or clear the selection',
     act: clear,
   },
   { shown: '/', keys: ['/'], words: 'search the events', act: searchEvents },
-  { shown: 'Ctrl K', keys: ['ctrl+k'], words: 'every command, to be searched', act: listCommands },
-  { shown: '?', keys: ['?'], words: 'this help', act: () => press('open-help') },
+  { shown: 'Ctrl K', keys: ['ctrl+k'], words: 'search all commands', act: listCommands },
+  { shown: '?', keys: ['?'], words: 'show this help', act: () => press('open-help') },
 ];
 
-/** Those that only look. */
+/** The shortcuts that also work on an imported recording. */
 export const LOOKING: readonly Key[] = KEYS.filter(({ makes }) => makes === undefined);
 
 /** Listens until the returned function is called. */
@@ -151,7 +158,7 @@ function stoppable() {
   return { signal: controller.signal, abort: () => controller.abort() };
 }
 
-/** A secondary click on a row of the events chooses it, and asks what can be done there. */
+/** A right-click on a row of the events table selects the event and opens its context menu. */
 function askAtRow(event: MouseEvent): void {
   const row = event.target instanceof Element ? event.target.closest(EVENT_ROW) : null;
   if (!(row instanceof HTMLElement) || event.button !== 2) return;
@@ -175,7 +182,7 @@ function hear(event: KeyboardEvent): void {
   else found.press(event);
 }
 
-/** The list of commands is on its way: what is typed is for it, and is no command itself. */
+/** Buffers typing while the command palette loads, so that the keys do not act as shortcuts. */
 function hearAhead(event: KeyboardEvent): void {
   const { key, ctrlKey, metaKey, altKey } = event;
   const isTyped = key.length === 1 && !ctrlKey && !metaKey && !altKey;
@@ -187,7 +194,7 @@ function hearAhead(event: KeyboardEvent): void {
 const WALKED = '[role="radiogroup"], [role="tablist"], [role="slider"], [role="grid"], select';
 const WALKING = /^(Arrow|Home|End|Page)/;
 
-/** Whether the element in focus has a use for the key. */
+/** True if the focused element uses the key itself. */
 function isTaken({ target, key }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false;
   if (target.matches('input:not([type="checkbox"]), textarea, [contenteditable]')) return true;
@@ -196,7 +203,7 @@ function isTaken({ target, key }: KeyboardEvent): boolean {
   return WALKING.test(key) && target.closest(WALKED) !== null;
 }
 
-/** Of two runs their differences are the story. */
+/** Steps through the differences when two runs are compared, and otherwise through the story. */
 function goOn(by: -1 | 1): void {
   if (current.getState().beside) stepDifference(by);
   else stepInStory(by);

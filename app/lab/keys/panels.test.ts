@@ -1,4 +1,4 @@
-/** Panels: how far they can be pulled, and what is believed of what was kept. */
+/** Panel size limits, and validation of the stored state. */
 import { beforeEach, expect, it } from 'vitest';
 import { LIMITS, panels, readPanels, resetSize, resize, type Panels } from './panels.ts';
 
@@ -10,7 +10,7 @@ const PLAIN: Panels = {
 
 beforeEach(() => panels.update(() => PLAIN));
 
-it('keeps a panel within its limits, and folds one that is pulled shut', () => {
+it('clamps a panel’s size, and collapses a panel that is dragged shut', () => {
   resize('story', 1e6);
   expect(panels.getState().story).toEqual({ size: LIMITS.story.most, open: true });
   resize('story', LIMITS.story.least - 1);
@@ -21,7 +21,7 @@ it('keeps a panel within its limits, and folds one that is pulled shut', () => {
   expect(panels.getState()).toEqual({ ...PLAIN, story: { size: null, open: true } });
 });
 
-it('reads back what was kept', () => {
+it('reads back the stored state', () => {
   resize('tables', 333);
   expect(readPanels(JSON.stringify(panels.getState()))).toEqual(panels.getState());
 });
@@ -35,6 +35,6 @@ it.each([
   '{"story":{"size":"300"},"inspector":{},"tables":{}}',
   '{"story":{"open":"yes"},"inspector":{},"tables":{}}',
   '{"story":{},"inspector":{}}',
-])('does not believe %s', (text) => {
+])('rejects %s', (text) => {
   expect(readPanels(text)).toBeNull();
 });

@@ -1,6 +1,6 @@
 /**
- * The panels about the picture: how large each is, and which are folded away. As the room allows,
- * until the visitor says otherwise; what they said is kept for their next visit.
+ * Sizes and collapsed state of the panels around the diagram. The defaults depend on the screen
+ * size. The user's changes are stored for the next visit.
  */
 import { flushSync } from 'react-dom';
 import { mergeFields } from '../../page/merge.ts';
@@ -10,15 +10,15 @@ export const PANELS = ['story', 'inspector', 'tables'] as const;
 export type PanelName = (typeof PANELS)[number];
 
 interface Panel {
-  /** In pixels, across or down; null: as the style sheet has it. */
+  /** Width or height in pixels, or null for the CSS default. */
   readonly size: number | null;
-  /** Null: as the width of the page suggests. */
+  /** Null for the default at the current page width. */
   readonly open: boolean | null;
 }
 
 export type Panels = Readonly<Record<PanelName, Panel>>;
 
-/** In pixels. No panel can be dragged out of sight, and the picture keeps its room. */
+/** Size limits in pixels. They keep each panel visible and leave space for the diagram. */
 export const LIMITS: Readonly<
   Record<PanelName, { readonly least: number; readonly most: number }>
 > = {
@@ -37,7 +37,7 @@ export const panels = new StoredValue<Panels>({
   merge: mergeFields,
 });
 
-/** Pulled to less than half of its least size, a panel folds. */
+/** Resizes a panel. Dragging it below half of its minimum size collapses it. */
 export function resize(name: PanelName, size: number): void {
   const { least, most } = LIMITS[name];
   if (size < least / 2) change(name, { open: false });
@@ -48,7 +48,7 @@ export function resetSize(name: PanelName): void {
   change(name, { size: null, open: true });
 }
 
-/** At once: what is about to be focused is there. */
+/** Renders synchronously, so that the caller can focus an element in the panel. */
 export function openPanel(name: PanelName, open = true): void {
   flushSync(() => change(name, { open }));
 }

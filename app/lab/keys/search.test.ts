@@ -3,22 +3,22 @@ import { found } from './search.ts';
 
 const groups = [
   group('Here', 'Master crashes at 40 ms', 'Master is paused at 40 ms'),
-  group('Take a tool', 'Tool: crash a node'),
+  group('Select a tool', 'Tool: crash a node'),
   group('A, at 40 ms', 'A is paused at 40 ms', 'A crashes at 40 ms'),
 ];
 
-it('finds the commands that have all words, in any order', () => {
+it('finds the commands that contain all words, in any order', () => {
   expect(titles('paused ma')).toEqual(['Master is paused at 40 ms']);
   expect(titles('paused nothing')).toEqual([]);
   expect(titles(' ')).toHaveLength(5);
 });
 
-it('begins with what is about the node that was named', () => {
+it('ranks commands on the named node first', () => {
   expect(titles('crash a')[0]).toBe('A crashes at 40 ms');
   expect(titles('crash')[0]).toBe('Master crashes at 40 ms');
 });
 
-it('takes signs for signs', () => {
+it('treats special characters literally', () => {
   expect(titles('(a')).toEqual([]);
 });
 

@@ -1,4 +1,4 @@
-/** Which commands a search means, the best first. */
+/** Command search. Returns the matching commands, best match first. */
 import type { CommandGroup, PageCommand } from './commands.ts';
 
 export function found(groups: readonly CommandGroup[], search: string): readonly CommandGroup[] {
@@ -15,8 +15,9 @@ export function found(groups: readonly CommandGroup[], search: string): readonly
 }
 
 /**
- * All words, in any order; 0 if one is missing. Words that begin one of the text's count, and most
- * of all the node that it is about: `crash a` is "A, at 40 ms: A crashes" before "Master crashes".
+ * Scores a text that contains all words in any order, and returns 0 otherwise. A match at the start
+ * of a word scores higher, and a match of the leading node name scores highest. So `crash a` ranks
+ * "A, at 40 ms: A crashes" above "Master crashes".
  */
 function scoreOf(said: string, words: readonly string[]): number {
   const text = said.toLowerCase();
