@@ -15,7 +15,7 @@ describe('a short request', () => {
   it('violates the claim if it is late and another request ran first', () => {
     expect(judged(shortRequestsWait('B', 2), told)).toMatchObject({
       outcome: 'violated',
-      sentence: 'B waited 0.003 ms, because A#1 was served first.',
+      sentence: 'B waited 0.003 ms behind A#1.',
       witness: [1, 4],
     });
     expect(judged(shortRequestsWait('B', 3), told)).toMatchObject({

@@ -47,7 +47,7 @@ export function shortRequestsWait(client: NodeId, within: Micros): Claim {
           ended++;
           const took = event.at - begun.at;
           if (took <= within || isBehind === '') return;
-          const sentence = `${client} waited ${timeWords(took)}, because ${isBehind} was served first.`;
+          const sentence = `${client} waited ${timeWords(took)}behind ${isBehind}.`;
           broken ??= violated(sentence, [begun.index, event.index]);
         },
         verdict() {
@@ -91,7 +91,7 @@ export function answerForAnother(): Claim {
         kept: () => keptUntil(broken, [byKey(asked, ({ node }) => node), clients]),
         verdict() {
           if (broken) return { ...broken, premises: answers };
-          const sentence = `${count(answers, 'response')}, each to the right client.`;
+          const sentence = `${count(answers, 'reply')}, each to the right client.`;
           return holds(answers === 0 ? 'There was no reply.' : sentence, answers);
         },
       };

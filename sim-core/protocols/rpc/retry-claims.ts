@@ -56,7 +56,7 @@ export function lateReplyTaken(): Claim {
         kept: () => keptUntil(broken, history),
         verdict() {
           if (broken) return { ...broken, premises: answers };
-          const sentence = `${count(answers, 'response')}, each matching its request.`;
+          const sentence = `${count(answers, 'reply')}, each matching its request.`;
           return holds(answers === 0 ? 'There was no reply.' : sentence, answers);
         },
       };

@@ -1,11 +1,11 @@
 /**
- * A server whose work is a list of steps, to see what is left where it dies between two of them. It
- * has one thread and a REP socket, as RPCServer has.
+ * Scripted server. Its work is a list of steps, which shows what survives a crash between any two
+ * of them. Like RPCServer, it has one thread and a REP socket.
  *
  *               request             each step, one after the other        none is left
  *   listening -----------> stepping --------------------------> stepping -------------> listening
  *                           |    ^                                       -------------> mute
- *                           +----+ the answer is sent                     no answer: REP is stuck
+ *                           +----+ the reply is sent                      no reply: REP is stuck
  */
 import { call, chartOf, fact, persist, update, when } from '../../kernel/chart.ts';
 import type { PartCall } from '../../kernel/effects.ts';
@@ -15,14 +15,14 @@ import { requestId, requestIn, type FromSocket, type Request } from './messages.
 import * as serving from './serving.ts';
 
 /**
- * *look*: is the request's key on the disk? Then its result is sent, and nothing else is done.
- * *both*: the work and its key, in one write.
+ * *look*: if the request's key is on disk, sends the stored result and skips the other steps.
+ * *both*: persists the work and its key in one write.
  */
 export type ServerStep = 'look' | 'work' | 'key' | 'both' | 'answer';
 
 export type StepServer = serving.Serving & {
   readonly job: Request | null;
-  /** Steps taken for it. */
+  /** Number of steps executed for the current request. */
   readonly taken: number;
   readonly isAnswered: boolean;
 };

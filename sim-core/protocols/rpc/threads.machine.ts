@@ -1,18 +1,18 @@
 /**
- * A server with a thread for each request, as a web server has: none waits for another. The thread
- * that owns the socket, a ROUTER, only listens and answers.
+ * Multithreaded server with a thread per request, like a web server. No request waits for another.
+ * The thread that owns the ROUTER socket only receives requests and sends replies.
  *
  *              a request / open a thread, give it the request
  *            +--------+
- *            v        |                             its work is over / hand the result over
+ *            v        |                             work is done / return the result
  *         listening --+                    working -----------------------------------------> gone
  *            ^        |
  *            +--------+
- *              a thread has its result / answer
+ *              a thread has its result / reply
  *
- * ZeroMQ allows a socket to one thread only. Where all of them use it, each writes the address of
- * its answer when it begins and the result when it has one (`ZMQ_SNDMORE`). What others write in
- * between becomes part of the same message.
+ * ZeroMQ allows only one thread to use a socket. If all threads share it, each writes the address
+ * of its reply when it starts, and the result when it finishes (`ZMQ_SNDMORE`). Frames that other
+ * threads write in between become part of the same message.
  */
 import { call, chartOf, close, fact, open, update, when } from '../../kernel/chart.ts';
 import type { Close, Open, PartCall, Payload } from '../../kernel/effects.ts';
@@ -25,9 +25,9 @@ import * as serving from './serving.ts';
 // The thread that owns the socket.
 
 type Listener = {
-  /** How many threads it has opened. */
+  /** Number of threads started. */
   readonly threads: number;
-  /** What it remembers of requests, if it does. */
+  /** Cached results, if the server keeps any. */
   readonly results: serving.Results;
 };
 
@@ -39,7 +39,7 @@ interface Done {
 
 const listener = chartOf<Listener, Received | Sent | Done>()();
 
-/** @param remembers whether it answers a request that a thread has finished from memory */
+/** @param remembers if true, a retry of a finished request gets the cached reply */
 export function listenerChart(remembers: boolean) {
   return listener.createMachine({
     id: 'server',
@@ -90,20 +90,20 @@ function answer(_listener: Listener, { envelope, reply }: Done): PartCall {
   return sendTo('router', { as: 'reply', envelope, body: reply, about: requestId(reply) });
 }
 
-// The threads that work.
+// Worker threads.
 
 export type Thread = {
   readonly key: string;
-  /** The address of its answer. */
+  /** The return address. */
   readonly envelope: readonly string[];
   readonly request: Request;
-  /** Drawn: by it the work takes longer or shorter. */
+  /** Random number that determines the duration of the work. */
   readonly luck: number;
 };
 
 const worker = chartOf<Thread, Sent>()('work');
 
-/** @param sharesSocket whether it writes its answer to the socket by itself */
+/** @param sharesSocket if true, the thread writes its reply directly to the socket */
 export function threadChart(sharesSocket: boolean) {
   return worker.createMachine({
     id: 'thread',

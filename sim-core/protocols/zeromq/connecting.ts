@@ -1,6 +1,6 @@
 /**
- * How connections are made, break and end. The socket that connects greets (`zmtp.ready`), the one
- * that binds greets back or refuses. A broken connection is tried again after `RECONNECT_IVL`.
+ * Connection lifecycle. The connecting socket sends a greeting (`zmtp.ready`), and the binding
+ * socket replies with its own or rejects it. A broken connection is retried after `RECONNECT_IVL`.
  */
 import { parseAddress, type NodeId } from '../../base/names.ts';
 import type { KeyedTimer, Outgoing, ReplyEffect } from '../../kernel/effects.ts';
@@ -10,7 +10,9 @@ import type { ConnectCall, Fin, LinkChange, Ready, Refused, TimerOver } from './
 import { broken, changed, isOpen, type Pipe } from './pipe.ts';
 import { eachPipe, option, withPipe, type Socket } from './socket.ts';
 
-/** The connection that a message came on; none if it was closed meanwhile. */
+/**
+ * Finds the connection on which a message arrived. Returns undefined if it has since been closed.
+ */
 export function pipeOf(
   { pipes }: Socket,
   { connection, replyTo }: { readonly connection: string; readonly replyTo: string },
@@ -20,14 +22,14 @@ export function pipeOf(
   );
 }
 
-// The socket that connects.
+// The connecting side.
 
-/** A first greeting on every connection that does not stand. */
+/** Sends the first greeting on every connection that is not established yet. */
 export function greet(socket: Socket): readonly Outgoing[] {
   return socket.pipes.filter(isConnecting).map((pipe) => greeting(socket, pipe));
 }
 
-/** The same, for the peer whose turn it is. */
+/** Sends the greeting again to the peer whose reconnect timer fired. */
 export function greetAgain(socket: Socket, { key }: TimerOver): readonly Outgoing[] {
   return socket.pipes
     .filter((pipe) => isConnecting(pipe) && pipe.peer === key)
@@ -46,7 +48,10 @@ function greeting(socket: Socket, { peer, connection }: Pipe): Outgoing {
   return { to: peer, type: 'zmtp.ready', payload: { connection, ...describeSocket(socket) } };
 }
 
-/** The peer's node can be reached again: its sockets are tried when the interval is over. */
+/**
+ * True if a pending connection leads to the node that has become reachable again. It is retried
+ * after the reconnect interval.
+ */
 export function isAwaited({ pipes }: Socket, { peer }: LinkChange): boolean {
   return pipes.some((pipe) => isConnecting(pipe) && isOn(pipe, peer));
 }
@@ -60,19 +65,22 @@ export function triesAgain(_socket: Socket, { again }: Refused): boolean {
   return again;
 }
 
-/** The one that said no, or has closed its socket, is greeted again when the interval is over. */
+/** Sets the reconnect timer for a peer that rejected the greeting or closed its socket. */
 export function retryAt(_socket: Socket, { replyTo }: Refused | Fin): KeyedTimer {
   return { name: 'reconnect', key: replyTo };
 }
 
-/** A greeting that is refused for good leaves a connection that will never stand. */
+/** Marks a permanently rejected connection, which will never be established. */
 export function giveUp(socket: Socket, refused: Refused | Ready): Partial<Socket> {
   const pipe = pipeOf(socket, refused);
   if (pipe === undefined) return {};
   return { pipes: withPipe(socket.pipes, pipe, { ...pipe, state: 'refused' }) };
 }
 
-/** The socket that binds could not check the types, because this one did not announce its own. */
+/**
+ * True if the peer's type is incompatible. The binding side could not check, because this socket
+ * did not announce its own type.
+ */
 export function isInvalidPeer(socket: Socket, ready: Ready): boolean {
   return ready.back === true && hasInvalidType(socket, ready);
 }
@@ -99,7 +107,9 @@ export function greetOne(socket: Socket, { to }: ConnectCall): readonly Outgoing
   return greetAgain({ ...socket, pipes }, { type: 'reconnect', key: to });
 }
 
-/** Like `close`, for one address: queued messages are still sent, as long as `LINGER` allows. */
+/**
+ * Like `close`, but for one address. Queued messages are still sent for as long as `LINGER` allows.
+ */
 export function disconnectFrom(socket: Socket, { to }: ConnectCall): Partial<Socket> {
   return eachPipe(socket, (pipe) => {
     if (pipe.peer !== to) return pipe;
@@ -126,7 +136,7 @@ function outlivesDisconnect(socket: Socket, pipe: Pipe): boolean {
   return option(socket, 'linger') !== 0 && isToLinger(pipe);
 }
 
-// The socket that binds.
+// The binding side.
 
 export function isRefused(socket: Socket, ready: Ready): boolean {
   return !ready.back && checkGreeting(socket, ready) !== null;
@@ -137,7 +147,7 @@ export function refuse(socket: Socket, ready: Ready): ReplyEffect {
   return { type: 'zmtp.error', payload: { connection, ...checkGreeting(socket, ready) } };
 }
 
-/** No socket is open here. To the other end that is a TCP connection that was refused. */
+/** Rejects a greeting because no socket is open here. The peer sees a refused TCP connection. */
 export function refuseClosed(_socket: Socket, { connection }: Ready): ReplyEffect {
   return { type: 'zmtp.error', payload: { connection, event: 'CONNECT_RETRIED', again: true } };
 }
@@ -147,7 +157,7 @@ export function greetBack(socket: Socket, { connection, back }: Ready): readonly
   return back ? [] : [{ type: 'zmtp.ready', payload }];
 }
 
-/** A greeting has come, first or back: the connection stands. */
+/** Establishes the connection when a greeting or its reply arrives. */
 export function connect(socket: Socket, ready: Ready): Partial<Socket> {
   const { pipes } = socket;
   const { connection, replyTo: peer, identity, marks } = ready;
@@ -169,8 +179,8 @@ export function connect(socket: Socket, ready: Ready): Partial<Socket> {
 }
 
 /**
- * A ROUTER gives a peer without an identity a new name at each connection, so that an answer to the
- * old one finds no peer. The first is the connection's own.
+ * A ROUTER gives an anonymous peer a new identity on each connection, so a reply to the old
+ * identity finds no peer. The first identity is the connection's name.
  */
 function newName({ type, opened, breaks }: Socket, connection: string) {
   const before = opened - 1 + breaks;
@@ -178,8 +188,8 @@ function newName({ type, opened, breaks }: Socket, connection: string) {
 }
 
 /**
- * Of two peers with one identity a ROUTER hears the first, or the last if it allows `HANDOVER`. A
- * peer that has left holds its identity until its last message is read (libzmq#2010).
+ * If two peers have the same identity, a ROUTER accepts the first, or the last with `HANDOVER`. A
+ * disconnected peer keeps its identity until its last message is read (libzmq#2010).
  */
 function admitted(socket: Socket, pipe: Pipe): readonly Pipe[] {
   const { pipes, type } = socket;
@@ -195,19 +205,21 @@ function admitted(socket: Socket, pipe: Pipe): readonly Pipe[] {
   return [...withPipe(pipes, other, replaced), pipe];
 }
 
-// A connection breaks, or ends.
+// Broken and closed connections.
 
-/** The node at the other end cannot be reached any more. */
+/** Handles the peer's node becoming unreachable. */
 export function disconnect(socket: Socket, { peer }: LinkChange): Partial<Socket> {
   return { breaks: socket.breaks + 1, ...breakPipes(socket, (pipe) => isOn(pipe, peer)) };
 }
 
-/** What a connection's end takes with it: nothing where this side connects. */
+/**
+ * Reports the queued messages that are dropped with a connection. The connecting side drops none.
+ */
 export function lost({ pipes }: Socket, { peer }: LinkChange): readonly Fact[] {
   return pipes.filter((pipe) => isOn(pipe, peer) && !pipe.connects).flatMap(lostWith);
 }
 
-/** The other socket was closed. */
+/** Handles the peer closing its socket. */
 export function finish(socket: Socket, fin: Fin): Partial<Socket> {
   const pipe = pipeOf(socket, fin);
   return breakPipes(socket, (one) => one === pipe);
@@ -218,7 +230,7 @@ export function lostByFin(socket: Socket, fin: Fin): readonly Fact[] {
   return pipe && !pipe.connects ? lostWith(pipe) : [];
 }
 
-/** The socket that connects tries again, whatever became of the other. */
+/** The connecting side always retries, whatever happened to its peer. */
 export function isToRetry(socket: Socket, fin: Fin): boolean {
   const pipe = pipeOf(socket, fin);
   return pipe?.connects === true && isOpen(pipe);
@@ -249,8 +261,8 @@ function gone(pipe: Pipe): Pipe {
 }
 
 /**
- * The side that connects keeps what waits, unless it is `IMMEDIATE`; the side that binds keeps only
- * what has come.
+ * Returns the pipe after its peer has left. The connecting side keeps its outgoing queue, unless it
+ * is `IMMEDIATE`. The binding side keeps only received messages.
  */
 function left(socket: Socket, pipe: Pipe): Pipe | null {
   const { connection, peer, connects, state, inbox, closing, out } = pipe;
@@ -269,14 +281,14 @@ function isOn({ peer }: Pipe, node: NodeId): boolean {
 
 // Closing.
 
-/** A greeting back, for a connection that lingers. */
+/** True for the reply to a greeting, which a lingering connection still needs. */
 export function isBack(_socket: Socket, { back }: Ready): boolean {
   return back === true;
 }
 
 /**
- * The program has closed the socket. What came and was not read is gone; what waits to be sent is
- * still sent, as long as `LINGER` says.
+ * Closes the socket. Unread messages are discarded. Queued outgoing messages are still sent for as
+ * long as `LINGER` allows.
  */
 export function close(socket: Socket): Partial<Socket> {
   const staying = option(socket, 'linger') === 0 ? [] : socket.pipes.filter(isToLinger);
@@ -310,7 +322,9 @@ function isToLinger({ state, out, closing }: Pipe): boolean {
   return closing === true || (out !== undefined && (state === 'up' || state === 'connecting'));
 }
 
-/** `LINGER` is over: what has not been sent will not be. After `disconnect` the key is the peer. */
+/**
+ * Discards unsent messages when `LINGER` expires. After `disconnect`, the timer's key is the peer.
+ */
 export function stopLingering(socket: Socket, { key }: TimerOver): Partial<Socket> {
   const isOver = ({ closing, peer }: Pipe) => closing && (key === '' || key === peer);
   return eachPipe(socket, (pipe) => (isOver(pipe) ? null : pipe));

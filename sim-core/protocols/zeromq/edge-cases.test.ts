@@ -1,4 +1,6 @@
-/** Subscriptions, identities and connections that end, as libzmq 4.3.4 handles them over TCP. */
+/**
+ * Tests of subscriptions, identities and closed connections, as libzmq 4.3.4 handles them over TCP.
+ */
 import { describe, expect, it } from 'vitest';
 import { ms } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';
@@ -24,8 +26,8 @@ const disconnect = connectTo('it', 'disconnect', 'A/it');
 const to = (node, options = {}) => ({ connects: [`${node}/it`], ...options });
 
 /**
- * The results of A's calls. The steps are 400 ms apart; each is a call of A, or `[node, call]`.
- * A socket is `[type, options]`.
+ * Returns the results of A's calls. The steps are 400 ms apart, and each is a call by A or `[node,
+ * call]`. A socket is `[type, options]`.
  */
 function collectResults(sockets, steps, script = []) {
   const calls = steps.map((step) => (Array.isArray(step) ? step : ['A', step]));
@@ -43,12 +45,12 @@ describe('a SUB filters when it reads', () => {
 
   it.each([
     [
-      'discards a cancelled topic for good',
+      'permanently discards a message on a cancelled topic',
       [unsubscribe, recv, subscribe, recv],
       ['EAGAIN', 'EAGAIN'],
     ],
     [
-      'reads on behind it',
+      'skips it and reads the next matching message',
       [publish(2, 'u'), publish(3, 't'), unsubscribe, recv, recv],
       [2, 'EAGAIN'],
     ],
@@ -58,7 +60,7 @@ describe('a SUB filters when it reads', () => {
     expect(collectResults(sockets, [publish(1, 't'), ...steps])).toEqual(results);
   });
 
-  it('waits on past the topics of an earlier life, which a PUB that connects still sends', () => {
+  it('skips topics from before a reopen, which a connecting PUB still sends', () => {
     const bound = { A: ['SUB', { topics: ['u'] }], B: ['PUB', to('A')] };
     const steps = [
       subscribe,
@@ -135,14 +137,14 @@ describe('socket types', () => {
     expect(collectResults(sockets, [['B', send(1)], recv])).toEqual([result]);
   });
 
-  it('are checked by the socket that connects, if only its peer announces one', () => {
+  it('are checked by the connecting socket if only its peer announces a type', () => {
     const sockets = { A: ['PULL'], B: ['REQ', to('A'), simplifiedSocket] };
     expect(collectResults(sockets, [['B', send(1)], recv])).toEqual(['EAGAIN']);
   });
 });
 
 describe('an identity', () => {
-  it('stays the first one for a ROUTER that connects, also while the peer is away', () => {
+  it('is fixed at first use by a connecting ROUTER, even while the peer is down', () => {
     const sockets = {
       B: ['DEALER', { identity: 'old' }],
       A: ['ROUTER', to('B', { mandatory: true })],
@@ -161,7 +163,7 @@ describe('an identity', () => {
     ['a ROUTER', ['ROUTER'], 'EAGAIN'],
     ['a ROUTER with HANDOVER', ['ROUTER', { handover: true }], 2],
     ['a DEALER', ['DEALER'], 2],
-  ])('with an unread message of its closed socket, at %s', (_, A, second) => {
+  ])('is reused while its closed socket has an unread message, at %s', (_, A, second) => {
     const sockets = { A, B: ['DEALER', to('A', { identity: 'x' })] };
     const steps = [send(1), close, open(), send(2)].map((call) => ['B', call]);
     expect(collectResults(sockets, [...steps, recv, recv])).toEqual([1, second]);

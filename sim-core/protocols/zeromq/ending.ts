@@ -1,6 +1,6 @@
 /**
- * The end of a socket's context (`zmq_ctx_term`): it wakes every call that waits, with `ETERM`, and
- * comes back only when the socket is closed and has nothing left to send.
+ * Context termination (`zmq_ctx_term`). It wakes every blocked call with `ETERM`, and returns only
+ * when the socket is closed and has nothing left to send.
  */
 import type { PartCall } from '../../kernel/effects.ts';
 import type { LifeCall, RecvCall, SendCall } from './messages.ts';
@@ -36,7 +36,7 @@ export function refuseClosedRecv(socket: Socket, { from }: RecvCall): PartCall {
   return nothingFor(socket, from, 'ENOTSOCK');
 }
 
-/** Asked of a closed socket. */
+/** True if termination can complete. Called only for a closed socket. */
 export function isOver({ ender, pipes }: Socket): boolean {
   return ender !== '' && pipes.length === 0;
 }

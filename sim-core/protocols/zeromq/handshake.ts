@@ -1,16 +1,16 @@
-/** The ZMTP handshake: what a socket says about itself, and when it rejects its peer. */
+/** ZMTP handshake: the contents of a greeting, and the reasons to reject a peer. */
 import type { Payload } from '../../kernel/effects.ts';
 import { NO_KEYS, refusalOf, type Keys, type Refusal } from './keys.ts';
 import type { Marks } from './pipe.ts';
 import { marksOf, option, type Socket, type SocketType } from './socket.ts';
 
 export type Greeting = {
-  /** A simplified socket leaves it out. */
+  /** Omitted by a simplified socket. */
   readonly socketType?: SocketType;
   readonly identity?: string;
   readonly marks?: Marks;
   readonly keys?: Keys;
-  /** Of the second greeting, which answers the first. */
+  /** Set on the second greeting, which replies to the first. */
   readonly back?: true;
 };
 
@@ -42,7 +42,7 @@ export function hasInvalidType({ type }: Socket, { socketType }: Greeting): bool
   return socketType !== undefined && !PEER_TYPES[type].includes(socketType);
 }
 
-/** @returns null if the socket that binds accepts the greeting */
+/** @returns null if the binding socket accepts the greeting */
 export function checkGreeting(socket: Socket, greeting: Greeting): Refusal | null {
   const refusal = refusalOf(option(socket, 'keys'), greeting.keys ?? NO_KEYS);
   if (refusal !== null || !hasInvalidType(socket, greeting)) return refusal;

@@ -1,10 +1,10 @@
 /**
- * ZeroMQ's sockets, as parts of a node: REQ, REP, DEALER, ROUTER, PUSH, PULL, PUB, SUB and XPUB,
- * after libzmq 4.3. Other protocols stand on them. A program calls a socket as it would call the
- * library (`sendTo`, `recvFrom` ...), and is answered with `sent` and `received`.
+ * ZeroMQ sockets as parts of a node: REQ, REP, DEALER, ROUTER, PUSH, PULL, PUB, SUB and XPUB,
+ * modelled on libzmq 4.3. Other protocols are built on them. A program calls a socket as it would
+ * call the library (`sendTo`, `recvFrom` ...), and gets the result as `sent` or `received`.
  *
- * Left out: more than one thread of input and output, PAIR, XSUB and STREAM, `CONFLATE`, multicast,
- * and the buffers of the network beyond what `IN_CONNECTION` says.
+ * Not modelled: multiple I/O threads, PAIR, XSUB, STREAM, `CONFLATE`, multicast, and network
+ * buffers beyond `IN_CONNECTION`.
  */
 import { assert } from '../../base/assert.ts';
 import type { Address } from '../../base/names.ts';
@@ -17,13 +17,13 @@ import { socketChart } from './socket.machine.ts';
 export type { Received, Sent, SocketError } from './messages.ts';
 export type { SocketType } from './socket.ts';
 
-/** The thread on which its node calls it; left out: the only one. */
+/** `thread` is the thread on which the socket runs. It can be omitted if the node has only one. */
 export type SocketOptions = Partial<Options> & { readonly thread?: string };
 
 /**
- * A socket as a part of a node; addresses name it: `server/tasks`.
+ * Creates a socket as a part of a node. Its address has the form `server/tasks`.
  *
- * @param options under their original names; what is left out is as libzmq has it
+ * @param options libzmq's socket options, under their original names and with the same defaults
  */
 export function socket(name: string, type: SocketType, options: SocketOptions = {}): Part {
   const { thread, ...set } = options;
@@ -43,9 +43,10 @@ export function socket(name: string, type: SocketType, options: SocketOptions = 
 }
 
 /**
- * The socket of the built-in protocols, whose released runs must not change. It does not announce
- * its type, and an XPUB reads neither a repeated subscription nor a cancel for a subscriber that
- * has left. docs/zeromq.md lists the lessons that depend on this. New protocols use `socket`.
+ * The socket used by the built-in protocols, whose released runs must not change. It does not
+ * announce its type. As an XPUB, it reads neither a repeated subscription nor a cancel for a
+ * subscriber that has left. docs/zeromq.md lists the lessons that depend on this. New protocols use
+ * `socket`.
  */
 export function simplifiedSocket(
   name: string,
@@ -57,7 +58,7 @@ export function simplifiedSocket(
 
 type Asked<Call> = Omit<Call, 'type' | 'from'>;
 
-/** What a socket takes for a call and not for a message. */
+/** Input types that a socket treats as calls and not as messages. */
 const CALLS: ReadonlySet<string> = new Set([
   'send',
   'recv',
@@ -69,31 +70,31 @@ const CALLS: ReadonlySet<string> = new Set([
   'disconnect',
 ]);
 
-/** `zmq_send`; answered with `sent`. */
+/** `zmq_send`. Completes with `sent`. */
 export function sendTo(part: string, message: Asked<SendCall>): PartCall {
-  assert(!CALLS.has(message.as), `a message is not called like a call of a socket: ${message.as}`);
+  assert(
+    !CALLS.has(message.as),
+    `a message must not have the name of a socket call: ${message.as}`,
+  );
   return { part, type: 'send', payload: { ...message } };
 }
 
-/** `zmq_recv`, or `zmq_poll` with its time in microseconds; answered with `received`. */
+/** `zmq_recv`, or `zmq_poll` with a timeout in microseconds. Completes with `received`. */
 export function recvFrom(part: string, how: Asked<RecvCall> = {}): PartCall {
   return { part, type: 'recv', payload: { ...how } };
 }
 
-/** `zmq_connect` and `zmq_disconnect`, on a socket that is open; not answered. */
+/** `zmq_connect` and `zmq_disconnect` on an open socket. There is no result. */
 export function connectTo(part: string, type: ConnectCall['type'], to: Address): PartCall {
   return { part, type, payload: { to } };
 }
 
-/**
- * `ZMQ_SUBSCRIBE` and `ZMQ_UNSUBSCRIBE`, on a SUB that is open; not answered.
- * @public
- */
+/** `ZMQ_SUBSCRIBE` and `ZMQ_UNSUBSCRIBE` on an open SUB. There is no result. @public */
 export function setTopic(part: string, type: TopicCall['type'], topic: string): PartCall {
   return { part, type, payload: { topic } };
 }
 
-/** `zmq_socket` again, `zmq_close`, `zmq_ctx_term`. */
+/** `zmq_socket` (to reopen), `zmq_close` and `zmq_ctx_term`. */
 export function callSocket(
   part: string,
   type: LifeCall['type'],

@@ -1,23 +1,26 @@
 /**
- * Keys (CURVE, RFC 26) and the allow-list (ZAP, RFC 27): whether a greeting is taken. CURVE proves
- * the server to its clients; who the clients are it does not ask. That is what the list is for.
+ * Authentication with keys (CURVE, RFC 26) and an allow list (ZAP, RFC 27). CURVE authenticates the
+ * server to its clients, but not the clients to the server. That is the job of the allow list.
  */
 
 export type Keys = {
-  /** The socket's own key; '' for none: it speaks in the clear. */
+  /** The socket's own key, or '' for an unencrypted socket. */
   readonly own: string;
-  /** Of a socket that connects: the key that it takes to be the server's. */
+  /** For a connecting socket: the key that it expects the server to have. */
   readonly server: string;
-  /** Of a socket that binds: the clients that a ZAP handler lets in; null: there is no handler. */
+  /**
+   * For a binding socket: the client keys that its ZAP handler accepts, or null if it has no
+   * handler.
+   */
   readonly allowed: readonly string[] | null;
 };
 
 export const NO_KEYS: Keys = { own: '', server: '', allowed: null };
 
-/** What a socket monitor reports of a refused greeting, and whether the client goes on trying. */
+/** The socket monitor event for a rejected greeting, and whether the client keeps retrying. */
 export type Refusal = { readonly event: string; readonly again: boolean };
 
-/** @returns null if the greeting is taken */
+/** @returns null if the greeting is accepted */
 export function refusalOf(here: Keys, there: Keys): Refusal | null {
   if ((here.own === '') !== (there.own === '')) {
     return { event: 'HANDSHAKE_FAILED_PROTOCOL', again: false };

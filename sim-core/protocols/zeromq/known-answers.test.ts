@@ -1,6 +1,7 @@
 /**
- * What libzmq 4.3.4 was seen to do, asked the same way: sockets of two processes, and calls that do
- * not wait. Small marks are those of its `inproc` transport, which has no buffers but the queues.
+ * Known-answer tests, observed with libzmq 4.3.4 in the same setup: sockets in two processes, and
+ * non-blocking calls. The results for small high-water marks come from its `inproc` transport,
+ * which has no buffers other than the queues.
  */
 import { describe, expect, it } from 'vitest';
 import { crash, pause, restart } from '../../network/faults.ts';
@@ -14,11 +15,11 @@ const CONNECTED = { connects: ['S/it'] };
 const ask = (body, more = {}) => sendTo('it', { as: 'message', body, timeout: 0, ...more });
 const read = recvFrom('it', { timeout: 0 });
 
-/** One call after the other, from a moment on: a millisecond each. */
+/** Schedules calls one millisecond apart, starting at `start`. */
 const from = (start, ...calls) => calls.map((one, n) => [start + n, one]);
 const times = (count, one) => Array.from({ length: count }, (_, n) => one(n));
 
-/** The answers to one node's calls: an error's name, a body, or `ok`. */
+/** Returns the results of one node's calls: an error name, a body, or `ok`. */
 function answersOf({ told }, node) {
   return told.filter((one) => one.node === node).map(({ error, body }) => error || (body ?? 'ok'));
 }
@@ -30,7 +31,7 @@ function playedBy(node, nodes, script = [], ends = 3000) {
 const client = (options, ...acts) => puppet('C', [socket('it', 'REQ', options)], acts);
 const server = (...acts) => puppet('S', [socket('it', 'REP')], acts);
 
-describe('REQ and REP take turns', () => {
+describe('REQ and REP alternate between send and recv', () => {
   const answering = () => server(...from(20, read, ask('reply')));
   const gone = [at(ms(15), crash('S')), at(ms(40), restart('S'))];
   const served = () => server(...from(12, recvFrom('it')));
@@ -47,7 +48,7 @@ describe('REQ and REP take turns', () => {
     ],
     [
       'waiting',
-      'recv, reply there',
+      'recv, reply queued',
       client(CONNECTED, ...from(9, ask(1)), ...from(30, read, read)),
       ['ok', 'reply', 'EFSM'],
     ],
@@ -63,14 +64,14 @@ describe('REQ and REP take turns', () => {
   });
 
   it.each([
-    ['nobody there', {}, ['ok', 'EFSM']],
-    ['nobody there, IMMEDIATE', { immediate: true }, ['EAGAIN', 'EAGAIN']],
+    ['no peer', {}, ['ok', 'EFSM']],
+    ['no peer, IMMEDIATE', { immediate: true }, ['EAGAIN', 'EAGAIN']],
   ])('REQ ready, %s: send', (_state, options, expected) => {
     const alone = client({ ...CONNECTED, ...options }, ...from(9, ask(1), ask(2)));
     expect(playedBy('C', [alone, server()], [at(ms(2), crash('S'))])).toEqual(expected);
   });
 
-  it('REQ waits for ever if its server died with the request and came back', () => {
+  it('REQ waits forever if its server crashed with the request and restarted', () => {
     const asking = client(CONNECTED, ...from(9, ask(1)), ...from(1000, read, ask(2)));
     expect(playedBy('C', [asking, served()], gone)).toEqual(['ok', 'EAGAIN', 'EFSM']);
   });
@@ -78,7 +79,7 @@ describe('REQ and REP take turns', () => {
   it.each([
     ['ready', 'send', from(20, ask(1)), ['EFSM']],
     ['ready', 'recv, no request', from(5, read), ['EAGAIN']],
-    ['ready', 'recv, request there', from(20, read), ['request']],
+    ['ready', 'recv, request queued', from(20, read), ['request']],
     ['working', 'recv', from(20, read, read), ['request', 'EFSM']],
     ['working', 'send', from(20, read, ask(1), ask(2)), ['request', 'ok', 'EFSM']],
   ])('REP %s: %s', (_state, _call, acts, expected) => {
@@ -86,7 +87,7 @@ describe('REQ and REP take turns', () => {
     expect(playedBy('S', [asking, server(...acts)])).toEqual(expected);
   });
 
-  it('REP may answer a client that has gone', () => {
+  it('REP can reply to a client that has disconnected', () => {
     const nodes = [
       client(CONNECTED, ...from(9, ask('request'))),
       server(...from(20, read), [40, ask(1)], [41, read]),
@@ -96,7 +97,7 @@ describe('REQ and REP take turns', () => {
     expect(played.events.filter(({ type }) => type === 'dropped')).toHaveLength(1);
   });
 
-  it('REP throws a request without an empty frame away', () => {
+  it('REP discards a request without an empty frame', () => {
     const dealer = puppet('C', [socket('it', 'DEALER', CONNECTED)], from(9, ask('request')));
     expect(playedBy('S', [dealer, server(...from(20, read))])).toEqual(['EAGAIN']);
   });
@@ -105,18 +106,18 @@ describe('REQ and REP take turns', () => {
 describe('a late reply', () => {
   const slow = () =>
     server(...from(10, read, ask('reply to A')), ...from(30, read, ask('reply to B')));
-  // It asks A, gives up, asks B, and reads; the server answers the one after the other.
+  // The client sends A, gives up, sends B and reads. The server replies to both in order.
   const course = [...from(5, ask('A')), ...from(7, ask('B')), [60, read]];
 
   it.each([
-    ['RELAXED takes it for the new one', { relaxed: true }, 'reply to A'],
-    ['RELAXED and CORRELATE do not', { relaxed: true, correlate: true }, 'reply to B'],
+    ['is mistaken for the new reply with RELAXED', { relaxed: true }, 'reply to A'],
+    ['is dropped with RELAXED and CORRELATE', { relaxed: true, correlate: true }, 'reply to B'],
   ])('%s', (_name, options, first) => {
     const asking = client({ ...CONNECTED, ...options }, ...course);
     expect(playedBy('C', [asking, slow()])).toEqual(['ok', 'ok', first]);
   });
 
-  it('a fresh socket never sees it', () => {
+  it('never reaches a fresh socket', () => {
     const afresh = [callSocket('it', 'close'), callSocket('it', 'open'), ask('B')];
     const asking = client({ ...CONNECTED, linger: 0 }, [5, ask('A')], ...from(7, ...afresh), [
       60,
@@ -125,7 +126,7 @@ describe('a late reply', () => {
     expect(playedBy('C', [asking, slow()])).toEqual(['ok', 'ok', 'reply to B']);
   });
 
-  it('RELAXED is one behind only as long as it asks before the old reply is in', () => {
+  it('puts RELAXED behind only while it sends before the old reply arrives', () => {
     const patient = server(
       ...from(10, read, ask('to A'), read, ask('to B')),
       ...from(60, read, ask('to C')),
@@ -141,7 +142,7 @@ describe('a late reply', () => {
     expect(playedBy('C', [asking, patient])).toEqual(['ok', 'ok', 'to A', 'ok', 'to C']);
   });
 
-  it('RELAXED throws it away if it is there before the next request', () => {
+  it('is discarded by RELAXED if it arrives before the next request', () => {
     const asking = client(
       { ...CONNECTED, relaxed: true },
       [5, ask('A')],
@@ -152,7 +153,7 @@ describe('a late reply', () => {
   });
 });
 
-/** 2 + 3 places, and a receiver that reads nothing, or only when it is told to. */
+/** A queue of 2 + 3 slots. The receiver reads only when a test makes it. */
 const MARKS = { sndhwm: 2, rcvhwm: 3 };
 
 describe('a full queue', () => {
@@ -185,7 +186,7 @@ describe('a full queue', () => {
     ['XPUB', { nodrop: true }, 'SUB', ['EAGAIN', 'EAGAIN', 'ok', 'ok', 'ok'], 0],
     ['PUB', {}, 'SUB', times(5, () => 'ok'), 2],
   ])(
-    '%s takes messages again after half of it was read',
+    '%s accepts messages again after half of the queue has been read',
     (type, options, other, expected, lost) => {
       const sent = times(5, (n) => [20 + n, ask(n)]);
       const tries = times(5, (n) => [40 + 10 * n, ask(n)]);
@@ -202,7 +203,7 @@ describe('a full queue', () => {
     },
   );
 
-  it('has no room to report for a subscription: that took none', () => {
+  it('sends no window update for a subscription, which takes no slot', () => {
     const marks = { sndhwm: 1, rcvhwm: 1 };
     const publishing = puppet('S', [socket('it', 'XPUB', marks)], from(20, read));
     const reader = puppet('C', [socket('it', 'SUB', { ...CONNECTED, ...marks, topics: [''] })], []);
@@ -233,7 +234,7 @@ describe('without a peer', () => {
   });
 });
 
-describe('a peer that dies and returns', () => {
+describe('a peer that crashes and restarts', () => {
   const away = [at(ms(50), crash('R')), at(ms(100), restart('R'))];
   const reads = times(6, (n) => [300 + n, read]);
   const meanwhile = times(3, (n) => [60 + n, ask(`old ${n}`)]);
@@ -274,7 +275,7 @@ describe('a peer that dies and returns', () => {
     ['connects', true, 4951],
     ['binds', false, 0],
   ])(
-    'PUSH %s, and 5,000 messages wait for a frozen peer that is then killed',
+    'PUSH %s, with 5,000 messages queued for a paused peer that crashes',
     (_how, connects, kept) => {
       const many = { sndhwm: 0, rcvhwm: 0 };
       const sender = puppet(
@@ -309,7 +310,7 @@ describe('a peer that dies and returns', () => {
   });
 });
 
-describe('what a ROUTER calls its peers by', () => {
+describe('a ROUTER’s identity for a peer', () => {
   const away = [at(ms(15), { type: 'reset', between: ['C', 'S'] })];
   const anew = (identity) => [callSocket('it', 'close'), callSocket('it', 'open', { identity })];
   const asking = (options, ...acts) =>
@@ -326,7 +327,7 @@ describe('what a ROUTER calls its peers by', () => {
     );
 
   it.each([
-    ['a new name at each connection', {}, 'C/it 1', 'EHOSTUNREACH'],
+    ['a new identity for each connection', {}, 'C/it 1', 'EHOSTUNREACH'],
     ['its own identity', { identity: 'it is C' }, 'it is C', 'ok'],
   ])('%s: a reply after a reset', (_name, options, name, expected) => {
     const played = play([asking(options), answering([name, ''])], away, 1000);
@@ -334,7 +335,7 @@ describe('what a ROUTER calls its peers by', () => {
     expect(played.told.find(({ node }) => node === 'S').envelope).toEqual([name, '']);
   });
 
-  it('an identity that it was given when it was opened again', () => {
+  it('is the one that the peer set when it reopened its socket', () => {
     const played = play(
       [asking({ linger: 0 }, ...from(100, ...anew('another'))), answering(['another', ''])],
       [],
@@ -343,7 +344,7 @@ describe('what a ROUTER calls its peers by', () => {
     expect(answersOf(played, 'S')).toEqual(['question', 'ok']);
   });
 
-  it('says which of them is not there', () => {
+  it('is reported in the error if no peer has it', () => {
     const { events } = play([asking({}), answering(['nobody', ''])]);
     const told = events.find(
       ({ kind, type, text }) => kind === 'call' && type === 'sent' && text.includes('EHOST'),

@@ -1,27 +1,30 @@
 /**
- * What sockets send each other, and what a program asks of them. A message travels under the name
- * that its program gives it, so that the diagram can say `request` and `HEARTBEAT`; what sockets
- * say on their own account has the names of ZMTP (RFC 23 and 37) and TCP.
+ * Messages between sockets, and a program's calls to a socket. An application message has the type
+ * that its program gives it, so that the diagram can show `request` and `HEARTBEAT`. The sockets'
+ * own messages are named after ZMTP (RFC 23 and 37) and TCP.
  */
 import type { Json } from '../../base/json.ts';
 import type { Address, NodeId } from '../../base/names.ts';
 import type { Micros } from '../../base/time.ts';
 import type { Greeting } from './handshake.ts';
 
-/** A message is a list of frames: the last one is its body, those before it its envelope. */
+/** A message is a list of frames. The last frame is its body, and the others are its envelope. */
 export type Message = {
-  /** Routing ids, the empty frame that ends them, a topic. */
+  /** Routing ids, the empty delimiter frame, or a topic. */
   readonly envelope: readonly string[];
   readonly body: Json;
-  /** The name that it travels under. */
+  /** The message type shown in the trace. */
   readonly as: string;
-  /** The request that it is about, '' for none. No frame: it tells copies of one request apart. */
+  /**
+   * The id of the related request, or ''. It is not a frame, and serves only to identify copies of
+   * a request.
+   */
   readonly about: string;
 };
 
-// What a program calls, as in the manual pages zmq_send, zmq_recv, zmq_setsockopt and so on.
+// Socket calls, as in the manual pages zmq_send, zmq_recv, zmq_setsockopt and so on.
 
-/** Answered with `sent`. */
+/** Completes with `sent`. */
 export interface SendCall {
   readonly type: 'send';
   readonly from: string;
@@ -29,20 +32,21 @@ export interface SendCall {
   readonly body: Json;
   readonly envelope?: readonly string[];
   readonly about?: string;
-  /** `ZMQ_SNDMORE`: only frames of the envelope; the rest of the message follows. Usual: no. */
+  /**
+   * `ZMQ_SNDMORE`: sends only envelope frames, and the rest of the message follows. Default: false.
+   */
   readonly more?: boolean;
-  /** `SNDTIMEO`: how long it may wait for room, in microseconds. 0: not at all. Usual: for ever. */
+  /** `SNDTIMEO`: maximum wait for room, in microseconds. 0 never blocks. Default: forever. */
   readonly timeout?: Micros;
 }
 
 /**
- * Answered with `received`. A program calls from one thread: a new call takes the place of one that
- * still waits.
+ * Completes with `received`. A program calls from one thread, so a new call replaces a pending one.
  */
 export interface RecvCall {
   readonly type: 'recv';
   readonly from: string;
-  /** `RCVTIMEO`, or the time that `zmq_poll` is given. 0: do not wait. Usual: for ever. */
+  /** `RCVTIMEO`, or the timeout of `zmq_poll`. 0 never blocks. Default: forever. */
   readonly timeout?: Micros;
 }
 
@@ -57,15 +61,15 @@ export interface ConnectCall {
   readonly to: Address;
 }
 
-/** `open` makes the socket anew; `term` ends its context, and is answered with `terminated`. */
+/** `open` recreates the socket. `term` terminates its context, and completes with `terminated`. */
 export interface LifeCall {
   readonly type: 'open' | 'close' | 'term';
   readonly from: string;
-  /** `ZMQ_IDENTITY`, set before the new socket connects. Usual: as before. */
+  /** `ZMQ_IDENTITY`, set before the new socket connects. Default: the previous identity. */
   readonly identity?: string;
 }
 
-/** An error's name is the original's; '' if there is none. */
+/** libzmq's error name, or '' for no error. */
 export type SocketError =
   | ''
   | 'EAGAIN'
@@ -75,36 +79,36 @@ export type SocketError =
   | 'ETERM'
   | 'ENOTSOCK';
 
-/** What a program is told of its `send`. */
+/** The result of `send`. */
 export interface Sent {
   readonly type: 'sent';
   readonly socket: string;
   readonly error: SocketError;
-  /** For `EHOSTUNREACH`: the name that no connection has. */
+  /** For `EHOSTUNREACH`: the identity that no connection has. */
   readonly to?: string;
 }
 
-/** What a program is told of its `recv`: a message, or why there is none. */
+/** The result of `recv`: a message or an error. */
 export interface Received extends Omit<Message, 'as'> {
   readonly type: 'received';
   readonly socket: string;
   readonly error: SocketError;
-  /** The name under which it came, '' for none. */
+  /** The message's type, or '' if there is no message. */
   readonly as: string;
 }
 
-// What sockets take from each other. Both ends call a connection by the name that the one gave it
-// which connects.
+// Common fields of messages between sockets. Both ends use the connection name that the connecting
+// side chose.
 
 interface OnConnection {
   readonly from: NodeId;
-  /** The other socket. */
+  /** The sending socket. */
   readonly replyTo: Address;
   readonly connection: string;
 }
 
 export interface Data extends OnConnection {
-  /** The name that its program gave it. */
+  /** The type that the sending program gave the message. */
   readonly type: string;
   readonly request: string;
   readonly envelope: readonly string[];
@@ -113,12 +117,12 @@ export interface Data extends OnConnection {
 
 export type Ready = OnConnection & Greeting & { readonly type: 'zmtp.ready' };
 
-/** The greeting is refused: for its keys or its type, or since no socket is open there. */
+/** Rejects a greeting because of its keys or its type, or because no socket is open. */
 export interface Refused extends OnConnection {
   readonly type: 'zmtp.error';
-  /** What a socket monitor would report. */
+  /** The event that a socket monitor would report. */
   readonly event: string;
-  /** Whether the socket that connects tries again. */
+  /** True if the connecting socket retries. */
   readonly again: boolean;
 }
 
@@ -127,7 +131,7 @@ export interface TopicCommand extends OnConnection {
   readonly topic: string;
 }
 
-/** So many more messages have been read: there is room for as many. */
+/** Window update. The receiver has read `read` more messages, which frees as many slots. */
 export interface Window extends OnConnection {
   readonly type: 'tcp.window';
   readonly read: number;
@@ -137,13 +141,13 @@ export interface Fin extends OnConnection {
   readonly type: 'tcp.fin';
 }
 
-/** What the kernel tells of the connection between two nodes. */
+/** The kernel's notification that the link between two nodes went up or down. */
 export interface LinkChange {
   readonly type: 'link.up' | 'link.down';
   readonly peer: NodeId;
 }
 
-/** A timer that was set under a key. */
+/** A keyed timer has fired. */
 export interface TimerOver {
   readonly type: 'reconnect' | 'rcvtimeo' | 'sndtimeo' | 'linger';
   readonly key: string;

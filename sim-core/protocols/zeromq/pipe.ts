@@ -1,8 +1,8 @@
 /**
- * One connection of a socket, with its queues. A socket that connects has one for each address *at
- * once*, before there is an answer, and it outlives a broken connection; a socket that binds has
- * one when a peer has greeted it, and throws away what was still to be sent when that peer goes
- * (libzmq, `session_base.cpp`).
+ * Pipe: one connection of a socket, with its queues. A connecting socket creates a pipe for each
+ * address *immediately*, before the handshake, and the pipe outlives a broken connection. A binding
+ * socket creates a pipe when a peer greets it, and discards the unsent messages when that peer
+ * disconnects (libzmq, `session_base.cpp`).
  *
  *     send --> out ----> the connection ----> inbox --> recv
  *              kept by    lost if it           stays, even if its sender
@@ -10,71 +10,81 @@
  *              that
  *              connects
  *
- * What the queue holds is counted from `send` to `recv`: the peer reports what it has read when
- * that is half of the queue, rounded up. So a full queue takes messages again only then, and a slow
- * reader sees gaps, not every second message (`pipe.cpp`, `compute_lwm`).
+ * A message counts against the queue from `send` to `recv`. The peer reports its progress when it
+ * has read half of the queue, rounded up. A full queue accepts messages again only then, so a slow
+ * reader sees gaps and not every second message (`pipe.cpp`, `compute_lwm`).
  */
 import type { Address } from '../../base/names.ts';
 import type { Message } from './messages.ts';
 
-/** What is left out is as for a connection on which nothing has happened yet. */
+/** An omitted field has its value for a new connection. */
 export type Pipe = {
-  /** Its name, the same at both ends. */
+  /** The connection's name, which is the same at both ends. */
   readonly connection: string;
   /** The socket at the other end. */
   readonly peer: Address;
   readonly state: PipeState;
-  /** This end connects; the other one binds. */
+  /** Set if this end connects and the other binds. */
   readonly connects?: true;
-  /** It was closed or disconnected: what waits is still sent (`LINGER`), and then it is gone. */
+  /**
+   * Set after a close or disconnect. The pipe is removed once its queued messages are sent
+   * (`LINGER`).
+   */
   readonly closing?: true;
-  /** What a ROUTER calls it by, if not by the connection's name. */
+  /** The peer's identity at a ROUTER. Defaults to the connection's name. */
   readonly identity?: string;
-  /** The peer's marks, if they are not the usual ones. */
+  /** The peer's high-water marks, if they differ from the defaults. */
   readonly marks?: Marks;
   /**
-   * SUB that binds: it has not said yet what it wants. libzmq does when the program next calls the
-   * socket, however long ago the connection was made.
+   * Set on a binding SUB that has not sent its subscriptions yet. libzmq sends them when the
+   * program next calls the socket, however long ago the connection was made.
    */
   readonly silent?: true;
-  /** What the peer has subscribed to. */
+  /** The peer's subscriptions. */
   readonly topics?: readonly string[];
-  /** Waits to be sent. */
+  /** Messages waiting to be sent. */
   readonly out?: readonly Message[];
-  /** How many were sent, and are not known to be read. */
+  /** Number of messages sent that are not known to have been read. */
   readonly unread?: number;
-  /** Came, and waits to be read. */
+  /** Messages received and waiting to be read. */
   readonly inbox?: readonly Message[];
-  /** How many were read since the last report to the peer. */
+  /** Number of messages read since the last report to the peer. */
   readonly read?: number;
-  /** How many messages found no room in it. */
+  /** Number of messages dropped because the queue was full. */
   readonly dropped?: number;
 };
 
-/** How many messages a socket keeps for each connection, to be sent and to be read. 0: no limit. */
+/**
+ * High-water marks: the maximum number of outgoing and incoming messages per connection. 0 means no
+ * limit.
+ */
 export type Marks = { readonly sndhwm: number; readonly rcvhwm: number };
 
 export const USUAL_MARKS: Marks = { sndhwm: 1000, rcvhwm: 1000 };
 
 /**
- * *connecting*: greets the peer, or will when it is back. *gone*: the peer has left, and what came
- * from it can still be read. *refused*: never tried again. *ignored*: another has its identity.
+ * State of a pipe, apart from *up*:
+ * - *connecting*: greeting the peer, or waiting until it is reachable.
+ * - *gone*: the peer has left, but its messages can still be read.
+ * - *refused*: rejected, and never retried.
+ * - *ignored*: another peer has the same identity.
  */
 type PipeState = 'connecting' | 'up' | 'gone' | 'refused' | 'ignored';
 
 /**
- * So many messages are in the connection itself, in the buffers of both operating systems, and are
- * lost with it: 49 of 5,000 messages of 1 kB over a Unix socket. They leave `out` for a peer that
- * does not read.
+ * Number of messages that fit in the connection itself, in the buffers of both operating systems.
+ * They are lost if it breaks. Measured as 49 of 5,000 messages of 1 kB over a Unix socket. This
+ * many messages leave `out` even if the peer does not read.
  */
 const IN_CONNECTION = 49;
 
 type Fields = { readonly [Field in Exclude<keyof Pipe, 'connection' | 'peer'>]?: Pipe[Field] };
 
-/** The same connection, changed. A number that is 0 and a list that is empty say nothing. */
+/** Returns an updated copy of the pipe. Fields that are 0 or an empty list are omitted. */
 export function changed(pipe: Pipe, change: Fields): Pipe {
   const next = Object.entries({ ...pipe, ...change }).filter(([, value]) => !isNothing(value));
-  return Object.fromEntries(next) as Pipe; // All that may be left out is optional.
+  // The cast is safe because every field that can be omitted is optional.
+  return Object.fromEntries(next) as Pipe;
 }
 
 function isNothing(value: unknown): boolean {
@@ -82,8 +92,9 @@ function isNothing(value: unknown): boolean {
 }
 
 /**
- * A queue has the sender's places and the receiver's. One that has no limit makes the whole
- * endless. What keeps messages for a peer that is away has only its own.
+ * Returns the queue's capacity, which is the sum of the sender's and the receiver's marks. If
+ * either has no limit, the queue has none. While the peer is disconnected, only the sender's mark
+ * counts.
  */
 function markOf(sender: Marks, receiver: Marks | null): number {
   if (receiver === null) return sender.sndhwm;
@@ -96,8 +107,8 @@ export function isFull({ state, marks = USUAL_MARKS, out = [], unread = 0 }: Pip
 }
 
 /**
- * Whether the next message that is read makes half of the queue, rounded up; sooner, if the
- * connection itself is full before.
+ * True if the next read reaches half of the queue, rounded up, or half of the connection's buffer
+ * if that is smaller.
  */
 export function isToReport({ state, marks = USUAL_MARKS, read = 0 }: Pipe, own: Marks): boolean {
   const mark = markOf(marks, own);
@@ -105,30 +116,30 @@ export function isToReport({ state, marks = USUAL_MARKS, read = 0 }: Pipe, own: 
   return state === 'up' && read + 1 >= Math.ceil(half / 2);
 }
 
-/** New messages may be put into it: one that was refused takes them, and sends none. */
+/** True if the pipe accepts new messages. A rejected pipe accepts them but never sends them. */
 export function isOpen({ state, closing }: Pipe): boolean {
   return !closing && state !== 'gone' && state !== 'ignored';
 }
 
-/** Nothing is before the next message: it leaves at once. */
+/** True if the next message can be sent immediately, because nothing is queued ahead of it. */
 export function passes({ state, out, unread = 0 }: Pipe): boolean {
   return state === 'up' && out === undefined && unread < IN_CONNECTION;
 }
 
-/** A message is on its way, or waits for its turn. */
+/** Counts a message as in flight, or appends it to the outgoing queue. */
 export function put(pipe: Pipe, message: Message): Pipe {
   if (passes(pipe)) return { ...pipe, unread: (pipe.unread ?? 0) + 1 };
   return { ...pipe, out: [...(pipe.out ?? []), message] };
 }
 
-/** Its first message has been read, and that reported if it is time. */
+/** Removes the first received message, and resets the read count if a report is due. */
 export function take(pipe: Pipe, own: Marks): Pipe {
   const { inbox = [], read = 0, ...rest } = pipe;
   const count = isToReport(pipe, own) ? {} : { read: read + 1 };
   return inbox.length > 1 ? { ...rest, ...count, inbox: inbox.slice(1) } : { ...rest, ...count };
 }
 
-/** What the connection takes now. */
+/** Returns the queued messages that the connection can accept now. */
 export function leaving({ state, out = [], unread = 0 }: Pipe): readonly Message[] {
   return state === 'up' && out.length > 0 ? out.slice(0, IN_CONNECTION - unread) : [];
 }
@@ -139,7 +150,10 @@ export function afterLeaving(pipe: Pipe): Pipe {
   return length === 0 ? pipe : changed(pipe, { out: out.slice(length), unread: unread + length });
 }
 
-/** The connection is broken: what was in it is lost, and `out` waits for the peer's return. */
+/**
+ * Returns the pipe after its connection broke. Messages in flight are lost, and `out` waits for the
+ * reconnect.
+ */
 export function broken(pipe: Pipe): Pipe {
   return changed(pipe, { state: 'connecting', unread: 0, read: 0 });
 }

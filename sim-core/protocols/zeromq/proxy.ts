@@ -1,6 +1,7 @@
 /**
- * `zmq_proxy`: what comes in at one socket goes out at the other, frames and all. With a ROUTER
- * and a DEALER it shares requests out among its workers *in turn*, busy or not.
+ * `zmq_proxy`: forwards each message from one socket to the other, with all its frames. With a
+ * ROUTER and a DEALER, it distributes requests *round-robin* to its workers, whether or not they
+ * are busy.
  *
  *     client REQ --> frontend ROUTER --> backend DEALER --> worker REP, and back the same way
  */
@@ -37,7 +38,10 @@ function passOn(_proxy: object, { socket: from, ...message }: Received): PartCal
   return sendTo(otherThan(from), { as, envelope, body, about });
 }
 
-/** Only now: as long as there is no worker, the next request stays where it is. */
+/**
+ * Receives again only after the send completes, so the next request stays queued while there is no
+ * worker.
+ */
 function listenOn(_proxy: object, { socket: to }: Sent): PartCall {
   return recvFrom(otherThan(to));
 }

@@ -1,6 +1,6 @@
 /**
- * What a socket takes from its connections, and in which order its program reads it: fairly, one
- * message from each connection that has some. What does not fit its type is thrown away silently.
+ * Receive path. A program reads with fair queuing, one message in turn from each connection that
+ * has any. Messages that do not fit the socket's type are silently discarded.
  */
 import type { Outgoing, PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
@@ -13,7 +13,7 @@ import { partOf } from './sending.ts';
 import { eachPipe, FOR_EVER, marksOf, option, withPipe, type Socket } from './socket.ts';
 import { hasMatch } from './topics.ts';
 
-/** A message has come on a connection. */
+/** Adds a message that has arrived to its connection's inbox. */
 export function arrive(socket: Socket, data: Data): Partial<Socket> {
   const pipe = pipeOf(socket, data);
   if (pipe === undefined || pipe.state === 'ignored' || !isWanted(socket, pipe, data)) return {};
@@ -39,7 +39,7 @@ function isWanted(socket: Socket, { connection }: Pipe, { envelope }: Data): boo
   }
 }
 
-// A program calls `recv`.
+// Handling of a `recv` call.
 
 export function cannotRead({ type }: Socket): boolean {
   return type === 'PUSH' || type === 'PUB';
@@ -49,7 +49,7 @@ export function hasSome(socket: Socket): boolean {
   return socket.type === 'SUB' ? hasMatch(socket) : nextOf(socket) !== undefined;
 }
 
-/** There is nothing, and the program does not want to wait. */
+/** True for a non-blocking call. Checked when no message is queued. */
 export function mustNotWait(_socket: Socket, { timeout }: RecvCall): boolean {
   return timeout === 0;
 }
@@ -62,7 +62,7 @@ export function read(_socket: Socket, { from: part, timeout = FOR_EVER }: RecvCa
   return { reader: { part, timeout, awaits: '' } };
 }
 
-/** The same where there is nothing yet. */
+/** Like `read`, for when no message is queued yet. */
 export function wait({ about, type }: Socket, { from: part, timeout = FOR_EVER }: RecvCall) {
   return { reader: { part, timeout, awaits: type === 'REQ' ? about : '' } };
 }
@@ -92,7 +92,7 @@ export function nothingFor({ self }: Socket, part: string, error: SocketError): 
   return { part, type: 'received', payload: { socket: partOf(self), error, ...none } };
 }
 
-// A message is read, at once or when it comes.
+// Reading a message, either immediately or when it arrives.
 
 export function mayRead(socket: Socket): boolean {
   return socket.reader !== null && nextOf(socket) !== undefined;
@@ -113,7 +113,7 @@ export function received(socket: Socket): readonly PartCall[] {
   return [{ part: socket.reader.part, type: 'received', payload }];
 }
 
-/** What the program sees of the envelope. */
+/** Returns the part of the envelope that the program sees. */
 function opened({ type }: Socket, pipe: Pipe, { envelope }: Message): readonly string[] {
   switch (type) {
     case 'REQ':
@@ -127,8 +127,8 @@ function opened({ type }: Socket, pipe: Pipe, { envelope }: Message): readonly s
 }
 
 /**
- * Half of a queue has been read: its sender is told that there is room. What an XPUB reads are
- * subscriptions, which never took any.
+ * Sends a window update when half of a queue has been read. An XPUB sends none, because it reads
+ * only subscriptions, which take no slots.
  */
 export function report(socket: Socket): readonly Outgoing[] {
   const pipe = nextOf(socket);
@@ -158,7 +158,10 @@ export function afterRead(socket: Socket): Partial<Socket> {
 
 // REQ.
 
-/** Before it asks, a REQ throws away answers that have come, and none that still will. */
+/**
+ * Before it sends a request, a REQ discards the replies that have already arrived. Later ones are
+ * not affected.
+ */
 export function forgetReplies({ pipes }: Socket): Partial<Socket> {
   if (pipes.every(({ inbox = [] }) => inbox.length === 0)) return {};
   return { pipes: pipes.map((pipe) => changed(pipe, { inbox: [] })) };
@@ -168,7 +171,7 @@ export function isStrict(socket: Socket): boolean {
   return !option(socket, 'relaxed');
 }
 
-/** The program does nothing until its request is answered. */
+/** Reports that the program is blocked until its request gets a reply. */
 export function awaits({ reader, talksTo, pipes }: Socket): readonly Fact[] {
   const pipe = pipes.find(({ connection }) => connection === talksTo);
   if (reader === null || reader.awaits === '' || !pipe) return [];

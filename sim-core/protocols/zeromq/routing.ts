@@ -1,24 +1,24 @@
 /**
- * Which connections get a message, by the socket's type, and what becomes of one that finds no room
- * or no peer (RFC 28 to 30, and "Summary of characteristics" in the manual page `zmq_socket`).
+ * Routing by socket type. Selects the connections that get a message, and handles a full queue or a
+ * missing peer (RFC 28 to 30, and "Summary of characteristics" in the manual page `zmq_socket`).
  *
- *     REQ PUSH DEALER   one after the other, full ones left out; waits if there is none
- *     PUB XPUB          all that subscribed to a prefix of it; drops it for those that are full
- *     ROUTER            the one that it names; drops it, or says so if `MANDATORY`
- *     REP               the one that it answers; drops it
+ *     REQ PUSH DEALER   round-robin, skipping full queues; blocks if there is none
+ *     PUB XPUB          all subscribers to a prefix of the topic; drops for full queues
+ *     ROUTER            the peer named in the envelope; drops, or reports it if `MANDATORY`
+ *     REP               the sender of the request; drops
  */
 import type { Fact } from '../../kernel/facts.ts';
 import type { Message, SocketError } from './messages.ts';
 import { isFull, isOpen, type Pipe } from './pipe.ts';
 import { marksOf, option, type Socket, type SocketType } from './socket.ts';
 
-/** What becomes of a message that is sent now. */
+/** The outcome of sending a message now. */
 export interface Route {
   readonly to: readonly Pipe[];
-  /** As it travels. */
+  /** The message as it is sent, with its final envelope. */
   readonly message: Message;
   readonly drops: readonly Drop[];
-  /** There is no room, and the type waits for it. */
+  /** True if there is no room and this socket type blocks. */
   readonly blocks: boolean;
   readonly error: SocketError;
 }
@@ -58,7 +58,7 @@ function inTurn(socket: Socket): Partial<Route> {
   return pipe ? { to: [pipe] } : { blocks: true };
 }
 
-/** An empty frame before the body, and before it the request's number if it is to be correlated. */
+/** Prepends an empty frame, preceded by the request number if `CORRELATE` is set. */
 function asRequest(socket: Socket, message: Message): Message {
   const numbered = option(socket, 'correlate') ? [String(socket.number + 1)] : [];
   return { ...message, envelope: [...numbered, '', ...message.envelope] };
@@ -81,17 +81,20 @@ function toTheNamed(socket: Socket, message: Message): Partial<Route> {
   return isFull(pipe, marksOf(socket)) ? { blocks: true } : { to: [pipe], ...rest };
 }
 
-/** A ROUTER that connects queues for a peer that it has named, also while that peer is away. */
+/**
+ * A connecting ROUTER queues messages for a peer whose identity it knows, even while that peer is
+ * disconnected.
+ */
 function isRoutable({ state, identity, closing }: Pipe): boolean {
   return !closing && (state === 'up' || (state === 'connecting' && identity !== undefined));
 }
 
-/** What a ROUTER calls a connection by. */
+/** Returns a connection's identity at a ROUTER. */
 export function nameOf({ identity, connection }: Pipe): string {
   return identity ?? connection;
 }
 
-/** Sending succeeds in any case. */
+/** The send always succeeds, even if the message is dropped. */
 function toOne(socket: Socket, pipe: Pipe | undefined, name: string): Partial<Route> {
   if (!pipe) return { drops: [{ to: name, why: 'no peer' }] };
   if (isFull(pipe, marksOf(socket))) return { drops: [{ to: pipe.peer, why: 'full' }] };

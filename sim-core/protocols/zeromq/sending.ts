@@ -1,4 +1,4 @@
-/** How messages leave: a program's call, the queue that it finds, and the connection. */
+/** Send path, from a program's call through the queue to the connection. */
 import type { Outgoing, PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
 import { finOf, pipeOf } from './connecting.ts';
@@ -7,9 +7,9 @@ import { afterLeaving, changed, leaving, passes, put, type Pipe } from './pipe.t
 import { routeOf } from './routing.ts';
 import { eachPipe, FOR_EVER, withPipe, type Socket } from './socket.ts';
 
-// A program calls `send`.
+// Handling of a `send` call.
 
-/** Frames of a message that is not complete: `ZMQ_SNDMORE`. */
+/** True for the frames of an incomplete message (`ZMQ_SNDMORE`). */
 export function isPart(_socket: Socket, { more = false }: SendCall): boolean {
   return more;
 }
@@ -30,7 +30,7 @@ export function impossible(socket: Socket, call: SendCall): PartCall {
   return error === 'EHOSTUNREACH' ? { ...told, payload: { ...told.payload, to } } : told;
 }
 
-/** There is no room, and the program does not want to wait. */
+/** True if there is no room and the call is non-blocking. */
 export function wouldBlock(socket: Socket, call: SendCall): boolean {
   return call.timeout === 0 && routeOf(socket, messageOf(socket, call)).blocks;
 }
@@ -64,7 +64,7 @@ export function sentTo({ self }: Pick<Socket, 'self'>, part: string, error: Sock
   return { part, type: 'sent', payload: { socket: partOf(self), error } };
 }
 
-/** A socket is called by the name of its part. */
+/** Returns the socket's part name, by which programs refer to it. */
 export function partOf(self: string): string {
   return self.slice(self.indexOf('/') + 1);
 }
@@ -77,7 +77,7 @@ export function stop(): Partial<Socket> {
   return { writer: null };
 }
 
-// A message finds its way, at once or when there is room.
+// Routing a message, either immediately or when there is room.
 
 export function mayWrite(socket: Socket): boolean {
   return socket.writer !== null && !routeOf(socket, socket.writer.message).blocks;
@@ -97,7 +97,7 @@ export function drops(socket: Socket): readonly Fact[] {
   }));
 }
 
-/** Where nothing waits, the message does not wait either. */
+/** Sends the message immediately on the connections that have no backlog. */
 export function straight(socket: Socket): readonly Outgoing[] {
   if (socket.writer === null) return [];
   const { to, message } = routeOf(socket, socket.writer.message);
@@ -127,7 +127,7 @@ export function queue(socket: Socket): Partial<Socket> {
   };
 }
 
-// The connections take what they can.
+// Flushing the queues to the connections.
 
 export function outbox({ pipes }: Socket): readonly Outgoing[] {
   return pipes.flatMap((pipe) => {
@@ -155,7 +155,7 @@ export function afterOutbox(socket: Socket): Partial<Socket> {
   });
 }
 
-/** The peer has read: its queue has room. */
+/** Applies a window update, which frees slots in the queue. */
 export function makeRoom(socket: Socket, window: Window): Partial<Socket> {
   const pipe = pipeOf(socket, window);
   if (pipe === undefined) return {};
