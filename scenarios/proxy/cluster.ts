@@ -1,36 +1,36 @@
-/** A master and its workers, each with a proxy that knows the others from the start. */
+/** Cluster setup: a master and its workers, whose proxies know their peers from the start. */
 import type { NodeId } from '../../sim-core/base/names.ts';
 import type { NodeSpec, Part } from '../../sim-core/kernel/part.ts';
 import { component, type ComponentOptions } from '../../sim-core/protocols/maro/index.ts';
 
 export const MASTER = 'master';
 
-/** worker_1, worker_2 ... */
+/** Returns worker_1, worker_2 ... */
 export function namesOf(count: number, type = 'worker'): readonly NodeId[] {
   return Array.from({ length: count }, (_, place) => `${type}_${place + 1}`);
 }
 
 export interface Cluster {
   readonly workers: readonly NodeId[];
-  /** What the master does: its program, and a table if it has one. */
+  /** The master's parts: its program and, optionally, a register table. */
   readonly master: readonly Part[];
   readonly worker: (name: NodeId) => readonly Part[];
-  /** Another process that the master speaks to: named as its type. */
+  /** An extra process that the master talks to. Its name is also its type. */
   readonly other?: { readonly name: NodeId; readonly runs: readonly Part[] };
-  /** Each worker was started as a type of its own. */
+  /** True if each worker has its own component type. */
   readonly ownTypes?: boolean;
-  /** For all of them. */
+  /** Options for the master and the workers. */
   readonly options?: Partial<ComponentOptions>;
 }
 
-/** By type, as the master's proxy lists them. */
+/** Returns the workers by type, as the master's proxy lists them. */
 export function peersOf({ workers, ownTypes = false }: Pick<Cluster, 'workers' | 'ownTypes'>) {
   return ownTypes ? Object.fromEntries(workers.map((name) => [name, [name]])) : { worker: workers };
 }
 
 const TO_MASTER = { expected_peers: { [MASTER]: 1 }, knows: { [MASTER]: [MASTER] } };
 
-/** The lanes: the master between its workers would hide who is who, so it is above them. */
+/** Creates the nodes. The master's lane comes first, so that it does not split the workers. */
 export function clusterOf(cluster: Cluster): readonly NodeSpec[] {
   const { workers, master, worker, other, ownTypes = false, options = {} } = cluster;
   const knows = { ...peersOf(cluster), ...(other ? { [other.name]: [other.name] } : {}) };

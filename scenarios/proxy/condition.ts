@@ -1,4 +1,4 @@
-/** The condition of a run, as a visitor may type it: each lesson with a table has it. */
+/** The condition parameter. Lessons with a register table let the user type a condition. */
 import { askedBy } from '../../sim-core/conditions/asked.ts';
 import { conditionOf, type EventWritten } from '../../sim-core/conditions/condition.ts';
 import type { Peers } from '../../sim-core/conditions/register-table.ts';
@@ -14,14 +14,14 @@ export const CONDITION: TextParameter = {
   usual: '',
 };
 
-/** How many messages the words of a typed condition ask for; else what those of the variant do. */
+/** Returns the number of messages that the typed condition requires, or the variant's number. */
 export function askedIn({ condition = '' }: Texts, peers: Peers, usual: number): number {
   const typed = eventIn(condition);
   const read = condition !== '' && typed.ok ? conditionOf(typed.value) : null;
   return read?.ok ? askedBy(read.value, peers) : usual;
 }
 
-/** What was typed; what the variant has if nothing was. */
+/** Returns the typed condition, or the variant's own if nothing was typed. */
 export function conditionIn({ condition = '' }: Texts, usual: EventWritten): EventWritten {
   if (condition === '') return usual;
   const typed = eventIn(condition);

@@ -1,7 +1,7 @@
-/** What the lessons about MARO’s proxy are drawn from. */
+/** Source documents for the lessons about MARO's proxy. */
 
-/** The document of 2020, with its promises. */
+/** The documentation from 2020. */
 export const COMMUNICATION = 'MARO: Distributed Communication (2020)';
 
-/** What is built does not always do what the document says. */
+/** The implementation, which does not always match the documentation. */
 export const SOURCE = 'MARO’s source, maro/communication (2020 to 2023)';

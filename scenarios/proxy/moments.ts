@@ -1,4 +1,4 @@
-/** What the questions of this family ask of a run. */
+/** Trace helpers for this family's questions. */
 import type { TraceEvent } from '../../sim-core/trace/event.ts';
 
 interface Message {
@@ -16,17 +16,17 @@ interface Called {
   readonly args?: { readonly messages?: readonly Message[] };
 }
 
-/** The messages that a handler was called with. */
+/** Returns the messages that a handler was called with. */
 export function messagesOf(call: TraceEvent | null): readonly Message[] {
   return (call?.data as Called | null)?.args?.messages ?? [];
 }
 
-/** What a message between proxies says, as it arrives. */
+/** Returns the body of a delivered proxy message. */
 export function bodyOf(event: TraceEvent): Partial<Body> {
   return (event.data as { readonly body?: Body } | null)?.body ?? {};
 }
 
-/** `worker_1, worker_2 and worker_3` */
+/** Returns a list such as `worker_1, worker_2 and worker_3`. */
 export function listed(names: readonly string[]): string {
   const last = names.at(-1) ?? '';
   return names.length < 2 ? last : `${names.slice(0, -1).join(', ')} and ${last}`;

@@ -1,27 +1,29 @@
-/** What keeps the orders of a cluster few: how its sockets connect is not the race. */
+/** State-space reduction for minimal models. Connection setup is not the race under test. */
 import type { NodeId } from '../../sim-core/base/names.ts';
 import type { Smallest } from '../../sim-core/run/scenario.ts';
 import { MASTER } from './cluster.ts';
 
 type Few = Pick<Smallest, 'endless' | 'patient' | 'prompt' | 'keepsPrompt'>;
 
-/** Greetings, subscriptions and farewells between a process and some others. */
+/** Returns the handshake, subscription and close messages between one process and some others. */
 export function connecting(others: readonly NodeId[], to: NodeId): readonly string[] {
   const types = ['zmtp.ready', 'zmtp.subscribe', 'tcp.fin', 'tcp.window'];
   const links = others.flatMap((name) => [`${to}>${name}`, `${name}>${to}`]);
   return links.flatMap((link) => types.map((type) => `${link}:${type}`));
 }
 
-/** The master and its workers connect at once. */
+/** Returns model options under which the master and its workers connect immediately. */
 export function orderly(workers: readonly NodeId[], ...prompt: readonly string[]): Few {
   const all = [...connecting(workers, MASTER), ...prompt];
   return { endless: [], patient: [], prompt: all, keepsPrompt: true };
 }
 
-/** All proxies are online before anything else happens. */
+/** Eager timer that brings all proxies online before anything else happens. */
 export const ONLINE = 'proxy/sleep';
 
-/** So do its tasks: which of them is done first is for the work to decide. */
+/**
+ * Returns the master's tasks, for eager delivery. The work alone then decides which finishes first.
+ */
 export function tasksTo(workers: readonly NodeId[]): readonly string[] {
   return workers.flatMap((name) =>
     ['task', 'train', 'sum'].map((tag) => `${MASTER}>${name}:${tag}`),

@@ -1,4 +1,6 @@
-/** Processes that find each other through Redis, each in its own time. */
+/**
+ * Cluster setup with peer discovery. Processes start independently and find each other in Redis.
+ */
 import type { NodeId } from '../../sim-core/base/names.ts';
 import type { NodeSpec, Part } from '../../sim-core/kernel/part.ts';
 import {
@@ -11,14 +13,14 @@ import { MASTER } from './cluster.ts';
 
 export interface Joining {
   readonly workers: readonly NodeId[];
-  /** How many of them the master waits for. */
+  /** Number of workers that the master waits for. */
   readonly expected: number;
   readonly master: readonly Part[];
   readonly worker: (name: NodeId) => readonly Part[];
   readonly options?: Partial<ComponentOptions>;
 }
 
-/** The master, Redis, and the workers. */
+/** Creates the master, Redis and the workers. */
 export function joining({
   workers,
   expected,

@@ -1,20 +1,20 @@
-/** Amounts, as Python's `int` reads them. */
+/** Amount parsing, compatible with Python's `int`. */
 
 export type Amount = {
   readonly amount: number;
-  /** Of the peers behind the source. */
+  /** Set if the amount is a percentage of the source's peers. */
   readonly percent?: true;
 };
 
-/** Blanks around it, a sign, and single underscores between its digits. */
+/** An optional sign, then digits with single underscores between them. Trim the text first. */
 const INT = /^[+-]?\d+(?:_\d+)*$/;
 
-/** A whole number, with or without a % at its end; null if `int` would refuse it. */
+/** Parses an integer with an optional trailing %. Returns null if `int` would reject it. */
 export function amountIn(text: string): Amount | null {
   const percent = text.endsWith('%');
   const digits = inAscii(trimmed(percent ? text.slice(0, -1) : text));
   if (!INT.test(digits)) return null;
-  // More than there are peers is all of them: how many more makes no difference.
+  // Any amount above the number of peers means all of them, so clamping changes nothing.
   const read = Number(digits.replaceAll('_', ''));
   const amount = Math.max(-MOST, Math.min(MOST, read)) + 0;
   return percent ? { amount, percent } : { amount };
@@ -23,8 +23,8 @@ export function amountIn(text: string): Amount | null {
 const MOST = 1_000_000_000;
 
 /**
- * `int` takes the digits of every script: ２ as well as 2. Unicode has those of a script in a row,
- * from 0 to 9.
+ * Converts digits to ASCII. `int` accepts the digits of every script, ２ as well as 2. Unicode
+ * encodes each script's digits consecutively, from 0 to 9.
  */
 function inAscii(text: string): string {
   return text.replaceAll(/\p{Nd}/gu, (digit) => {
@@ -39,7 +39,7 @@ function isDigit(code: number): boolean {
   return /^\p{Nd}$/u.test(String.fromCodePoint(code));
 }
 
-/** Without what Python takes for blanks, at both ends. */
+/** Strips the characters that Python treats as white space from both ends. */
 function trimmed(text: string): string {
   const signs = [...text];
   const first = signs.findIndex((sign) => !isBlank(sign));
@@ -48,7 +48,10 @@ function trimmed(text: string): string {
     : signs.slice(first, signs.findLastIndex((sign) => !isBlank(sign)) + 1).join('');
 }
 
-/** JavaScript knows one more, the byte mark, and not the separators U+001C to U+001F and U+0085. */
+/**
+ * True for Python's white space. Unlike JavaScript's, it excludes the byte order mark and includes
+ * the separators U+001C to U+001F and U+0085.
+ */
 function isBlank(sign: string): boolean {
   const code = sign.charCodeAt(0);
   const isSeparator = (code >= 0x1c && code <= 0x1f) || code === 0x85;

@@ -12,6 +12,6 @@ test.each([
   [['worker:update:100%', 'master:stop:1', 'OR'], 1],
   [['worker:update:-1', 'AND'], 0],
   [['OR'], 0],
-])('%s asks for %s', (event, asked) => {
+])('%s requires %s', (event, asked) => {
   expect(askedBy(conditionOf(event).value, PEERS)).toBe(asked);
 });

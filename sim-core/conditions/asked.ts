@@ -1,10 +1,10 @@
-/** What a condition asks for in words, before the table rounds and cuts. */
+/** Required message count of a condition as written, before the table rounds down or caps it. */
 import type { Condition } from './condition.ts';
 import type { Peers } from './register-table.ts';
 
 /**
- * How many messages it takes at least: of an AND all its parts, of an OR the smallest. 60 % of four
- * workers are three.
+ * Returns the minimum number of messages: the sum of an AND's parts, or the smallest of an OR's.
+ * 60% of four workers is three.
  */
 export function askedBy(condition: Condition, peers: Peers): number {
   if ('unit' in condition) {

@@ -1,12 +1,13 @@
 /**
- * Conditional events, as MARO's register table has them: which messages a handler waits for.
+ * Conditional events of MARO's register table. A condition specifies the messages that a handler
+ * waits for.
  *
  *     worker:update:60%                                      a unit: source, tag, amount
  *     ("worker:update:2", "master:stop:1", "AND")            all of these
  *     (("a:x:2", "b:x:1", "AND"), "c:x:1", "OR")             the first that is ready
  *
- * An event is refused when it is registered, or accepted: then it may still fail at each message
- * (`register-table.ts`). What is refused, and by which error, is as in the original
+ * An event is either rejected or accepted when it is registered. An accepted event may still fail
+ * on every message (`register-table.ts`). Rejections and their errors match the original
  * (`maro/communication/registry_table.py`, v0.3).
  */
 import type { Json } from '../base/json.ts';
@@ -14,15 +15,15 @@ import { ok, type Result } from '../base/result.ts';
 import { amountIn, type Amount } from './amount.ts';
 
 /**
- * A list of JSON is a tuple here; a list of Python is `{ list: [...] }`. What a person typed and
- * Python could not read is `{ unreadable: '(a:x:1' }`.
+ * An event as written in Python. A JSON array stands for a tuple, and `{ list: [...] }` for a list.
+ * Typed text that Python could not parse is `{ unreadable: '(a:x:1' }`.
  */
 export type EventWritten = Json;
 
 export type Condition = Unit | Group;
 
 export type Unit = Amount & {
-  /** As it is written. Messages wait under this text. */
+  /** The unit's source text, which is also the key of its message queue. */
   readonly unit: string;
   readonly source: string;
   readonly tag: string;
@@ -33,11 +34,11 @@ type Group = {
   readonly parts: readonly Condition[];
 };
 
-/** By its name in Python; one without a code is an accident and no refusal. */
+/** A Python exception, by name. An error without a code is a crash, not a deliberate rejection. */
 export type TableError = {
   readonly error: string;
   readonly code?: number;
-  /** What is wrong: a part of what was written. */
+  /** The offending part of the event. */
   readonly about: string;
   readonly why: string;
 };
@@ -49,11 +50,11 @@ const OPERATIONS: Readonly<Record<string, Group['operation']>> = {
   '||': 'OR',
 };
 
-/** Reads an event as the original does when it is registered, and fails as it does. */
+/** Parses an event as the original does at registration, with the same errors. */
 export function conditionOf(event: EventWritten): Result<Condition, TableError> {
   if (typeof event === 'string') return unitOf(event);
   const { unreadable } = (event ?? {}) as { readonly unreadable?: string };
-  if (unreadable !== undefined) return crashed('SyntaxError', unreadable, 'cannot be read');
+  if (unreadable !== undefined) return crashed('SyntaxError', unreadable, 'cannot be parsed');
   return Array.isArray(event) ? groupOf(event as readonly Json[]) : refused(event, NO_EVENT);
 }
 
@@ -61,16 +62,17 @@ export function unitsOf(condition: Condition): readonly Unit[] {
   return 'unit' in condition ? [condition] : condition.parts.flatMap(unitsOf);
 }
 
-const NO_EVENT = 'is neither a text nor a tuple';
+const NO_EVENT = 'is neither a string nor a tuple';
 
 function groupOf(tuple: readonly Json[]): Result<Condition, TableError> {
   const last = tuple.at(-1);
   if (last === undefined) {
-    return crashed('IndexError', tuple, 'is empty: it has no operation at its end');
+    return crashed('IndexError', tuple, 'is empty: it must end with an operator');
   }
   const name = typeof last === 'string' && Object.hasOwn(OPERATIONS, last) ? last : '';
   const operation = OPERATIONS[name];
-  if (!operation) return refused(last, 'is no operation: AND, &&, OR or || ends a tuple');
+  if (!operation)
+    return refused(last, 'is not an operator: a tuple must end with AND, &&, OR or ||');
   const parts: Condition[] = [];
   for (const part of tuple.slice(0, -1)) {
     const made = partOf(part);
@@ -80,10 +82,10 @@ function groupOf(tuple: readonly Json[]): Result<Condition, TableError> {
   return ok({ operation, parts });
 }
 
-/** Within a tuple the original takes all that is no tuple for a text, and cuts it at its colons. */
+/** The original treats every non-tuple element of a tuple as a string and splits it at colons. */
 function partOf(part: Json): Result<Condition, TableError> {
   if (typeof part === 'string' || Array.isArray(part)) return conditionOf(part);
-  return crashed('AttributeError', part, 'is no text');
+  return crashed('AttributeError', part, 'is not a string');
 }
 
 function unitOf(unit: string): Result<Unit, TableError> {
@@ -106,7 +108,7 @@ function crashed(error: string, about: Json, why: string): Result<never, TableEr
   return { ok: false, error: { error, about: said(about), why } };
 }
 
-/** As Python would print it. */
+/** Formats a value as Python would print it. */
 function said(value: Json): string {
   if (typeof value === 'string') return value;
   if (value === null) return 'None';

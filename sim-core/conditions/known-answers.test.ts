@@ -1,7 +1,7 @@
 /**
- * What MARO's real register table answers, version by version: `testdata/answers.jsonl`, a case a
- * line. `built` is v0.3; `v01` stands where v0.1 differs, `documented` where the document promises
- * something else, or "built" where it promises the same.
+ * Known-answer tests against MARO's real register table. `testdata/answers.jsonl` has one case per
+ * line. `built` is the result of v0.3, and `v01` is present where v0.1 differs. `documented` is the
+ * result that the documentation promises, or "built" if that is the same.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,7 +29,7 @@ test.each(CASES)('v0.3: $case', (one) => {
   expect(answersTo(one, USUAL_RULES)).toEqual(one.built);
 });
 
-// `clear` is not in v0.1: where it is asked for, there is nothing to compare.
+// v0.1 has no `clear`, so cases that use it cannot be compared.
 const V01 = CASES.filter(({ v01 }) => !JSON.stringify(v01 ?? null).includes('"clear"'));
 
 test.each(V01)('v0.1: $case', (one) => {

@@ -1,4 +1,4 @@
-/** What holds of every register table, whatever is pushed. */
+/** Property tests of the register table, over arbitrary message sequences. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { amountIn } from './amount.ts';
@@ -10,7 +10,7 @@ const messages = fc.array(sources, { maxLength: 20 });
 const units = fc.constantFrom('worker:update:2', '*:update:3', 'worker:*:60%', 'master:update:1');
 const rules = fc.record({ counts: fc.constantFrom('messages', 'senders') });
 
-/** Asked after each message. */
+/** Pushes one message per sender and polls the table after each. */
 function played(unit, senders, given) {
   let table = register(emptyTable(PEERS, { ...USUAL_RULES, ...given }), 'on', unit).value;
   const batches = [];
@@ -22,7 +22,7 @@ function played(unit, senders, given) {
   return { batches, waiting: table.events[0].queues[unit] };
 }
 
-test('a message is taken once, or waits, or fits no unit', () => {
+test('every matching message is either in exactly one batch or still queued', () => {
   fc.assert(
     fc.property(units, messages, rules, (unit, senders, given) => {
       const { batches, waiting } = played(unit, senders, given);
@@ -36,7 +36,7 @@ test('a message is taken once, or waits, or fits no unit', () => {
   );
 });
 
-test('a table that counts senders has each once in a batch', () => {
+test('a batch has no sender twice if the table counts senders', () => {
   fc.assert(
     fc.property(units, messages, (unit, senders) => {
       for (const batch of played(unit, senders, { counts: 'senders' }).batches) {
@@ -47,7 +47,7 @@ test('a table that counts senders has each once in a batch', () => {
   );
 });
 
-test('a second unit never changes what another event gets', () => {
+test('a second event never changes the batches of the first', () => {
   fc.assert(
     fc.property(units, units, messages, (one, other, senders) => {
       const alone = played(one, senders, {}).batches;
@@ -68,6 +68,6 @@ test.each([
   ['٦٠%', { amount: 60, percent: true }],
   ['²', null],
   ['½', null],
-])('reads the digits of every script, and no other numbers: %s', (text, amount) => {
+])('parses the digits of every script, but no other numerals: %s', (text, amount) => {
   expect(amountIn(text)).toEqual(amount);
 });

@@ -1,15 +1,15 @@
 /**
- * MARO's register table: messages wait in it until an event's condition is met, and then its
- * handler gets them. A pure function of what was pushed, in which order.
+ * MARO's register table. It queues messages until an event's condition is met, and then passes them
+ * to the event's handler. The result is a pure function of the sequence of pushed messages.
  *
- *     push(worker_2, update)            ask
+ *     push(worker_2, update)            poll
  *        |                               |
  *        v                               v
  *     worker:update:60%  [w_1] [w_1] [w_2]     3 of 3: these three, oldest first
  *     master:stop:1      [ ]                   0 of 1
  *
- * Each event keeps its own messages, in one queue per text of a unit. `USUAL_RULES` are those of
- * the original; the others are what its document promises, and ways to mend it.
+ * Each event has its own queues, one per distinct unit text. `DEFAULT_RULES` match the original.
+ * Other rules implement what its documentation promises, or our fixes.
  */
 import type { Json } from '../base/json.ts';
 import { compareNames } from '../base/names.ts';
@@ -23,7 +23,7 @@ import {
   type Unit,
 } from './condition.ts';
 
-/** Names of the peers that the proxy lists, by their type. */
+/** Names of the proxy's peers, by type. */
 export type Peers = { readonly [type: string]: readonly string[] };
 
 export interface Sent {
@@ -33,18 +33,18 @@ export interface Sent {
 
 export type Rules = {
   /**
-   * Whose messages a source stands for. *in the name*: of all that have it anywhere in their name.
-   * *longest prefix*: of those whose name begins with it, and with no longer source of the table.
-   * *type*: of the peers of this type.
+   * Senders that a source matches. *in the name*: every sender whose name contains the source.
+   * *longest prefix*: senders whose name starts with it and with no longer source in the table.
+   * *type*: the peers of that type.
    */
   readonly sources: 'in the name' | 'longest prefix' | 'type';
-  /** Of a percentage that is no whole number of peers. */
+  /** Rounding of a percentage that is not a whole number of peers. */
   readonly rounds: 'down' | 'up';
-  /** A number above that of the peers is cut to it. */
+  /** True if an amount is capped at the number of peers. */
   readonly cuts: boolean;
-  /** What is counted: messages, or those who sent them. */
+  /** Counts either messages or distinct senders. */
   readonly counts: 'messages' | 'senders';
-  /** How it fails where a source is no type: KeyError, or PeersMissError as in v0.1. */
+  /** The error if a source is not a type: KeyError, or PeersMissError as in v0.1. */
   readonly unknown: 'KeyError' | 'PeersMissError';
 };
 
@@ -56,7 +56,7 @@ export const USUAL_RULES: Rules = {
   unknown: 'KeyError',
 };
 
-/** What the document promises: single peers can be named, and a number is what it says. */
+/** The documented behaviour: a source can name a single peer, and amounts are not capped. */
 export const DOCUMENTED: Rules = {
   ...USUAL_RULES,
   sources: 'longest prefix',
@@ -67,15 +67,15 @@ export const DOCUMENTED: Rules = {
 export type Table<Message extends Sent> = {
   readonly peers: Peers;
   readonly rules: Rules;
-  /** In the order in which they were registered. */
+  /** Events in registration order. */
   readonly events: readonly Registered<Message>[];
 };
 
 export type Registered<Message extends Sent> = {
-  /** Of its handler. */
+  /** Name of the event's handler. */
   readonly name: string;
   readonly condition: Condition;
-  /** By the text of a unit. */
+  /** Message queues, by unit text. */
   readonly queues: { readonly [unit: string]: readonly Message[] };
 };
 
@@ -92,7 +92,7 @@ export function emptyTable<Message extends Sent>(
   return { peers, rules, events: [] };
 }
 
-/** `register_event_handler`. Fails as the original does, and then nothing is registered. */
+/** `register_event_handler`. Fails as the original does, in which case nothing is registered. */
 export function register<Message extends Sent>(
   table: Table<Message>,
   name: string,
@@ -105,7 +105,7 @@ export function register<Message extends Sent>(
   return ok({ ...table, events: [...table.events, { name, condition, queues }] });
 }
 
-/** `push`: a message waits under each unit that it fits, in each event. */
+/** `push`. Queues the message under every matching unit of every event. */
 export function push<Message extends Sent>(
   table: Table<Message>,
   message: Message,
@@ -123,7 +123,7 @@ export function push<Message extends Sent>(
   return { ...table, events };
 }
 
-/** Whether some condition will ever take it. */
+/** True if some condition matches the message. */
 export function isWanted<Message extends Sent>(table: Table<Message>, message: Message): boolean {
   return table.events.some(({ condition }) => unitsOf(condition).some(fitting(table, message)));
 }
@@ -131,11 +131,11 @@ export function isWanted<Message extends Sent>(table: Table<Message>, message: M
 export interface Asked<Message extends Sent> {
   readonly table: Table<Message>;
   readonly batches: readonly Batch<Message>[];
-  /** What ended the call. Batches that were taken before it are lost. */
+  /** The error that aborted the call. Batches that were taken before it are lost. */
   readonly error: TableError | null;
 }
 
-/** `get`: asks each event once, and takes at most one batch from each. */
+/** `get`. Checks each event once and takes at most one batch from each. */
 export function ask<Message extends Sent>(table: Table<Message>): Asked<Message> {
   const events = [...table.events];
   const batches: Batch<Message>[] = [];
@@ -150,7 +150,7 @@ export function ask<Message extends Sent>(table: Table<Message>): Asked<Message>
   return { table: { ...table, events }, batches, error: null };
 }
 
-/** `clear`: nothing waits any more. What comes afterwards counts, however late it is. */
+/** `clear`. Empties all queues. Messages that arrive afterwards count, however late they are. */
 export function clear<Message extends Sent>(table: Table<Message>): Table<Message> {
   const events = table.events.map((event) => {
     const units = Object.keys(event.queues);
@@ -159,16 +159,16 @@ export function clear<Message extends Sent>(table: Table<Message>): Table<Messag
   return { ...table, events };
 }
 
-/** How many messages a unit needs, or how asking for it fails. */
+/** Returns the number of messages that a unit needs, or the error that computing it raises. */
 export function needOf(
   { peers, rules }: Pick<Table<Sent>, 'peers' | 'rules'>,
   { source, amount, percent }: Unit,
 ): Result<number, TableError> {
   const behind = peersBehind(peers, source, rules);
   if (behind === null) return noType(source, peers, rules);
-  // An amount that is what it says asks for no peer.
+  // An uncapped absolute amount does not depend on the number of peers.
   if (behind === 0 && (rules.cuts || percent)) {
-    const why = 'has no peer';
+    const why = 'has no peers';
     return { ok: false, error: { error: 'PeersMissError', code: 1002, about: source, why } };
   }
   const whole = amount * behind;
@@ -177,7 +177,10 @@ export function needOf(
   return ok(rules.cuts || percent ? Math.min(need, behind) : need);
 }
 
-/** How many peers a share is taken of; null where the source is no type and has to be one. */
+/**
+ * Counts the peers that a percentage refers to. Returns null if the source must be a type and is
+ * not.
+ */
 function peersBehind(peers: Peers, source: string, { sources }: Rules): number | null {
   if (source === '*') return Object.values(peers).flat().length;
   if (sources === 'longest prefix') {
@@ -197,7 +200,7 @@ function noType(source: string, peers: Peers, { unknown }: Rules): Result<never,
   return { ok: false, error: { error: unknown, ...coded, about: source, why } };
 }
 
-/** By the text of a unit. All are asked for before anything is decided, so one fails them all. */
+/** Returns the needs by unit text. All are computed first, so one failing unit fails them all. */
 function needsOf(table: Table<Sent>, condition: Condition): Result<Needs, TableError> {
   const needs = new Map<string, number>();
   for (const unit of unitsOf(condition)) {
@@ -210,7 +213,7 @@ function needsOf(table: Table<Sent>, condition: Condition): Result<Needs, TableE
 
 type Needs = ReadonlyMap<string, number>;
 
-/** The units that make the condition true, in the order of writing; none if it is not. */
+/** Returns the units that satisfy the condition, in written order, or none if it is not met. */
 function ready(condition: Condition, isReady: (unit: string) => boolean): readonly string[] {
   if ('unit' in condition) return isReady(condition.unit) ? [condition.unit] : [];
   const parts = condition.parts.map((part) => ready(part, isReady));
@@ -218,7 +221,7 @@ function ready(condition: Condition, isReady: (unit: string) => boolean): readon
   return parts.every(({ length }) => length > 0) ? parts.flat() : [];
 }
 
-/** A unit that is named twice is taken from twice. */
+/** Takes the event's next batch. A unit that appears twice is taken from twice. */
 function taken<Message extends Sent>(
   { condition, queues: before }: Registered<Message>,
   needs: Needs,
@@ -232,7 +235,7 @@ function taken<Message extends Sent>(
   for (const unit of ready(condition, isReady)) {
     const waiting = queues[unit] ?? [];
     const need = needs.get(unit) ?? 0;
-    // A need below 0 takes all but the last few, in Python as here.
+    // A negative need takes all but the last few messages, as in Python.
     const batch = (counts === 'senders' ? firstOfEach(waiting) : waiting).slice(0, need);
     messages.push(...batch);
     queues[unit] = counts === 'senders' ? without(waiting, batch) : waiting.slice(need);
@@ -240,7 +243,7 @@ function taken<Message extends Sent>(
   return { messages, queues };
 }
 
-/** How much of what a unit needs is there. */
+/** Counts the queued messages, or their senders, towards a unit's need. */
 export function countedIn(waiting: readonly Sent[], counts: Rules['counts']): number {
   return counts === 'senders' ? firstOfEach(waiting).length : waiting.length;
 }
@@ -255,7 +258,7 @@ function without<Message>(waiting: readonly Message[], batch: readonly Message[]
   return waiting.filter((message) => !gone.has(message));
 }
 
-/** Whether a unit takes this message. */
+/** Returns a predicate that is true for the units that match the message. */
 function fitting(table: Table<Sent>, { source, tag }: Sent): (unit: Unit) => boolean {
   const fits = (unit: Unit) =>
     (unit.tag === '*' || unit.tag === tag) && isFrom(table, source, unit.source);
@@ -277,7 +280,7 @@ function isFrom({ peers, rules }: Table<Sent>, sender: string, source: string): 
   }
 }
 
-/** `*` is the shortest of all. */
+/** Prefix length of a source. `*` is the shortest. */
 function weight(source: string): number {
   return source === '*' ? 0 : source.length;
 }

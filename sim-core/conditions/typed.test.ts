@@ -17,7 +17,7 @@ test.each([
   ['()', []],
   ['["a:x:1", "AND"]', { list: ['a:x:1', 'AND'] }],
   ['(a:x:1, None, OR)', ['a:x:1', null, 'OR']],
-  // Blanks that stand nowhere near an operator are what the original would get.
+  // Spaces that are not next to an operator are passed on to the table.
   [' worker :update: 2', ' worker :update: 2'],
   ['a:x:1 and b:x:1', ['a:x:1', 'b:x:1', 'and']],
   ['', ''],
@@ -29,9 +29,9 @@ test.each([
   ['a:x:1 AND', 'Something is missing at the end.'],
   ['a:x:1 AND AND b:x:1', 'Something is missing before AND.'],
   ['(a:x:1', 'A ) is missing.'],
-  ['a:x:1) OR b', 'This is left over: ).'],
+  ['a:x:1) OR b', 'Unexpected text: ).'],
   ['"a:x:1', 'A quotation mark is not closed: "a:x:1'],
-])('%s is no condition', (text, error) => {
+])('rejects %s', (text, error) => {
   expect(eventIn(text)).toEqual({ ok: false, error });
 });
 
@@ -43,7 +43,7 @@ const { event } = fc.letrec((tie) => ({
     .map(([parts, operation]) => [...parts, operation]),
 }));
 
-test('what is written from an event is read as the same', () => {
+test('parses a formatted event back into the same event', () => {
   fc.assert(
     fc.property(event, (one) => {
       expect(eventIn(typedFrom(one))).toEqual({ ok: true, value: one });
@@ -51,7 +51,7 @@ test('what is written from an event is read as the same', () => {
   );
 });
 
-test('every text is either an event or refused', () => {
+test('returns an event or an error message for any text', () => {
   fc.assert(
     fc.property(fc.string({ maxLength: 200, unit: 'grapheme' }), (text) => {
       const read = eventIn(text);

@@ -1,19 +1,19 @@
 /**
- * A condition as a person types it, and back: a unit by itself, operators in between, or a tuple as
- * in Python. It is parsed, and never carried out.
+ * Parser and printer for typed conditions. A condition is a single unit, units joined by infix
+ * operators, or a Python tuple. The text is parsed and never executed.
  *
  *     worker:update:60%
  *     (worker:update:2 AND master:stop:1) OR *:alarm:1
  *     ("worker:update:2", "master:stop:1", "AND")
  *
- * Blanks beside an operator, a comma or a parenthesis part things; all others belong to the text,
- * as they would in the original.
+ * Spaces next to an operator, comma or parenthesis are separators. All other spaces belong to the
+ * text, as they would in the original.
  */
 import type { Json } from '../base/json.ts';
 import { ok, wrong, type Result } from '../base/result.ts';
 import type { EventWritten } from './condition.ts';
 
-/** The event that a text stands for. The original has yet to accept it. */
+/** Parses a text into an event. The register table may still reject the event. */
 export function eventIn(text: string): Result<EventWritten> {
   const signs = signsIn(text);
   if (!signs.ok) return signs;
@@ -22,12 +22,12 @@ export function eventIn(text: string): Result<EventWritten> {
   return parser.trouble === '' ? ok(event) : wrong(parser.trouble);
 }
 
-/** As short as it can be typed: `eventIn` gives the same event back. */
+/** Returns the shortest text that `parseEvent` parses back into the same event. */
 export function typedFrom(event: EventWritten): string {
   return written(event, true);
 }
 
-// Signs.
+// Tokenizer.
 
 interface Sign {
   readonly is: 'text' | 'quoted' | 'operator' | '(' | ')' | '[' | ']' | ',';
@@ -36,7 +36,7 @@ interface Sign {
 
 const QUOTED = /^\s*(?:"([^"]*)"|'([^']*)')\s*/;
 const BRACKET = /^\s*([()[\],])\s*/;
-/** In capitals or not: the original refuses all but one way, and says so. */
+/** Matches in any case. The original accepts only capitals and reports an error for the rest. */
 const OPERATOR = /^(?:\s+(and|or)(?=[\s()]|$)|\s*(&&|\|\|))\s*/i;
 const LEADING = /^\s*(and|or|&&|\|\|)(?=\s|$)\s*/i;
 
@@ -70,7 +70,7 @@ function nextSign(rest: string, before: Sign | undefined): readonly [Sign | null
   return [{ is: 'text', text: rest.slice(0, end) }, end];
 }
 
-/** Up to what parts things; blanks before that part them, too. */
+/** Returns the length up to the next separator, excluding any spaces before it. */
 function lengthOfText(rest: string): number {
   for (let end = 1; end < rest.length; end++) {
     const left = rest.slice(end);
@@ -79,10 +79,10 @@ function lengthOfText(rest: string): number {
   return rest.length;
 }
 
-// What they say together.
+// Parser.
 
 class Parser {
-  /** The first thing that is wrong. */
+  /** The first error. */
   trouble = '';
   private place = 0;
   private readonly signs: readonly Sign[];
@@ -95,11 +95,11 @@ class Parser {
     if (this.signs.length === 0) return '';
     const event = this.either();
     const left = this.signs[this.place];
-    if (left) this.fail(`This is left over: ${left.text}`);
+    if (left) this.fail(`Unexpected text: ${left.text}`);
     return event;
   }
 
-  /** AND binds more than OR. */
+  /** AND binds more tightly than OR. */
   private either(): Json {
     return this.joined(OR, () => this.joined(AND, () => this.one()));
   }
@@ -140,7 +140,7 @@ class Parser {
     }
   }
 
-  /** Without a comma, parentheses only hold together what is in them. */
+  /** Without a comma, parentheses only group their contents. */
   private within(end: ')' | ']'): Json {
     const parts: Json[] = [];
     let commas = end === ']' ? 1 : 0;
@@ -156,7 +156,7 @@ class Parser {
     return commas === 0 && only !== undefined ? only : parts;
   }
 
-  /** The last of a tuple is its operation, with or without quotation marks. */
+  /** The last element of a tuple is its operator, with or without quotation marks. */
   private member(): Json {
     const [sign, next] = this.signs.slice(this.place, this.place + 2);
     const isLast = next === undefined || [',', ')', ']'].includes(next.is);
@@ -178,14 +178,14 @@ function asList(value: Json): Json {
   return Array.isArray(value) ? (value as readonly Json[]) : [value];
 }
 
-/** What Python takes for something else than a text, although it has no quotation marks. */
+/** Converts unquoted text that Python does not read as a string: integers and None. */
 function valueOf(text: string): Json {
   const plain = text.trim();
   if (/^\d{1,15}$/.test(plain)) return Number(plain);
   return plain === 'None' ? null : text;
 }
 
-// And back.
+// Printer.
 
 const PLAIN = /^[^\s"'()[\],&|]+$/;
 
@@ -206,7 +206,7 @@ function tuple(parts: readonly Json[]): string {
   return `(${all.join(', ')}${all.length === 1 ? ',' : ''})`;
 }
 
-/** It would be read as something else. */
+/** True if the text would not parse as a string without quotation marks. */
 function isWord(text: string): boolean {
   return AND.test(text) || OR.test(text) || typeof valueOf(text) !== 'string';
 }

@@ -11,7 +11,7 @@ function told(text, rules = USUAL_RULES) {
   return wouldFire(text, MESSAGES, PEERS, rules);
 }
 
-test('60 % of five are three messages, all from one worker', () => {
+test('60% of five is three messages, even if all are from one worker', () => {
   const { value } = told('worker:update:60%');
   expect(value.trouble).toBe('');
   expect(value.batches.map(({ at }) => at)).toEqual([2, 5]);
@@ -19,31 +19,31 @@ test('60 % of five are three messages, all from one worker', () => {
 });
 
 test.each([
-  ['worker:update:2/3', '“2/3” is neither a whole number nor a percentage. MARO refuses it: '],
+  ['worker:update:2/3', '“2/3” is neither a whole number nor a percentage. MARO rejects it: '],
   ['worker:update', '“worker:update” does not have three parts, as in source:tag:amount. MARO '],
-  ['()', '“()” is empty: it has no operation at its end. MARO fails with IndexError.'],
-  ['a:b:1 and c:d:1', '“and” is no operation: AND, &&, OR or || ends a tuple. MARO refuses it: '],
-  ['(a:b:1', 'A ) is missing. Python would say SyntaxError.'],
-])('%s is refused: the sentence names the part', (text, sentence) => {
+  ['()', '“()” is empty: it must end with an operator. MARO fails with IndexError.'],
+  [
+    'a:b:1 and c:d:1',
+    '“and” is not an operator: a tuple must end with AND, &&, OR or ||. MARO rejects it: ',
+  ],
+  ['(a:b:1', 'A ) is missing. Python would raise SyntaxError.'],
+])('rejects %s and names the offending part', (text, sentence) => {
   expect(told(text).error).toContain(sentence);
 });
 
 test.each([
   ['workers:update:2', '“workers” is not a type of peer; the only type is worker. MARO accepts it'],
-  [
-    'worker :update:2',
-    '“worker ” is not a type of peer; the only type is worker. The blank counts.',
-  ],
-  ['worker_1:update:2', 'fails at the first message: KeyError.'],
-  ['worker:update:10%', '“worker:update:10%” asks for 0 messages: it is always ready, and never'],
-  ['worker:Update:2', 'No message here has the tag “Update”: there is “update”'],
-  ['worker: update:2', 'No message here has the tag “ update”: there is “update”'],
-])('%s is accepted, and does not work', (text, sentence) => {
+  ['worker :update:2', '“worker ” is not a type of peer; the only type is worker. Spaces matter.'],
+  ['worker_1:update:2', 'fails on the first message: KeyError.'],
+  ['worker:update:10%', '“worker:update:10%” requires 0 messages: it is always ready, and never'],
+  ['worker:Update:2', 'No message here has the tag “Update”, only “update”'],
+  ['worker: update:2', 'No message here has the tag “ update”, only “update”'],
+])('accepts %s and explains why it does not work', (text, sentence) => {
   expect(told(text).value).toMatchObject({ batches: [] });
   expect(told(text).value.trouble).toContain(sentence);
 });
 
-test('as documented, single workers can be named', () => {
+test('the documented rules allow a condition to name single workers', () => {
   const both = 'worker_1:update:1 AND worker_2:update:1';
   expect(told(both, DOCUMENTED).value.batches.map(({ at }) => at)).toEqual([3]);
 });

@@ -1,6 +1,6 @@
 /**
- * What a typed condition would have done in a run, had it stood there alone: when it would have
- * fired, and with what; or what is wrong with it, and what the original makes of that.
+ * Dry run of a typed condition against a run's messages, as the table's only event. Reports when it
+ * would have fired and with which messages, or what is wrong with it and how the original reacts.
  */
 import { ok, wrong, type Result } from '../base/result.ts';
 import { unitsOf, type Condition, type EventWritten, type TableError } from './condition.ts';
@@ -18,20 +18,20 @@ import { eventIn } from './typed.ts';
 
 export interface WouldFire<Message extends Sent> {
   readonly batches: readonly Firing<Message>[];
-  /** It is accepted, and does nothing, or fails: why. '' if all is well. */
+  /** The reason why an accepted condition does nothing or fails, or '' if it works. */
   readonly trouble: string;
 }
 
 interface Firing<Message extends Sent> {
-  /** At which of the messages, from 0 on. */
+  /** Index of the message that triggered the batch. */
   readonly at: number;
   readonly messages: readonly Message[];
 }
 
 /**
  * @param text as typed
- * @param messages as they were pushed, in this order; the table was asked after each
- * @returns a sentence where the original refuses it
+ * @param messages in the order of pushing; the table is polled after each
+ * @returns an error message if the original rejects the condition
  */
 export function wouldFire<Message extends Sent>(
   text: string,
@@ -40,7 +40,7 @@ export function wouldFire<Message extends Sent>(
   rules: Rules,
 ): Result<WouldFire<Message>> {
   const event = eventIn(text);
-  if (!event.ok) return wrong(`${event.error} Python would say SyntaxError.`);
+  if (!event.ok) return wrong(`${event.error} Python would raise SyntaxError.`);
   return replayed(event.value, messages, emptyTable<Message>(peers, rules));
 }
 
@@ -64,19 +64,19 @@ function replayed<Message extends Sent>(
   return ok({ batches, trouble: zeroWords(condition, empty) || tagWords(condition, messages) });
 }
 
-/** "“2/3” is neither a whole number nor a percentage. MARO refuses it: ..." */
+/** Example: "“2/3” is neither a whole number nor a percentage. MARO rejects it: ..." */
 function refusalWords({ error, code, about, why }: TableError): string {
-  const how = code === undefined ? `fails with ${error}` : `refuses it: ${error}, ${code}`;
+  const how = code === undefined ? `fails with ${error}` : `rejects it: ${error}, ${code}`;
   return `“${about}” ${why}. MARO ${how}.`;
 }
 
 function failureWords({ error, code, about, why }: TableError): string {
   const coded = code === undefined ? error : `${error}, ${code}`;
-  const blank = about === about.trim() ? '' : ' The blank counts.';
-  return `“${about}” ${why}.${blank} MARO accepts it, and fails at the first message: ${coded}.`;
+  const blank = about === about.trim() ? '' : ' Spaces matter.';
+  return `“${about}” ${why}.${blank} MARO accepts it but fails on the first message: ${coded}.`;
 }
 
-/** A need of none is met at once, with nothing, and fires nothing. */
+/** Explains a unit that needs 0 messages. Such a unit is always ready and never fires. */
 function zeroWords(
   condition: Condition,
   table: { readonly peers: Peers; readonly rules: Rules },
@@ -86,16 +86,15 @@ function zeroWords(
     return need.ok && need.value === 0;
   });
   if (!empty) return '';
-  const more =
-    'unit' in condition ? 'never fires by itself' : 'hides what stands after it in an OR';
-  return `“${empty.unit}” asks for 0 messages: it is always ready, and ${more}.`;
+  const more = 'unit' in condition ? 'never fires by itself' : 'hides everything after it in an OR';
+  return `“${empty.unit}” requires 0 messages: it is always ready, and ${more}.`;
 }
 
-/** A tag is compared letter by letter, blanks as well. */
+/** Explains a tag that no message has. Tags must match exactly, including spaces. */
 function tagWords(condition: Condition, messages: readonly Sent[]): string {
   const tags = new Set(messages.map(({ tag }) => String(tag)));
   const missed = unitsOf(condition).find(({ tag }) => tag !== '*' && !tags.has(tag));
   if (!missed || tags.size === 0) return '';
   const named = [...tags].map((tag) => `“${tag}”`).join(', ');
-  return `No message here has the tag “${missed.tag}”: there is ${named}.`;
+  return `No message here has the tag “${missed.tag}”, only ${named}.`;
 }

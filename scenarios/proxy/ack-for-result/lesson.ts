@@ -1,4 +1,4 @@
-/** The first reply only says that the task was received. */
+/** Lesson: the first reply to a task is only an acknowledgement. */
 import {
   ACK_TAKEN_FOR_THE_RESULT,
   WORK_IS_DONE,
@@ -23,33 +23,33 @@ export const lesson: Lesson = {
     'Received does not mean done',
   ],
   theme: 'exactly-once',
-  question: 'The master has given worker_1 a task, and gets a reply. Is the task done?',
+  question: 'The master sends worker_1 a task and gets a reply. Is the task done?',
   source: { document: COMMUNICATION, where: 'Session Message, Task Session' },
   text: [
-    prose`In MARO, a toolkit for simulations with several processes, a *proxy* sends and receives
-      the messages of a process. A task has three stages: the request, the receipt (“I have the
-      task, and begin”), and the result. A worker that follows the document replies twice:
-      \`reply(message, ack_reply=True)\` when it has the task, and \`reply(message, …)\` when it is
-      done.`,
-    prose`The master’s call, \`send\`, waits for *one* reply. It counts replies, and does not look
-      at their stage. **So it returns with the receipt, and the master goes on as if the task were
-      done.** The result comes later, and no call waits for it any more.`,
-    prose`In v0.3 the same worker even dies. There, \`reply\` does not make a new message, but swaps
-      sender and receiver in the message that it got. The second \`reply\` swaps them again, so the
-      worker sends to itself. It has no socket for that, and its process ends with exit code 64.`,
+    prose`In MARO, a toolkit for multi-process simulations, each process sends and receives messages
+      through a *proxy*. A task has three stages: the request, the acknowledgement (“received,
+      starting now”) and the result. A worker that follows the documentation replies twice:
+      \`reply(message, ack_reply=True)\` when it receives the task, and \`reply(message, …)\` when
+      it finishes.`,
+    prose`The master’s \`send\` call waits for *one* reply. It counts replies and ignores their
+      stage. **So it returns on the acknowledgement, and the master continues as if the task were
+      done.** The result arrives later, when no call is waiting for it.`,
+    prose`In v0.3 the same worker also crashes. There, \`reply\` does not create a new message but
+      swaps the sender and receiver of the one it received. The second \`reply\` swaps them back, so
+      the worker sends to itself. It has no socket for that, and its process exits with code 64.`,
   ],
-  footnote: prose`You can also name the session twice, and then the call waits for two replies. That
-    works as long as the worker sends exactly two.`,
-  advice: prose`Wait until the stage is \`task_complete\`, and not just for a reply.`,
+  footnote: prose`You can also pass the session ID twice, so that the call waits for two replies.
+    That works only if the worker sends exactly two.`,
+  advice: prose`Wait for the \`task_complete\` stage, not just for any reply.`,
   isOurAdvice: true,
-  challenge: prose`With *until the stage is complete*, let the worker die after it has sent the
-    receipt. What does the master do?`,
+  challenge: prose`In *until the stage is complete*, crash the worker after it sends the
+    acknowledgement. What does the master do?`,
   goal: {
     variant: 'by-stage',
     by: 'hand',
     shows: [{ kind: 'deliver', node: 'master', type: 'task' }, { violated: 'work-is-done' }],
-    why: prose`The master has the receipt, and waits for the result for ever. A receipt only says
-      that the worker meant to do the task.`,
+    why: prose`The master has the acknowledgement and waits forever for the result. An
+      acknowledgement only shows that the worker intended to do the task.`,
   },
   seed: 1,
   parameters: [],
@@ -59,27 +59,27 @@ export const lesson: Lesson = {
     {
       id: 'v0.1',
       title: 'as built in v0.1',
-      ends: 'taken for done',
+      ends: 'mistaken for done',
       expect: { ...right, 'acknowledgement-taken-for-the-result': breaks },
       story: [
         {
           when: { kind: 'begin', type: 'work' },
-          text: 'worker_1 has sent the receipt, and begins to work.',
+          text: 'worker_1 has sent the acknowledgement and starts working.',
         },
         {
           when: { violated: 'acknowledgement-taken-for-the-result' },
-          text: 'The master’s call returns with the receipt. The work has hardly begun.',
+          text: 'The master’s call returns with the acknowledgement. The work has barely started.',
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'done' },
-          text: 'The result arrives. No call waits for it any more.',
+          text: 'The result arrives, but no call is waiting for it.',
         },
       ],
     },
     {
       id: 'v0.3',
       title: 'as built in v0.3',
-      ends: 'the worker ends',
+      ends: 'the worker exits',
       expect: {
         ...right,
         'acknowledgement-taken-for-the-result': breaks,
@@ -88,13 +88,13 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'acknowledgement-taken-for-the-result' },
-          text: prose`The master’s call returns with the receipt, and the master believes that the
-            task is done.`,
+          text: prose`The master’s call returns with the acknowledgement, and the master treats the
+            task as done.`,
         },
         {
           when: { violated: 'worker-exits' },
-          text: prose`The work is done. The worker’s second reply goes to itself. Its process ends,
-            and the result is lost.`,
+          text: prose`The work is done. The worker addresses its second reply to itself, so its
+            process exits and the result is lost.`,
         },
       ],
     },
@@ -106,8 +106,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'master', type: 'task' },
-          text: prose`The receipt arrives. The program looks at its stage, and waits for the next
-            reply.`,
+          text: prose`The acknowledgement arrives. The program checks its stage and waits for the
+            next reply.`,
         },
         {
           when: { kind: 'end', type: 'receive_by_id', nth: 2 },

@@ -1,4 +1,4 @@
-/** A reply is there: how far is the task? */
+/** Question: the state of the task when the master's call returns. */
 import { apart } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -6,12 +6,12 @@ export const question: Question = {
   stop: { kind: 'deliver', node: 'worker_1', type: 'task' },
 
   ask: () => ({
-    text: prose`The master has sent worker_1 a task, and waits for a reply. How far will the task be
-      when the master goes on?`,
+    text: prose`The master has sent worker_1 a task and waits for a reply. What state will the task
+      be in when the master continues?`,
     choices: [
       { text: 'done', because: 'The reply is the result.' },
-      { text: 'just begun', because: 'The reply may only say “I have got it”.' },
-      { text: 'not begun', because: 'worker_1 may have other things to do first.' },
+      { text: 'just started', because: 'The reply may only say “received”.' },
+      { text: 'not started', because: 'worker_1 may have other things to do first.' },
     ],
   }),
 
@@ -28,15 +28,15 @@ export const question: Question = {
       right,
       decides: returns ?? null,
       shows: right === 0 ? (returns ?? null) : done,
-      label: right === 0 ? 'This reply is the result' : 'This reply is only a receipt',
-      happened: right === 0 ? 'The task was done.' : 'The task had just begun.',
+      label: right === 0 ? 'This reply is the result' : 'This reply is only an acknowledgement',
+      happened: right === 0 ? 'The task was done.' : 'The task had just started.',
       because:
         right === 0
-          ? prose`worker_1 had sent a receipt first. This program looked at the stage of the reply,
-              and waited for the next one.`
-          : prose`\`send\` waits for one reply, and the first one is a receipt. The work was done
-            ${apart(returns ?? null, done)}
-            later${run.variant === 'v0.3' ? ', and then the worker’s process ended' : ''}.`,
+          ? prose`worker_1 sent an acknowledgement first. This program checked the stage of that
+            reply and waited for the next one.`
+          : prose`\`send\` waits for one reply, and the first is an acknowledgement. The work
+            finished ${apart(returns ?? null, done)}
+            later${run.variant === 'v0.3' ? ', and then the worker’s process exited' : ''}.`,
     };
   },
 };

@@ -1,4 +1,4 @@
-/** A worker that says “got it” before it works, and a master that waits for one reply. */
+/** Scenario: a worker acknowledges a task before doing it, and the master waits for one reply. */
 import { ms } from '../../../sim-core/base/time.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
 import { ackTakenForTheResult, workIsDone } from '../../../sim-core/protocols/maro/call-claims.ts';
@@ -44,7 +44,7 @@ export const scenario: Scenario = {
   smallest: (variant) => ({ ...built(variant, 3), ...orderly(namesOf(3)) }),
 };
 
-/** @param workers of which the first has the task */
+/** @param workers the number of workers; the first gets the task */
 function built(variant: string, workers: number): Built {
   const way = lookUp(WAYS, variant);
   return {

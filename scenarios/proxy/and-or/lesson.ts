@@ -1,4 +1,4 @@
-/** Six conditions, all accepted; three of them make every message fail. */
+/** Lesson: the table accepts six conditions, and three of them make every message fail. */
 import {
   EVERY_MESSAGE_FAILS,
   HANDLER_IS_CALLED,
@@ -17,32 +17,32 @@ export const lesson: Lesson = {
     Which of the rules work?`,
   source: { document: COMMUNICATION, where: 'Conditional Event Register Table' },
   text: [
-    prose`In MARO, a toolkit for simulations with several processes, a table says on which messages
-      a process should act. The document shows six conditions: a number of messages, a percentage,
-      an \`AND\`, an \`OR\`, one within the other, and a simple one. Here all six are in one table,
-      exactly as printed. Three of them wait for single workers, such as \`worker_01:update:2\`: two
-      updates from worker_01.`,
-    prose`The table accepts all six. When the first message arrives, it looks up how many processes
-      there are of the type \`worker_01\`. There is no such type, only the type \`worker\`, and that
-      is a \`KeyError\`. **One wrong rule is enough: the check fails for all rules, at every
+    prose`In MARO, a toolkit for multi-process simulations, a table lists the messages that a
+      process should act on. The documentation shows six conditions: a message count, a percentage,
+      an \`AND\`, an \`OR\`, a nested combination and a simple one. Here all six are in one table,
+      exactly as printed. Three of them wait for individual workers. For example,
+      \`worker_01:update:2\` means two updates from worker_01.`,
+    prose`The table accepts all six. When the first message arrives, it looks up the number of
+      processes of type \`worker_01\`. That type does not exist (the type is \`worker\`), so the
+      lookup raises a \`KeyError\`. **One invalid rule makes the check fail for all rules, on every
       message.** So no rule works.`,
-    prose`The document promises “the longest-prefix matching”: a rule gets the messages of all
-      senders whose names begin with its source, and if several rules fit, the longest source wins.
-      If it were built like that, the rules for single workers would work. The two rules for every
-      \`worker\` would get what is left, which is nothing here.`,
+    prose`The documentation promises “the longest-prefix matching”: a rule gets the messages of all
+      senders whose names start with its source, and if several rules match, the longest source
+      wins. With that implementation, the rules for individual workers would work. The two rules for
+      any \`worker\` would get the remaining messages, of which there are none here.`,
   ],
-  footnote: prose`Here the program catches the error, and goes on. In the original, its loop ends at
-    the first one (\`proxy/distributed-worker\`). Which rule wins if several fit is our reading: the
-    document has no example.`,
-  advice: prose`Refuse a wrong rule when it is registered, not when it is used.`,
+  footnote: prose`Here the program catches the error and continues. In the original, the loop stops
+    at the first error (\`proxy/distributed-worker\`). The choice between several matching rules is
+    our interpretation, because the documentation has no example.`,
+  advice: prose`Reject an invalid rule when it is registered, not when it is used.`,
   isOurAdvice: true,
-  challenge: prose`With *as built, v0.3*, type a condition that works.`,
+  challenge: prose`In *as built, v0.3*, type a condition that works.`,
   goal: {
     variant: 'built',
     by: 'text',
     keeps: ['every-message-fails', 'handler-is-called'],
-    why: prose`It names types of processes, not single processes. Neither the document nor the table
-      says that this is needed.`,
+    why: prose`The condition names process types, not individual processes. Neither the
+      documentation nor the table says that this is required.`,
   },
   seed: 1,
   parameters: [CONDITION],
@@ -52,13 +52,13 @@ export const lesson: Lesson = {
     {
       id: 'built',
       title: 'as built, v0.3',
-      ends: 'none works',
+      ends: 'no rule works',
       expect: { 'every-message-fails': breaks, 'handler-is-called': breaks, 'work-is-done': holds },
       story: [
         {
           when: { violated: 'every-message-fails' },
-          text: prose`The first message is a rollout, and there is a correct rule for it. But the
-            check fails, because another rule names \`worker_01\`.`,
+          text: prose`The first message is a rollout, and there is a valid rule for it. But the
+            check fails because another rule names \`worker_01\`.`,
         },
         {
           when: { kind: 'fact', type: 'noticed', nth: 4 },
@@ -74,7 +74,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'combined_event_or' },
-          text: 'worker_03 has sent an update, and one is enough for this rule.',
+          text: 'worker_03 has sent an update, which is enough for this rule.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** A table with wrong rules in it gets a message for a correct one. */
+/** Question: a table that contains invalid rules receives a message for a valid one. */
 import { prose, type Question } from '../../vocabulary.ts';
 
 const MESSAGE = { kind: 'deliver', node: 'learner', type: 'rollout' } as const;
@@ -6,7 +6,7 @@ const FAILS = { kind: 'fact', node: 'learner', type: 'noticed' } as const;
 const ACTS = { kind: 'begin', node: 'learner' } as const;
 
 export const question: Question = {
-  // Before it arrives, as another message may be there first and show what the table does.
+  // Stop at the send, since another message may arrive first and give away the answer.
   stop(run) {
     const sent = run.first({ kind: 'send', type: 'rollout' });
     const soFar = sent && run.before(sent);
@@ -14,12 +14,12 @@ export const question: Question = {
   },
 
   ask: () => ({
-    text: prose`Three of the learner’s six rules name a single worker, and now a message for one of
-      the other three is on its way. What will the learner do?`,
+    text: prose`Three of the learner’s six rules name a single worker. A message for one of the
+      other three is now in flight. What will the learner do?`,
     choices: [
-      { text: 'act on it', because: 'That rule is correct.' },
-      { text: 'nothing: the whole table fails', because: 'One wrong rule is enough.' },
-      { text: 'act, and drop the wrong rules', because: 'Now it sees which ones are wrong.' },
+      { text: 'act on it', because: 'That rule is valid.' },
+      { text: 'nothing: the whole table fails', because: 'One invalid rule is enough.' },
+      { text: 'act, and drop the invalid rules', because: 'It can now see which are invalid.' },
     ],
   }),
 
@@ -33,8 +33,8 @@ export const question: Question = {
           label: 'KeyError',
           shows: fails,
           happened: 'The whole table failed.',
-          because: prose`At every message the table checks all six rules. One of them names
-            \`worker_01\`, which is no type of process, so the check ends with a \`KeyError\`.`,
+          because: prose`The table checks all six rules on every message. One of them names
+            \`worker_01\`, which is not a process type, so the check raises a \`KeyError\`.`,
         }
       : {
           right: 0,
@@ -42,8 +42,8 @@ export const question: Question = {
           label: 'The rule is met',
           shows: acts,
           happened: 'The learner acted on it.',
-          because: prose`Here a rule may name a single worker, as the document says. So none of the
-            six is wrong.`,
+          because: prose`Here a rule may name a single worker, as documented, so all six are
+            valid.`,
         };
   },
 };

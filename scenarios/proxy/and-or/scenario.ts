@@ -1,4 +1,4 @@
-/** The six conditions of the document in one table, and messages for them. */
+/** Scenario: the six documented conditions in one table, and messages that match them. */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { EventWritten } from '../../../sim-core/conditions/condition.ts';
 import {
@@ -25,7 +25,7 @@ import { MASTER } from '../cluster.ts';
 import { conditionIn } from '../condition.ts';
 import { connecting, ONLINE } from '../orders.ts';
 
-/** As the document writes them, under its names. */
+/** The conditions and their names, as printed in the documentation. */
 const SIX: Readonly<Record<string, EventWritten>> = {
   unit_event_abs: 'worker:update:10',
   unit_event_rel: 'worker:update:60%',
@@ -63,7 +63,7 @@ export const scenario: Scenario = {
   }),
 };
 
-/** @param updates of each worker */
+/** @param updates the number that each worker sends */
 function built(variant: string, texts: Texts, updates: number): Built {
   const rules = lookUp(RULES, variant);
   const typed = conditionIn(texts, '');

@@ -1,4 +1,4 @@
-/** Each has the other’s question, and waits for its own answer. */
+/** Lesson: two processes deadlock, each holding the other's request and waiting for a reply. */
 import {
   ALL_ASK,
   DEADLOCK,
@@ -9,93 +9,91 @@ import { COMMUNICATION } from '../documents.ts';
 
 export const lesson: Lesson = {
   id: 'proxy/crossed-sends',
-  title: 'Two processes that ask each other',
+  title: 'Two processes that call each other',
   alsoCalled: ['deadlock', 'call cycle', 'MPI_Send deadlock', 'circular wait'],
   theme: 'waiting',
-  question: 'A has asked B something, and B has asked A. Which of them gets an answer?',
+  question: 'A has sent B a request, and B has sent A one. Which of them gets a reply?',
   source: { document: COMMUNICATION, where: 'Communication Primitives' },
   text: [
-    prose`In MARO, a process sends its messages through a *proxy*. Its call \`send\` is “a blocking,
+    prose`In MARO, a process sends its messages through a *proxy*. The \`send\` call is “a blocking,
       one-to-one sending mode. It will watch and collect the reply message from the remote peer.” A
-      asks B with \`send\`, and when it has its answer, it answers what others ask. B does the
-      same.`,
-    prose`If one of them asks while the other is answering, all goes well. But if both ask at about
-      the same time, **both questions arrive, and neither is answered**: each proxy waits for the
-      answer to its own question, and puts the other’s question into a cache. So both wait for
-      ever.`,
-    prose`It looks better to send with \`isend\`, which does not wait, then to answer messages until
-      none comes, and then to fetch the answer with \`receive_by_id\`. But the loop in the middle
-      reads every message, and one of them is the very answer that the program wants to fetch
-      afterwards. With two processes, it is enough to answer exactly one message, and then to fetch
-      the answer.`,
+      sends B a request with \`send\`. Once it has the reply, it serves requests from others. B does
+      the same.`,
+    prose`If one sends its request while the other is serving, all is well. But if both send at
+      about the same time, **both requests arrive and neither gets a reply**. Each proxy waits for
+      the reply to its own request and puts the other’s request into a cache. Both wait forever.`,
+    prose`It looks better to send with the non-blocking \`isend\`, serve messages until no more
+      arrive, and then fetch the reply with \`receive_by_id\`. But the serving loop reads every
+      message, including the reply that the program wants to fetch afterwards. With two processes,
+      it is enough to serve exactly one message and then fetch the reply.`,
   ],
-  footnote: prose`To answer exactly one message works because messages between two processes arrive
-    in order: B’s question was sent before its answer, so it is read first. With a third process, go
-    on until you see the answer that you wait for.`,
-  advice: prose`Do not wait for an answer where others wait for yours.`,
+  footnote: prose`Serving exactly one message works because messages between two processes arrive in
+    order: B sent its request before its reply, so the request is read first. With a third process,
+    keep serving until you see the reply that you are waiting for.`,
+  advice: prose`Do not block on a reply while others are waiting for yours.`,
   isOurAdvice: true,
-  challenge: 'With *send, and send*, find a run in which both get an answer.',
+  challenge: 'In *both use send*, find a run in which both get a reply.',
   goal: {
     variant: 'crossed',
     by: 'seed',
     keeps: ['deadlock', 'waits-for-ever', 'all-ask'],
-    why: prose`One of them had answered the other before it asked. The more there is to do, the more
-      often they ask at the same time. So this fails under load.`,
+    why: prose`One process replied to the other before sending its own request. The busier they are,
+      the more often they send at the same time, so this fails under load.`,
   },
   seed: 1,
   parameters: [
-    { name: 'spread', title: 'Each asks within', unit: 'ms', least: 0, most: 30, usual: 22 },
+    { name: 'spread', title: 'Each sends within', unit: 'ms', least: 0, most: 30, usual: 22 },
   ],
   picture: { messages: ['question', 'answer'] },
   claims: [DEADLOCK, WAITS_FOR_EVER, ALL_ASK],
   variants: [
     {
       id: 'crossed',
-      title: 'send, and send',
+      title: 'both use send',
       ends: 'wait for each other',
       expect: { deadlock: sometimes(48), 'waits-for-ever': sometimes(48), 'all-ask': holds },
       story: [
         {
           when: { violated: 'deadlock' },
-          text: 'Both have asked. Each waits for the other’s answer.',
+          text: 'Both have sent a request. Each waits for the other’s reply.',
         },
         {
           when: { kind: 'fact', type: 'dropped', nth: 2 },
-          text: prose`Both questions have arrived. Each is in the cache of the process that should
-            answer it, and no call will take it out.`,
+          text: prose`Both requests have arrived. Each is in the cache of the process that should
+            reply to it, and no call will take it out.`,
         },
       ],
-      otherwise: 'One of them had answered before it asked.',
+      otherwise: 'One of them replied before sending its own request.',
     },
     {
       id: 'until-quiet',
-      title: 'isend, then answer until none comes',
-      ends: 'the answer is thrown away',
+      title: 'isend, then serve until idle',
+      ends: 'the reply is discarded',
       expect: { deadlock: holds, 'waits-for-ever': breaks, 'all-ask': holds },
       story: [
         {
           when: { kind: 'deliver', type: 'answer' },
-          text: 'An answer arrives. The loop reads it like any other message, and goes on.',
+          text: 'A reply arrives. The loop reads it like any other message and continues.',
         },
         {
           when: { violated: 'waits-for-ever' },
-          text: 'Now the program wants to fetch its answer. But the loop has already read it.',
+          text: 'The program now tries to fetch its reply, but the loop has already consumed it.',
         },
       ],
     },
     {
       id: 'serve-one',
-      title: 'isend, then answer one',
-      ends: 'both are answered',
+      title: 'isend, then serve one',
+      ends: 'both get a reply',
       expect: { deadlock: holds, 'waits-for-ever': holds, 'all-ask': holds },
       story: [
         {
           when: { kind: 'deliver', type: 'answer' },
-          text: 'It has read one message, the question, and answered it.',
+          text: 'The process has read one message, the request, and replied to it.',
         },
         {
           when: { kind: 'end', type: 'receive_by_id', nth: 2 },
-          text: 'Both have their answers.',
+          text: 'Both have their replies.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** Each has a question for the other: how many get an answer? */
+/** Question: how many of two processes that call each other get a reply. */
 import { apart, timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -8,12 +8,12 @@ export const question: Question = {
   stop: asks,
 
   ask: () => ({
-    text: prose`A has a question for B, and B has one for A, at about the same time. How many of the
-      two will get an answer?`,
+    text: prose`A and B each have a request for the other, at about the same time. How many of the
+      two will get a reply?`,
     choices: [
-      { text: 'both', because: 'Each can answer what it was asked.' },
-      { text: 'one', because: 'The first to ask is answered first.' },
-      { text: 'none', because: 'Each wants its own answer first.' },
+      { text: 'both', because: 'Each can serve the other’s request.' },
+      { text: 'one', because: 'The first to send is served first.' },
+      { text: 'none', because: 'Each wants its own reply first.' },
     ],
   }),
 
@@ -25,7 +25,7 @@ export const question: Question = {
     const isNone = answered.length === 0;
     return {
       right: 2 - answered.length,
-      happened: isNone ? 'None of them gets an answer.' : 'Both got their answers.',
+      happened: isNone ? 'Neither gets a reply.' : 'Both got their replies.',
       because: becauseOf(run.variant, {
         isNone,
         first: first?.node ?? '',
@@ -33,7 +33,7 @@ export const question: Question = {
         by: apart(arrives, second),
       }),
       decides: second,
-      label: isNone ? 'Now both wait' : `${second?.node ?? ''} asks, too`,
+      label: isNone ? 'Now both wait' : `${second?.node ?? ''} also sends`,
       shows: isNone ? run.last({ kind: 'deliver' }) : run.last({ kind: 'end', why: 'ok' }),
       measure,
     };
@@ -42,12 +42,12 @@ export const question: Question = {
   often: (variant) =>
     variant === 'crossed'
       ? {
-          ask: 'In how many of 100 runs do both wait for ever?',
+          ask: 'In how many of 100 runs do both wait forever?',
           counts: [2],
-          yes: 'waited for ever',
-          no: 'both got an answer',
+          yes: 'waited forever',
+          no: 'both got a reply',
           by: {
-            title: 'When the second asked, from the arrival of the first question',
+            title: 'Second request, relative to the arrival of the first',
             unit: 'ms',
           },
         }
@@ -68,16 +68,15 @@ interface Asking {
 
 function becauseOf(variant: string, { isNone, first, second, by }: Asking): string {
   if (variant === 'until-quiet') {
-    return prose`Each read messages until none came, and one of them was its own answer. Then it
-      waited for that answer, which had been read already.`;
+    return prose`Each read messages until no more arrived, including its own reply. It then waited
+      for that reply, which it had already consumed.`;
   }
   if (variant === 'serve-one') {
-    return prose`Each read only one message before it fetched its own answer, and that was the
-      other’s question.`;
+    return prose`Each read only one message, the other’s request, before fetching its own reply.`;
   }
   return isNone
-    ? prose`${second} asked ${by} before ${first}’s question reached it. Now each waits for its own
-        answer, and does not look at the other’s question.`
-    : prose`${first}’s question reached ${second} ${by} before ${second} asked. So ${second}
-        answered first, and then asked.`;
+    ? prose`${second} sent its request ${by} before ${first}’s request arrived. Each now waits for
+      its own reply and ignores the other’s request.`
+    : prose`${first}’s request reached ${second} ${by} before ${second} sent its own. So ${second}
+      replied first, and then sent its request.`;
 }

@@ -1,4 +1,6 @@
-/** Two that ask each other at about the same time; the variants differ in how they wait. */
+/**
+ * Scenario: two processes call each other at about the same time. Variants differ in how they wait.
+ */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
 import type { Part } from '../../../sim-core/kernel/part.ts';
@@ -21,15 +23,16 @@ export const scenario: Scenario = {
   lesson,
   question,
   build: (variant, { spread = 22 }) => built(variant, ms(spread)),
-  // To serve until it is quiet rests on time.
+  // Serving until idle depends on elapsed time, so it has no minimal model.
   smallest: (variant) =>
     variant === 'until-quiet' ? null : { ...built(variant, 0), endless: [], prompt: PROMPT },
-  whyNoSmallest: 'It rests on time: each serves until it has been quiet for a while.',
+  whyNoSmallest:
+    'This claim depends on elapsed time: each process serves until it has been idle for a while.',
 };
 
 const PROMPT = connecting(['A'], 'B');
 
-/** @param spread each begins within this time */
+/** @param spread each process starts within this time */
 function built(variant: string, spread: number): Built {
   const manner = lookUp(WAYS, variant);
   const ask = (other: NodeId): readonly Part[] => [

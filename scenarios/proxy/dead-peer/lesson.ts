@@ -1,4 +1,4 @@
-/** A list that no one tidies: the dead worker is the first on it. */
+/** Lesson: entries in the peer list never expire, and a dead worker is first on it. */
 import {
   WAITS_FOR_EVER,
   WAITS_FOR_THE_DEAD,
@@ -15,8 +15,8 @@ const killed: Beat = {
 
 const listed: Beat = {
   when: { violated: 'lists-the-dead' },
-  text: prose`The master needs two workers, and takes the first two on the list. One of them is
-    dead. worker_3 is alive, but is left out.`,
+  text: prose`The master needs two workers and takes the first two on the list. One of them is dead.
+    worker_3 is alive but is not chosen.`,
 };
 
 export const lesson: Lesson = {
@@ -29,30 +29,27 @@ export const lesson: Lesson = {
   source: { document: SOURCE, where: 'proxy.py, _register_redis' },
   text: [
     prose`In MARO, workers register in a list in Redis, a small database, and remove their entry
-      when they end. A worker that is *killed* cannot do that. There are no heartbeats, and entries
+      when they exit. A worker that is *killed* cannot do that. There are no heartbeats, and entries
       do not expire.`,
-    prose`The master needs two workers, and finds three names. It takes the first two, which are
-      those that registered first. **So the dead worker is chosen instead of a living one.** The
-      master hands out its tasks with the call \`scatter\`, which waits for all results. The dead
-      worker’s task stays in the master’s socket, and the call waits for ever, although the other
-      result has arrived.`,
-    prose`With a time limit, that call returns. But then the master cannot end: \`close()\` waits
-      until all messages have been sent, and the one to the dead worker never will be. What helps
-      are entries that expire: a worker has to renew its entry as long as it lives.`,
+    prose`The master needs two workers and finds three names. It takes the two that registered
+      first. **So it picks the dead worker instead of a live one.** The master distributes its tasks
+      with \`scatter\`, which waits for all results. The dead worker’s task stays in the master’s
+      socket, and the call waits forever, although the other result has arrived.`,
+    prose`With a timeout, that call returns. But then the master cannot exit: \`close()\` waits
+      until all messages have been sent, and the one to the dead worker never will be. The fix is to
+      make entries expire, so that a live worker has to keep renewing its entry.`,
   ],
-  footnote: prose`Entries that expire are our repair. With MARO as it is, give each run a group name
-    of its own. The repair depends on timing, so it was checked with many seeds, and not in every
-    possible order of events.`,
-  advice: prose`Do not trust an entry that no one renews.`,
+  footnote: prose`Expiring entries are our fix. With unmodified MARO, give each run its own group
+    name. The fix depends on timing, so it was sampled with many seeds and not model-checked.`,
+  advice: prose`Do not trust an entry that is never renewed.`,
   isOurAdvice: true,
-  challenge: prose`With *entries that expire*, kill a worker so that the master still waits for
-    it.`,
+  challenge: prose`In *entries that expire*, kill a worker so that the master still waits for it.`,
   goal: {
     variant: 'expiring',
     by: 'hand',
     shows: [{ violated: 'waits-for-the-dead' }],
-    why: prose`It died after the master had read the list. If entries expire, the list is wrong only
-      for a short time, but it can still be wrong.`,
+    why: prose`The worker crashed after the master had read the list. With expiring entries the list
+      is stale only briefly, but it can still be stale.`,
   },
   seed: 1,
   parameters: [],
@@ -62,36 +59,36 @@ export const lesson: Lesson = {
     {
       id: 'no-expiry',
       title: 'entries stay',
-      ends: 'waits for the dead',
+      ends: 'waits for a dead worker',
       expect: { 'waits-for-the-dead': breaks, 'lists-the-dead': breaks, 'work-is-done': holds },
       story: [
         killed,
         listed,
         {
           when: { kind: 'deliver', node: 'master', type: 'done' },
-          text: 'worker_2 has answered. The call needs both results, and waits for ever.',
+          text: 'worker_2 has replied. The call needs both results, so it waits forever.',
         },
       ],
     },
     {
       id: 'time-limit',
-      title: 'a time limit',
-      ends: 'the master cannot end',
+      title: 'a timeout',
+      ends: 'the master cannot exit',
       expect: { 'waits-for-ever': breaks, 'lists-the-dead': breaks, 'work-is-done': holds },
       story: [
         killed,
         listed,
         {
           when: { violated: 'waits-for-ever' },
-          text: prose`After a second, the call has returned with one result. Now the master wants to
-            end. But a message for worker_1 has not been sent, and never will be.`,
+          text: prose`After a second, the call returns with one result. The master now tries to
+            exit, but a message for worker_1 is unsent and always will be.`,
         },
       ],
     },
     {
       id: 'expiring',
       title: 'entries that expire',
-      ends: 'two living workers',
+      ends: 'two live workers',
       expect: { 'waits-for-the-dead': holds, 'lists-the-dead': holds, 'work-is-done': holds },
       story: [
         {
@@ -100,7 +97,7 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'end', type: 'scatter' },
-          text: 'The master has found two living workers, and has both results.',
+          text: 'The master has found two live workers and has both results.',
         },
       ],
     },

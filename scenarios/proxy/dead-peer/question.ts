@@ -1,4 +1,4 @@
-/** Three names on the list, and one of them is dead: which two does the master take? */
+/** Question: which two of three listed workers the master picks when one is dead. */
 import { saidIn } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -6,11 +6,11 @@ export const question: Question = {
   stop: { kind: 'begin', node: 'master', type: 'Proxy' },
 
   ask: () => ({
-    text: prose`worker_1 was killed a while ago, and could not sign off. Now the master looks for
-      two workers to give tasks to: which will it take?`,
+    text: prose`worker_1 was killed a while ago and could not deregister. The master now looks for
+      two workers to give tasks to. Which will it pick?`,
     choices: [
       { text: 'worker_2 and worker_3', because: 'They are alive.' },
-      { text: 'worker_1 and worker_2', because: 'They were the first to sign in.' },
+      { text: 'worker_1 and worker_2', because: 'They registered first.' },
       { text: 'none: it gives up', because: 'The list cannot be trusted.' },
     ],
   }),
@@ -24,23 +24,23 @@ export const question: Question = {
       return {
         ...base,
         right: tasks ? 0 : 2,
-        label: 'to two living workers',
-        happened: 'It took worker_2 and worker_3.',
-        because: prose`Here a worker has to renew its entry as long as it lives. That of worker_1
-          had expired.`,
+        label: 'to two live workers',
+        happened: 'It picked worker_2 and worker_3.',
+        because: prose`Here a live worker has to keep renewing its entry. worker_1’s entry had
+          expired.`,
       };
     }
     return {
       ...base,
       right: 1,
       label: 'one of them is dead',
-      happened: 'It took worker_1 and worker_2.',
+      happened: 'It picked worker_1 and worker_2.',
       because:
         run.variant === 'time-limit'
-          ? prose`No one had removed worker_1’s entry, and it is the oldest. After a second the call
-              returns with one result, and worker_3 has nothing to do.`
-          : prose`No one had removed worker_1’s entry, and it is the oldest. So the master waits for
-              a dead worker for ever, and worker_3 has nothing to do.`,
+          ? prose`worker_1’s entry was never removed, and it is the oldest. After a second the call
+            returns with one result, while worker_3 sits idle.`
+          : prose`worker_1’s entry was never removed, and it is the oldest. So the master waits
+            forever for a dead worker, while worker_3 sits idle.`,
     };
   },
 };

@@ -1,4 +1,4 @@
-/** A worker is killed, and others take its place; its entry in Redis stays, or does not. */
+/** Scenario: a worker is killed and replaced. Its Redis entry either stays or expires. */
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { ms, seconds, type Micros } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
@@ -21,7 +21,7 @@ import { joining } from '../through-redis.ts';
 
 interface Way {
   readonly lifetime: Micros;
-  /** How long a silence the master bears; 0 for no limit. */
+  /** The master's timeout for each reply, or 0 for none. */
   readonly patience: Micros;
 }
 
@@ -71,7 +71,7 @@ export const scenario: Scenario = {
         options: { entry_lifetime: way.lifetime },
       }),
       network: calmConnections,
-      // It has written itself into Redis, and waits for a master.
+      // By then worker_1 has registered in Redis and is waiting for a master.
       script: [at(ms(900), crash('worker_1'))],
       claims: claimsOf(lesson, variant, [
         waitsForTheDead(),
@@ -82,6 +82,6 @@ export const scenario: Scenario = {
       ends: seconds(9),
     };
   },
-  whyNoSmallest: prose`It rests on time: the dead worker’s entry has to expire before the master
-    looks, and no other.`,
+  whyNoSmallest: prose`This claim depends on elapsed time: only the dead worker’s entry must expire
+    before the master reads the list.`,
 };

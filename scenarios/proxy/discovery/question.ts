@@ -1,4 +1,4 @@
-/** One comes late, or is one too many: what does the master do? */
+/** Question: the master's reaction to a late worker or an extra one. */
 import { apart, timeFrom } from '../../../sim-core/run/played.ts';
 import type { Played } from '../../../sim-core/run/played.ts';
 import { prose, type Answer, type Question } from '../../vocabulary.ts';
@@ -8,28 +8,28 @@ const comes = { kind: 'begin', node: 'worker_2', type: 'Proxy' } as const;
 const asks = { kind: 'deliver', node: 'master', peer: 'worker_3', type: 'check_in' } as const;
 
 export const question: Question = {
-  // In the others all come in time.
+  // In the other variants, all workers start in time.
   variants: ['late', 'one-too-many'],
   stop: (run) => run.first(run.variant === 'late' ? comes : asks),
 
   ask: ({ variant }) =>
     variant === 'late'
       ? {
-          text: prose`The master needs two workers, and gives up after 3.1 s. worker_1 is there, and
-            worker_2 is starting only now: what will the master do?`,
+          text: prose`The master needs two workers and gives up after 3.1 s. worker_1 has
+            registered, and worker_2 is only starting now. What will the master do?`,
           choices: [
-            { text: 'begin with both', because: 'There is some time left.' },
-            { text: 'begin with worker_1', because: 'One is better than none.' },
-            { text: 'give up', because: 'It does not look all the time.' },
+            { text: 'start with both', because: 'There is some time left.' },
+            { text: 'start with worker_1', because: 'One is better than none.' },
+            { text: 'give up', because: 'It does not check continuously.' },
           ],
         }
       : {
-          text: prose`The master needs two workers, and has found two. Now a third one sends it a
-            message: what will the master do?`,
+          text: prose`The master needs two workers and has found two. Now a third sends it a
+            message. What will the master do?`,
           choices: [
-            { text: 'answer it', because: 'It is a worker like the others.' },
+            { text: 'reply', because: 'It is a worker like the others.' },
             { text: 'ignore it', because: 'It has all the workers that it needs.' },
-            { text: 'end', because: 'It has no way to answer a stranger.' },
+            { text: 'exit', because: 'It cannot reply to an unknown peer.' },
           ],
         },
 
@@ -47,12 +47,12 @@ function searched(run: Played): Answer {
     decides: late,
     shows: ends,
     measure: timeFrom(last, late),
-    label: hasBoth ? 'in time' : 'The master has looked for the last time',
-    happened: hasBoth ? 'The master began with both.' : 'The master gave up.',
+    label: hasBoth ? 'in time' : 'The master has made its last check',
+    happened: hasBoth ? 'The master started with both.' : 'The master gave up.',
     because: hasBoth
-      ? 'worker_2 was there when the master looked again.'
-      : prose`It had looked for the last time ${apart(last, late)} before worker_2 came. Then it
-          slept, and gave up without looking again.`,
+      ? 'worker_2 had registered when the master checked again.'
+      : prose`It made its last check ${apart(last, late)} before worker_2 started. It then slept and
+        gave up without checking again.`,
   };
 }
 
@@ -64,8 +64,8 @@ function answered(run: Played): Answer {
     decides: ends ?? answer,
     shows: ends ?? answer,
     label: 'no socket for worker_3',
-    happened: ends ? 'The master’s process ended.' : 'The master went on.',
-    because: prose`It wanted to answer, but it has connected only to the two workers that it had
-      found. In v0.3, a missing socket ends the process.`,
+    happened: ends ? 'The master’s process exited.' : 'The master continued.',
+    because: prose`It tried to reply, but it is connected only to the two workers that it found. In
+      v0.3, a missing socket terminates the process.`,
   };
 }

@@ -1,4 +1,4 @@
-/** How a master finds its workers; the variants differ in who is there, and when. */
+/** Scenario: peer discovery. Variants differ in which workers start, and when. */
 import type { Range } from '../../../sim-core/base/integers.ts';
 import { seconds } from '../../../sim-core/base/time.ts';
 import { makeProxy, reply, send } from '../../../sim-core/protocols/maro/calls.ts';
@@ -32,9 +32,9 @@ import { joining } from '../through-redis.ts';
 interface Way {
   readonly version: Version;
   readonly workers: number;
-  /** When the last of them starts; left out: as the visitor says. */
+  /** Start time of the last worker. If omitted, the user's parameter sets it. */
   readonly last?: Range;
-  /** The last one is told to end so long after its process has begun. */
+  /** Time from the last worker's start until it is shut down. */
   readonly leaves?: Range;
 }
 
@@ -101,8 +101,8 @@ function build(variant: string, { late = 1700 }: Parameters): Built {
 }
 
 /**
- * Each looks into Redis twice at most, and hears its answer at once; sockets connect at once.
- * Whether one gives up is a matter of time.
+ * Minimal model. Each process polls Redis at most twice and gets the reply immediately. Sockets
+ * connect immediately. Giving up depends on elapsed time, so that claim is excluded.
  */
 function smallest(variant: string): Smallest | null {
   if (variant === 'one-too-many') return null;
@@ -125,11 +125,14 @@ function smallest(variant: string): Smallest | null {
 
 function whyNoSmallest(variant: string, claim: string): string {
   if (variant === 'one-too-many') {
-    return 'Three workers that find their master through Redis have millions of states.';
+    return 'With three workers, discovery through Redis has millions of states.';
   }
   if (claim === 'master-exits') {
-    return prose`It rests on time: the worker leaves before it has slept and checked in, and not
-      just after.`;
+    return prose`This claim depends on elapsed time: the worker leaves before it has slept and
+      checked in, not just after.`;
   }
-  return 'It rests on time: a process gives up if its peers take longer than its tries.';
+  return (
+    'This claim depends on elapsed time: a process gives up if its peers take longer than its ' +
+    'retries.'
+  );
 }

@@ -1,4 +1,4 @@
-/** One example, four releases, and one in which it works. */
+/** Lesson: the documented `dist` example works in only one of four releases. */
 import { ALL_ASK, WAITS_FOR_EVER } from '../../../sim-core/protocols/maro/call-claim-words.ts';
 import { UNTIL_IT_IS_HANDLED } from '../../../sim-core/protocols/maro/measure-words.ts';
 import { LOOP_ENDS } from '../../../sim-core/protocols/maro/process-claim-words.ts';
@@ -10,7 +10,7 @@ const works = { 'loop-ends': holds, 'waits-for-ever': holds, 'all-ask': holds };
 
 const waits: Beat = {
   when: { violated: 'waits-for-ever' },
-  text: 'The master asks for two results, and waits for both. It will get neither.',
+  text: 'The master waits for two results and will get neither.',
 };
 
 export const lesson: Lesson = {
@@ -18,27 +18,27 @@ export const lesson: Lesson = {
   title: 'An example from the manual',
   alsoCalled: ['event loop', 'head-of-line blocking', 'untested example', 'decorator'],
   theme: 'gathering',
-  question: prose`worker_1 is working on its first message, and a second one arrives. When is that
+  question: prose`worker_1 is working on its first message when a second arrives. When is the second
     one handled?`,
   source: { document: COMMUNICATION, where: 'Distributed Decorator' },
   text: [
-    prose`MARO’s decorator \`dist\` lets another process use a local class. You give it a *proxy*,
+    prose`MARO’s \`dist\` decorator lets another process use a local class. You give it a *proxy*,
       which sends and receives messages, and a handler for each event, such as
-      \`{"master:rollout:1": on_rollout}\`. \`launch()\` is one loop: it reads a message, and calls
-      the handlers whose events are complete.`,
-    prose`Of the releases that we have run, the document’s example works only in 0.2.0a1. In v0.1,
-      keys and values of the dictionary have to be swapped, and then the first message of any kind
-      raises a \`TypeError\`. In v0.3, the first message that completes an event does. **The loop
-      catches no errors. So the process ends, and those that asked it wait for ever.**`,
-    prose`Where the example works, it handles one message at a time. During a long handler no
-      message is read. Messages wait in the socket, and their senders wait for the answers.`,
+      \`{"master:rollout:1": on_rollout}\`. \`launch()\` runs a single loop that reads a message and
+      calls the handlers whose events are complete.`,
+    prose`Of the releases that we ran, the documented example works only in 0.2.0a1. In v0.1, the
+      dictionary’s keys and values have to be swapped, and then the first message of any kind raises
+      a \`TypeError\`. In v0.3, the first message that completes an event raises it. **The loop
+      catches no errors, so the process exits and its callers wait forever.**`,
+    prose`Where the example works, it handles one message at a time. No message is read while a slow
+      handler runs. Messages queue up in the socket, and their senders wait for replies.`,
   ],
   footnote: prose`The variants differ only in how \`dist\` calls the handlers. The messages are the
     same.`,
   advice: prose`Run the examples in your manual as tests.`,
   isOurAdvice: true,
-  challenge: prose`With *as documented, in 0.2.0a1*, can the second request be handled before the
-    first one? Try it.`,
+  challenge: prose`In *as documented, in 0.2.0a1*, can the second request be handled before the
+    first? Try it.`,
   goal: null,
   seed: 1,
   parameters: [],
@@ -48,7 +48,7 @@ export const lesson: Lesson = {
   pairs: [
     {
       name: 'deaf',
-      sentence: 'With a long handler, a request waits longer until it is handled.',
+      sentence: 'With a slow handler, a request waits longer before it is handled.',
       measure: UNTIL_IT_IS_HANDLED.name,
       less: 'documented',
       than: 'long-handler',
@@ -59,17 +59,17 @@ export const lesson: Lesson = {
     {
       id: 'v0.3',
       title: 'in v0.3',
-      ends: 'the first event ends it',
+      ends: 'exits on the first event',
       expect: ends,
       story: [
         {
           when: { kind: 'deliver', node: 'worker_1', type: 'hello' },
-          text: 'A greeting arrives. It completes no event, and the loop goes on.',
+          text: 'A hello message arrives. It completes no event, and the loop continues.',
         },
         {
           when: { violated: 'loop-ends' },
-          text: prose`The first request completes an event. The handler is called with the wrong arguments,
-            and the process ends.`,
+          text: prose`The first request completes an event. The handler is called with the wrong
+            arguments, and the process exits.`,
         },
         waits,
       ],
@@ -77,12 +77,12 @@ export const lesson: Lesson = {
     {
       id: 'v0.1',
       title: 'in v0.1, with swapped keys',
-      ends: 'the first message ends it',
+      ends: 'exits on the first message',
       expect: ends,
       story: [
         {
           when: { violated: 'loop-ends' },
-          text: 'The first message is a greeting, and ends the worker.',
+          text: 'The first message is a hello, and it crashes the worker.',
         },
         waits,
       ],
@@ -99,19 +99,19 @@ export const lesson: Lesson = {
         },
         {
           when: { kind: 'begin', type: 'on_rollout', nth: 2 },
-          text: 'The first request is done and answered. Now the loop reads the second one.',
+          text: 'The worker has replied to the first request. The loop now reads the second.',
         },
       ],
     },
     {
       id: 'long-handler',
-      title: 'with a long handler',
+      title: 'with a slow handler',
       ends: 'requests have to wait',
       expect: works,
       story: [
         {
           when: { kind: 'deliver', node: 'worker_1', type: 'rollout', nth: 2 },
-          text: 'The second request arrives. The worker reads no messages while its handler works.',
+          text: 'The second request arrives. The worker reads no messages while its handler runs.',
         },
         {
           when: { kind: 'begin', type: 'on_rollout', nth: 2 },

@@ -1,4 +1,4 @@
-/** A local class made remote by `dist`, version by version. */
+/** Scenario: `dist` makes a local class remote. Variants differ in the MARO version. */
 import { ms } from '../../../sim-core/base/time.ts';
 import { allAsk, waitsForEver } from '../../../sim-core/protocols/maro/call-claims.ts';
 import { isend, receiveById, reply } from '../../../sim-core/protocols/maro/calls.ts';
@@ -40,7 +40,7 @@ export const scenario: Scenario = {
   smallest: (variant) => ({ ...built(variant, 2), ...orderly(namesOf(2)) }),
 };
 
-/** @param workers of which the first has something to do */
+/** @param workers the number of workers; only the first gets requests */
 function built(variant: string, workers: number): Built {
   const way = lookUp(WAYS, variant);
   const { version, ...loop } = way;
@@ -51,7 +51,7 @@ function built(variant: string, workers: number): Built {
       master: [
         inOrder({
           resting: rests(ms(20)),
-          // A word that no handler waits for.
+          // A message that no handler is registered for.
           greeting: () => isend({ ...worker, tag: 'hello', session_type: 'notification' }),
           restingAgain: rests(ms(20)),
           beginning: () => isend({ ...worker, tag: 'rollout', payload: 'episode 1' }),

@@ -1,4 +1,4 @@
-/** The same calls over another driver. */
+/** Lesson: the same calls over a different driver. */
 import {
   OUT_OF_ORDER,
   TASK_LOST,
@@ -12,41 +12,41 @@ export const lesson: Lesson = {
   title: 'The same calls over another network',
   alsoCalled: ['TCP and UDP', 'leaky abstraction', 'delivery guarantee', 'transport'],
   theme: 'notification',
-  question: prose`worker_1 cannot be reached for 50 ms, and the master sends it tasks. Will it get
+  question: prose`worker_1 is unreachable for 50 ms while the master sends it tasks. Will it get
     them?`,
   source: { document: COMMUNICATION, where: 'Proxy' },
   text: [
     prose`MARO’s manual says: “Proxy provides a uniformed communication interface, the underlying
-      driver is pluggable based on the real requirements.” There is only one driver so far, which
-      uses ZeroMQ. Here the same program also runs over another one, with plain datagrams, as in
-      UDP.`,
-    prose`The calls are the same, and so is what they return. But **programs rely on more than
-      that.** ZeroMQ keeps messages that cannot be delivered now, connects again, and sends them in
-      order. A datagram is sent only once. If the receiver cannot be reached, it is lost, and a
-      later datagram may arrive before an earlier one.`,
-    prose`The call \`isend\` returns the same in both cases. So if you change the driver, you get no
-      error, and lose tasks.`,
+      driver is pluggable based on the real requirements.” So far there is only one driver, which
+      uses ZeroMQ. Here the same program also runs over a second driver that uses plain datagrams,
+      as in UDP.`,
+    prose`The calls and their return values are the same. But **programs rely on more than that.**
+      ZeroMQ queues messages that it cannot deliver yet, reconnects, and sends them in order. A
+      datagram is sent only once. It is lost if the receiver is unreachable, and it may overtake an
+      earlier datagram.`,
+    prose`\`isend\` returns the same value in both cases. So if you change the driver, you lose
+      tasks without getting an error.`,
   ],
-  footnote: prose`MARO has no driver for datagrams: this one is ours, with the same calls. ZeroMQ
-    also loses messages that are on their way when a connection breaks. That nothing else is lost
-    was checked with many seeds here, and, as long as the worker can be reached, in every possible
-    order of events.`,
-  advice: prose`Write down what an interface promises, not only its calls.`,
+  footnote: prose`MARO has no datagram driver, so we wrote one with the same calls. ZeroMQ also
+    loses messages that are in flight when a connection breaks. The claim that nothing else is lost
+    was sampled with many seeds, and model-checked for the case in which the worker stays
+    reachable.`,
+  advice: prose`Document an interface’s guarantees, not only its calls.`,
   isOurAdvice: true,
-  challenge: prose`With *ZeroMQ*, change one thing so that a task is lost.`,
+  challenge: prose`In *ZeroMQ*, make one edit so that a task is lost.`,
   goal: {
     variant: 'zeromq',
     by: 'hand',
     shows: [{ violated: 'task-lost' }],
     keeps: ['worker-is-online'],
-    why: prose`A message that has left the queue, and has not arrived yet, is not kept anywhere. A
-      queue at the sender does not prove that a message was received.`,
+    why: prose`A message that has left the queue but not yet arrived is not stored anywhere. A queue
+      at the sender does not guarantee delivery.`,
   },
   seed: 1,
   parameters: [
     {
       name: 'away',
-      title: 'worker_1 cannot be reached for',
+      title: 'worker_1 is unreachable for',
       unit: 'ms',
       least: 1,
       most: 1000,
@@ -59,35 +59,34 @@ export const lesson: Lesson = {
     {
       id: 'datagrams',
       title: 'datagrams',
-      ends: 'lost, and out of order',
+      ends: 'lost and reordered',
       expect: { 'task-lost': breaks, 'out-of-order': sometimes(33), 'worker-is-online': holds },
       story: [
         {
           when: { kind: 'lose', why: 'partition' },
-          text: 'worker_1 cannot be reached. Tasks that are sent to it now are lost.',
+          text: 'worker_1 is unreachable. Tasks sent to it now are lost.',
         },
         {
           when: { violated: 'task-lost' },
-          text: prose`Some tasks have never arrived. The master does not know that, and does not
-            send them again.`,
+          text: prose`Some tasks never arrived. The master does not know this and does not resend
+            them.`,
         },
       ],
-      otherwise: 'Each task has arrived this time.',
+      otherwise: 'Every task arrived this time.',
     },
     {
       id: 'zeromq',
       title: 'ZeroMQ',
-      ends: 'later, and in order',
+      ends: 'delayed, in order',
       expect: { 'task-lost': holds, 'out-of-order': holds, 'worker-is-online': holds },
       story: [
         {
           when: { kind: 'partition' },
-          text: prose`worker_1 cannot be reached. Tasks that are sent to it now wait in the master’s
-            socket.`,
+          text: prose`worker_1 is unreachable. Tasks sent to it now wait in the master’s socket.`,
         },
         {
           when: { kind: 'heal' },
-          text: 'worker_1 can be reached again, and the waiting tasks arrive in order.',
+          text: 'worker_1 is reachable again, and the queued tasks arrive in order.',
         },
       ],
     },

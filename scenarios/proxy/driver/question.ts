@@ -1,4 +1,4 @@
-/** Six tasks for a worker that cannot be reached for a while. */
+/** Question: six tasks for a worker that is temporarily unreachable. */
 import { prose, type Question } from '../../vocabulary.ts';
 import { listed } from '../moments.ts';
 
@@ -9,12 +9,12 @@ export const question: Question = {
 
   ask: ({ variant, parameters }) => ({
     text: prose`The master sends worker_1 tasks 1 to 6
-      ${variant === 'zeromq' ? 'over ZeroMQ' : 'as datagrams'}, but soon worker_1 cannot be reached
-      for ${String(parameters['away'])} ms. What will it get?`,
+      ${variant === 'zeromq' ? 'over ZeroMQ' : 'as datagrams'}, but worker_1 will soon be
+      unreachable for ${String(parameters['away'])} ms. What will it get?`,
     choices: [
-      { text: 'all six, in order', because: 'What cannot be delivered waits.' },
-      { text: 'only some, but in order', because: 'What cannot be delivered is lost.' },
-      { text: 'not in order', because: 'Each finds its own way.' },
+      { text: 'all six, in order', because: 'Undelivered messages are queued.' },
+      { text: 'only some, but in order', because: 'Undelivered messages are lost.' },
+      { text: 'out of order', because: 'Each takes its own route.' },
       { text: 'nothing', because: 'A gap spoils the whole series.' },
     ],
   }),
@@ -32,7 +32,7 @@ export const question: Question = {
       happened: right === 3 ? 'It got nothing.' : `It got ${taskWords(numbers)}.`,
       because: becauseOf(run.variant, { isLate: late !== null, isLost: lost !== null }),
       decides: late ?? lost ?? waited,
-      label: late ? 'sent earlier, read later' : lost ? 'lost' : 'It can be reached again',
+      label: late ? 'sent earlier, read later' : lost ? 'lost' : 'Reachable again',
       shows: all.at(-1) ?? null,
     };
   },
@@ -40,10 +40,10 @@ export const question: Question = {
   often: (variant) =>
     variant === 'datagrams'
       ? {
-          ask: 'In how many of 100 runs do tasks also come in the wrong order?',
+          ask: 'In how many of 100 runs do tasks also arrive out of order?',
           counts: [2],
-          yes: 'came in the wrong order',
-          no: 'came in order',
+          yes: 'arrived out of order',
+          no: 'arrived in order',
         }
       : null,
 };
@@ -55,13 +55,13 @@ interface Fate {
 
 function becauseOf(variant: string, { isLate, isLost }: Fate): string {
   if (variant === 'zeromq') {
-    return 'ZeroMQ keeps what cannot be delivered now, and sends it later, in order.';
+    return 'ZeroMQ queues messages that it cannot deliver yet and sends them later, in order.';
   }
-  if (isLate) return 'Each datagram takes its own time, so a later one may arrive first.';
+  if (isLate) return 'Each datagram has its own delay, so a later one may arrive first.';
   return isLost
-    ? prose`What was sent while worker_1 could not be reached is lost. The master does not know
-        that, and does not send it again.`
-    : 'This time none was lost, and none overtook another.';
+    ? prose`Tasks sent while worker_1 was unreachable are lost. The master does not know this and
+      does not resend them.`
+    : 'This time no task was lost or reordered.';
 }
 
 function taskWords(numbers: readonly string[]): string {

@@ -1,4 +1,4 @@
-/** Tasks for a worker that cannot be reached for a while, over two drivers. */
+/** Scenario: tasks for a temporarily unreachable worker, over two drivers. */
 import { ms } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { heal, isolate } from '../../../sim-core/network/faults.ts';
@@ -39,10 +39,10 @@ export const scenario: Scenario = {
   },
   build: (variant, { away = 50 }) => ({
     ...built(variant, TASKS),
-    // Behind a wall while the second half is sent.
+    // worker_1 is partitioned while the second half of the tasks is sent.
     script: [at(ms(41), isolate('worker_1')), at(ms(40 + away), heal())],
   }),
-  // Without the wall: that is time.
+  // The minimal model omits the partition, which depends on elapsed time.
   smallest: (variant) =>
     variant === 'datagrams'
       ? inStates(built(variant, TASKS.slice(0, 3)), {

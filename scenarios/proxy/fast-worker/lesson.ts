@@ -1,4 +1,4 @@
-/** Three updates are enough, and one worker sends all three. */
+/** Lesson: the master waits for three updates, and one worker sends all three. */
 import {
   FIRED_WITHOUT_EVERYONE,
   HANDLER_IS_CALLED,
@@ -19,33 +19,34 @@ export const lesson: Lesson = {
   title: 'The fast worker',
   alsoCalled: ['straggler', 'gradient aggregation', 'quorum counts votes'],
   theme: 'gathering',
-  question: 'A master with three workers waits for three updates. From which workers will they be?',
+  question:
+    'A master with three workers waits for three updates. Which workers will they come from?',
   source: { document: COMMUNICATION, where: 'Conditional Event Register Table' },
   text: [
-    prose`Three workers train a model. One of them is three times as fast as the others, and each
-      sends the master an \`update\` whenever it has learned something. The master needs an update
-      from each before it goes on. In MARO, it registers a handler for the condition \`*:update:3\`
-      in a table: three updates, from any process.`,
-    prose`**The table counts messages, and does not look who sent them.** The fast worker can send
-      its second and third update before another one has sent its first. The handler gets three
-      updates, as the condition says. What the slow workers send waits for the next batch.`,
-    prose`A condition can also ask for one update from each worker. The document’s own example does
-      that: \`("worker_01:update:2", "worker_02:update:3", "AND")\`. But a source has to be a *type*
-      of process, not the name of one. So here each worker was started with a type of its own.`,
+    prose`Three workers train a model. One is three times as fast as the others, and each sends the
+      master an \`update\` whenever it has learned something. The master needs an update from each
+      worker before it continues. In MARO, it registers a handler in a table for the condition
+      \`*:update:3\`, which means three updates from any process.`,
+    prose`**The table counts messages and ignores who sent them.** The fast worker can send its
+      second and third updates before another worker sends its first. The handler gets three
+      updates, as the condition says. The slow workers’ updates wait for the next batch.`,
+    prose`A condition can also require one update from each worker. The documentation’s own example
+      does that: \`("worker_01:update:2", "worker_02:update:3", "AND")\`. But a source has to be a
+      process *type*, not a process name. So here each worker was started with its own type.`,
   ],
-  footnote: prose`To count senders is our repair, and not part of MARO. It needs to know the
-    senders: in v0.3, an answer to a broadcast has only the *type* as its source, so three answers
-    look like one sender. Ask each worker by itself, or let the workers put their names into the
-    answer.`,
-  advice: prose`If all have to answer, count the senders, not the answers.`,
+  footnote: prose`Counting senders is our fix and not part of MARO. It requires the senders to be
+    identifiable. In v0.3, a reply to a broadcast has only the *type* as its source, so three
+    replies appear to come from one sender. Send each worker its own request, or have the workers
+    put their names in the reply.`,
+  advice: prose`If every worker has to reply, count senders, not replies.`,
   isOurAdvice: true,
-  challenge: prose`With *three updates*, type a condition with which no worker is ever missing.`,
+  challenge: prose`In *three updates*, type a condition that never misses a worker.`,
   goal: {
     variant: 'count',
     by: 'text',
     keeps: ['fired-without-everyone', 'handler-is-called'],
-    why: prose`It names each worker, so a second update from the fast one waits for the next batch.
-      But now the list of workers is in two places.`,
+    why: prose`The condition names each worker, so a second update from the fast one waits for the
+      next batch. But the list of workers is now in two places.`,
   },
   seed: 3,
   parameters: [CONDITION],
@@ -60,8 +61,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'fired-without-everyone' },
-          text: prose`The handler gets its updates. The fast worker has sent more than one of them,
-            and another worker is missing.`,
+          text: prose`The handler gets its updates. The fast worker sent more than one of them, and
+            another worker is missing.`,
         },
       ],
     },
@@ -86,12 +87,12 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'master', type: 'update' },
-          text: prose`An answer to a broadcast arrives. Its source is not the worker’s name, but its
-            type: \`worker\`.`,
+          text: prose`A reply to a broadcast arrives. Its source is not the worker’s name but its
+            type, \`worker\`.`,
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'update', nth: 3 },
-          text: 'Three answers have arrived. To the table they are all from the same sender.',
+          text: 'Three replies have arrived. The table sees them all as coming from the same sender.',
         },
       ],
     },

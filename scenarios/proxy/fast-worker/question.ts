@@ -1,11 +1,11 @@
-/** Three updates are there: from how many workers? */
+/** Question: the number of workers that three updates come from. */
 import { timeFrom } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { listed, messagesOf } from '../moments.ts';
 
 const update = { kind: 'deliver', node: 'master', type: 'update' } as const;
 
-/** It needs a third of the others’ time. */
+/** This worker takes a third as long as the others. */
 const FAST = 'worker_1';
 
 export const question: Question = {
@@ -14,10 +14,10 @@ export const question: Question = {
   ask: ({ variant }) => ({
     text:
       variant === 'count'
-        ? prose`Each of three workers sends updates at its own pace, and the master acts when it has
-            three. From how many workers will they be?`
-        : prose`The master has three workers, and acts when three senders have sent an update. From
-            how many workers will the updates be?`,
+        ? prose`Three workers send updates at their own rates, and the master acts when it has
+          three. How many workers will they come from?`
+        : prose`The master has three workers and acts when three senders have sent an update. How
+          many workers will the updates come from?`,
     choices: [
       { text: 'from all three', because: 'Three workers, three updates.' },
       { text: 'from two', because: 'One of them may be faster.' },
@@ -35,11 +35,11 @@ export const question: Question = {
       return {
         right: 3,
         decides: last,
-        label: 'the third answer',
+        label: 'the third reply',
         shows: null,
         happened: 'The master never acts.',
-        because: prose`An answer to a broadcast names only the sender’s type, \`worker\`. So the
-          table takes all three for one sender.`,
+        because: prose`A reply to a broadcast names only the sender’s type, \`worker\`. So the table
+          counts all three as one sender.`,
       };
     }
     const early = run.all(update).filter(({ index }) => index < acts.index);
@@ -50,8 +50,8 @@ export const question: Question = {
       because:
         different.length === 3
           ? 'Each worker had sent its first update by then.'
-          : prose`worker_1 is three times as fast as the others. The table counts messages, and does
-            not check who sent them.`,
+          : prose`worker_1 is three times as fast as the others. The table counts messages and
+            ignores who sent them.`,
       decides: early.at(-1) ?? null,
       label: `the third, from ${early.at(-1)?.peer ?? ''}`,
       shows: acts,
@@ -65,8 +65,8 @@ export const question: Question = {
           ask: 'In how many of 100 runs are all three from one worker?',
           counts: [2],
           yes: 'acted on three updates from one worker',
-          no: 'had updates from others, too',
-          by: { title: 'When worker_1’s third update came, from the first of another', unit: 'ms' },
+          no: 'also had updates from others',
+          by: { title: 'worker_1’s third update, relative to another worker’s first', unit: 'ms' },
         }
       : null,
 };

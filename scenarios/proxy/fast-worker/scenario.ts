@@ -1,4 +1,4 @@
-/** Workers that send updates at their own pace, and a master that waits for three. */
+/** Scenario: workers send updates at their own rates, and the master waits for three. */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Rules } from '../../../sim-core/conditions/register-table.ts';
 import {
@@ -21,7 +21,7 @@ import { ONLINE, orderly } from '../orders.ts';
 
 interface Way {
   readonly counts: Rules['counts'];
-  /** The master asks all by a broadcast; else each sends when it has something. */
+  /** True if the master requests updates by broadcast. Otherwise workers send them unprompted. */
   readonly asks: boolean;
 }
 
@@ -33,7 +33,7 @@ const WAYS: Readonly<Record<string, Way>> = {
 
 const WORKERS = namesOf(3);
 
-/** It needs a third of the others’ time. */
+/** This worker takes a third as long as the others. */
 const FAST = 'worker_1';
 
 export const scenario: Scenario = {
@@ -50,10 +50,10 @@ export const scenario: Scenario = {
       : { ...built(variant, {}, 3), ...orderly(WORKERS, ONLINE, 'program/work') },
 };
 
-/** @param updates of each worker that is not asked */
+/** @param updates the number that each worker sends unprompted */
 function built(variant: string, texts: Texts, updates: number): Built {
   const way = lookUp(WAYS, variant);
-  // One broadcast reaches one type.
+  // A broadcast reaches only one type, so the workers must share a type for it.
   const types = { workers: WORKERS, ownTypes: !way.asks };
   const train = ibroadcast({ component_type: 'worker', tag: 'train' });
   return {

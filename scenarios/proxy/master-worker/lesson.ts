@@ -1,4 +1,4 @@
-/** Six ways to hand out work, and what each of them waits for. */
+/** Lesson: six ways to distribute work, and what each call waits for. */
 import {
   WAITS_FOR_ITS_TURN,
   WAITS_FOR_THE_DEAD,
@@ -12,54 +12,54 @@ const atOnce = { 'waits-for-its-turn': holds, 'waits-for-the-dead': holds, 'work
 
 const together: Beat = {
   when: { kind: 'begin', type: 'work', node: 'worker_3' },
-  text: 'All three workers have their tasks, and work at the same time.',
+  text: 'All three workers have their tasks and work in parallel.',
 };
 
 const meanwhile: Beat = {
   when: { kind: 'begin', type: 'work', node: 'master' },
-  text: 'The call has returned at once. The master does its own work meanwhile.',
+  text: 'The call returned immediately. The master does its own work in the meantime.',
 };
 
 const collected: Beat = {
   when: { kind: 'end', type: 'receive_by_id' },
-  text: prose`The master has all answers. Those that came earlier had waited in its socket.`,
+  text: prose`The master has all the replies. The early ones were queued in its socket.`,
 };
 
 export const lesson: Lesson = {
   id: 'proxy/master-worker',
-  title: 'Six ways to hand out work',
+  title: 'Six ways to distribute work',
   alsoCalled: ['blocking and non-blocking', 'scatter gather', 'map reduce', 'MPI_Isend'],
   theme: 'gathering',
   question: prose`A master has a task for each of three workers. How long does it take to get all
     three results?`,
   source: { document: COMMUNICATION, where: 'Communication Primitives' },
   text: [
-    prose`In MARO, a toolkit for simulations with several processes, each process has a *proxy* that
-      sends its messages. It has six calls for that. \`send\` sends a message to one worker, and
-      waits for the answer. \`scatter\` sends each worker a message of its own, and waits for all
-      answers. \`broadcast\` sends all workers the same message. Each call also exists with an *i*
-      in front, and then it returns at once, with an id. The answers can be fetched later with
+    prose`In MARO, a toolkit for multi-process simulations, each process sends its messages through
+      a *proxy*, which has six calls for this. \`send\` sends a message to one worker and waits for
+      the reply. \`scatter\` sends each worker its own message and waits for all replies.
+      \`broadcast\` sends all workers the same message. Each call also has a non-blocking form with
+      the prefix *i*, which returns an ID immediately. The replies can be fetched later with
       \`receive_by_id\`.`,
-    prose`If you call \`send\` in a loop, the workers work one after the other: **the second worker
-      gets its task only when the first one has answered.** \`scatter\` takes as long as the slowest
-      worker. With an *i*, the master can do something useful meanwhile.`,
-    prose`\`broadcast\` is no faster here than \`scatter\`, because a copy is sent to each worker
-      anyway. It only saves packing: the message is turned into bytes once instead of three times.
-      But it waits for as many answers as there are names on its list. If one of the workers is
-      dead, it waits for ever.`,
+    prose`If you call \`send\` in a loop, the workers run one after the other: **the second worker
+      gets its task only after the first has replied.** \`scatter\` takes as long as the slowest
+      worker. With the *i* forms, the master can do useful work in the meantime.`,
+    prose`\`broadcast\` is no faster than \`scatter\` here, because each worker is sent a copy
+      anyway. It only saves serialization: the message is turned into bytes once instead of three
+      times. But it waits for one reply per name on its list. If one of the workers is dead, it
+      waits forever.`,
   ],
-  footnote: prose`The proxies know each other from the start here. How they find each other is shown
-    in \`proxy/discovery\`. The document says that \`broadcast\` performs better. That can only be
-    because of packing.`,
+  footnote: prose`Here the proxies know each other from the start. \`proxy/discovery\` shows how
+    they find each other. The documentation says that \`broadcast\` performs better, which can only
+    be due to serialization.`,
   advice: prose`If the message you want to send is the same for all, use \`broadcast\`.`,
-  challenge: prose`With *scatter*, change one thing when all three are working, so that the master
-    waits for ever.`,
+  challenge: prose`In *scatter*, make one edit while all three are working so that the master waits
+    forever.`,
   goal: {
     variant: 'scatter',
     by: 'hand',
     shows: [{ violated: 'waits-for-the-dead' }],
-    why: prose`Two results are there, but the call does not return them. It waits for all three, and
-      has no time limit unless you set one.`,
+    why: prose`Two results have arrived, but the call does not return them. It waits for all three,
+      and has no timeout unless you set one.`,
   },
   seed: 1,
   parameters: [],
@@ -69,7 +69,7 @@ export const lesson: Lesson = {
   pairs: [
     {
       name: 'sooner',
-      sentence: 'With scatter, all results are there sooner than with send in a loop.',
+      sentence: 'With scatter, all results arrive sooner than with send in a loop.',
       measure: UNTIL_THE_LAST_REPLY.name,
       less: 'scatter',
       than: 'send',
@@ -77,7 +77,7 @@ export const lesson: Lesson = {
     },
     {
       name: 'fewer-packings',
-      sentence: 'Broadcast packs its message less often than scatter.',
+      sentence: 'Broadcast serializes its message fewer times than scatter.',
       measure: PACKINGS.name,
       less: 'ibroadcast',
       than: 'scatter',
@@ -93,12 +93,11 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'work', node: 'worker_1' },
-          text: prose`worker_1 is working. The master waits for it, and the two others have nothing
-            to do.`,
+          text: prose`worker_1 is working. The master waits for it, and the other two are idle.`,
         },
         {
           when: { violated: 'waits-for-its-turn' },
-          text: 'Only now does worker_2 get its task. It could have been finished by now.',
+          text: 'worker_2 only now gets its task. It could have finished by now.',
         },
       ],
     },
@@ -118,7 +117,7 @@ export const lesson: Lesson = {
         together,
         {
           when: { kind: 'end', type: 'scatter' },
-          text: 'The slowest worker has answered, and the call returns all three results.',
+          text: 'The slowest worker has replied, and the call returns all three results.',
         },
       ],
     },
@@ -132,28 +131,28 @@ export const lesson: Lesson = {
     {
       id: 'broadcast',
       title: 'broadcast, and one is dead',
-      ends: 'waits for ever',
+      ends: 'waits forever',
       expect: { ...atOnce, 'waits-for-the-dead': breaks },
       story: [
         {
           when: { kind: 'crash', node: 'worker_2' },
-          text: 'worker_2 dies. It is still on the master’s list.',
+          text: 'worker_2 crashes. It is still on the master’s list.',
         },
         {
           when: { kind: 'begin', type: 'broadcast' },
-          text: 'There are three workers on the list, so the call waits for three answers.',
+          text: 'There are three workers on the list, so the call waits for three replies.',
         },
         {
           when: { kind: 'deliver', node: 'master', type: 'done', nth: 2 },
-          text: prose`Two answers have arrived, and there will never be a third. There is no error,
-            because a broadcast does not know who gets it.`,
+          text: prose`Two replies have arrived, and the third never will. There is no error, because
+            the sender of a broadcast does not know who receives it.`,
         },
       ],
     },
     {
       id: 'ibroadcast',
       title: 'ibroadcast, and collect later',
-      ends: 'packed once',
+      ends: 'serialized once',
       expect: atOnce,
       story: [meanwhile, together, collected],
     },

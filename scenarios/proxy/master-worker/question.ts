@@ -1,4 +1,4 @@
-/** Three tasks for three workers: do they work at the same time? */
+/** Question: whether three workers do their tasks in parallel. */
 import { apart } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -9,12 +9,12 @@ export const question: Question = {
   stop: task,
 
   ask: ({ variant }) => ({
-    text: prose`The master gives each of its three workers a task, with the call \`${variant}\`.
-      When will it have all three results?`,
+    text: prose`The master gives each of its three workers a task, using \`${variant}\`. When will
+      it have all three results?`,
     choices: [
-      { text: 'when the slowest worker is done', because: 'They work side by side.' },
-      { text: 'after all three times together', because: 'One works after the other.' },
-      { text: 'never', because: 'One of the workers will not answer.' },
+      { text: 'when the slowest worker is done', because: 'They work in parallel.' },
+      { text: 'after the sum of all three times', because: 'They work one after the other.' },
+      { text: 'never', because: 'One of the workers will not reply.' },
     ],
   }),
 
@@ -29,9 +29,9 @@ export const question: Question = {
         decides: last,
         label: 'the last result',
         shows: null,
-        happened: 'The master never has all three.',
+        happened: 'The master never gets all three.',
         because: prose`There are three workers on its list, but worker_2 is dead. The call waits for
-          three answers, and gets no error.`,
+          three replies and gets no error.`,
       };
     }
     const isInTurn = (second?.index ?? 0) > (firstResult?.index ?? 0);
@@ -40,12 +40,12 @@ export const question: Question = {
       decides: isInTurn ? second : (tasks.at(-1) ?? null),
       label: isInTurn ? 'only now' : 'all three have a task',
       shows: last,
-      happened: isInTurn ? 'They worked one after the other.' : 'They worked side by side.',
+      happened: isInTurn ? 'They worked one after the other.' : 'They worked in parallel.',
       because: isInTurn
-        ? prose`\`send\` waits for the answer before it returns. So worker_2 got its task
-            ${apart(first, second)} after worker_1.`
-        : prose`All three tasks were sent before the first result came. The last result came
-            ${apart(first, last)} after the first task.`,
+        ? prose`\`send\` waits for the reply before it returns. So worker_2 got its task
+          ${apart(first, second)} after worker_1.`
+        : prose`All three tasks were sent before the first result arrived. The last result arrived
+          ${apart(first, last)} after the first task was sent.`,
     };
   },
 };

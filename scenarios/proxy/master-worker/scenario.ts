@@ -1,4 +1,4 @@
-/** A master with a task for each of its workers; the variants differ in the calls that it makes. */
+/** Scenario: a master has a task for each worker. Variants differ in the calls that it uses. */
 import { assert } from '../../../sim-core/base/assert.ts';
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { at } from '../../../sim-core/kernel/script.ts';
@@ -33,7 +33,7 @@ export const scenario: Scenario = {
   build: (variant) => built(variant, WORKERS),
   smallest: (variant) => ({
     ...built(variant, WORKERS),
-    // Its own work is done at once.
+    // The master's own work finishes immediately.
     ...orderly(WORKERS, ONLINE, 'program/working', ...tasksTo(WORKERS.slice(0, 2))),
   }),
 };
@@ -58,7 +58,7 @@ function built(variant: string, workers: readonly string[]): Built {
   };
 }
 
-/** The document’s own task: to add up a list. */
+/** The task from the documentation: summing a list. */
 const SUM = 'sum';
 
 function threeFrom(first: number): readonly number[] {
@@ -116,6 +116,6 @@ function stepsOf(variant: string, workers: readonly string[]): Steps {
         collecting: ({ broadcasting = null }) => calls.receiveById(broadcasting),
       };
     default:
-      assert(false, `a way to hand out work: ${variant}`);
+      assert(false, `unknown variant: ${variant}`);
   }
 }

@@ -1,4 +1,4 @@
-/** News needs no answer, and `send` waits for one. */
+/** Lesson: a notification needs no reply, but `send` waits for one. */
 import {
   GOES_ON_AT_ONCE,
   WAITS_FOR_EVER,
@@ -9,32 +9,32 @@ import { COMMUNICATION } from '../documents.ts';
 
 export const lesson: Lesson = {
   id: 'proxy/notification',
-  title: 'A message that needs no answer',
+  title: 'A message that needs no reply',
   alsoCalled: ['fire and forget', 'one-way message', 'missing acknowledgement'],
   theme: 'notification',
-  question: prose`The master tells worker_1 something, and needs no answer. When does it go on with
-    its own work?`,
+  question: prose`The master notifies worker_1 and needs no reply. When does it continue with its
+    own work?`,
   source: { document: COMMUNICATION, where: 'Session Message' },
   text: [
     prose`In MARO, each process has a *proxy* for its messages, and there are two kinds of session.
-      A *task* has three stages: a request, a receipt and a result. A *notification* has two: it is
-      sent, and it is received. The document says: “The stages of each session are maintained
-      internally by the proxy.”`,
-    prose`That sounds as if the receiver’s proxy confirmed a notification by itself. **It does not:
-      a stage is only a label on a message, and a program has to send that message.** The call
-      \`send\` does not look at the kind of session, either. It always waits for an answer, and has
-      no time limit unless you set one.`,
-    prose`So send a notification with \`isend\`, or with \`ibroadcast\` to all. If the sender has to
-      know that it was read, the receiver’s program must answer with \`reply\`.`,
+      A *task* has three stages: request, acknowledgement and result. A *notification* has two: sent
+      and received. The documentation says: “The stages of each session are maintained internally by
+      the proxy.”`,
+    prose`That suggests that the receiver’s proxy acknowledges a notification automatically. **It
+      does not: a stage is only a label on a message, and the program has to send that message.**
+      \`send\` also ignores the kind of session. It always waits for a reply, and has no timeout
+      unless you set one.`,
+    prose`So send a notification with \`isend\`, or with \`ibroadcast\` to reach all workers. If the
+      sender needs to know that it was read, the receiver’s program must call \`reply\`.`,
   ],
   advice: prose`\`isend\`: the non-blocking version of \`send\`.`,
-  challenge: 'With *isend*, keep worker_1 from ever getting the message. Does the master notice?',
+  challenge: 'In *isend*, stop worker_1 from ever getting the message. Does the master notice?',
   goal: {
     variant: 'isend',
     by: 'hand',
     shows: [{ violated: 'work-is-done' }],
     keeps: ['goes-on-at-once'],
-    why: prose`The call had returned before the message arrived. You can either go on at once, or
+    why: prose`The call returned before the message arrived. You can either continue immediately or
       know that the message was read.`,
   },
   seed: 1,
@@ -45,29 +45,29 @@ export const lesson: Lesson = {
     {
       id: 'send',
       title: 'send',
-      ends: 'waits for ever',
+      ends: 'waits forever',
       expect: { 'waits-for-ever': breaks, 'goes-on-at-once': breaks, 'work-is-done': holds },
       story: [
         {
           when: { violated: 'waits-for-ever' },
-          text: 'The master sends its message, and the call waits for an answer.',
+          text: 'The master sends its message, and the call waits for a reply.',
         },
         {
           when: { kind: 'end', type: 'work', node: 'worker_1' },
           text: prose`worker_1 has read the message. It is a notification, so worker_1 does not
-            answer. The master’s own work never begins.`,
+            reply. The master never starts its own work.`,
         },
       ],
     },
     {
       id: 'isend',
       title: 'isend',
-      ends: 'goes on',
+      ends: 'continues',
       expect: { 'waits-for-ever': holds, 'goes-on-at-once': holds, 'work-is-done': holds },
       story: [
         {
           when: { kind: 'begin', type: 'work', node: 'master' },
-          text: 'The call has returned at once. The message is still on its way.',
+          text: 'The call returned immediately. The message is still in flight.',
         },
         {
           when: { kind: 'begin', type: 'work', node: 'worker_1' },
@@ -83,23 +83,23 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'end', type: 'work', node: 'worker_1' },
-          text: 'worker_1 has read the message, and its program answers with `reply`.',
+          text: 'worker_1 has read the message, and its program calls `reply`.',
         },
         {
           when: { kind: 'end', type: 'send' },
-          text: 'Now the master knows that it was read. It had to wait for that.',
+          text: 'The master now knows that the message was read, but it had to wait.',
         },
       ],
     },
     {
       id: 'ibroadcast',
       title: 'ibroadcast',
-      ends: 'goes on',
+      ends: 'continues',
       expect: { 'waits-for-ever': holds, 'goes-on-at-once': holds, 'work-is-done': holds },
       story: [
         {
           when: { kind: 'begin', type: 'work', node: 'master' },
-          text: 'One call has sent the message to all, and has returned at once.',
+          text: 'One call sent the message to all workers and returned immediately.',
         },
         {
           when: { kind: 'begin', type: 'work', node: 'worker_2' },

@@ -1,26 +1,28 @@
-/** News that needs no answer: does the call wait for one? */
+/** Question: whether the call waits for a reply to a notification. */
 import { apart } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const tells = { kind: 'send', node: 'master', type: 'news' } as const;
 
 const HOW: Readonly<Record<string, string>> = {
-  send: 'worker_1 some news with `send`, and needs no answer',
-  isend: 'worker_1 some news with `isend`, and needs no answer',
-  answered: 'worker_1 some news with `send`, and worker_1 will answer',
-  ibroadcast: 'all workers some news with `ibroadcast`, and needs no answer',
+  send: 'worker_1 with `send` and needs no reply',
+  isend: 'worker_1 with `isend` and needs no reply',
+  answered: 'worker_1 with `send`, and worker_1 will reply',
+  ibroadcast: 'all workers with `ibroadcast` and needs no reply',
 };
 
 export const question: Question = {
   stop: tells,
 
   ask: ({ variant }) => ({
-    text: prose`The master tells ${HOW[variant] ?? ''}. When will it begin its own
-      work?`,
+    text: prose`The master notifies ${HOW[variant] ?? ''}. When will it start its own work?`,
     choices: [
-      { text: 'at once', because: 'There is nothing to wait for.' },
-      { text: 'when worker_1 has read the news', because: 'Then it knows that it has arrived.' },
-      { text: 'never', because: 'The call waits for an answer all the same.' },
+      { text: 'immediately', because: 'There is nothing to wait for.' },
+      {
+        text: 'when worker_1 has read the message',
+        because: 'Then it knows that the message arrived.',
+      },
+      { text: 'never', because: 'The call waits for a reply anyway.' },
     ],
   }),
 
@@ -32,11 +34,11 @@ export const question: Question = {
       return {
         right: 2,
         decides: read,
-        label: 'worker_1 does not answer',
+        label: 'worker_1 does not reply',
         shows: null,
-        happened: 'The master never begins its own work.',
-        because: prose`\`send\` always waits for an answer, whatever kind of message it is. worker_1
-          has read the news, and does not answer.`,
+        happened: 'The master never starts its own work.',
+        because: prose`\`send\` always waits for a reply, whatever the kind of message. worker_1 has
+          read the notification and does not reply.`,
       };
     }
     const waited = own.index > (read?.index ?? 0);
@@ -44,13 +46,13 @@ export const question: Question = {
       right: waited ? 1 : 0,
       decides: own,
       shows: own,
-      label: waited ? 'The answer is there' : 'The call has returned',
-      happened: waited ? 'The master waited for the answer.' : 'The master went on at once.',
+      label: waited ? 'The reply has arrived' : 'The call has returned',
+      happened: waited ? 'The master waited for the reply.' : 'The master continued immediately.',
       because: waited
-        ? prose`\`send\` returned with worker_1’s answer, after ${apart(told, own)}. So the master
-            knows that the news was read.`
-        : prose`A call with an *i* in front returns at once. The news was still on its way, and the
-            master will not know whether it arrived.`,
+        ? prose`\`send\` returned with worker_1’s reply after ${apart(told, own)}. So the master
+          knows that the notification was read.`
+        : prose`A call with the prefix *i* returns immediately. The notification was still in
+          flight, and the master will not learn whether it arrived.`,
     };
   },
 };

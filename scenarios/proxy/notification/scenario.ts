@@ -1,4 +1,6 @@
-/** News for a worker; the variants differ in whether the master waits, and for what. */
+/**
+ * Scenario: a notification for a worker. Variants differ in whether the master waits, and for what.
+ */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import { crash } from '../../../sim-core/network/faults.ts';
 import {
@@ -35,7 +37,9 @@ const WAYS: Readonly<Record<string, Way>> = {
   },
 };
 
-/** In the smallest configuration the others make enough orders of the one that reads. */
+/**
+ * Workers in the minimal model. The extra ones give enough interleavings with the one that reads.
+ */
 const WORKERS = namesOf(3);
 
 export const scenario: Scenario = {
@@ -43,7 +47,7 @@ export const scenario: Scenario = {
   question,
   solution: { seed: 1, change: { do: 'fault', at: ms(31), fault: crash('worker_1') } },
   build: (variant) => built(variant, namesOf(2)),
-  // A broadcast is for those that listen already.
+  // A broadcast reaches only workers that have already subscribed.
   smallest: (variant) => ({
     ...built(variant, WORKERS),
     ...orderly(WORKERS, ...(variant === 'ibroadcast' ? [ONLINE] : [])),

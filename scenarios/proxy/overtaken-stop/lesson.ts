@@ -1,4 +1,4 @@
-/** What was said to all is read after what was said to one. */
+/** Lesson: a unicast message is read before an earlier broadcast. */
 import {
   WAITS_FOR_EVER,
   WORK_IS_DONE,
@@ -17,34 +17,33 @@ export const lesson: Lesson = {
     'priority inversion',
     'FIFO per channel',
     'two channels',
-    'A worker that works on after “stop”',
+    'A worker that keeps working after “stop”',
   ],
   theme: 'notification',
-  question: prose`The master tells all workers to stop, and then sends worker_1 one more task. Which
-    message does worker_1 read first?`,
+  question: prose`The master broadcasts “stop” and then sends worker_1 one more task. Which message
+    does worker_1 read first?`,
   source: { document: SOURCE, where: 'driver/zmq_driver.py, receive' },
   text: [
     prose`The master broadcasts \`stop\` to its workers. One more task for worker_1 was already
-      prepared, and is sent a moment later. That should do no harm, because a worker that has
-      stopped does not begin new tasks.`,
-    prose`In MARO, each process has a *proxy* with two sockets for receiving: one for messages to
-      this process only (unicast), and one for broadcasts. When the program asks for a message,
-      **the proxy looks for unicast first, and for a broadcast only if there is none.** If worker_1
-      was busy, both messages are waiting when it is done. It reads the task, works on it, and only
-      then reads that it should stop.`,
-    prose`Messages stay in order within each socket, but not between the two. If one message has to
-      be read before another, send both in the same way.`,
+      prepared and is sent a moment later. That should be harmless, because a worker that has
+      stopped does not start new tasks.`,
+    prose`In MARO, each process has a *proxy* with two receiving sockets: one for messages to this
+      process only (unicast) and one for broadcasts. When the program asks for a message, **the
+      proxy checks the unicast socket first, and reads a broadcast only if that socket is empty.**
+      If worker_1 was busy, both messages are waiting when it finishes. It reads the task, does it,
+      and only then reads the stop message.`,
+    prose`Messages stay in order within each socket, but not across the two. If one message has to
+      be read before another, send both the same way.`,
   ],
-  footnote: prose`As long as tasks keep coming, the message to stop is not read at all.`,
+  footnote: prose`As long as tasks keep arriving, the stop message is never read.`,
   advice: prose`Send messages that must be read in order through the same socket.`,
   isOurAdvice: true,
-  challenge: prose`With *stop by broadcast*, find a run in which the message to stop is read in
-    time.`,
+  challenge: prose`In *stop by broadcast*, find a run in which the stop message is read in time.`,
   goal: {
     variant: 'broadcast',
     by: 'seed',
     keeps: ['works-after-stop'],
-    why: prose`worker_1 was idle, and read the message to stop at once. So a test with little work
+    why: prose`worker_1 was idle and read the stop message immediately. So a test under light load
       passes.`,
   },
   seed: 1,
@@ -55,12 +54,12 @@ export const lesson: Lesson = {
     {
       id: 'broadcast',
       title: 'stop by broadcast',
-      ends: 'works on',
+      ends: 'keeps working',
       expect: { ...right, 'works-after-stop': sometimes(38) },
       story: [
         {
           when: { kind: 'deliver', node: 'worker_1', type: 'stop' },
-          text: 'The message to stop arrives. If worker_1 is busy, it reads no message now.',
+          text: 'The stop message arrives. If worker_1 is busy, it does not read it yet.',
         },
         {
           when: { violated: 'works-after-stop' },
@@ -68,7 +67,7 @@ export const lesson: Lesson = {
             was sent later.`,
         },
       ],
-      otherwise: 'worker_1 read the message to stop before the task.',
+      otherwise: 'worker_1 read the stop message before the task.',
     },
     {
       id: 'unicast',
@@ -78,8 +77,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'deliver', node: 'worker_1', type: 'stop' },
-          text: prose`The message to stop goes through the same socket as the later task, and is
-            read first.`,
+          text: prose`The stop message goes through the same socket as the later task, so it is read
+            first.`,
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** “Stop” to all, and one more task for one: is the task done? */
+/** Question: whether a task that is sent after a “stop” broadcast gets done. */
 import { apart, timeFrom } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -6,16 +6,16 @@ const stops = { kind: 'deliver', node: 'worker_1', type: 'stop' } as const;
 const work = { node: 'worker_1', type: 'work' } as const;
 
 export const question: Question = {
-  // Later it can be seen whether worker_1 is busy when it should stop.
+  // A later stop would reveal whether worker_1 is busy when “stop” arrives.
   stop: { kind: 'send', node: 'master', type: 'task' },
 
   ask: () => ({
-    text: prose`worker_1 is getting a task. Soon the master will tell all workers to stop, and then
-      send worker_1 one more: will it do that one, too?`,
+    text: prose`worker_1 is getting a task. The master will soon send “stop” to all workers, and
+      then one more task to worker_1. Will it do that one too?`,
     choices: [
-      { text: 'no', because: 'It was told to stop before that.' },
+      { text: 'no', because: '“stop” was sent first.' },
       { text: 'yes, and then it stops', because: 'That task is for worker_1 alone.' },
-      { text: 'yes, and it never stops', because: 'It has forgotten that it should.' },
+      { text: 'yes, and it never stops', because: 'It has forgotten about “stop”.' },
     ],
   }),
 
@@ -30,16 +30,16 @@ export const question: Question = {
       right: again ? (hasStopped ? 1 : 2) : 0,
       happened: again
         ? 'It did one more task after “stop”.'
-        : 'It stopped, and did not do the task.',
+        : 'It stopped and did not do the task.',
       because: again
-        ? prose`It was busy for ${by} after “stop” had come. Then two messages were waiting, and
-            what is for one process alone is read before a broadcast.`
+        ? prose`It stayed busy for ${by} after “stop” arrived. By then two messages were waiting,
+          and a unicast message is read before a broadcast.`
         : !isBusy
-          ? `It had been free for ${by} when “stop” came, and read that at once.`
+          ? `It had been idle for ${by} when “stop” arrived, and read it immediately.`
           : run.variant === 'unicast'
-            ? prose`Both messages came through the same socket, so they were read in the order in
-                which they were sent.`
-            : 'It was busy when “stop” came, but it was free again before the task was there.',
+            ? prose`Both messages used the same socket, so they were read in the order they were
+              sent.`
+            : 'It was busy when “stop” arrived, but finished before the next task arrived.',
       decides: again ? free : told,
       shows: again ?? told,
       measure: timeFrom(told, free),
@@ -54,7 +54,7 @@ export const question: Question = {
           counts: [1, 2],
           yes: 'did one more task',
           no: 'stopped in time',
-          by: { title: 'When worker_1 was free, from the arrival of “stop”', unit: 'ms' },
+          by: { title: 'End of worker_1’s work, relative to the arrival of “stop”', unit: 'ms' },
         }
       : null,
 };

@@ -1,4 +1,4 @@
-/** A master that calls its workers off, and hands out one more task. */
+/** Scenario: a master stops its workers and then sends one more task. */
 import { ms } from '../../../sim-core/base/time.ts';
 import {
   waitsForEver,
@@ -40,7 +40,7 @@ export const scenario: Scenario = {
   }),
 };
 
-/** @param spread the master calls them off within this time */
+/** @param spread the master sends the stop message within this time */
 function built(variant: string, spread: number): Built {
   const stopping = lookUp(WAYS, variant);
   const tasks = WORKERS.map((name, place) => [name, `task ${place + 1}`] as const);

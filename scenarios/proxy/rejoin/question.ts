@@ -1,4 +1,4 @@
-/** A worker is away for a while: what becomes of its tasks? */
+/** Question: the outcome of tasks for a worker that is temporarily down. */
 import type { Played } from '../../../sim-core/run/played.ts';
 import { prose, type Answer, type Asked, type Question } from '../../vocabulary.ts';
 
@@ -9,7 +9,7 @@ const AGAIN = 'asks-again';
 export const question: Question = {
   stop: (run) =>
     run.first(
-      // Later it can be seen how far worker_1 had come.
+      // A later stop would reveal how far worker_1 got.
       run.variant === AGAIN ? { kind: 'deliver', node: 'worker_1', type: 'task' } : leaves,
     ),
   ask: ({ variant }) => (variant === AGAIN ? HOW_OFTEN : HOW_MANY),
@@ -26,12 +26,12 @@ export const question: Question = {
 };
 
 const HOW_MANY: Asked = {
-  text: prose`worker_1 goes down now, and is back after 11 s. The master has two tasks for it
-    meanwhile, and one later: how many of the three will be done?`,
+  text: prose`worker_1 goes down now and restarts after 11 s. The master has two tasks for it
+    meanwhile, and one later. How many of the three will be done?`,
   choices: [
     { text: 'all three', because: 'The first two wait until it is back.' },
     { text: 'only the last', because: 'By then worker_1 is back.' },
-    { text: 'none', because: 'The master does not know where it is now.' },
+    { text: 'none', because: 'The master does not know its new address.' },
   ],
 };
 
@@ -53,22 +53,22 @@ function howMany(run: Played): Answer {
 }
 
 const MANY: Readonly<Record<string, string>> = {
-  'no-rejoin': prose`The master sent the first one to worker_1’s old address, and waits for the
-    answer for ever. worker_1 came back with a new address.`,
-  rejoin: prose`The master saw that worker_1 was not on the list, and dropped two tasks without an
-    error. When the last one came, worker_1 was on the list again.`,
-  cache: prose`The master saw that worker_1 was not on the list, and kept the tasks. When the last
-    one came, it sent all three.`,
+  'no-rejoin': prose`The master sent the first task to worker_1’s old address and waits forever for
+    the reply. worker_1 restarted with a new address.`,
+  rejoin: prose`The master saw that worker_1 was not on the list and silently dropped two tasks. By
+    the last task, worker_1 was on the list again.`,
+  cache: prose`The master saw that worker_1 was not on the list and cached the tasks. It sent them
+    together with the last one.`,
   killed: prose`worker_1 was killed, so it is still on the list. The master sent the first task to a
-    dead process, and waits for ever.`,
+    dead process and waits forever.`,
 };
 
 const HOW_OFTEN: Asked = {
-  text: prose`The master has given worker_1 a task. worker_1 will be killed before its answer is
-    there, and the master will ask again: how often will the task be done?`,
+  text: prose`The master has given worker_1 a task. worker_1 will be killed before its reply
+    arrives, and the master will retry. How many times will the task be done?`,
   choices: [
-    { text: 'once', because: 'What worker_1 had begun is lost.' },
-    { text: 'twice', because: 'Perhaps only the answer is lost.' },
+    { text: 'once', because: 'worker_1’s unfinished work is lost.' },
+    { text: 'twice', because: 'Perhaps only the reply is lost.' },
     { text: 'never', because: 'The master does not find worker_1 again.' },
   ],
 };
@@ -80,12 +80,12 @@ function howOften(run: Played): Answer {
     right: times === 0 ? 2 : times === 1 ? 0 : 1,
     decides: dies,
     shows: run.last(works),
-    label: times > 1 ? 'The work is done, the answer is not' : 'worker_1 is killed',
+    label: times > 1 ? 'Work done, reply not sent' : 'worker_1 is killed',
     happened: times > 1 ? 'It was done twice.' : 'It was done once.',
     because:
       times > 1
-        ? prose`worker_1 had done the task, and was killed before it had sent the answer. The master
-            cannot tell that from a task that was never begun.`
-        : 'worker_1 was killed before the work was done, or after the answer had been sent.',
+        ? prose`worker_1 finished the task but was killed before sending the reply. To the master,
+          that looks the same as a task that never started.`
+        : 'worker_1 was killed before finishing the work or after sending the reply.',
   };
 }

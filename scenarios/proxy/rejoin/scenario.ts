@@ -1,4 +1,4 @@
-/** A worker leaves and comes back, and the master has tasks for it all the time. */
+/** Scenario: a worker leaves and rejoins while the master keeps sending it tasks. */
 import { ms, seconds } from '../../../sim-core/base/time.ts';
 import type { Part } from '../../../sim-core/kernel/part.ts';
 import { at, when, type ScriptedFault } from '../../../sim-core/kernel/script.ts';
@@ -24,7 +24,7 @@ import { joining } from '../through-redis.ts';
 
 interface Way {
   readonly options: Partial<ComponentOptions>;
-  /** worker_1 is told to end, and takes itself out of Redis; else it is killed. */
+  /** True if worker_1 shuts down gracefully and leaves Redis. Otherwise it is killed. */
   readonly isPolite: boolean;
   readonly tasks: readonly string[];
   readonly steps: Readonly<Record<string, Step>>;
@@ -32,7 +32,7 @@ interface Way {
 
 const task = (payload: string) => ({ tag: 'task', destination: 'worker_1', payload }) as const;
 
-/** Two of them while it is away, 10 s and more after the master has read the list. */
+/** Four tasks. Two are sent while worker_1 is down, at least 10 s after the list was read. */
 const FOUR = {
   tasks: ['task 1', 'task 2', 'task 3', 'task 4'],
   steps: {
@@ -46,7 +46,7 @@ const FOUR = {
   },
 } as const;
 
-/** It asks again after 12 s of silence. */
+/** One task, retried after a 12 s timeout. */
 const TWICE = {
   tasks: ['task 1'],
   steps: {
@@ -114,6 +114,6 @@ export const scenario: Scenario = {
       ends: seconds(40),
     };
   },
-  whyNoSmallest: prose`It rests on time: the master reads its list of peers again after ten seconds,
-    while the worker is away.`,
+  whyNoSmallest: prose`This claim depends on elapsed time: the master rereads its peer list after
+    ten seconds, while the worker is down.`,
 };

@@ -1,4 +1,4 @@
-/** What 60 % of the workers is, when they are four, and when there is one. */
+/** Lesson: rounding 60% of four workers, and of one. */
 import {
   FIRES_TOO_EARLY,
   HIDES_WHAT_STANDS_AFTER_IT,
@@ -13,45 +13,44 @@ const right = { 'fires-too-early': holds, 'never-fires': holds, 'work-is-done': 
 
 export const lesson: Lesson = {
   id: 'proxy/sixty-percent',
-  title: 'When 60 % have answered',
+  title: 'When 60% have replied',
   alsoCalled: ['quorum', 'rounding', 'off by one', 'k of n'],
   theme: 'gathering',
-  question: prose`The master acts when 60 % of its workers have answered, and each answers once. How
-    often does it act?`,
+  question: prose`The master acts when 60% of its workers have replied, and each replies once. How
+    many times does it act?`,
   source: { document: COMMUNICATION, where: 'Conditional Event Register Table' },
   text: [
     prose`In MARO, a handler is called when its condition is met. \`worker:update:60%\` means an
-      \`update\` from 60 % of the workers, so that the others need not wait for a slow one. A table
-      keeps the messages, turns the percentage into a number, and compares that with the messages
-      that have arrived.`,
-    prose`60 % of four is 2.4, and **the table rounds that down** to two. So the handler is called
-      when only half of the workers have answered. The two other answers make the next batch, so it
-      is called again. With one worker, 60 % is 0.6, which is rounded down to 0. But a handler is
-      never called with 0 messages, so it is never called at all.`,
-    prose`In an \`OR\`, a 0 does even more harm: that part is always met, so the table never looks
-      at the other part. And if a condition asks for more messages than there are workers, the table
-      lowers the number without an error: with two workers, \`worker:update:10\` is met by two
-      updates.`,
+      \`update\` from 60% of the workers, so that a slow one does not hold up the others. A table
+      stores the messages, converts the percentage to a number, and compares it with the number of
+      messages that have arrived.`,
+    prose`60% of four is 2.4, and **the table rounds that down** to two. So the handler is called
+      when only half of the workers have replied. The other two replies form the next batch, so it
+      is called again. With one worker, 60% is 0.6, which rounds down to 0. A handler is never
+      called with 0 messages, so it is never called at all.`,
+    prose`In an \`OR\`, a 0 does even more harm: that part is always met, so the table never checks
+      the other part. And if a condition requires more messages than there are workers, the table
+      silently lowers the number. With two workers, \`worker:update:10\` is met by two updates.`,
   ],
-  footnote: prose`To round up is our repair, and not an option of MARO. The number of workers is
-    read when the table is made. If three of five die, 60 % are still three.`,
+  footnote: prose`Rounding up is our fix and not a MARO option. The number of workers is read when
+    the table is created. If three of five crash, 60% is still three.`,
   advice: prose`Test a rule with one worker, and with none.`,
   isOurAdvice: true,
-  challenge: prose`With *as built: rounded down*, choose a number of workers with which rounding
-    does no harm.`,
+  challenge: prose`In *as built: rounded down*, choose a number of workers for which rounding does
+    no harm.`,
   goal: {
     variant: 'rounded-down',
     by: { workers: [5, 10] },
     keeps: ['fires-too-early', 'never-fires'],
-    why: prose`60 % of five and of ten are whole numbers. If you test with five workers, you do not
-      find the mistake. With eight, it is there.`,
+    why: prose`60% of five and 60% of ten are whole numbers. A test with five workers misses the
+      bug, but it appears with eight.`,
   },
   seed: 1,
   parameters: [
     CONDITION,
     {
       name: 'workers',
-      title: 'Workers, unless the variant says',
+      title: 'Workers (unless set by the variant)',
       unit: 'workers',
       least: 1,
       most: 10,
@@ -69,12 +68,12 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'fires-too-early' },
-          text: prose`Fewer than 60 % of the workers have answered, but the handler is called,
-            because the number is rounded down.`,
+          text: prose`Fewer than 60% of the workers have replied, but the handler is called because
+            the number is rounded down.`,
         },
         {
           when: { kind: 'begin', type: 'on_update', nth: 2 },
-          text: 'Others have answered, and the handler is called again.',
+          text: 'More workers have replied, and the handler is called again.',
         },
       ],
       otherwise: 'Here rounding down does not make the handler act too early.',
@@ -87,8 +86,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'never-fires' },
-          text: prose`The only worker has answered. 60 % of one is rounded down to 0, and with 0
-            messages the handler is never called.`,
+          text: prose`The only worker has replied. 60% of one rounds down to 0, and the handler is
+            never called with 0 messages.`,
         },
       ],
     },
@@ -100,19 +99,19 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'on_update' },
-          text: 'Now at least 60 % of the workers have answered, and the handler is called.',
+          text: 'At least 60% of the workers have now replied, and the handler is called.',
         },
       ],
     },
     {
       id: 'all',
       title: 'all of them',
-      ends: 'as late as the slowest',
+      ends: 'waits for the slowest',
       expect: right,
       story: [
         {
           when: { kind: 'begin', type: 'on_update' },
-          text: 'The slowest worker has answered, and the handler is called.',
+          text: 'The slowest worker has replied, and the handler is called.',
         },
       ],
     },
@@ -128,13 +127,13 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'work' },
-          text: prose`The master should act when 10 % of the workers send an \`alarm\`, or when all
-            have sent an \`update\`. 10 % of fewer than ten workers is rounded down to 0.`,
+          text: prose`The master should act when 10% of the workers send an \`alarm\`, or when all
+            have sent an \`update\`. With fewer than ten workers, 10% rounds down to 0.`,
         },
         {
           when: { violated: 'hides-what-stands-after-it' },
-          text: prose`All workers have sent their updates. But the table looks only at the first
-            part that is met. That is the alarms, because it needs 0 of them.`,
+          text: prose`All workers have sent their updates. But the table uses only the first part
+            that is met. That is the alarm part, which needs 0 messages.`,
         },
       ],
     },
@@ -146,8 +145,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'on_update' },
-          text: prose`The condition asks for ten updates, but the handler is called with two,
-            because there are two workers.`,
+          text: prose`The condition requires ten updates, but the handler is called with two because
+            there are only two workers.`,
         },
       ],
     },

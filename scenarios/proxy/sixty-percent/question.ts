@@ -1,4 +1,4 @@
-/** A share of the workers: how many are that, and how often is it reached? */
+/** Question: how many times a percentage of the workers is reached. */
 import type { Played } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 import { messagesOf } from '../moments.ts';
@@ -10,14 +10,14 @@ const RULES: Readonly<Record<string, (workers: number) => string>> = {
   'rounded-up': (workers) => shareOf(60, workers),
   'one-worker': () => shareOf(60, 1),
   all: (workers) => shareOf(100, workers),
-  'zero-first': () => 'on alarms from 10 % of its workers, or on answers from all',
-  'ten-of-two': () => 'when it has ten answers, and has two workers',
+  'zero-first': () => 'on alarms from 10% of its workers, or on replies from all',
+  'ten-of-two': () => 'on ten replies, and has two workers',
 };
 
 function shareOf(percent: number, workers: number): string {
   return workers === 1
-    ? `when ${percent} % of its workers have answered, and has only one`
-    : `when ${percent} % of its ${workers} workers have answered`;
+    ? `when ${percent}% of its workers have replied, and has only one`
+    : `when ${percent}% of its ${workers} workers have replied`;
 }
 
 const HOW_OFTEN = ['never acted', 'acted once', 'acted twice'];
@@ -27,11 +27,11 @@ export const question: Question = {
 
   ask: ({ variant, parameters }) => ({
     text: prose`The master acts ${RULES[variant]?.(parameters['workers'] ?? 0) ?? ''}. Each worker
-      answers once: how often will the master act?`,
+      replies once. How many times will it act?`,
     choices: [
-      { text: 'once', because: 'The condition comes true only once.' },
-      { text: 'more than once', because: 'After that it begins to count again.' },
-      { text: 'never', because: 'The numbers do not fit.' },
+      { text: 'once', because: 'The condition is met only once.' },
+      { text: 'more than once', because: 'It starts counting again afterwards.' },
+      { text: 'never', because: 'The numbers do not add up.' },
     ],
   }),
 
@@ -44,7 +44,7 @@ export const question: Question = {
       happened: `The master ${HOW_OFTEN[times.length] ?? `acted ${times.length} times`}.`,
       because: becauseOf(run, messagesOf(first).length, times.length),
       decides: first ?? run.last({ kind: 'deliver', node: 'master', type: 'update' }),
-      label: first ? `It acts on ${messagesOf(first).length} of them` : 'the last answer',
+      label: first ? `It acts on ${messagesOf(first).length} of them` : 'the last reply',
       shows: times.length > 1 ? (times[1] ?? null) : null,
     };
   },
@@ -52,28 +52,28 @@ export const question: Question = {
 
 const WORKERS: Readonly<Record<string, number>> = { 'one-worker': 1, 'ten-of-two': 2 };
 
-/** @param enough how many answers it has acted on first */
+/** @param enough the number of replies in the first batch */
 function becauseOf({ variant, parameters }: Played, enough: number, times: number): string {
   const workers = WORKERS[variant] ?? parameters['workers'] ?? 0;
   if (variant === 'all') {
-    return 'The slowest worker had to answer, too, and then there were no answers left.';
+    return 'The master needed the slowest worker’s reply too, and then no replies were left.';
   }
   if (variant === 'zero-first') {
-    if (enough > 0) return 'There were no alarms, but all workers have answered.';
-    return prose`10 % of so few workers is rounded down to 0 alarms. That part is always met, so the
-      table never looks at the other one.`;
+    if (enough > 0) return 'There were no alarms, but all workers replied.';
+    return prose`10% of so few workers rounds down to 0 alarms. That part is always met, so the
+      table never checks the other one.`;
   }
   if (variant === 'ten-of-two') {
-    return 'There are only two workers, so the table quietly lowers the ten to two.';
+    return 'There are only two workers, so the table silently lowers ten to two.';
   }
-  const number = `60 % of ${workers} is ${tenths(workers * 6)}`;
+  const number = `60% of ${workers} is ${tenths(workers * 6)}`;
   const way = variant === 'rounded-up' ? 'up' : 'down';
   const rounded = (workers * 6) % 10 === 0 ? '' : `, and the table rounds that ${way} to ${enough}`;
-  if (enough === 0) return `${number}${rounded}. With 0 answers the master never acts.`;
+  if (enough === 0) return `${number}${rounded}. The master never acts on 0 replies.`;
   const more = enough === 1 ? '1 more was' : `${enough} more were`;
   return times > 1
     ? `${number}${rounded}. After that, ${more} enough.`
-    : `${number}${rounded}. There were not enough answers left for another time.`;
+    : `${number}${rounded}. Too few replies were left for a second batch.`;
 }
 
 function tenths(count: number): string {

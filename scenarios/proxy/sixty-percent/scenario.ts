@@ -1,4 +1,4 @@
-/** A master that acts when enough of its workers have answered; each answers once. */
+/** Scenario: a master acts when enough of its workers have replied. Each worker replies once. */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { EventWritten } from '../../../sim-core/conditions/condition.ts';
 import type { Rules } from '../../../sim-core/conditions/register-table.ts';
@@ -23,9 +23,9 @@ import { question } from './question.ts';
 interface Way {
   readonly event: EventWritten;
   readonly rounds: Rules['rounds'];
-  /** How many answers it takes to do what the condition says. */
+  /** Number of replies that the condition requires, taken literally. */
   readonly asks: (workers: number) => number;
-  /** Left out: as the visitor says. */
+  /** If omitted, the user's parameter sets it. */
   readonly workers?: number;
 }
 

@@ -1,21 +1,21 @@
-/** All have slept, so that all are there: who hears the first message? */
+/** Question: how many workers get the first broadcast after the sleep. */
 import { apart, timeFrom } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
 const WORKERS = ['worker_1', 'worker_2'];
 
 export const question: Question = {
-  // Later it can be seen who came last.
+  // A later stop would reveal which process started last.
   stop: (run) => run.events.find(({ at }) => at > 0) ?? null,
 
   ask: ({ variant }) => ({
     text:
       variant === 'handshake'
-        ? prose`The master says hello until both workers have answered, and then sends its message
-            to all. How many of the two will get it?`
+        ? prose`The master sends hellos until both workers have replied, and then broadcasts its
+          message. How many of the two will get it?`
         : prose`The master and two workers start at about the same time, and each sleeps for
-            ${variant === 'sleep' ? '3' : '10'} s. Then the master sends a message to all: how many
-            workers will get it?`,
+          ${variant === 'sleep' ? '3' : '10'} s. Then the master broadcasts a message. How many
+          workers will get it?`,
     choices: [
       { text: 'both', because: 'By then all must be ready.' },
       { text: 'one', because: 'The one that was ready first.' },
@@ -38,13 +38,13 @@ export const question: Question = {
       right: 2 - got.length,
       happened: isAll
         ? 'Both workers got it.'
-        : `${got[0] ? `Only ${got[0]}` : 'None of the workers'} got it.`,
+        : `${got[0] ? `Only ${got[0]}` : 'Neither worker'} got it.`,
       because: !isAll
         ? prose`A worker subscribes when it wakes up, and the last one woke up ${by}
-            ${isLate ? 'after' : 'before'} the master${isLate ? '' : ', which was too late'}. All
-            sleep equally long, so it depends on who found the others first.`
+          ${isLate ? 'after' : 'before'} the master${isLate ? '' : ', which was too late'}. All
+          sleep for the same time, so the outcome depends on who discovers the others first.`
         : run.variant === 'handshake'
-          ? 'A worker that answers has subscribed, and the master waited for that.'
+          ? 'A worker that replies has subscribed, and the master waited for those replies.'
           : prose`This time the master woke up last, ${by} after the workers. They had
               subscribed by then.`,
       decides: awake,
@@ -62,6 +62,6 @@ export const question: Question = {
           counts: [1, 2],
           yes: 'did not reach both workers',
           no: 'reached both workers',
-          by: { title: 'When the master woke up, from the last worker', unit: 'ms' },
+          by: { title: 'Master’s wake-up, relative to the last worker’s', unit: 'ms' },
         },
 };

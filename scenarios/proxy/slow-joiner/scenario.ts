@@ -1,4 +1,4 @@
-/** A master that broadcasts as soon as it takes its workers to be there. */
+/** Scenario: a master broadcasts as soon as it assumes that its workers are ready. */
 import { ms, seconds, type Micros } from '../../../sim-core/base/time.ts';
 import type { Part } from '../../../sim-core/kernel/part.ts';
 import { allAsk, waitsForEver } from '../../../sim-core/protocols/maro/call-claims.ts';
@@ -17,7 +17,7 @@ import { connecting, ONLINE } from '../orders.ts';
 import { joining } from '../through-redis.ts';
 
 interface Way {
-  /** How long all of them sleep when they have connected. */
+  /** Time that every process sleeps after connecting. */
   readonly sleep: Micros;
   readonly greets: boolean;
 }
@@ -40,7 +40,7 @@ export const scenario: Scenario = {
     variant === 'handshake' ? greetingOnly(variant) : inStates(greetingOnly(variant)),
 };
 
-/** The processes know each other, and none has read yet when the master begins. */
+/** Minimal model. The processes know each other, and no worker has read when the master starts. */
 function greetingOnly(variant: string): Smallest {
   const workers = WORKERS;
   const work = within(1, 1);
@@ -54,7 +54,7 @@ function greetingOnly(variant: string): Smallest {
       ],
       worker: (name) => [
         serving({
-          // As if it slept: it is connected, and does not read.
+          // Stands in for the sleep: the worker is connected but not reading.
           work,
           first: { after: work, calls: () => receiveById([]) },
           answer: () => ({ tag: 'here', payload: name }),
@@ -71,13 +71,13 @@ function greetingOnly(variant: string): Smallest {
       ONLINE,
       'program/starts',
       'program/work',
-      // Whether a subscription is there when the master says hello is the race.
+      // The race is whether a subscription arrives before the master's hello.
       ...connecting(workers, MASTER).filter((link) => !/^worker.*subscribe$/.test(link)),
     ],
   };
 }
 
-/** @param spread all start within this time */
+/** @param spread all processes start within this time */
 function built(variant: string, spread: Micros): Built {
   const way = lookUp(WAYS, variant);
   const starts = { low: 0, high: spread };

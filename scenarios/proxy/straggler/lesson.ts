@@ -1,4 +1,4 @@
-/** Two answers end a round, and the third one counts towards the next. */
+/** Lesson: two replies end a round, and the third counts towards the next round. */
 import {
   BATCH_MIXES_ROUNDS,
   HANDLER_IS_CALLED,
@@ -11,40 +11,40 @@ const right = { 'batch-mixes-rounds': holds, 'handler-is-called': holds, 'work-i
 
 export const lesson: Lesson = {
   id: 'proxy/straggler',
-  title: 'The third of three answers',
+  title: 'The third of three replies',
   alsoCalled: [
     'stale gradient',
     'late reply',
     'missing epoch',
-    'old answer for a new question',
-    'A late answer counts for the next round',
+    'old reply for a new request',
+    'A late reply counts for the next round',
   ],
   theme: 'gathering',
-  question: prose`Two answers were enough for round 1, and round 2 has begun. Now the third answer
+  question: prose`Two replies were enough for round 1, and round 2 has started. Now the third reply
     to round 1 arrives. What happens to it?`,
   source: { document: COMMUNICATION, where: 'Conditional Event Register Table' },
   text: [
-    prose`The master trains a model in rounds. In each round it sends a task to three workers, and
-      goes on when two have answered. In MARO, the condition for that is \`worker:update:2\`. So the
-      master does not wait for the slowest worker, the *straggler*. But that one answers, too, a
-      little later.`,
-    prose`**The table that counts the answers knows nothing of rounds.** It keeps the late answer.
-      Together with the first answer to the new round there are two, and the handler is called,
-      although one of them is old. The master goes on too early, and gets no error.`,
-    prose`Does it help to \`clear()\` the table between two rounds? That removes only answers that
-      have already arrived, **and the late ones may arrive after that.** What helps is to put the
-      number of the round into the tag of each answer, and to have a condition for each round.`,
+    prose`The master trains a model in rounds. In each round it sends a task to three workers and
+      continues when two have replied. In MARO, the condition for that is \`worker:update:2\`. So
+      the master does not wait for the slowest worker, the *straggler*. But that worker still
+      replies a little later.`,
+    prose`**The table that counts the replies knows nothing about rounds.** It keeps the late reply.
+      Together with the first reply of the new round that makes two, so the handler is called
+      although one of them is stale. The master continues too early and gets no error.`,
+    prose`Does it help to \`clear()\` the table between rounds? That removes only the replies that
+      have already arrived, **and late ones may arrive afterwards.** The fix is to put the round
+      number in the tag of each reply, and to have one condition per round.`,
   ],
-  advice: prose`Let each answer say which question it answers.`,
+  advice: prose`Make each reply identify its request.`,
   isOurAdvice: true,
-  challenge: prose`With *clear() between rounds*, find a run in which no answer counts for the wrong
+  challenge: prose`In *clear() between rounds*, find a run in which no reply counts for the wrong
     round.`,
   goal: {
     variant: 'clear',
     by: 'seed',
     keeps: ['batch-mixes-rounds'],
-    why: prose`All late answers arrived while the handler was still working, and were removed. When
-      there is little to do, that is always so, and tests pass.`,
+    why: prose`All late replies arrived while the handler was still running, and were removed. Under
+      light load that always happens, so tests pass.`,
   },
   seed: 3,
   parameters: [],
@@ -53,18 +53,18 @@ export const lesson: Lesson = {
   variants: [
     {
       id: 'untagged',
-      title: 'the round is not in the answer',
-      ends: 'old and new answers mixed',
+      title: 'no round in the reply',
+      ends: 'old and new replies mixed',
       expect: { ...right, 'batch-mixes-rounds': breaks },
       story: [
         {
           when: { kind: 'begin', type: 'on_update' },
-          text: 'Two workers have answered. The master has finished round 1, and begins round 2.',
+          text: 'Two workers have replied. The master has finished round 1 and starts round 2.',
         },
         {
           when: { violated: 'batch-mixes-rounds' },
-          text: prose`The handler is called with one answer to the new round and one to an earlier
-            round.`,
+          text: prose`The handler is called with one reply from the new round and one from an
+            earlier round.`,
         },
       ],
     },
@@ -76,14 +76,14 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'call', type: 'clear' },
-          text: 'The table is emptied before the next round begins.',
+          text: 'The table is cleared before the next round starts.',
         },
         {
           when: { violated: 'batch-mixes-rounds' },
-          text: 'A late answer arrived after the table was emptied, and counts for the next round.',
+          text: 'A late reply arrived after the table was cleared, and counts for the next round.',
         },
       ],
-      otherwise: 'Each time, the third answer came soon enough to be removed.',
+      otherwise: 'In every round, the third reply arrived in time to be removed.',
     },
     {
       id: 'tagged',
@@ -93,8 +93,8 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', type: 'on_update_2' },
-          text: prose`The handler gets two answers to round 2. The late answer to round 1 is kept
-            separately, and does not count here.`,
+          text: prose`The handler gets two replies from round 2. The late reply from round 1 is kept
+            separately and does not count here.`,
         },
       ],
     },

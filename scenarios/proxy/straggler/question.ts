@@ -1,4 +1,4 @@
-/** Two of three answers are enough for a round: what becomes of the third? */
+/** Question: the round that the third reply counts for, when two are enough. */
 import { timeFrom, type Played } from '../../../sim-core/run/played.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
 import { prose, type Question } from '../../vocabulary.ts';
@@ -10,14 +10,14 @@ export const question: Question = {
   ask: ({ variant }) => ({
     text:
       variant === 'clear'
-        ? prose`Two of three answers are enough for round 1. The table is emptied before round 2:
-            what will the third answer count for?`
-        : prose`Two of three answers are enough for round 1, and the master goes on. What will the
-            third answer count for?`,
+        ? prose`Two of three replies are enough for round 1. The table is cleared before round 2.
+          What will the third reply count for?`
+        : prose`Two of three replies are enough for round 1, and the master continues. What will the
+          third reply count for?`,
     choices: [
-      { text: 'for nothing', because: 'It comes too late.' },
-      { text: 'for round 2', because: 'The table only counts answers.' },
-      { text: 'for round 1', because: 'That is what it answers.' },
+      { text: 'for nothing', because: 'It arrives too late.' },
+      { text: 'for round 2', because: 'The table only counts replies.' },
+      { text: 'for round 1', because: 'It belongs to that round.' },
     ],
   }),
 
@@ -30,25 +30,25 @@ export const question: Question = {
       return {
         right: 1,
         decides: late,
-        label: `${from} answers round 1`,
+        label: `${from} replies to round 1`,
         shows: counts,
         measure,
         happened: 'It counted for round 2.',
-        because: prose`The table knows nothing of rounds. It took ${from}’s late answer and one
-          answer to round 2 for two answers to round 2.`,
+        because: prose`The table knows nothing about rounds. It counted ${from}’s late reply and one
+          reply to round 2 as two replies to round 2.`,
       };
     }
     return {
       right: 0,
       decides: late,
-      label: `${from} answers round 1`,
+      label: `${from} replies to round 1`,
       shows: late,
       measure,
       happened: 'It counted for nothing.',
       because: cleared
-        ? `${from}’s answer came before the table was emptied, and was removed with the others.`
-        : prose`Each answer has the number of its round in its tag, so ${from}’s cannot be taken for
-            an answer to round 2.`,
+        ? `${from}’s reply arrived before the table was cleared, and was removed with the others.`
+        : prose`Each reply has its round number in its tag, so ${from}’s cannot be mistaken for a
+          reply to round 2.`,
     };
   },
 
@@ -59,12 +59,12 @@ export const question: Question = {
           counts: [1],
           yes: 'counted for round 2',
           no: 'was removed in time',
-          by: { title: 'When the third answer came, from the emptying', unit: 'ms' },
+          by: { title: 'Arrival of the third reply, relative to clear()', unit: 'ms' },
         }
       : null,
 };
 
-/** The answer to round 1 that was not needed, and the handler that got it later. */
+/** Returns the surplus reply to round 1, and the later handler call that received it. */
 function thirdIn(run: Played) {
   const calls = run.all({ kind: 'begin', node: 'master' });
   const enough = idsIn(calls[0] ?? null);

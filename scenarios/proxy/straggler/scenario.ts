@@ -1,4 +1,4 @@
-/** Rounds, of which each is over when two of three workers have answered. */
+/** Scenario: training rounds, each of which ends when two of three workers have replied. */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { PartCall } from '../../../sim-core/kernel/effects.ts';
 import {
@@ -62,7 +62,7 @@ function built(variant: string, rounds: number): Built {
         dispatching({
           work: within(1, 3),
           first: round(1),
-          // What was learned is evaluated before the next round begins.
+          // The model is evaluated before the next round starts.
           calls: ({ handler, messages }) => {
             const done = Math.max(...messages.map(({ payload }) => Number(payload)));
             return handler === 'on_score'

@@ -1,4 +1,4 @@
-/** What arrives while a handler waits for something else. */
+/** Lesson: a message arrives while a handler is blocked on another one. */
 import { HANDLER_IS_CALLED } from '../../../sim-core/protocols/maro/batch-claim-words.ts';
 import {
   ARRIVED_AND_NEVER_HANDLED,
@@ -21,40 +21,40 @@ export const lesson: Lesson = {
     'reentrancy',
     'nested event loop',
     'lost message',
-    'A message that no one reads',
+    'A message that is never read',
   ],
   theme: 'waiting',
-  question: prose`worker_2 asks the master something while the master waits for an answer from
-    worker_1. When does the master answer worker_2?`,
+  question: prose`worker_2 sends a request while the master is waiting for a reply from worker_1.
+    When does the master reply to worker_2?`,
   source: { document: COMMUNICATION, where: 'Communication Primitives; Register Table' },
   text: [
-    prose`The master reads one message after the other, and calls a handler for each. The handler
-      for an \`update\` from worker_1 needs more data. So it calls \`send\`, which sends a question
-      to worker_1, and waits for the answer.`,
-    prose`While \`send\` waits, it reads all messages that arrive, until it finds its answer. It
-      puts the others into a cache. **Only a call that asks for exactly that message would take it
-      out again, and the master does not know that it is there.** So worker_2’s message has arrived,
-      but is never handled, and worker_2 waits for ever.`,
-    prose`So let only one loop read messages. The handler sends its question with \`isend\`, which
-      does not wait, and returns. The answer arrives like any other message, and has a handler of
-      its own.`,
+    prose`The master reads messages one at a time and calls a handler for each. The handler for an
+      \`update\` from worker_1 needs more data. So it calls \`send\`, which sends worker_1 a request
+      and waits for the reply.`,
+    prose`While \`send\` waits, it reads every incoming message until it finds its reply. It puts
+      the others into a cache. **Only a call that asks for that exact message would take it out
+      again, and the master does not know that it is there.** So worker_2’s message arrives but is
+      never handled, and worker_2 waits forever.`,
+    prose`The fix is to let only one loop read messages. The handler sends its request with the
+      non-blocking \`isend\` and returns. The reply arrives like any other message and has its own
+      handler.`,
   ],
-  footnote: prose`In MARO, there is no call that empties the cache.`,
+  footnote: prose`MARO has no call that drains the cache.`,
   advice: prose`If a loop reads messages, let nothing else read them.`,
   isOurAdvice: true,
-  challenge: prose`With *send inside a handler*, find a run in which worker_2 gets its answer.`,
+  challenge: prose`In *send inside a handler*, find a run in which worker_2 gets its reply.`,
   goal: {
     variant: 'nested',
     by: 'seed',
     keeps: ['arrived-and-never-handled', 'waits-for-ever'],
-    why: prose`worker_2 asked before the master did, or after the master had its answer. The longer
-      worker_1 takes to answer, the more messages are lost like this.`,
+    why: prose`worker_2 sent its request before the master did, or after the master had its reply.
+      The longer worker_1 takes to reply, the more messages are lost this way.`,
   },
   seed: 2,
   parameters: [
     {
       name: 'work',
-      title: 'worker_1 answers after about',
+      title: 'worker_1 replies after about',
       unit: 'ms',
       least: 5,
       most: 100,
@@ -76,11 +76,11 @@ export const lesson: Lesson = {
       story: [
         {
           when: { kind: 'begin', node: 'master', type: 'send' },
-          text: 'The handler asks worker_1 something, and waits for the answer.',
+          text: 'The handler sends worker_1 a request and waits for the reply.',
         },
         {
           when: { violated: 'arrived-and-never-handled' },
-          text: 'A message from worker_2 arrives. It is not the answer, so it goes into the cache.',
+          text: 'A message from worker_2 arrives. It is not the reply, so it goes into the cache.',
         },
         {
           when: {
@@ -89,8 +89,8 @@ export const lesson: Lesson = {
             type: 'send',
             after: { kind: 'fact', node: 'master', type: 'dropped' },
           },
-          text: prose`The answer is there, and the loop goes on. It does not look into the cache, so
-            worker_2 waits for ever.`,
+          text: prose`The reply has arrived, and the loop continues. It never checks the cache, so
+            worker_2 waits forever.`,
         },
       ],
       otherwise: 'worker_2’s message arrived while the master was in its loop.',
@@ -98,16 +98,16 @@ export const lesson: Lesson = {
     {
       id: 'one-loop',
       title: 'one loop for all',
-      ends: 'all are answered',
+      ends: 'all get a reply',
       expect: right,
       story: [
         {
           when: { kind: 'begin', node: 'master', type: 'on_check_in' },
-          text: 'worker_2’s message has arrived, and the handler for it is called.',
+          text: 'worker_2’s message has arrived, and its handler is called.',
         },
         {
           when: { kind: 'begin', node: 'master', type: 'on_answer' },
-          text: 'worker_1’s answer comes through the same loop.',
+          text: 'worker_1’s reply goes through the same loop.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** A message comes while the master waits for another one. */
+/** Question: a message arrives while the master waits for another one. */
 import { timeFrom } from '../../../sim-core/run/played.ts';
 import { prose, type Question } from '../../vocabulary.ts';
 
@@ -7,19 +7,19 @@ const asks = { kind: 'send', node: 'master', type: 'question' } as const;
 const answer = { kind: 'deliver', node: 'master', type: 'answer' } as const;
 
 export const question: Question = {
-  // Before the master asks, and before worker_2 does.
+  // Stop before either the master or worker_2 has sent its request.
   stop: (run) =>
     run.events.find(({ kind, node, type }) => {
       return kind === 'send' && (type === 'check_in' || (node === 'worker_1' && type === 'update'));
     }) ?? null,
 
   ask: () => ({
-    text: prose`The master is going to ask worker_1 something, and worker_2 has a question for the
-      master at about that time. When will the master answer worker_2?`,
+    text: prose`The master is about to call worker_1, and worker_2 sends the master a request at
+      about the same time. When will the master reply to worker_2?`,
     choices: [
-      { text: 'after it has worker_1’s answer', because: 'It does one thing after the other.' },
-      { text: 'as soon as it reads the question', because: 'It has nothing else to do.' },
-      { text: 'never', because: 'It only looks for worker_1’s answer.' },
+      { text: 'after it has worker_1’s reply', because: 'It does one thing at a time.' },
+      { text: 'as soon as it reads the request', because: 'It has nothing else to do.' },
+      { text: 'never', because: 'It only looks for worker_1’s reply.' },
     ],
   }),
 
@@ -33,41 +33,40 @@ export const question: Question = {
       return {
         right: 2,
         decides: comes,
-        label: 'put aside',
+        label: 'cached',
         shows: answered,
         measure,
-        happened: 'The master never answers worker_2.',
-        because: prose`The question came while the master was waiting in \`send\` for worker_1’s
-          answer. \`send\` reads all messages, and puts aside what is not that answer.`,
+        happened: 'The master never replies to worker_2.',
+        because: prose`The request arrived while the master was blocked in \`send\`, waiting for
+          worker_1’s reply. \`send\` reads all messages and caches everything except that reply.`,
       };
     }
+    const isEarly = (comes?.index ?? 0) < (asked?.index ?? 0);
     const hasWaited = isMeanwhile && handled.index > (answered?.index ?? 0);
     return {
       right: hasWaited ? 0 : 1,
       decides: comes,
       shows: handled,
       measure,
-      label: 'The master reads it at once',
-      happened: 'The master answered as soon as it had read the question.',
+      label: 'The master reads it immediately',
+      happened: 'The master replied as soon as it read the request.',
       because:
         run.variant === 'one-loop'
-          ? 'One loop reads all messages here, and has a handler for each.'
-          : prose`The question came ${
-              (comes?.index ?? 0) < (asked?.index ?? 0)
-                ? 'before the master began to wait for worker_1'
-                : 'when the master already had worker_1’s answer'
-            }. Between the two it would have been put aside.`,
+          ? 'Here one loop reads all messages and has a handler for each.'
+          : prose`The request arrived
+            ${isEarly ? 'before the master started waiting for' : 'after the reply from'} worker_1.
+            During the wait, it would have been cached.`,
     };
   },
 
   often: (variant) =>
     variant === 'nested'
       ? {
-          ask: 'In how many of 100 runs does worker_2 wait for ever?',
+          ask: 'In how many of 100 runs does worker_2 wait forever?',
           counts: [2],
-          yes: 'waited for ever',
-          no: 'got an answer',
-          by: { title: 'When worker_2’s question came, from worker_1’s answer', unit: 'ms' },
+          yes: 'waited forever',
+          no: 'got a reply',
+          by: { title: 'Arrival of worker_2’s request, relative to worker_1’s reply', unit: 'ms' },
         }
       : null,
 };

@@ -1,6 +1,4 @@
-/**
- * A master that asks something while it handles an update, and a worker that checks in meanwhile.
- */
+/** Scenario: the master sends a request from its update handler while another worker checks in. */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { PartCall } from '../../../sim-core/kernel/effects.ts';
 import { handlerIsCalled } from '../../../sim-core/protocols/maro/batch-claims.ts';
@@ -24,7 +22,7 @@ const WORKERS = namesOf(2);
 
 const askedOfOne = { tag: 'question', destination: 'worker_1' } as const;
 
-/** How the handler of an update asks for more. */
+/** The call with which the update handler requests more data, by variant. */
 const WAYS: Readonly<Record<string, () => PartCall>> = {
   nested: () => send(askedOfOne),
   'one-loop': () => isend(askedOfOne),
@@ -39,7 +37,7 @@ export const scenario: Scenario = {
 
 /**
  * @param spread worker_2 checks in within this time
- * @param work worker_1 needs about so many milliseconds for its answer
+ * @param work approximate time that worker_1 takes to reply, in milliseconds
  */
 function built(variant: string, spread: number, work: number): Built {
   const asksMore = lookUp(WAYS, variant);

@@ -1,4 +1,4 @@
-/** `worker`, `coworker` and `worker_eval`: whose messages does a rule for workers get? */
+/** Lesson: a rule for `worker` also matches `coworker` and `worker_eval`. */
 import {
   HANDLER_IS_CALLED,
   STRANGER_COUNTED,
@@ -19,23 +19,24 @@ export const lesson: Lesson = {
     count?`,
   source: { document: COMMUNICATION, where: 'Conditional Event Register Table' },
   text: [
-    prose`In MARO, rules say on which messages a process should act. The master has two:
+    prose`In MARO, rules specify the messages that a process should act on. The master has two:
       \`worker:update:2\` waits for two updates from its workers, and \`worker_eval:update:1\` for
-      one from the process that evaluates. The document says that “the longest-prefix matching is
-      supported”: a rule matches all senders whose names begin with its source, and if several rules
+      one from the evaluator. The documentation says that “the longest-prefix matching is
+      supported”: a rule matches all senders whose names start with its source, and if several rules
       match, the longest source wins.`,
-    prose`**But the code checks whether the source is anywhere in the name.** \`worker\` is in
-      \`worker_1\`, but also in \`worker_eval_1\` and in \`coworker_9\`. All of them count, so the
-      handler for the workers may get an update from another process. One process named
-      \`old_worker\` is enough.`,
-    prose`The master knows the type of each process. If it compares the source with that, it does
-      not have to look at names at all.`,
+    prose`**But the code checks whether the source occurs anywhere in the name.** \`worker\` occurs
+      in \`worker_1\`, but also in \`worker_eval_1\` and \`coworker_9\`. All of them count, so the
+      workers’ handler may get an update from another process. A single process named \`old_worker\`
+      is enough.`,
+    prose`The master knows the type of each process. If it compares the source with the type, it
+      does not need to match names at all.`,
   ],
-  footnote: prose`Which rule wins if several match is our reading: the document has no example. A
-    source also has to be a type that the master knows, or every message fails (\`proxy/and-or\`).`,
+  footnote: prose`The choice between several matching rules is our interpretation, because the
+    documentation has no example. A source must also be a type that the master knows, or every
+    message fails (\`proxy/and-or\`).`,
   advice: prose`Compare types, not parts of names.`,
   isOurAdvice: true,
-  challenge: prose`With *as built: anywhere in the name*, no condition gets only the two workers.
+  challenge: prose`In *as built: anywhere in the name*, no condition matches only the two workers.
     What would the other types have to be called?`,
   goal: null,
   seed: 1,
@@ -51,7 +52,7 @@ export const lesson: Lesson = {
       story: [
         {
           when: { violated: 'stranger-counted' },
-          text: 'The handler on_update gets two updates, and one of them is not from a worker.',
+          text: 'The on_update handler gets two updates, and one of them is not from a worker.',
         },
       ],
     },

@@ -1,4 +1,4 @@
-/** A rule for “worker”, and four names with that word in them. */
+/** Question: which of four names that contain “worker” a rule for that word matches. */
 import { prose, type Question } from '../../vocabulary.ts';
 import { listed, messagesOf } from '../moments.ts';
 
@@ -13,7 +13,7 @@ export const question: Question = {
     text: prose`A rule counts updates from *worker*. Which of these will it count:
       ${SENDERS.join(', ')}?`,
     choices: [
-      { text: 'worker_1 and worker_2', because: 'The others are of another kind.' },
+      { text: 'worker_1 and worker_2', because: 'The others are of another type.' },
       { text: 'also worker_eval_1', because: 'Its name begins with that word, too.' },
       { text: 'all four', because: 'The word is in every name.' },
     ],
@@ -39,8 +39,8 @@ export const question: Question = {
             four.`
         : run.variant === 'type'
           ? 'The table knows the type of each sender, and does not look at its name.'
-          : prose`worker_eval_1 has a rule of its own, with a longer name, and coworker_9 does not
-              begin with that word.`,
+          : prose`worker_eval_1 has its own rule with a longer source, and coworker_9 does not start
+            with that word.`,
     };
   },
 };

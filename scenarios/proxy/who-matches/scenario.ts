@@ -1,4 +1,4 @@
-/** A table with rules for three types of peers, whose names have one word in common. */
+/** Scenario: a register table and three types of peer whose names have a word in common. */
 import { ms } from '../../../sim-core/base/time.ts';
 import type { Rules } from '../../../sim-core/conditions/register-table.ts';
 import { handlerIsCalled, strangerCounted } from '../../../sim-core/protocols/maro/batch-claims.ts';
@@ -37,7 +37,7 @@ export const scenario: Scenario = {
   }),
 };
 
-/** @param updates of each worker; the others send one */
+/** @param updates the number that each worker sends; the other peers send one */
 function built(variant: string, texts: Texts, updates: number): Built {
   const sources = lookUp(SOURCES, variant);
   const names = Object.entries(PEERS).flatMap(([type, all]) =>

@@ -1,4 +1,4 @@
-/** What a call comes to: an answer, an exception, or the end of the process. */
+/** Call completion. A call ends with a result, an exception or the exit of the process. */
 import type { Json } from '../../base/json.ts';
 import type { End, PartCall } from '../../kernel/effects.ts';
 import { KILL_ALL_EXIT_CODE, NON_RESTART_EXIT_CODE, UNCAUGHT, type Raised } from './errors.ts';
@@ -6,28 +6,31 @@ import type { Message } from './messages.ts';
 import { idsOf } from './calling.ts';
 import { peersOf, type Proxy } from './proxy.ts';
 
-/** What its program is told, like by all client libraries here. */
+/** The result that the program receives, in the same form as from the other client libraries. */
 export interface Result {
   readonly type: 'result';
-  /** Ids, messages, or one message; null for nothing. */
+  /** Session IDs, messages or a single message. Null stands for None. */
   readonly value: Json;
-  /** The exception's name; '' for none. */
+  /** The exception's name, or '' for none. */
   readonly error: string;
   readonly code: number;
-  /** Of a reply: what was replied to, as it is now. */
+  /** After `reply`: the message that was replied to, in its current state. */
   readonly message: Message | null;
 }
 
-/** `proxy.peers`: whom it lists, by type. */
+/** `proxy.peers`: the names of the listed peers, by type. */
 function namesIn(peers: Proxy['peers']): Json {
   const listed = Object.entries(peers).map(([type, all]) => [type, all.map(({ name }) => name)]);
   return Object.fromEntries(listed) as Json;
 }
 
-/** Calls that return None where others return an empty list. */
+/** Calls that return None where the others return an empty list. */
 const TO_ONE: ReadonlySet<string> = new Set(['send', 'isend', 'reply', 'forward']);
 
-/** Replies where it waited for them, ids where it did not; of `receive` the message itself. */
+/**
+ * Returns the replies of a blocking call, the IDs of a non-blocking one, or the message of
+ * `receive`.
+ */
 function valueOf(proxy: Proxy): Json {
   const { call, options, peers } = proxy;
   if (!call) return null;
@@ -35,7 +38,7 @@ function valueOf(proxy: Proxy): Json {
   if (call.name === 'receive') return call.replies[0] ?? null;
   if (call.name === 'receive_by_id' && !call.waits) return null;
   const ids = idsOf(proxy);
-  // Nothing was sent, for the peer has left.
+  // Nothing was sent because the peer has left.
   if (ids.length === 0 && options.enable_rejoin && TO_ONE.has(call.name)) return null;
   return call.waits ? call.replies : ids;
 }
@@ -55,7 +58,9 @@ export function exception({ call, raises: { error, code = 0 } }: Proxy): PartCal
   return { part: call?.from ?? '', type: 'result', payload };
 }
 
-/** As its operation ends: what the replies say, without their ids; of the start, who is listed. */
+/**
+ * The operation's result: the replies without their IDs or, for the constructor, the listed peers.
+ */
 export function returned({ call, peers }: Proxy): End {
   if (call?.name === 'Proxy') {
     return { outcome: 'ok', value: peersOf({ peers }).map(({ name }) => name) };
@@ -72,12 +77,15 @@ export function forgetCall(): Partial<Proxy> {
   return { call: null };
 }
 
-/** A call that its program waits for is an operation; `receive` is what it does all the time. */
+/**
+ * True for blocking calls, which are recorded as operations. `receive` is not, since a program
+ * calls it constantly.
+ */
 export function isOperation({ call }: Proxy): boolean {
   return call !== null && call.waits && call.name !== 'receive';
 }
 
-/** It is over before its call is. */
+/** Marks the operation as ended while its call is still in progress. */
 export function isNoOperation({ call }: Proxy): Partial<Proxy> {
   return call ? { call: { ...call, waits: false } } : {};
 }
@@ -86,7 +94,7 @@ export function catches({ options }: Proxy): boolean {
   return options.catches;
 }
 
-// How its process ends.
+// Returns an update that sets the exit code.
 
 function endsWith(code: number) {
   return (): Partial<Proxy> => ({ code });
@@ -96,7 +104,7 @@ export const dontRestart = endsWith(NON_RESTART_EXIT_CODE);
 export const stopTheJob = endsWith(KILL_ALL_EXIT_CODE);
 export const uncaught = endsWith(UNCAUGHT);
 
-/** `_signal_handler`: it leaves Redis, and exits with the signal's number. */
+/** `_signal_handler`: the process leaves Redis and exits with the signal's number. */
 export const terminated = endsWith(15);
 
 /** `sys.exit` */

@@ -1,4 +1,4 @@
-/** Batches, told by hand: M has a handler for updates of W1, W2 and W3. */
+/** Batch claims on hand-written traces. M has a handler for updates from W1, W2 and W3. */
 import { describe, expect, it } from 'vitest';
 import { event, judged } from '../../testing/told.ts';
 import * as claims from './batch-claims.ts';
@@ -15,55 +15,55 @@ const batch = (senders, { payloads = [], type = 'on_update' } = {}) => {
 
 const outcome = (claim, ...told) => judged(claim, told).outcome;
 
-describe('a batch without everyone', () => {
+describe('fired-without-everyone', () => {
   const claim = claims.firedWithoutEveryone(WORKERS);
 
-  it('has a sender twice, and another one not', () => {
+  it('is violated if one sender repeats and another is missing', () => {
     const told = judged(claim, [batch(WORKERS), batch(['W2', 'W1', 'W1'])]);
     expect(told).toMatchObject({ outcome: 'violated', witness: [1] });
     expect(told.sentence).toBe('The batch is from W2, W1 and W1: W3 is missing.');
     expect(judged(claim, [batch(['W1', 'W1', 'W1'])]).sentence).toMatch(/W2 and W3 are missing/);
   });
 
-  it('may be small: one update is from one worker', () => {
+  it('ignores other calls, and is violated by a batch of one', () => {
     const call = event('begin', { node: 'M', type: 'send', data: { key: 'W1', args: {} } });
     expect(outcome(claim, call, batch(WORKERS))).toBe('holds');
     expect(outcome(claim, batch(['W1']))).toBe('violated');
   });
 });
 
-it('compares rounds within a batch, and not between two', () => {
+it('batch-mixes-rounds compares rounds within a batch, not across batches', () => {
   const claim = claims.batchMixesRounds();
   const first = batch(['W1', 'W2'], { payloads: [1, 1] });
   expect(outcome(claim, first, batch(['W3', 'W1'], { payloads: [2, 2] }))).toBe('holds');
   expect(judged(claim, [first, batch(['W3', 'W1'], { payloads: [1, 2] })])).toMatchObject({
     outcome: 'violated',
     witness: [1],
-    sentence: 'The batch has W3’s answer of round 1 and W1’s answer of round 2.',
+    sentence: 'The batch has W3’s reply from round 1 and W1’s reply from round 2.',
   });
 });
 
-it('fires too early with less than was asked', () => {
+it('fires-too-early is violated by fewer messages than required', () => {
   expect(outcome(claims.firesTooEarly(3), batch(['W1', 'W2']))).toBe('violated');
   expect(outcome(claims.firesTooEarly(2), batch(['W1', 'W2']))).toBe('holds');
 });
 
-it('counts a stranger in its own handler only', () => {
+it('stranger-counted checks only the workers’ handler', () => {
   const claim = claims.strangerCounted('on_update', WORKERS);
   expect(outcome(claim, batch(['old_W1'], { type: 'on_other' }))).toBe('holds');
   expect(judged(claim, [batch(['W1', 'old_W1'])]).sentence).toBe(
-    'on_update got messages from W1 and old_W1, but old_W1 is no worker.',
+    'on_update got messages from W1 and old_W1, but old_W1 is not a worker.',
   );
 });
 
-describe('an event that never fires', () => {
+describe('never-fires', () => {
   const claim = claims.neverFires(['W1', 'W2']);
   const works = (node) => [
     event('begin', { node, type: 'work', request: node, data: { key: '', args: {} } }),
     event('end', { node, type: 'work', request: node, why: 'ok', data: {} }),
   ];
 
-  it('does not, though all have answered', () => {
+  it('is violated if all workers have replied and no handler was called', () => {
     expect(judged(claim, [...works('W1'), ...works('W2')])).toMatchObject({
       outcome: 'violated',
       witness: [1, 3],
@@ -73,7 +73,7 @@ describe('an event that never fires', () => {
   });
 });
 
-describe('the table’s error', () => {
+describe('a table error', () => {
   const fails = event('fact', {
     node: 'M',
     type: 'noticed',
@@ -81,7 +81,7 @@ describe('the table’s error', () => {
   });
   const push = event('call', { node: 'M', type: 'push' });
 
-  it('is counted from the first message on', () => {
+  it('counts only after the first message', () => {
     const claim = claims.everyMessageFails();
     expect(outcome(claim, fails, push, batch(['W1']))).toBe('holds');
     expect(judged(claim, [push, fails, push, fails])).toMatchObject({
@@ -91,7 +91,7 @@ describe('the table’s error', () => {
     });
   });
 
-  it('is why no handler is called', () => {
+  it('explains why no handler was called', () => {
     const called = judged(claims.handlerIsCalled(), [fails]);
     expect(called.sentence).toBe('No handler was called: the table raised KeyError.');
     expect(judged(claims.neverFires(['W1']), [fails])).toMatchObject({

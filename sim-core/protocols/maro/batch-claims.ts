@@ -1,4 +1,4 @@
-/** Claims about what handlers are called with. They read the handlers' operations. */
+/** Claims about the batches that handlers receive. They are checked on the handlers' operations. */
 import type { NodeId } from '../../base/names.ts';
 import { allOf, count, timesWords } from '../../base/numbers-in-words.ts';
 import {
@@ -17,7 +17,7 @@ import { CallsMade, workOf } from './calls-made.ts';
 import { TABLE_ERROR } from './errors.ts';
 import { handlerCallAt, sendersOf, type HandlerCall } from './batches.ts';
 
-/** Judged at each call of a handler: the first that is wrong is the verdict. */
+/** Creates a claim that checks every handler call. The first bad call violates it. */
 function ofEachCall(words: ClaimWords, wrongWith: (call: HandlerCall) => string | null): Claim {
   return {
     ...words,
@@ -36,7 +36,8 @@ function ofEachCall(words: ClaimWords, wrongWith: (call: HandlerCall) => string 
         kept: () => keptUntil(broken, null),
         verdict() {
           if (broken) return { ...broken, premises: calls };
-          const times = calls === 1 ? 'The handler was called once' : `${calls} calls of handlers`;
+          const times =
+            calls === 1 ? 'The handler was called once' : `Handlers were called ${calls} times`;
           const sentence = `${times}, with the right messages.`;
           return holds(calls === 0 ? 'No handler was called.' : sentence, calls);
         },
@@ -76,9 +77,9 @@ export function handlerIsCalled(): Claim {
   };
 }
 
-/** The first exception of a table: why nothing came of it. */
+/** Records the first exception that a table raises, to explain why no handler was called. */
 class TableError {
-  /** The event at which it was noticed. */
+  /** Index of the event at which the program noticed the exception. */
   witness: readonly number[] = [];
   private name = '';
 
@@ -94,20 +95,20 @@ class TableError {
   }
 }
 
-/** Answers say in their payload which round they are of. */
+/** A reply's payload is its round number. */
 export function batchMixesRounds(): Claim {
   return ofEachCall(words.BATCH_MIXES_ROUNDS, ({ messages }) => {
     const [first, ...others] = messages;
     const other = others.find(({ payload }) => payload !== first?.payload);
     if (!first || !other) return null;
     const [one, two] = [first, other].map(({ source, payload }) => {
-      return `${source}’s answer of round ${String(payload)}`;
+      return `${source}’s reply from round ${String(payload)}`;
     });
     return `The batch has ${one ?? ''} and ${two ?? ''}.`;
   });
 }
 
-/** @param asked how many it takes to do what the condition says */
+/** @param asked the number of messages that the condition requires, taken literally */
 export function firesTooEarly(asked: number): Claim {
   return ofEachCall(words.FIRES_TOO_EARLY, ({ messages }) => {
     if (messages.length >= asked) return null;
@@ -115,17 +116,20 @@ export function firesTooEarly(asked: number): Claim {
   });
 }
 
-/** @param handler the one that is for them */
+/** @param handler the handler for the workers' messages */
 export function strangerCounted(handler: string, workers: readonly NodeId[]): Claim {
   return ofEachCall(words.STRANGER_COUNTED, ({ handler: called, messages }) => {
     const stranger = messages.find(({ source }) => !workers.includes(source));
     if (called !== handler || !stranger) return null;
     const senders = sendersOf(messages);
-    return `${handler} got messages from ${senders}, but ${stranger.source} is no worker.`;
+    return `${handler} got messages from ${senders}, but ${stranger.source} is not a worker.`;
   });
 }
 
-/** Judged when the run is over. A worker has answered when its work is done. */
+/**
+ * Creates a claim that is checked at the end of the run. A worker counts as having replied once its
+ * work is done.
+ */
 function neverCalled(claim: ClaimWords, workers: readonly NodeId[], why: string): Claim {
   return {
     ...claim,
@@ -133,7 +137,7 @@ function neverCalled(claim: ClaimWords, workers: readonly NodeId[], why: string)
     monitor() {
       const made = new CallsMade();
       const error = new TableError();
-      /** Dead processes that are no workers: one of them has the handlers. */
+      /** Crashed processes other than workers. One of them has the handlers. */
       const dead = new Set<NodeId>();
       let calls = 0;
       return {
@@ -151,8 +155,8 @@ function neverCalled(claim: ClaimWords, workers: readonly NodeId[], why: string)
           const answered = done.filter(({ ended }) => ended >= 0);
           if (error.witness.length > 0)
             return notYet(error.why('No handler was called'), run, error);
-          if (dead.size > 0) return holds(`${allOf([...dead])} died.`, 0);
-          if (answered.length < workers.length) return holds('Not all workers have answered.', 0);
+          if (dead.size > 0) return holds(`${allOf([...dead])} crashed.`, 0);
+          if (answered.length < workers.length) return holds('Not all workers have replied.', 0);
           return notYet(why, run, {
             witness: inOrder(answered.map(({ ended }) => ended)),
             premises: 1,
@@ -167,16 +171,16 @@ export function neverFires(workers: readonly NodeId[]): Claim {
   return neverCalled(
     words.NEVER_FIRES,
     workers,
-    'All workers have answered, but no handler was called.',
+    'All workers have replied, but no handler was called.',
   );
 }
 
 export function hidesWhatStandsAfterIt(workers: readonly NodeId[]): Claim {
-  const why = 'All workers have answered, but the part of the OR that waits for them is ignored.';
+  const why = 'All workers have replied, but the part of the OR that waits for them is ignored.';
   return neverCalled(words.HIDES_WHAT_STANDS_AFTER_IT, workers, why);
 }
 
-/** A program that catches the error says that it noticed it. */
+/** Relies on the program catching the error and reporting it with a `noticed` fact. */
 export function everyMessageFails(): Claim {
   return {
     ...words.EVERY_MESSAGE_FAILS,
@@ -187,7 +191,7 @@ export function everyMessageFails(): Claim {
       return {
         see(event) {
           if (event.kind === 'call' && event.type === 'push') pushes++;
-          // Before the first message it is a rule that was refused.
+          // An error before the first message means that a rule was rejected.
           const isError = stated(event, 'noticed')?.about === TABLE_ERROR;
           if (isError && pushes > 0) failures.push(event);
         },

@@ -1,4 +1,4 @@
-/** Batches that handlers were called with, as their operations tell them. */
+/** Handler batches, extracted from the handlers' operations in a trace. */
 import { allOf } from '../../base/numbers-in-words.ts';
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
@@ -18,14 +18,14 @@ export interface Taken {
   readonly payload: Json;
 }
 
-/** The batch with which a handler is called at this event, or null. */
+/** Returns the handler call that begins at this event, or null. */
 export function handlerCallAt({ kind, node, type, index, data }: TraceEvent): HandlerCall | null {
   if (kind !== 'begin') return null;
   const { args } = data as unknown as { readonly args: { readonly messages?: readonly Taken[] } };
   return args.messages ? { node, handler: type, event: index, messages: args.messages } : null;
 }
 
-/** "worker_1, worker_1 and worker_2" */
+/** Example: "worker_1, worker_1 and worker_2". */
 export function sendersOf(messages: readonly Taken[]): string {
   return messages.length === 0 ? 'none' : allOf(messages.map(({ source }) => source));
 }

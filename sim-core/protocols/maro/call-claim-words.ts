@@ -1,4 +1,4 @@
-/** The words of the claims about calls and sessions. How they are judged is in `call-claims.ts`. */
+/** Descriptions of the claims about calls and sessions. The checks are in `call-claims.ts`. */
 import type { ClaimWords } from '../../checkers/claim.ts';
 
 const DOCUMENT = 'MARO, Distributed Communication: Communication Primitives';
@@ -7,36 +7,36 @@ const BUILT = 'MARO v0.3, proxy.py, receive_by_id';
 export const WAITS_FOR_EVER: ClaimWords = {
   name: 'waits-for-ever',
   kind: 'never',
-  sentence: 'A call waits for an answer that never comes.',
-  source: `${BUILT}: without a time limit it ends when all are there`,
+  sentence: 'A call waits for a reply that never arrives.',
+  source: `${BUILT}: without a timeout it returns only when all replies have arrived`,
 };
 
 export const WAITS_FOR_THE_DEAD: ClaimWords = {
   name: 'waits-for-the-dead',
   kind: 'never',
-  sentence: 'A call waits for ever for a process that is dead.',
-  source: `${BUILT}: a wait in progress does not look who is there`,
+  sentence: 'A call waits forever for a dead process.',
+  source: `${BUILT}: a blocked call does not check which peers are alive`,
 };
 
 export const DEADLOCK: ClaimWords = {
   name: 'deadlock',
   kind: 'never',
-  sentence: 'Calls wait for each other in a circle.',
-  source: `${BUILT}: what arrives meanwhile goes into a cache`,
+  sentence: 'Calls wait for each other in a cycle.',
+  source: `${BUILT}: other messages that arrive during the wait go into a cache`,
 };
 
 export const ARRIVED_AND_NEVER_HANDLED: ClaimWords = {
   name: 'arrived-and-never-handled',
   kind: 'never',
   sentence: 'A message arrives, but the program never sees it.',
-  source: `${BUILT}: the open loop never looks into the cache`,
+  source: `${BUILT}: the receive loop never checks the cache`,
 };
 
 export const ACK_TAKEN_FOR_THE_RESULT: ClaimWords = {
   name: 'acknowledgement-taken-for-the-result',
   kind: 'never',
   sentence: 'A call for a task returns, but the task is not done yet.',
-  source: `${BUILT}: it counts replies, and does not look at their stage`,
+  source: `${BUILT}: it counts replies and ignores their stage`,
 };
 
 export const WAITS_FOR_ITS_TURN: ClaimWords = {
@@ -49,14 +49,14 @@ export const WAITS_FOR_ITS_TURN: ClaimWords = {
 export const GOES_ON_AT_ONCE: ClaimWords = {
   name: 'goes-on-at-once',
   kind: 'always',
-  sentence: 'The master begins its own work while its message is still on its way.',
-  source: `${DOCUMENT}: isend returns at once`,
+  sentence: 'The master starts its own work while its message is still in flight.',
+  source: `${DOCUMENT}: isend returns immediately`,
 };
 
 export const WORKS_AFTER_STOP: ClaimWords = {
   name: 'works-after-stop',
   kind: 'never',
-  sentence: 'A worker begins a task that was sent after it was told to stop.',
+  sentence: 'A worker starts a task that was sent after the stop message.',
   source: 'MARO v0.3, zmq_driver.py: unicast is read before broadcast',
 };
 
@@ -64,12 +64,12 @@ export const WORK_IS_DONE: ClaimWords = {
   name: 'work-is-done',
   kind: 'eventually',
   sentence: 'Each running worker finishes some work.',
-  source: 'so that no claim holds because nothing happened',
+  source: 'so that the other claims do not hold vacuously',
 };
 
 export const ALL_ASK: ClaimWords = {
   name: 'all-ask',
   kind: 'eventually',
-  sentence: 'Each of them asks something, and waits for an answer.',
-  source: 'so that no claim holds because nothing happened',
+  sentence: 'Each process sends a request and waits for a reply.',
+  source: 'so that the other claims do not hold vacuously',
 };

@@ -1,4 +1,4 @@
-/** Stories of calls, told by hand: M asks W1 and W2. */
+/** Call claims on hand-written traces. M sends requests to W1 and W2. */
 import { describe, expect, it } from 'vitest';
 import { event, judged } from '../../testing/told.ts';
 import * as claims from './call-claims.ts';
@@ -16,40 +16,40 @@ const sends = [begins('M', 'send', 'W1', 'M#1'), awaits('W1', 'M#1')];
 
 const outcome = (claim, ...told) => judged(claim, told).outcome;
 
-describe('a call that waits for ever', () => {
+describe('a call that waits forever', () => {
   const claim = claims.waitsForEver();
 
-  it('is one that has not come back when the run is over', () => {
+  it('is reported if it has not returned by the end of the run', () => {
     const told = judged(claim, [...sends, begins('W1', 'work', '', 'M#1')]);
     expect(told).toMatchObject({ outcome: 'violated', witness: [0] });
     expect(told.sentence).toBe('M’s send to W1 has waited since 0 ms.');
     expect(outcome(claim, ...sends, ends('M', 'send', 'M#1'))).toBe('holds');
   });
 
-  it('is not known of a run that was cut off', () => {
+  it('gives an unknown verdict if the run was cut off', () => {
     expect(judged(claim, sends, true).outcome).toBe('unknown');
   });
 
-  it('is neither work nor a call that returns at once', () => {
+  it('excludes work and non-blocking calls', () => {
     expect(outcome(claim, begins('M', 'isend', 'W1', 'M#1'))).toBe('holds');
     expect(outcome(claim, begins('W1', 'work', '', 'M#1'))).toBe('holds');
   });
 });
 
-describe('a call that waits for the dead', () => {
+describe('a call that waits for a dead process', () => {
   const claim = claims.waitsForTheDead();
 
-  it('waits for one that has died, and not for another', () => {
+  it('is reported only if the awaited peer has crashed', () => {
     expect(judged(claim, [...sends, dies('W1')])).toMatchObject({
       outcome: 'violated',
       witness: [0, 2],
-      sentence: 'M’s send to W1 waits for an answer from W1, which is dead.',
+      sentence: 'M’s send to W1 waits for a reply from W1, which is dead.',
     });
     expect(outcome(claim, ...sends, dies('W2'))).toBe('holds');
     expect(outcome(claim, ...sends, dies('W1'), event('restart', { node: 'W1' }))).toBe('holds');
   });
 
-  it('has its answer from the one that died afterwards', () => {
+  it('is not reported if the peer replied before crashing', () => {
     const scatters = [
       begins('M', 'scatter', 'W1 W2', ''),
       awaits('W1', 'M#1'),
@@ -59,57 +59,57 @@ describe('a call that waits for the dead', () => {
     expect(outcome(claim, ...scatters, resumes('M#1'), dies('W2'))).toBe('violated');
   });
 
-  it('waits for all after a broadcast', () => {
+  it('is reported for any crashed peer after a broadcast', () => {
     expect(outcome(claim, begins('M', 'broadcast', 'worker', 'M#1'), dies('W2'))).toBe('violated');
   });
 });
 
-describe('an acknowledgement that is taken for the result', () => {
+describe('an acknowledgement that is mistaken for the result', () => {
   const claim = claims.ackTakenForTheResult();
   const works = begins('W1', 'work', '', 'M#1');
   const isDone = ends('W1', 'work', 'M#1');
   const returns = ends('M', 'send', 'M#1');
 
-  it('ends a call while its work goes on, or before it has begun', () => {
+  it('is reported if a call returns before or during its work', () => {
     expect(judged(claim, [...sends, works, returns])).toMatchObject({
       outcome: 'violated',
       witness: [2, 3],
-      sentence: 'M’s send to W1 has returned, but the work is still going on.',
+      sentence: 'M’s send to W1 has returned, but the work is still in progress.',
     });
     expect(outcome(claim, ...sends, returns)).toBe('violated');
     expect(outcome(claim, ...sends, works, isDone, returns)).toBe('holds');
   });
 });
 
-it('sees a message that no call asks for, and none that was dropped elsewhere', () => {
+it('reports a message left in the cache, but not one dropped for another reason', () => {
   const drops = (why) =>
     event('fact', { node: 'M', type: 'dropped', request: 'W2#1', data: { to: 'receive', why } });
   const claim = claims.arrivedAndNeverHandled();
   expect(judged(claim, [drops('no call')]).sentence).toBe(
-    'M put W2#1 into its cache, and no call asks for it.',
+    'M put W2#1 into its cache, and no call retrieves it.',
   );
   expect(outcome(claim, drops('no peer'))).toBe('holds');
 });
 
-it('says which task waits for its turn', () => {
+it('names the worker that had to wait for another', () => {
   const claim = claims.waitsForItsTurn('M');
   const next = begins('M', 'send', 'W2', 'M#2');
   const told = judged(claim, [...sends, ends('M', 'send', 'M#1'), next]);
   expect(told).toMatchObject({ outcome: 'violated', witness: [2, 3] });
-  expect(told.sentence).toBe('W2 got its task only when W1 had answered.');
+  expect(told.sentence).toBe('W2 got its task only after W1 had replied.');
   expect(outcome(claim, begins('M', 'scatter', 'W1 W2', 'M#1'))).toBe('holds');
 });
 
-it('goes on at once if it works before its message is read', () => {
+it('goes-on-at-once holds if the master works before its message is read', () => {
   const claim = claims.goesOnAtOnce('M');
   const own = begins('M', 'work', 'own', 'M#9');
   const read = begins('W1', 'work', '', 'M#1');
   expect(outcome(claim, own, read)).toBe('holds');
   expect(judged(claim, [read, own])).toMatchObject({ outcome: 'violated', witness: [0, 1] });
-  expect(judged(claim, [...sends, read]).sentence).toBe('M never gets to its own work.');
+  expect(judged(claim, [...sends, read]).sentence).toBe('M never starts its own work.');
 });
 
-it('asks for work from those alone that live', () => {
+it('requires work only from live workers', () => {
   const claim = claims.workIsDone(['W1', 'W2']);
   const done = (node) => [begins(node, 'work', '', `${node}#1`), ends(node, 'work', `${node}#1`)];
   expect(outcome(claim, ...done('W1'), ...done('W2'))).toBe('holds');
@@ -118,7 +118,7 @@ it('asks for work from those alone that live', () => {
   expect(outcome(claim, dies('W1'), dies('W2'))).not.toBe('holds');
 });
 
-it('sees work on what was sent after the word to stop', () => {
+it('reports work on a task that was sent after the stop message', () => {
   const claim = claims.worksAfterStop('late');
   expect(outcome(claim, begins('W1', 'work', 'early', 'M#1'))).toBe('holds');
   expect(outcome(claim, begins('W1', 'work', 'late', 'M#2'))).toBe('violated');

@@ -1,6 +1,4 @@
-/**
- * Claims about calls that wait, and about what becomes of messages. They read operations and facts.
- */
+/** Claims about blocking calls and message handling. They are checked on operations and facts. */
 import type { NodeId } from '../../base/names.ts';
 import { allOf, count } from '../../base/numbers-in-words.ts';
 import { timeWords } from '../../base/time.ts';
@@ -22,17 +20,17 @@ import { deadlockFree } from '../../checkers/waiting/deadlock.ts';
 import * as words from './call-claim-words.ts';
 import { CallsMade, WAITING, workOf, type Made } from './calls-made.ts';
 
-/** What calls of a run came to, when it is over. */
+/** The state of a run's calls at the end of the run. */
 export interface Outcome {
   readonly calls: CallsMade;
   readonly run: RunEnd;
-  /** Processes that have died and were not started again, with the event of their death. */
+  /** Processes that crashed and were not restarted, with the index of the crash event. */
   readonly dead: ReadonlyMap<NodeId, number>;
-  /** Sessions that are waited for, by whom, and from whom. */
+  /** Awaited sessions, each with the waiting node and the peer that owes the reply. */
   readonly awaited: ReadonlyMap<string, { readonly by: NodeId; readonly of: NodeId }>;
 }
 
-/** @param more what the judge asks besides `CallsMade.kept`: values, or an order between nodes */
+/** @param more extra state that `judge` depends on: values, or an order between nodes */
 export function ofCalls(
   claim: ClaimWords,
   judge: (outcome: Outcome) => Judgement,
@@ -76,13 +74,13 @@ export function waitsForEver(claim: ClaimWords = words.WAITS_FOR_EVER): Claim {
 }
 
 function returnedWords(waited: number): string {
-  if (waited === 0) return 'No call had to wait for an answer.';
+  if (waited === 0) return 'No call had to wait for a reply.';
   return waited === 1
-    ? 'One call waited, and has returned.'
+    ? 'One call waited, and it returned.'
     : `${waited} calls waited, and all returned.`;
 }
 
-/** A wait for one peer says so; of a broadcast that is not known, and it waits for all. */
+/** A call that waits for specific peers names them. A broadcast names none and waits for all. */
 export function waitsForTheDead(): Claim {
   return aboutTheEnd(
     ofCalls(words.WAITS_FOR_THE_DEAD, ({ calls, run, dead, awaited }) => {
@@ -93,16 +91,16 @@ export function waitsForTheDead(): Claim {
           return named.length === 0 ? name !== call.node : named.some(({ of }) => of === name);
         });
         if (!lost) continue;
-        const sentence = `${callWords(call)} waits for an answer from ${lost[0]}, which is dead.`;
+        const sentence = `${callWords(call)} waits for a reply from ${lost[0]}, which is dead.`;
         const witness = inOrder([call.begun, lost[1]]);
         return run.cut ? unknown(sentence, witness) : violated(sentence, witness, length);
       }
-      return holds('No call waits for a process that is dead.', length);
+      return holds('No call waits for a dead process.', length);
     }),
   );
 }
 
-/** "master’s send to worker_1" */
+/** Example: "master’s send to worker_1". */
 function callWords({ node, name, key }: Made): string {
   return `${node}’s ${name}${key === '' ? '' : ` to ${key.replaceAll(' ', ', ')}`}`;
 }
@@ -111,12 +109,12 @@ export function deadlock(): Claim {
   return deadlockFree(words.DEADLOCK);
 }
 
-/** Judged as it goes: the first event that is wrong is the verdict. */
+/** Creates a claim that is checked as the run proceeds. The first bad event violates it. */
 export function atOnce(claim: ClaimWords, looking: Looking<Judgement | null>, fine: string): Claim {
   const { memory } = memoryOf(looking);
   return {
     ...claim,
-    // Every call is a premise, so the search has to show the claim each `begin`.
+    // Every call is a premise, so the model checker must pass each `begin` to the claim.
     ...(typeof memory === 'object' ? { memory: { looksAt: ['begin', ...memory.looksAt] } } : {}),
     monitor() {
       let begun = 0;
@@ -138,13 +136,13 @@ export function arrivedAndNeverHandled(): Claim {
   const look = atEach(['dropped'], (event) => {
     const dropped = stated(event, 'dropped');
     if (dropped?.why !== 'no call') return null;
-    const sentence = `${event.node} put ${event.request} into its cache, and no call asks for it.`;
+    const sentence = `${event.node} put ${event.request} into its cache, and no call retrieves it.`;
     return violated(sentence, [event.index]);
   });
   return atOnce(words.ARRIVED_AND_NEVER_HANDLED, look, 'Every message that arrived was handled.');
 }
 
-/** A call and the work that it asked for have one session. */
+/** A call and the work that it requested share a session. */
 export function ackTakenForTheResult(): Claim {
   const look = (): Look<Judgement | null> => {
     const calls = new CallsMade();
@@ -160,7 +158,7 @@ export function ackTakenForTheResult(): Claim {
           ({ name, request }) => name === 'work' && request === made.request,
         );
         if (made.request === '' || (work && work.ended >= 0)) return null;
-        const what = work ? 'the work is still going on' : 'no work has begun';
+        const what = work ? 'the work is still in progress' : 'no work has started';
         const sentence = `${callWords(made)} has returned, but ${what}.`;
         return violated(sentence, [...(work ? [work.begun] : []), event.index]);
       },
@@ -170,7 +168,7 @@ export function ackTakenForTheResult(): Claim {
   return atOnce(words.ACK_TAKEN_FOR_THE_RESULT, look, fine);
 }
 
-/** It waits for one, and sends the next task only then. */
+/** Violated if the master waits for one worker before it sends the next task. */
 export function waitsForItsTurn(master: NodeId): Claim {
   return ofCalls(words.WAITS_FOR_ITS_TURN, ({ calls: { all } }) => {
     const sends = all.filter(({ node, name }) => node === master && name === 'send');
@@ -178,14 +176,14 @@ export function waitsForItsTurn(master: NodeId): Claim {
     if (!first || !next) {
       const work = all.find(({ node, name }) => node !== master && name === 'work');
       if (!work) return holds('No worker got a task.', 0);
-      return holds('No worker had to wait for another one’s answer.', 1);
+      return holds('No worker had to wait for another one’s reply.', 1);
     }
-    const sentence = `${next.key} got its task only when ${first.key} had answered.`;
+    const sentence = `${next.key} got its task only after ${first.key} had replied.`;
     return violated(sentence, [first.ended, next.begun], sends.length);
   });
 }
 
-/** @param master whose own work is the operation `work` */
+/** @param master the node whose own work is the operation `work` */
 export function goesOnAtOnce(master: NodeId): Claim {
   const worksFirst = ({ all }: CallsMade) =>
     all.find(({ name }) => name === 'work')?.node === master;
@@ -193,23 +191,23 @@ export function goesOnAtOnce(master: NodeId): Claim {
     const [own] = workOf(calls, master);
     const [read] = calls.all.filter(({ name, node }) => name === 'work' && node !== master);
     if (!own) {
-      if (dead.has(master)) return holds(`${master} died before its own work.`, 0);
+      if (dead.has(master)) return holds(`${master} crashed before starting its own work.`, 0);
       const [call] = calls.waiting;
-      return violated(`${master} never gets to its own work.`, [call?.begun ?? run.events - 1], 1);
+      return violated(`${master} never starts its own work.`, [call?.begun ?? run.events - 1], 1);
     }
     if (read && read.begun < own.begun) {
       return violated(
-        `${master} began its own work only when it had an answer.`,
+        `${master} started its own work only after it got a reply.`,
         [read.begun, own.begun],
         1,
       );
     }
-    return holds(`${master} began its own work while its message was on its way.`, 1, [own.begun]);
+    return holds(`${master} started its own work while its message was in flight.`, 1, [own.begun]);
   };
   return aboutTheEnd(ofCalls(words.GOES_ON_AT_ONCE, judge, worksFirst));
 }
 
-/** Of the workers that run in the end, each has finished something. */
+/** Holds if every worker that is running at the end has finished some work. */
 export function workIsDone(workers: readonly NodeId[]): Claim {
   return ofCalls(words.WORK_IS_DONE, ({ calls, run, dead }) => {
     const done = (name: NodeId) => workOf(calls, name).find(({ outcome }) => outcome === 'ok');
@@ -231,21 +229,21 @@ export function allAsk(nodes: readonly NodeId[]): Claim {
       calls.all.find((one) => one.node === name && WAITING.has(one.name));
     const silent = nodes.filter((name) => !asked(name));
     const witness = inOrder(nodes.flatMap((name) => asked(name)?.begun ?? []));
-    if (silent.length === 0) return holds(`${allOf(nodes)} asked.`, nodes.length, witness);
-    return notYet(`${allOf(silent)} asked nothing.`, run, { witness });
+    if (silent.length === 0) return holds(`${allOf(nodes)} sent a request.`, nodes.length, witness);
+    return notYet(`${allOf(silent)} sent no request.`, run, { witness });
   });
 }
 
-/** @param late the task that is sent after the word to stop */
+/** @param late the task that is sent after the stop message */
 export function worksAfterStop(late: string): Claim {
   const look = atEach(['begin'], ({ kind, node, type, index, data }) => {
     const isWork = kind === 'begin' && type === 'work';
     if (!isWork || (data as { readonly key?: string }).key !== late) return null;
-    return violated(`${node} began ${late}, which was sent after it was told to stop.`, [index]);
+    return violated(`${node} started ${late}, which was sent after the stop message.`, [index]);
   });
   return atOnce(
     words.WORKS_AFTER_STOP,
     look,
-    'No worker began a task that was sent after it was told to stop.',
+    'No worker started a task that was sent after the stop message.',
   );
 }

@@ -1,6 +1,6 @@
 /**
- * The calls that send (`send`, `scatter`, `broadcast`, their forms with an *i*, `reply` and
- * `forward`): which messages they make, and what they return.
+ * Sending calls: `send`, `scatter`, `broadcast`, their non-blocking *i* forms, `reply` and
+ * `forward`. Defines the messages that they create and the values that they return.
  *
  *     isend        its session's id                 send        the same, and then `receive_by_id`
  *     iscatter     an id per peer                   scatter     on what the other form returns
@@ -26,7 +26,7 @@ interface From {
   readonly from: string;
 }
 
-/** What its program writes; the proxy adds who sends it, and the ids. */
+/** A message as the program writes it. The proxy adds the sender and the IDs. */
 export type Draft = {
   readonly tag: string;
   readonly destination: NodeId;
@@ -34,7 +34,7 @@ export type Draft = {
   readonly session_type?: SessionType;
 };
 
-/** Time limits are in microseconds here, and milliseconds there. */
+/** Timeouts are in microseconds here, and in milliseconds in MARO. */
 export interface Sending extends From {
   readonly type: 'send' | 'isend';
   readonly message: Draft;
@@ -51,7 +51,7 @@ export interface Scattering extends From {
 
 export interface Broadcasting extends From {
   readonly type: 'broadcast' | 'ibroadcast';
-  /** v0.1 has none, and sends to all. */
+  /** Ignored in v0.1, which broadcasts to all peers. */
   readonly component_type: string;
   readonly tag: string;
   readonly session_type?: SessionType;
@@ -88,7 +88,7 @@ export function newCall(name: string, from: string, rest: Partial<Call>): Call {
   return { ...NO_CALL, name, from, ...rest };
 }
 
-/** @returns messages of a new session each, and how many there are now */
+/** @returns the messages, each in a new session, and the updated counters */
 function made(proxy: Proxy, drafts: readonly Draft[]) {
   const { self } = proxy;
   const outbox = drafts.map((draft, place): Message => {
@@ -131,12 +131,12 @@ export function beginBroadcast(proxy: Proxy, asked: Broadcasting): Partial<Proxy
   return { ...counts, call: newCall(type, from, call) };
 }
 
-/** v0.2 and later: the type has to be one that it lists. */
+/** True if the proxy lists no peers of this type, which is an error since v0.2. */
 export function isNoType(proxy: Proxy, { component_type }: Broadcasting): boolean {
   return proxy.options.version !== 'v0.1' && !Object.hasOwn(proxy.peers, component_type);
 }
 
-/** What an answer bears of the one that answers. */
+/** The fields that the sender adds to a reply or a forwarded message. */
 function signature(proxy: Proxy) {
   const { options, self, messages } = proxy;
   return { version: options.version, self, message_id: `${self}-${messages + 1}` };
@@ -156,17 +156,17 @@ export function beginForward(proxy: Proxy, { from, message, ...how }: Forwarding
   return { messages: proxy.messages + 1, call };
 }
 
-/** v0.1 asks every message for its session's type. */
+/** v0.1 reads the session type of every message, and fails on a plain `Message`. */
 export function hasNoSession({ options }: Proxy, { message }: Replying | Forwarding): boolean {
   return options.version === 'v0.1' && message.session_type === undefined;
 }
 
-/** It was opened here, and not by a peer. */
+/** True if this proxy opened the session. */
 export function isOwn({ self }: Proxy, session: string): boolean {
   return session.startsWith(`${self}#`);
 }
 
-// One message after the other.
+// Returns the next message in the outbox. Messages are sent one at a time.
 
 export function firstOut({ call }: Proxy): Message | null {
   return call?.outbox[call.sent] ?? null;
@@ -176,7 +176,7 @@ export function hasSentAll(proxy: Proxy): boolean {
   return firstOut(proxy) === null;
 }
 
-/** All are sent, and their replies are wanted. */
+/** True if all messages are sent and the call waits for replies. */
 export function isToWait(proxy: Proxy): boolean {
   return hasSentAll(proxy) && proxy.call?.waits === true;
 }
@@ -186,14 +186,15 @@ export function isForAll({ call }: Proxy): boolean {
 }
 
 /**
- * There is no socket to it: the name is wrong, or one that lists this proxy is not listed by it.
+ * True if there is no socket for the destination. Either the name is wrong, or the peer lists this
+ * proxy but is not listed by it.
  */
 export function isStranger(proxy: Proxy): boolean {
   const to = firstOut(proxy)?.destination ?? '';
   return !isListed(proxy, to);
 }
 
-/** v0.1 raises an exception where later versions end the process. */
+/** v0.1 raises an exception where later versions exit. */
 export function raisesForStranger(proxy: Proxy): boolean {
   return proxy.options.version === 'v0.1' && isStranger(proxy);
 }
@@ -213,7 +214,7 @@ export function countSent({ call }: Proxy): Partial<Proxy> {
   return call ? { call: { ...call, sent: call.sent + 1 } } : {};
 }
 
-/** Of what was sent: of a broadcast its id once for each listed peer. */
+/** Returns the session IDs of the sent messages. A broadcast's ID appears once per listed peer. */
 export function idsOf(proxy: Proxy): readonly string[] {
   const { call, peers } = proxy;
   if (!call || call.name === 'receive_by_id') return call?.ids ?? [];
@@ -223,7 +224,7 @@ export function idsOf(proxy: Proxy): readonly string[] {
   return Array.from({ length }, () => sent[0] ?? '');
 }
 
-// As an operation: calls that wait.
+// Describes a blocking call as an operation.
 
 export function operationOf(proxy: Proxy): Begin {
   const { name = '', outbox = [], topic = null, ids = [] } = proxy.call ?? {};

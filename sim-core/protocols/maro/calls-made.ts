@@ -1,4 +1,4 @@
-/** The calls and the work of a run, as operations tell them. */
+/** Call log. Records the calls and work of a run from its operations. */
 import type { Json } from '../../base/json.ts';
 import type { NodeId } from '../../base/names.ts';
 import { asData, byKey } from '../../checkers/kept.ts';
@@ -12,15 +12,15 @@ export interface Made {
   readonly request: string;
   readonly begun: number;
   readonly at: number;
-  /** The event at which it ended; -1 as long as it goes on. */
+  /** Index of the end event, or -1 while the call is in progress. */
   readonly ended: number;
-  /** How it ended: `ok`, `fail`; `info` if its process died. */
+  /** `ok` or `fail`, or `info` if the process crashed. */
   readonly outcome: string;
   readonly error: string;
   readonly value: unknown;
 }
 
-/** Calls of a proxy that wait for answers. */
+/** Proxy calls that block. */
 export const WAITING: ReadonlySet<string> = new Set([
   'send',
   'scatter',
@@ -30,11 +30,11 @@ export const WAITING: ReadonlySet<string> = new Set([
 ]);
 
 export class CallsMade {
-  /** In the order in which they began. */
+  /** All calls, in start order. */
   readonly all: Made[] = [];
   private readonly open = new Map<string, number>();
 
-  /** @returns what begins or ends with this event */
+  /** @returns the call that begins or ends with this event */
   see({ kind, node, type, n, index, at, request, why, data }: TraceEvent): Made | null {
     const name = `${node} ${n}`;
     if (kind === 'begin') {
@@ -54,7 +54,7 @@ export class CallsMade {
     return made;
   }
 
-  /** Each node's calls in their order, without what they returned. */
+  /** Returns each node's calls in order, without their return values. */
   kept(): Json {
     return asData(
       byKey(this.open, (place) => {
@@ -64,13 +64,13 @@ export class CallsMade {
     );
   }
 
-  /** Calls that wait for an answer now. */
+  /** Calls that are currently blocked. */
   get waiting(): readonly Made[] {
     return this.all.filter(({ name, ended }) => ended < 0 && WAITING.has(name));
   }
 }
 
-/** What the kernel says of a call when the run is over. */
+/** The error that the kernel records for a call that is open at the end of the run. */
 const LEFT_OPEN = 'still open at the end of the run';
 
 const GOING_ON = { ended: -1, outcome: '', error: '', value: null };

@@ -1,7 +1,4 @@
-/**
- * What a program calls: the methods of `Proxy` and `RegisterTable`. Each is answered with a
- * `result`.
- */
+/** Program API: the methods of `Proxy` and `RegisterTable`. Each call returns a `result`. */
 import type { Json } from '../../base/json.ts';
 import type { Micros } from '../../base/time.ts';
 import type { PartCall, Payload } from '../../kernel/effects.ts';
@@ -16,12 +13,12 @@ function ask(type: string, payload: object = {}): PartCall {
   return { part: 'proxy', type, payload: payload as Payload };
 }
 
-/** `Proxy(...)`: it comes back when the proxy is online. */
+/** `Proxy(...)`. Returns when the proxy is online. */
 export function makeProxy(): PartCall {
   return ask('Proxy');
 }
 
-/** @param timeout of a silence, in microseconds; 0: none, and so everywhere here */
+/** @param timeout longest wait for a message, in microseconds; 0 means none, in all calls */
 export function send(message: Draft, timeout: Micros = 0): PartCall {
   return ask('send', { message, timeout });
 }
@@ -73,17 +70,17 @@ export function exitWith(code: number): PartCall {
   return ask('exit', { code });
 }
 
-/** What a cluster sends a process that is to end: it still leaves Redis. */
+/** SIGTERM from the cluster. The process removes its Redis entry before it exits. */
 export function terminate(): PartCall {
   return ask('SIGTERM');
 }
 
-/** Registers all handlers of a table; fails at the first event that is refused. */
+/** Registers all handlers of a table. Fails at the first event that is rejected. */
 export function registerAll(): PartCall {
   return { part: 'table', type: 'register_event_handler' };
 }
 
-/** `push`, and then `get`: answered with the batches of handlers that are to be called. */
+/** `push` followed by `get`. Returns the batches whose handlers are to be called. */
 export function pushMessage(message: Message): PartCall {
   return { part: 'table', type: 'push', payload: { message } };
 }

@@ -1,4 +1,4 @@
-/** What the calls of a proxy do with odd input, as the original's code has it. */
+/** Proxy calls with unusual input. The expected results follow the original's code. */
 import { expect, it } from 'vitest';
 import { answersTo } from './testing/case.ts';
 
@@ -6,13 +6,13 @@ const reply = (id, session, from = 'worker_1') => ({ arrives: id, session, from,
 const job = { arrives: 'q1', session: 'w1', from: 'worker_1', tag: 'job' };
 const RECEIVE = { call: 'receive' };
 
-it('asks for None: v0.1 fails, later versions return at once', () => {
+it('receive_by_id(None) fails in v0.1 and returns immediately in later versions', () => {
   const steps = [{ ...job }, { call: 'receive_by_id', ids: null }];
   expect(answersTo(steps, 'v0.1')).toEqual([{ error: 'TypeError', unread: ['q1'] }]);
   expect(answersTo(steps, 'v0.3')).toEqual([{ returns: null, unread: ['q1'] }]);
 });
 
-it('loses what it took from its cache before it found too many, in v0.1', () => {
+it('v0.1 loses replies taken from the cache before it finds too many', () => {
   const steps = [
     ...['worker_1', 'worker_2', 'worker_3'].map((to) => ({ call: 'isend', to })),
     reply('a', 's1'),
@@ -28,14 +28,14 @@ it('loses what it took from its cache before it found too many, in v0.1', () => 
   ]);
 });
 
-it('forwards a payload of 0 as none, in v0.1', () => {
+it('v0.1 treats a forwarded payload of 0 as absent', () => {
   const steps = [job, RECEIVE, { call: 'forward', message: 'q1', to: 'worker_2', payload: 0 }];
   const sentIn = (version) => answersTo(steps, version)[1].sends[0].payload;
   expect(sentIn('v0.1')).toEqual({});
   expect(sentIn('v0.3')).toBe(0);
 });
 
-it('answers itself after it has forwarded the message, and ends', () => {
+it('v0.3 replies to itself after forwarding a message, and exits', () => {
   const steps = [
     job,
     RECEIVE,

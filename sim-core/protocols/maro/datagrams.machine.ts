@@ -1,7 +1,7 @@
 /**
- * Another driver: datagrams. The parts have the names and the calls of ZeroMQ's sockets, so that a
- * proxy does not notice. What they lack is the connection: there is no queue for a peer that is
- * away, no order, and no one who has to subscribe.
+ * Datagram driver. Its parts have the same names and calls as the ZeroMQ sockets, so the proxy
+ * works unchanged. There are no connections, and therefore no queue for an unreachable peer, no
+ * ordering and no subscriptions.
  */
 import type { AnyStateMachine } from 'xstate';
 import type { Json } from '../../base/json.ts';
@@ -15,7 +15,7 @@ type End = {
   readonly self: string;
   readonly peers: readonly Address[];
   readonly inbox: readonly Datagram[];
-  /** The part that waits for the next one; '' for none. */
+  /** The part that is waiting for the next datagram, or '' for none. */
   readonly reader: string;
 };
 
@@ -24,7 +24,7 @@ type Datagram = { readonly as: string; readonly body: Json; readonly about: stri
 interface Sending extends Datagram {
   readonly type: 'send';
   readonly from: string;
-  /** For all of a type: the beginning of their names. */
+  /** For a broadcast: the prefix of the recipients' names. */
   readonly envelope?: readonly string[];
 }
 
@@ -38,7 +38,7 @@ interface Connecting {
   readonly to: Address;
 }
 
-/** What comes over the network has the name that its program gave it. */
+/** An incoming datagram. Its event type is the name that the sending program gave it. */
 interface Arriving {
   readonly type: '*';
   readonly body: Json;
@@ -56,7 +56,7 @@ export const datagramChart = (createMachine as unknown as (chart: object) => Any
     recv: { actions: update(read) },
     connect: { actions: update(connect) },
     disconnect: { actions: update(disconnect) },
-    // Nothing waits in it to be sent.
+    // There are no queued messages to flush.
     close: {},
     term: { actions: call(terminated) },
     '*': { actions: update(arrive) },

@@ -1,4 +1,7 @@
-/** `maro/utils/exception/communication_exception.py` and `maro/utils/exit_code.py`. */
+/**
+ * Error and exit codes, from `maro/utils/exception/communication_exception.py` and
+ * `maro/utils/exit_code.py`.
+ */
 
 export const CODES = {
   RedisConnectionError: 1001,
@@ -16,17 +19,17 @@ export const CODES = {
   PeersRejoinTimeout: 1013,
 } as const;
 
-/** "Do not start me again", and "stop the whole job". */
+/** Exit codes for "do not restart" and "stop the whole job". */
 export const NON_RESTART_EXIT_CODE = 64;
 export const KILL_ALL_EXIT_CODE = 65;
 
-/** What Python ends with after an exception that no code catches. */
+/** Python's exit code after an uncaught exception. */
 export const UNCAUGHT = 1;
 
-/** What a program notices that has a register table: the exception is said with it. */
+/** Subject of the `noticed` fact with which a program reports a register table's exception. */
 export const TABLE_ERROR = 'the table’s error';
 
-/** An exception by name; the client's and Python's own have no number. */
+/** An exception, by name. Those of the Redis client and of Python itself have no code. */
 export type Raised = { readonly error: string; readonly code?: number };
 
 export function raised(error: keyof typeof CODES): Raised {

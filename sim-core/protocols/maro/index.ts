@@ -1,7 +1,7 @@
 /**
- * MARO's communication component: a `Proxy` per process, which finds its peers through Redis and
- * speaks to them over ZeroMQ, a register table, and the programs around them. After the source of
- * v0.3 (2023); an option says where another version is meant.
+ * MARO's communication component: a `Proxy` per process, a register table, and the programs that
+ * use them. A proxy finds its peers through Redis and talks to them over ZeroMQ. The model follows
+ * the source of v0.3 (2023), and an option selects other versions.
  */
 import type { NodeId } from '../../base/names.ts';
 import type { Payload } from '../../kernel/effects.ts';
@@ -24,16 +24,16 @@ export { registerTable } from './table.machine.ts';
 export interface ComponentOptions extends Partial<ProxyOptions> {
   readonly component_type: string;
   readonly expected_peers: ProxyOptions['expected_peers'];
-  /** What it does; its parts beside the proxy and its sockets. */
+  /** The process's parts, apart from the proxy and its sockets. */
   readonly runs: readonly Part[];
-  /** For the reader: lanes are grouped by it. */
+  /** The lane group in the diagram. */
   readonly group?: string;
   readonly redis?: NodeId;
-  /** What carries its messages; usual: ZeroMQ. */
+  /** The message transport. Defaults to ZeroMQ. */
   readonly driver?: 'ZeroMQ' | 'datagrams';
 }
 
-/** A process with a proxy. */
+/** Creates a process with a proxy. */
 export function component(name: NodeId, made: ComponentOptions): NodeSpec {
   const { runs, group = `${made.component_type}s`, redis = 'redis', driver, ...options } = made;
   const isDatagrams = driver === 'datagrams';
@@ -54,7 +54,7 @@ export function component(name: NodeId, made: ComponentOptions): NodeSpec {
     }),
     isDatagrams ? datagrams('broadcast_sender') : simplifiedSocket('broadcast_sender', 'PUB'),
     ...(['unicast_sender', 'unicast_receiver', 'broadcast_receiver'] as const).map((end) => ({
-      // Which type it is, and where it connects, is said when it is opened.
+      // The socket's type and addresses are set when it is opened.
       ...(isDatagrams ? datagrams(end) : simplifiedSocket(end, TYPES[end])),
       instances: true,
     })),

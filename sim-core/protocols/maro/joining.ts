@@ -1,10 +1,10 @@
 /**
- * How a proxy comes to be online (`_join`): it writes itself into Redis, looks until there are
- * enough of each type, reads their addresses, connects, and sleeps.
+ * Peer discovery (`_join`). A proxy registers in Redis, polls until there are enough peers of each
+ * type, reads their addresses, connects, and sleeps.
  *
- *     HSET group:worker worker_1 worker_1:5001      from now on it counts, even if it gives up
+ *     HSET group:worker worker_1 worker_1:5001      now peers count it, even if it gives up
  *     HLEN group:master                             too few: sleep, twice as long each time
- *     HKEYS group:master                            the first so many
+ *     HKEYS group:master                            keeps only the expected number
  *     HMGET group:master master_1                   one may have left meanwhile
  */
 import type { Range } from '../../base/integers.ts';
@@ -14,14 +14,14 @@ import { redis } from '../redis/index.ts';
 import { typesOf, type Peer, type Proxy } from './proxy.ts';
 import { askForPeers, hashOf } from './redis-entries.ts';
 
-/** What Redis answered. */
+/** A reply from Redis. */
 export interface Answer {
   readonly type: 'result';
   readonly value: Json;
   readonly error: string;
 }
 
-/** Redis does not answer. Only v0.3 tries again. */
+/** True if Redis is unreachable and the version does not retry. Only v0.3 retries. */
 export function failsAtOnce(proxy: Proxy, answer: Answer): boolean {
   return isError(proxy, answer) && proxy.options.version !== 'v0.3';
 }
@@ -51,7 +51,7 @@ export function countTry({ tries }: Proxy): Partial<Proxy> {
   return { tries: tries + 1 };
 }
 
-/** The last pause is for nothing: after it there is no further look. */
+/** The last pause is wasted, because no further check follows it. */
 export function hasNoTryLeft({ tries, options }: Proxy): boolean {
   return tries >= options.max_retries;
 }
@@ -66,13 +66,15 @@ export function nameThem(proxy: Proxy): PartCall {
   return askForPeers(proxy, typeNow(proxy), 'HKEYS');
 }
 
-/** All have left since they were counted; or none was expected, and that is no type of peer. */
+/**
+ * True if all peers have left since they were counted, or if zero were expected, which is invalid.
+ */
 export function areNone(proxy: Proxy, { value }: Answer): boolean {
   const expected = proxy.options.expected_peers[typeNow(proxy)] ?? 0;
   return !Array.isArray(value) || value.slice(0, expected).length === 0;
 }
 
-/** The first so many: one that came too late believes that it belongs to them all the same. */
+/** Lists only the expected number of peers. A surplus peer still assumes that it is a member. */
 export function listThem(proxy: Proxy, { value }: Answer): Partial<Proxy> {
   const type = typeNow(proxy);
   const names = (value as readonly string[]).slice(0, proxy.options.expected_peers[type]);
@@ -94,7 +96,7 @@ export function askWhere(proxy: Proxy): PartCall {
   return redis({ type: 'HMGET', key: hashOf(proxy, type), fields });
 }
 
-/** It has left since it was named. */
+/** True if a peer has left since its name was read. */
 export function isGone(_proxy: Proxy, { value }: Answer): boolean {
   return !Array.isArray(value) || value.includes(null);
 }
@@ -112,7 +114,7 @@ export function noteWhere(proxy: Proxy, { value }: Answer): Partial<Proxy> {
   };
 }
 
-/** As if all that had been done: its peers are where they were started. */
+/** Skips discovery. Lists the configured peers at their initial addresses. */
 export function knowAll(proxy: Proxy): Partial<Proxy> {
   const peers = typesOf(proxy).map((type): [string, readonly Peer[]] => {
     const names = proxy.options.knows?.[type] ?? [];
@@ -128,7 +130,7 @@ export function isLastType(proxy: Proxy): boolean {
   return proxy.typeIndex + 1 >= typesOf(proxy).length;
 }
 
-/** As long as its constructor has not returned. */
+/** True until the constructor returns. */
 export function isStarting({ call }: Proxy): boolean {
   return call?.name === 'Proxy';
 }

@@ -1,7 +1,8 @@
 /**
- * What a real proxy's calls return, `testdata/calls.jsonl`: a case a line. `built` is v0.3, `v01`
- * stands where v0.1 differs. The proxy is `master_1`, with three workers; its sessions are s1, s2
- * ... in the order of opening. A message that `arrives` lies ready to be read.
+ * Known-answer tests against MARO's real proxy. `testdata/calls.jsonl` has one case per line.
+ * `built` is the result of v0.3, and `v01` is present where v0.1 differs. The proxy is `master_1`,
+ * with three workers. Its sessions are s1, s2 ... in opening order. A message that `arrives` is
+ * ready to be read.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

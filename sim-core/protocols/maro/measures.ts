@@ -1,11 +1,11 @@
-/** What it costs to hand out work. */
+/** Measures of the cost of distributing work. */
 import type { NodeId } from '../../base/names.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { handlerCallAt } from './batches.ts';
 import { PACKINGS, UNTIL_IT_IS_HANDLED, UNTIL_THE_LAST_REPLY } from './measure-words.ts';
 import { howLong, howMany, type Measure } from '../../checkers/measure.ts';
 
-/** Its socket is asked to send a message with this tag: then it is packed, once for all copies. */
+/** Matches a socket `send` with this tag. The message is then serialized once for all copies. */
 function packs(sender: NodeId, tag: string): (event: TraceEvent) => boolean {
   return ({ kind, node, type, data }) => {
     const isSent = kind === 'call' && node === sender && type === 'send';
@@ -17,7 +17,7 @@ export function packings(sender: NodeId, tag: string): Measure {
   return howMany(PACKINGS, packs(sender, tag));
 }
 
-/** From the first call that asks to the last that has all its answers. */
+/** Time from the first sending call until the last call has all its replies. */
 export function untilTheLastReply(sender: NodeId, tag: string): Measure {
   const { unit: _, ...words } = UNTIL_THE_LAST_REPLY;
   const isAnswer = ({ kind, node, type, why }: TraceEvent) =>
@@ -25,7 +25,9 @@ export function untilTheLastReply(sender: NodeId, tag: string): Measure {
   return howLong(words, packs(sender, tag), isAnswer);
 }
 
-/** From the arrival of a request to the call of its handler: the loop reads one after the other. */
+/**
+ * Longest time from a request's arrival to its handler call. The loop handles requests in order.
+ */
 export function untilItIsHandled(node: NodeId, tag: string): Measure {
   return {
     ...UNTIL_IT_IS_HANDLED,

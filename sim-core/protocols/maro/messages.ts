@@ -1,10 +1,10 @@
 /**
- * `Message` and `SessionMessage`, under their original names (`maro/communication/message.py`), and
- * what becomes of one that is replied to or forwarded. That differs from version to version:
+ * Messages: `Message` and `SessionMessage` with their original field names
+ * (`maro/communication/message.py`). Replying and forwarding differ between versions:
  *
  *               v0.1                                  v0.2 and v0.3
  *     reply     a new message; the old one stays      the message that was received is changed
- *     source    the own name                          what stood in `destination`: of a broadcast
+ *     source    the sender's name                     the old `destination`; for a broadcast,
  *                                                     that is the *type*
  */
 import type { Json } from '../../base/json.ts';
@@ -12,7 +12,7 @@ import type { NodeId } from '../../base/names.ts';
 
 export type SessionType = 'task' | 'notification';
 
-/** Labels: no code checks their order, and no call waits for one. */
+/** Stages are only labels. No code checks their order, and no call waits for one. */
 export type SessionStage =
   | 'task_request'
   | 'task_receive'
@@ -22,25 +22,25 @@ export type SessionStage =
 
 export type Message = {
   readonly tag: string;
-  /** Written by the sender; it is not checked. */
+  /** Set by the sender and never verified. */
   readonly source: string;
   readonly destination: string;
   /** Called `body` in v0.3. */
   readonly payload: Json;
   readonly session_id: string;
   readonly message_id: string;
-  /** Of a `SessionMessage`; a plain `Message` has neither. */
+  /** Present only in a `SessionMessage`, as is the stage. */
   readonly session_type?: SessionType;
   readonly session_stage?: SessionStage;
 };
 
-/** 0.2.0a1 is a release in between; in what messages are it is like v0.2. */
+/** 0.2.0a1 is an intermediate release. Its messages behave as in v0.2. */
 export type Version = 'v0.1' | '0.2.0a1' | 'v0.2' | 'v0.3';
 
 export interface Reply {
   readonly tag?: string;
   readonly payload?: Json;
-  /** The first of two: the task is taken, and not done. */
+  /** Marks the first of two replies: the task is received but not done. */
   readonly ack_reply?: boolean;
 }
 
@@ -48,7 +48,7 @@ export interface Forward extends Reply {
   readonly destination: NodeId;
 }
 
-/** What is sent in answer, with a new `message_id`. */
+/** Creates the reply to a message, with a new `message_id`. */
 export function replyTo(
   message: Message,
   { tag, payload, ack_reply = false }: Reply,
@@ -64,7 +64,7 @@ export function replyTo(
     payload: payload ?? (isOld ? {} : null),
     session_id: message.session_id,
     message_id,
-    // In v0.1 the answer to a notification says that it belongs to a task.
+    // v0.1 labels the reply to a notification as part of a task session.
     ...(session_type && { session_type: isOld ? 'task' : session_type }),
     ...(session_type && { session_stage: stageOf(session_type, ack_reply) }),
   };
@@ -75,7 +75,7 @@ function stageOf(session_type: SessionType, isAck: boolean): SessionStage {
   return isAck ? 'task_receive' : 'task_complete';
 }
 
-/** The final answer comes to the one that forwards, and not to the first sender. */
+/** Creates a forwarded message. The final reply goes to the forwarder, not the original sender. */
 export function forwarded(
   message: Message,
   { destination, tag, payload }: Forward,
@@ -93,14 +93,14 @@ export function forwarded(
   };
 }
 
-/** What Python takes for nothing: `payload if payload else ...`. */
+/** True if Python treats the value as false, as in `payload if payload else ...`. */
 function isFalsy(value: Json = null): boolean {
   return typeof value === 'object' ? Object.keys(value ?? {}).length === 0 : !value;
 }
 
 /**
- * In v0.2 and v0.3 a reply changes the message itself, and so does a forward: a second reply goes
- * to its own sender.
+ * Returns the received message after a reply or forward. v0.2 and v0.3 mutate it, so a second reply
+ * goes to its own sender.
  */
 export function afterReply(message: Message, sent: Message, version: Version): Message {
   return version === 'v0.1' ? message : sent;

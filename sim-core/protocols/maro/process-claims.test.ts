@@ -1,4 +1,4 @@
-/** How processes start and end, and what becomes of tasks, told by hand. */
+/** Process and task claims on hand-written traces. */
 import { describe, expect, it } from 'vitest';
 import { event, judged } from '../../testing/told.ts';
 import * as claims from './process-claims.ts';
@@ -15,17 +15,17 @@ const did = (node, key) =>
 
 const outcome = (claim, ...told) => judged(claim, told).outcome;
 
-it('tells a process that ends itself from one that is killed', () => {
+it('distinguishes a process that exits from one that is killed', () => {
   expect(outcome(claims.masterExits('M'), ends('M'))).toBe('holds');
   expect(judged(claims.masterExits('M'), [ends('M', 64)]).sentence).toBe(
-    'M’s process ended with exit code 64.',
+    'M’s process exited with code 64.',
   );
   expect(outcome(claims.masterExits('M'), ends('W1', 64), ends('M', 0))).toBe('holds');
   expect(outcome(claims.workerExits('M'), ends('M', 64))).toBe('holds');
   expect(outcome(claims.workerExits('M'), ends('W1', 1))).toBe('violated');
 });
 
-it('gives up with the exception of its start', () => {
+it('reports the exception with which a process gave up', () => {
   const fails = event('end', {
     node: 'M',
     type: 'Proxy',
@@ -33,13 +33,13 @@ it('gives up with the exception of its start', () => {
     data: { error: 'PeersMissError 1002' },
   });
   expect(judged(claims.givesUp(), [joins('M'), fails]).sentence).toBe(
-    'M did not find its peers, and gave up: PeersMissError 1002.',
+    'M did not find its peers and gave up: PeersMissError 1002.',
   );
   expect(outcome(claims.givesUp(), joins('M'), joined('M', ['W1']))).toBe('holds');
 });
 
-describe('whom a master lists', () => {
-  it('is fewer than it expects', () => {
+describe('the master’s peer list', () => {
+  it('is reported if it has fewer workers than expected', () => {
     const claim = claims.startsWithFewer('M', 2);
     expect(outcome(claim, joins('M'), joined('M', ['W1', 'W2']))).toBe('holds');
     expect(judged(claim, [joins('M'), joined('M', ['W1'])]).sentence).toBe(
@@ -47,7 +47,7 @@ describe('whom a master lists', () => {
     );
   });
 
-  it('has died before, and not since', () => {
+  it('is reported only if a worker was already dead when it was listed', () => {
     const claim = claims.listsTheDead('M');
     const lists = [joins('M'), joined('M', ['W1', 'W2'])];
     expect(judged(claim, [ends('W2'), ...lists])).toMatchObject({
@@ -63,7 +63,7 @@ describe('whom a master lists', () => {
 describe('tasks', () => {
   const tasks = ['one', 'two'];
 
-  it('are lost if none begins them', () => {
+  it('are lost if no worker starts them', () => {
     const sent = tasks.map((payload) =>
       event('call', {
         node: 'M',
@@ -76,17 +76,17 @@ describe('tasks', () => {
     expect(judged(claim, [...sent, works('W1', 'one'), works('W2', 'two')])).toMatchObject({
       outcome: 'holds',
       premises: 2,
-      sentence: '2 tasks, each begun.',
+      sentence: '2 tasks, each started.',
     });
     expect(judged(claim, [...sent, works('W1', 'one')])).toMatchObject({
       outcome: 'violated',
       premises: 2,
-      sentence: 'Two was never begun.',
+      sentence: 'Two was never started.',
     });
     expect(judged(claim, [])).toMatchObject({ outcome: 'holds', premises: 0 });
   });
 
-  it('are done twice if two finish them, or one does so again', () => {
+  it('are executed twice if two workers finish them, or one does so twice', () => {
     const claim = claims.executedTwice(tasks);
     const once = [works('W1', 'one'), did('W1', 'one')];
     const byOther = [works('W2', 'one'), did('W2', 'one')];
@@ -95,7 +95,7 @@ describe('tasks', () => {
     expect(judged(claim, [...once, ...once]).sentence).toBe('one was done by W1, twice.');
   });
 
-  it('are out of order by when they begin', () => {
+  it('are out of order if they start out of order', () => {
     const claim = claims.outOfOrder(tasks);
     expect(outcome(claim, works('W1', 'one'), works('W2', 'two'))).toBe('holds');
     expect(judged(claim, [works('W2', 'two'), works('W1', 'one')])).toMatchObject({
@@ -105,7 +105,7 @@ describe('tasks', () => {
   });
 });
 
-it('says who missed a broadcast', () => {
+it('names the workers that missed a broadcast', () => {
   const claim = claims.broadcastIsMissed(['W1', 'W2'], 'round 1');
   const says = event('begin', { node: 'M', type: 'broadcast', data: { key: 'worker', args: {} } });
   expect(outcome(claim, says, works('W1', 'round 1'), works('W2', 'round 1'))).toBe('holds');
@@ -114,7 +114,7 @@ it('says who missed a broadcast', () => {
   );
 });
 
-it('finds all in Redis, whenever they came and went', () => {
+it('counts every process that was ever registered in Redis', () => {
   const claim = claims.allAreRegistered(['W1', 'W2']);
   const holds = (...names) =>
     event('fact', {

@@ -1,4 +1,7 @@
-/** Claims about how processes start, end and return. They read operations, facts and crashes. */
+/**
+ * Claims about process startup, exit and rejoining. They are checked on operations, facts and
+ * crashes.
+ */
 import { allOf, count, eachOf } from '../../base/numbers-in-words.ts';
 import type { NodeId } from '../../base/names.ts';
 import {
@@ -19,7 +22,7 @@ import { atOnce, ofCalls, type Outcome } from './call-claims.ts';
 import { CallsMade, workOf, type Made } from './calls-made.ts';
 import * as words from './process-claim-words.ts';
 
-/** Its process has ended itself: with which code, or null. */
+/** Returns the exit code if the event is a process exiting by itself, or null. */
 function exitAt({ kind, data }: TraceEvent): number | null {
   const { exit = null } = (data ?? {}) as { readonly exit?: number };
   return kind === 'crash' ? exit : null;
@@ -28,26 +31,26 @@ function exitAt({ kind, data }: TraceEvent): number | null {
 function exits(
   claim: ClaimWords,
   isMeant: (node: NodeId, code: number) => boolean,
-  fine = 'No process ended by itself.',
+  fine = 'No process exited by itself.',
 ): Claim {
   const look = atEach(['crash'], (event) => {
     const code = exitAt(event);
     if (code === null || !isMeant(event.node, code)) return null;
-    return violated(`${event.node}’s process ended with exit code ${code}.`, [event.index]);
+    return violated(`${event.node}’s process exited with code ${code}.`, [event.index]);
   });
   return atOnce(claim, look, fine);
 }
 
 export function masterExits(master: NodeId): Claim {
   const isMeant = (node: NodeId, code: number) => node === master && code === NON_RESTART_EXIT_CODE;
-  return exits(words.MASTER_EXITS, isMeant, `No worker’s message ended ${master}’s process.`);
+  return exits(words.MASTER_EXITS, isMeant, `No worker’s message made ${master} exit.`);
 }
 
 export function workerExits(master: NodeId): Claim {
   return exits(
     words.WORKER_EXITS,
     (node) => node !== master,
-    'No worker’s process ended by itself.',
+    'No worker’s process exited by itself.',
   );
 }
 
@@ -59,12 +62,12 @@ export function givesUp(): Claim {
   const look = atEach(['end'], (event) => {
     const { error = '' } = (event.data ?? {}) as { readonly error?: string };
     if (event.kind !== 'end' || event.type !== 'Proxy' || event.why !== 'fail') return null;
-    return violated(`${event.node} did not find its peers, and gave up: ${error}.`, [event.index]);
+    return violated(`${event.node} did not find its peers and gave up: ${error}.`, [event.index]);
   });
   return atOnce(words.GIVES_UP, look, 'No process gave up looking for its peers.');
 }
 
-/** @param expected workers */
+/** @param expected the number of workers that the master needs */
 export function startsWithFewer(master: NodeId, expected: number): Claim {
   const startIn = ({ all }: CallsMade) =>
     all.find(({ name, node, outcome }) => name === 'Proxy' && node === master && outcome === 'ok');
@@ -92,7 +95,7 @@ export function allAreRegistered(nodes: readonly NodeId[]): Claim {
         see(event) {
           const written = stated(event, 'committed')?.value;
           if (!Array.isArray(written)) return;
-          // A hash: names with their addresses.
+          // The value is a Redis hash of names and addresses.
           for (const [name] of written as readonly (readonly [NodeId, string])[]) {
             if (!seen.has(name)) seen.set(name, event.index);
           }
@@ -112,27 +115,27 @@ export function allAreRegistered(nodes: readonly NodeId[]): Claim {
   };
 }
 
-// Tasks: a call or a work is about one by its key.
+// Returns the work operations for a task. An operation's key names its task.
 
 function doneBy({ all }: CallsMade, task: string): readonly Made[] {
   return all.filter(({ name, key }) => name === 'work' && key === task);
 }
 
-/** "Task 1 and task 2 were never begun." */
+/** Example: "Task 1 and task 2 were never started." */
 function neverBegun(tasks: readonly string[]): string {
   const names = allOf(tasks);
   const were = tasks.length === 1 ? 'was' : 'were';
-  return `${names.slice(0, 1).toUpperCase()}${names.slice(1)} ${were} never begun.`;
+  return `${names.slice(0, 1).toUpperCase()}${names.slice(1)} ${were} never started.`;
 }
 
-/** What a program gives its proxy to send. */
+/** Returns the payload that a program passes to its proxy to send. */
 function sentBy({ kind, peerPart, data }: TraceEvent): string {
   if (kind !== 'call' || peerPart !== 'proxy') return '';
   const { message } = (data ?? {}) as { readonly message?: { readonly payload?: unknown } };
   return String(message?.payload ?? '');
 }
 
-/** @param tasks by name; those that the master never sends are not lost */
+/** @param tasks task names; a task that the master never sends does not count as lost */
 export function taskLost(tasks: readonly string[]): Claim {
   return {
     ...words.TASK_LOST,
@@ -150,7 +153,7 @@ export function taskLost(tasks: readonly string[]): Claim {
           const meant = tasks.filter((task) => sent.has(task));
           const lost = meant.filter((task) => doneBy(calls, task).length === 0);
           if (lost.length > 0) return notYet(neverBegun(lost), run, { premises: meant.length });
-          const sentence = `${eachOf(meant.length, 'task', 'begun')}.`;
+          const sentence = `${eachOf(meant.length, 'task', 'started')}.`;
           return holds(meant.length === 0 ? 'No task was sent.' : sentence, meant.length);
         },
       };
@@ -181,11 +184,11 @@ export function outOfOrder(tasks: readonly string[]): Claim {
     for (const [place, next] of begun.entries()) {
       const before = begun.slice(0, place).find((one) => one.begun > next.begun);
       if (!before) continue;
-      const sentence = `The worker began ${next.key} before ${before.key}, which was sent earlier.`;
+      const sentence = `The worker started ${next.key} before the earlier ${before.key}.`;
       return violated(sentence, [next.begun, before.begun], begun.length);
     }
-    const fine = 'The tasks were begun in the order in which they were sent.';
-    return holds(begun.length === 0 ? 'No task was begun.' : fine, begun.length);
+    const fine = 'The tasks started in the order they were sent.';
+    return holds(begun.length === 0 ? 'No task was started.' : fine, begun.length);
   };
   return ofCalls(words.OUT_OF_ORDER, judge, asBegun);
 }
@@ -198,7 +201,7 @@ export function workerIsOnline(workers: readonly NodeId[]): Claim {
   });
 }
 
-/** @param task what was broadcast */
+/** @param task the broadcast's payload */
 export function broadcastIsMissed(workers: readonly NodeId[], task: string): Claim {
   return aboutTheEnd(
     ofCalls(words.BROADCAST_IS_MISSED, ({ calls, dead }) => {

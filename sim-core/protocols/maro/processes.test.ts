@@ -1,4 +1,4 @@
-/** How processes find each other through Redis, look again, and end; times are the original's. */
+/** Discovery, rejoining and exit of processes, through Redis. Timings match the original. */
 import { describe, expect, it } from 'vitest';
 import { ms, seconds } from '../../base/time.ts';
 import { at } from '../../kernel/script.ts';
@@ -28,7 +28,7 @@ const worker = (name, options = {}, runs = []) =>
     ...options,
   });
 
-/** With which code the master ended, and when, in tenths of a second. Messages take 1 ms. */
+/** Returns the master's exit code and exit time, in tenths of a second. Messages take 1 ms. */
 function endOf(nodes, { script = [], lasts = 400 } = {}) {
   const events = playNodes([...nodes, redis], script, lasts * 1000);
   const end = events.find(({ kind, node }) => kind === 'crash' && node === 'master');
@@ -40,19 +40,19 @@ function endOf(nodes, { script = [], lasts = 400 } = {}) {
 const task = (destination) => calls.isend({ tag: 'task', destination, payload: 1 });
 const sendsAt = (time, to) => ({ at: seconds(time), asks: () => task(to) });
 
-describe('a start', () => {
+describe('startup', () => {
   const gaveUp = (tenths) => ({
     code: 1,
     at: tenths,
     error: 'InformationUncompletedError 1003',
   });
 
-  it('looks five times in v0.1, and ten times since', () => {
+  it('checks five times in v0.1 and ten times in later versions', () => {
     expect(endOf([master([], { version: 'v0.1' })])).toEqual(gaveUp(31));
     expect(endOf([master([])])).toEqual(gaveUp(1023));
   });
 
-  it('fails if it expects none of a type, or no type', () => {
+  it('fails if it expects zero peers of a type, or no types', () => {
     const none = { expected_peers: { worker: 0 } };
     expect(endOf([master([], none), worker('worker_1')])).toEqual(gaveUp(0));
     expect(endOf([master([], { expected_peers: {} })])).toMatchObject({
@@ -60,7 +60,7 @@ describe('a start', () => {
     });
   });
 
-  it('fails at once without Redis, until v0.3, which tries for 102.3 s', () => {
+  it('fails immediately without Redis, except in v0.3, which retries for 102.3 s', () => {
     const script = [at(1, crash('redis'))];
     const without = (version) => endOf([master([], { version })], { script });
     for (const version of ['v0.1', 'v0.2']) {
@@ -75,18 +75,18 @@ describe('with rejoin', () => {
   const on = { version: 'v0.2', enable_rejoin: true };
   const leaves = [endsAfter({ low: seconds(5), high: seconds(5) })];
 
-  it('ends the whole job when there were too few for 300 s', () => {
+  it('stops the whole job after 300 s with too few peers', () => {
     const nodes = [master([sendsAt(20, 'worker_1')], on), worker('worker_1', on, leaves)];
     expect(endOf(nodes)).toMatchObject({ code: 65, at: 3201 });
   });
 
-  it('fails if Redis is gone when it looks again', () => {
+  it('fails if Redis is down when it refreshes the peer list', () => {
     const nodes = [master([sendsAt(20, 'worker_1')], on), worker('worker_1', on)];
     expect(endOf(nodes, { script: [at(seconds(10), crash('redis'))] })).toMatchObject({ code: 1 });
     expect(endOf(nodes)).toBe(null);
   });
 
-  it('does not take a worker_eval for a worker', () => {
+  it('does not mistake a worker_eval for a worker', () => {
     const types = { ...on, expected_peers: { worker: 1, worker_eval: 1 } };
     const nodes = [
       master([sendsAt(20, 'worker_eval_1')], types),
@@ -96,7 +96,7 @@ describe('with rejoin', () => {
     expect(endOf(nodes)).toBe(null);
   });
 
-  it('knows a peer that has left from a name that was never there', () => {
+  it('distinguishes a peer that has left from a name that was never listed', () => {
     const two = { ...on, expected_peers: { worker: 2 } };
     const end = (to) => {
       const workers = [worker('worker_1', on, leaves), worker('worker_2', on)];
@@ -107,14 +107,14 @@ describe('with rejoin', () => {
     expect(end('stranger_1')).toMatchObject({ code: 64, at: 200 });
   });
 
-  it('ends v0.3 at the first send to a name that MARO has given', () => {
+  it('v0.3 exits on the first send to a name that MARO generated', () => {
     const late = { enable_rejoin: true };
     const nodes = [master([sendsAt(5, 'worker_1')], late), worker('worker_1', late)];
     expect(endOf(nodes, { lasts: 20 })).toMatchObject({ code: 64, at: 50 });
   });
 });
 
-it('takes its name out of Redis before it closes its sockets', () => {
+it('removes its Redis entry before it closes its sockets', () => {
   const closes = { at: seconds(5), asks: () => calls.closeProxy() };
   const events = playNodes([master([closes]), worker('worker_1'), redis], [], 6000);
   const written = events.filter(({ kind, type }) => kind === 'fact' && type === 'committed');

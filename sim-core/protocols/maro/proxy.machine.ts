@@ -1,5 +1,5 @@
 /**
- * A proxy, from `Proxy(...)` to the end of its process.
+ * Proxy state machine, from `Proxy(...)` to process exit.
  *
  *   made --> registering --> counting --> naming --> locating --> connecting --> sleeping --> idle
  *                            ^      |                                            3 s
@@ -10,9 +10,8 @@
  *                                       +--> answering --> idle        isend, iscatter, ibroadcast
  *                                       +--> recalling --> reading --> answering --> idle
  *
- * Once its list of peers is 10 s old, a proxy that allows them to rejoin looks into Redis between
- * `next` and `sending`. What ends its process goes through `leaving`, which takes its entry out of
- * Redis.
+ * With rejoin enabled, a proxy whose peer list is 10 s old rereads Redis between `next` and
+ * `sending`. Every exit goes through `leaving`, which removes the proxy's Redis entry.
  */
 import type { AnyStateMachine } from 'xstate';
 import {
@@ -212,7 +211,7 @@ const receiving = {
       { guard: when(reading.isTimed), target: 'listening' },
     ],
   },
-  /** The same, with a limit to each silence. */
+  /** Like `reading`, but with a timeout for each message. */
   listening: {
     on: { received: { target: 'reading', actions: update(reading.hold) } },
     after: {
@@ -270,7 +269,10 @@ const ending = {
   over: { entry: exit(answering.codeOf) },
 };
 
-/** A chart's type is read off its literal, and this one is made of several. */
+/**
+ * The cast is needed because a state machine's type is inferred from one literal, and this one has
+ * several.
+ */
 export const proxyChart = (createMachine as unknown as (chart: object) => AnyStateMachine)({
   id: 'proxy',
   context: ({ input }: { readonly input: Parameters<typeof initialProxy>[0] }) =>

@@ -1,6 +1,6 @@
 /**
- * `Proxy` (`maro/communication/proxy.py`): what it was made with, the peers that it lists, and the
- * call that its program waits for.
+ * Proxy state (`maro/communication/proxy.py`): its options, its listed peers and the call in
+ * progress.
  */
 import { compareNames, type Address, type NodeId } from '../../base/names.ts';
 import { ms, seconds, type Micros } from '../../base/time.ts';
@@ -8,31 +8,31 @@ import type { PartInput } from '../../kernel/part.ts';
 import type { Raised } from './errors.ts';
 import type { Message, Version } from './messages.ts';
 
-/** Under their original names; what is left out is as in the version. */
+/** Options, under their original names. Omitted ones default to those of the version. */
 export type ProxyOptions = {
   readonly component_type: string;
-  /** By type: how many it waits for at its start. */
+  /** Number of peers to wait for at startup, by type. */
   readonly expected_peers: { readonly [type: string]: number };
   readonly group_name: string;
   readonly version: Version;
   readonly max_retries: number;
-  /** Between two looks into Redis; each pause is twice the one before. */
+  /** First pause between two polls of Redis. Each pause is twice the previous one. */
   readonly retry_interval_base_value: Micros;
   readonly delay_for_slow_joiner: Micros;
-  /** v0.1: the driver's, for every read; 0: none. It does not do what it should. */
+  /** The v0.1 driver's timeout for every read, or 0 for none. It does not work as intended. */
   readonly receive_timeout: Micros;
   readonly enable_rejoin: boolean;
-  /** How long the list of peers is believed. */
+  /** Time for which the peer list is cached. */
   readonly peers_catch_lifetime: Micros;
   readonly minimal_peers: number;
   readonly timeout_for_minimal_peer_number: Micros;
   readonly enable_message_cache_for_rejoin: boolean;
   readonly max_length_for_message_cache: number;
-  /** Not in MARO: its entry in Redis is gone after this time, unless it renews it. 0: it stays. */
+  /** Lifetime of the Redis entry unless it is renewed, or 0 for no expiry. Not part of MARO. */
   readonly entry_lifetime: Micros;
-  /** Its program catches exceptions. Usual: no, and then its process ends. */
+  /** True if the program catches exceptions. By default the process exits. */
   readonly catches: boolean;
-  /** Begins as if it had started through Redis already, with these peers, by type. */
+  /** Peers by type. If set, the proxy starts as if it had already found them through Redis. */
   readonly knows: { readonly [type: string]: readonly NodeId[] } | null;
 };
 
@@ -54,76 +54,79 @@ export const USUAL: Omit<ProxyOptions, 'component_type' | 'expected_peers'> = {
   knows: null,
 };
 
-/** A peer, and its address; '' as long as that was not read. */
+/** A peer and its address. The address is '' until it has been read. */
 export type Peer = { readonly name: NodeId; readonly address: Address };
 
 export type Proxy = {
   readonly self: NodeId;
   readonly options: ProxyOptions;
-  /** In which life its process is: sockets are bound to other ports each time. */
+  /** Incarnation of the process. Each one binds its sockets to different ports. */
   readonly life: number;
-  /** How many sessions it has opened, and messages made. */
+  /** Counts of the sessions opened and messages created. */
   readonly sessions: number;
   readonly messages: number;
-  /** By type, in the order of Redis. */
+  /** Peers by type, in the order that Redis returned them. */
   readonly peers: { readonly [type: string]: readonly Peer[] };
-  /** The start: at which of its types it is, and how often it has looked for that one. */
+  /** Discovery progress: the index of the current type, and the number of polls for it. */
   readonly typeIndex: number;
   readonly tries: number;
-  /** What came while another session was waited for, by session. `receive` never looks here. */
+  /**
+   * Messages that arrived while waiting for another session, by session. `receive` never reads
+   * them.
+   */
   readonly cache: { readonly [session: string]: readonly Message[] };
-  /** Read, and not yet asked for: one from each of its two sockets. */
+  /** Messages read ahead and not yet consumed, one from each socket. */
   readonly unicast: Message | null;
   readonly broadcast: Message | null;
-  /** It has read once. Before that, no one who broadcasts knows what it has subscribed to. */
+  /** True after the first read. Until then, broadcasters do not know the proxy's subscription. */
   readonly reads: boolean;
-  /** v0.1, after a silence: it hears only broadcasts, until one comes. */
+  /** True in v0.1 after a timeout. The proxy then reads only broadcasts, until one arrives. */
   readonly deaf: boolean;
   readonly call: Call | null;
-  /** For peers that have left, in the order of sending. */
+  /** Messages cached for peers that have left, in sending order. */
   readonly kept: { readonly [name: string]: readonly Message[] };
-  /** Peers that were connected, and have left Redis since. */
+  /** Peers that were connected and have since left Redis. */
   readonly away: readonly NodeId[];
-  /** The list of peers is older than it is believed. */
+  /** True if the cached peer list has expired. */
   readonly isOld: boolean;
-  /** Peers to be connected, and others to be let go. */
+  /** Peers to connect to and to disconnect from. */
   readonly toOpen: readonly NodeId[];
   readonly toClose: readonly Peer[];
-  /** What is about to be raised, and the code with which its process ends. */
+  /** The pending exception, and the exit code of the process. */
   readonly raises: Raised;
   readonly code: number;
 };
 
-/** What the program has asked for, and has no answer to yet. */
+/** The program's call in progress. */
 export type Call = {
-  /** `send` */
+  /** The method name, such as `send`. */
   readonly name: string;
-  /** The part that asked. */
+  /** The calling part. */
   readonly from: string;
   readonly outbox: readonly Message[];
-  /** How many of it are out. */
+  /** Number of outbox messages already sent. */
   readonly sent: number;
-  /** The only message of the outbox goes to all that have subscribed to this. */
+  /** For a broadcast: the topic whose subscribers get the single outbox message. */
   readonly topic: string | null;
-  /** The sessions that `receive_by_id` was asked for. */
+  /** The sessions passed to `receive_by_id`. */
   readonly ids: readonly string[];
-  /** It returns the replies, and not the ids. */
+  /** True if the call returns replies rather than IDs. */
   readonly waits: boolean;
-  /** v0.1: the session was given as a text, and not in a list. */
+  /** True if the session was passed as a string rather than a list, which matters in v0.1. */
   readonly isText: boolean;
   readonly pending: readonly string[];
   readonly replies: readonly Message[];
-  /** How long a silence it bears; 0 for no limit. */
+  /** Longest wait for the next message, or 0 for no limit. */
   readonly timeout: Micros;
-  /** What was replied to, as its program has it afterwards. */
+  /** The message that was replied to, as the program sees it afterwards. */
   readonly message: Message | null;
-  /** How often it has looked for more peers, while there were too few. */
+  /** Number of polls for more peers while there were too few. */
   readonly looks: number;
-  /** How many sockets `close` has closed. */
+  /** Number of sockets that `close` has closed. */
   readonly closed: number;
 };
 
-/** No process opens more sessions in one life. */
+/** Upper bound on the sessions that a process opens in one incarnation. */
 const LIVES = 100_000;
 
 export function initialProxy({ self, opened, lives = 0 }: PartInput): Proxy {
@@ -154,7 +157,7 @@ export function initialProxy({ self, opened, lives = 0 }: PartInput): Proxy {
   };
 }
 
-/** The parts that are its two receiving sockets, bound to the ports of this life. */
+/** Returns the part name of a receiving socket, which is bound to this incarnation's port. */
 export function receiverOf({ life }: Proxy, kind: 'unicast' | 'broadcast'): string {
   return `${kind}_receiver#${5000 + life}`;
 }
@@ -163,17 +166,17 @@ export function portOf({ life }: Proxy): string {
   return String(5000 + life);
 }
 
-/** The socket to one peer. */
+/** Returns the part name of the socket to a peer. */
 export function senderTo(peer: NodeId): string {
   return `unicast_sender#${peer}`;
 }
 
-/** As it stands in Redis: both sockets have one port here. */
+/** Returns the address as stored in Redis. In this model both sockets share one port. */
 export function addressOf({ self }: Proxy, port: string): Address {
   return `${self}:${port}`;
 }
 
-/** The part at the other end that takes messages of this kind. */
+/** Returns the peer's part that receives messages of this kind. */
 export function receiverAt(address: Address, kind: 'unicast' | 'broadcast'): Address {
   const colon = address.lastIndexOf(':');
   return `${address.slice(0, colon)}/${kind}_receiver#${address.slice(colon + 1)}`;
@@ -184,14 +187,14 @@ export function isListed({ peers }: Proxy, to: NodeId): boolean {
   return false;
 }
 
-/** All that it lists. */
+/** Returns all listed peers. */
 export function peersOf({ peers }: Pick<Proxy, 'peers'>): readonly Peer[] {
   return Object.keys(peers)
     .sort(compareNames)
     .flatMap((type) => peers[type] ?? []);
 }
 
-/** In order of name, whatever order they were given in. */
+/** Returns the expected types sorted by name, regardless of the order in the options. */
 export function typesOf({ options }: Proxy): readonly string[] {
   return Object.keys(options.expected_peers).sort(compareNames);
 }

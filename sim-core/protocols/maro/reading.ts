@@ -1,14 +1,14 @@
 /**
- * How messages come to the program: `receive` takes the next one, `receive_by_id` waits for its
- * sessions and puts all else into a cache. It ends by *counting*: who has replied, and whether the
- * work is done, is not looked at.
+ * Receiving calls. `receive` takes the next message. `receive_by_id` waits for its sessions and
+ * caches everything else. It returns by *counting* replies, and ignores who sent them and whether
+ * the work is done.
  *
  *     unicast_receiver    --> unicast ---+          +--> `receive`, or a session that is wanted
  *                                        +-- take --+
  *     broadcast_receiver  --> broadcast -+          +--> cache
  *                             only if there is no unicast
  *
- * The proxy reads one message ahead from each socket, from its first read on.
+ * After its first read, the proxy reads one message ahead from each socket.
  */
 import type { PartCall } from '../../kernel/effects.ts';
 import type { Fact } from '../../kernel/facts.ts';
@@ -42,16 +42,19 @@ export function beginById(_proxy: Proxy, { from, targets, timeout = 0 }: Receivi
   return { call: newCall('receive_by_id', from, { waits, ids, isText, timeout }) };
 }
 
-/** v0.1 copies the list first. Later versions return None as well: a peer may have left. */
+/**
+ * v0.1 copies the list first, so it fails on None. Later versions return None, since a peer may
+ * have left.
+ */
 export function refusesNone({ options }: Proxy, { targets }: ReceivingById): boolean {
   return options.version === 'v0.1' && targets === null;
 }
 
-/** Replies that came before: each mention of a session takes the oldest one of it. */
+/** Takes earlier replies from the cache. Each mention of a session takes its oldest reply. */
 export function recall(proxy: Proxy): Partial<Proxy> {
   const { call, cache, options } = proxy;
   if (!call || isOpen(call)) return {};
-  // v0.1 looks for each letter of a text.
+  // v0.1 iterates over the characters of a string, so it finds nothing.
   if (options.version === 'v0.1' && call.isText) return { call: { ...call, pending: call.ids } };
   const ids = idsOf(proxy);
   const pending = [...ids];
@@ -59,7 +62,7 @@ export function recall(proxy: Proxy): Partial<Proxy> {
   const left = new Map(Object.entries(cache));
   for (const id of ids) {
     const waiting = left.get(id) ?? [];
-    // In v0.1 one mention takes all.
+    // In v0.1 one mention takes all of the session's replies.
     const taken = waiting.slice(0, options.version === 'v0.1' ? waiting.length : 1);
     for (const message of taken) {
       replies.push(message);
@@ -75,7 +78,7 @@ function isOpen({ name }: Call): boolean {
   return name === 'receive';
 }
 
-/** v0.1: more replies are in the cache than were asked for. */
+/** True in v0.1 if the cache holds more replies than were requested. */
 export function hasTooMany(proxy: Proxy): boolean {
   const { call, options } = proxy;
   if (options.version !== 'v0.1' || !call || isOpen(call) || call.isText) return false;
@@ -87,7 +90,7 @@ function isTooMuch(proxy: Proxy, id: string): boolean {
   return (proxy.cache[id] ?? []).length > mentions;
 }
 
-/** What was taken before that is lost. The replies that are too many stay where they are. */
+/** Discards the replies taken before the error. The surplus replies stay in the cache. */
 export function loseTaken(proxy: Proxy): Partial<Proxy> {
   const ids = idsOf(proxy);
   const taken = ids.slice(
@@ -98,7 +101,7 @@ export function loseTaken(proxy: Proxy): Partial<Proxy> {
   return { cache: Object.fromEntries(left) };
 }
 
-// From its sockets.
+// Reading from the sockets.
 
 export function listensNot({ reads }: Proxy): boolean {
   return !reads;
@@ -142,7 +145,7 @@ function isWanted({ name, pending }: Call, { session_id }: Message): boolean {
   return name === 'receive' || pending.includes(session_id);
 }
 
-/** v0.1: a text has no `remove`. */
+/** True if v0.1 fails on this message because a string has no `remove` method. */
 export function isTextWanted(proxy: Proxy): boolean {
   const { call, options } = proxy;
   const message = nextOf(proxy);
@@ -150,8 +153,8 @@ export function isTextWanted(proxy: Proxy): boolean {
 }
 
 /**
- * Into the cache goes what belongs to another session. One that was opened elsewhere is known to no
- * call of this program: nothing will take it out again.
+ * Reports a message that is cached and never read. No call of this program knows a session that a
+ * peer opened, so nothing will take it out again.
  */
 export function swallowed(proxy: Proxy): readonly Fact[] {
   const { call } = proxy;
@@ -162,7 +165,7 @@ export function swallowed(proxy: Proxy): readonly Fact[] {
   return [{ fact: 'dropped', to: 'receive', why: 'no call', for: session_id }];
 }
 
-/** The next message: it is asked for and crossed off once, or it goes into the cache. */
+/** Consumes the next message. It either satisfies one pending session or goes into the cache. */
 export function take(proxy: Proxy): Partial<Proxy> {
   const { call, cache } = proxy;
   const kind = nextKind(proxy);
@@ -187,13 +190,13 @@ export function isTimed({ call, options }: Proxy): boolean {
   return (call?.timeout ?? 0) > 0 || options.receive_timeout > 0;
 }
 
-/** Each silence, and not the whole call. */
+/** The timeout applies to each wait for a message, not to the whole call. */
 export function patience({ call, options }: Pick<Proxy, 'call' | 'options'>) {
   const silence = call?.timeout || options.receive_timeout;
   return { low: silence, high: silence };
 }
 
-/** v0.1: its driver takes "nothing came" for "a broadcast came", and waits for that. */
+/** The v0.1 driver mistakes a timeout for an incoming broadcast, and blocks waiting for it. */
 export function isDeafened({ options }: Proxy): boolean {
   return options.version === 'v0.1';
 }
@@ -202,9 +205,9 @@ export function deafen(): Partial<Proxy> {
   return { deaf: true };
 }
 
-// For those who ask who waits for whom.
+// Facts for the wait-for graph.
 
-/** The peer that a session was opened with; null where it was opened elsewhere, or with all. */
+/** Returns the peer that a session was opened with, or null for a broadcast or a peer's session. */
 function owes(proxy: Proxy, session: string): string | null {
   const to = session.slice(session.indexOf('.') + 1);
   return isOwn(proxy, session) && isListed(proxy, to) ? to : null;
@@ -224,7 +227,7 @@ export function resumes(proxy: Proxy): readonly Fact[] {
   return isAwaited ? [{ fact: 'resumes', request }] : [];
 }
 
-/** The silence was too long. */
+/** Ends all waits after a timeout. */
 export function resumesAll(proxy: Proxy): readonly Fact[] {
   return awaits(proxy).map((fact) => ({
     fact: 'resumes',

@@ -1,11 +1,11 @@
 /**
- * A proxy's entry in Redis: a field in the hash of its group and type, with its address. It stays
- * until it is taken out, unless entries expire (`scripts.ts`).
+ * Redis entries. A proxy stores its address as a field in the hash of its group and type. The entry
+ * stays until it is removed, unless entries expire (`scripts.ts`).
  */
 import { redis } from '../redis/index.ts';
 import { addressOf, portOf, type Proxy } from './proxy.ts';
 
-/** The hash that has all of a type. */
+/** Returns the key of the hash that holds all peers of a type. */
 export function hashOf({ options }: Proxy, type: string): string {
   return `${options.group_name}:${type}`;
 }
@@ -27,7 +27,7 @@ export function leaveRedis(proxy: Proxy) {
   return redis({ type: 'HDEL', key, field: proxy.self });
 }
 
-/** Asks how many there are of a type, or for their names. */
+/** Requests the number of peers of a type, or their names. */
 export function askForPeers(proxy: Proxy, type: string, command: 'HLEN' | 'HKEYS') {
   const key = hashOf(proxy, type);
   if (proxy.options.entry_lifetime === 0) return redis({ type: command, key });

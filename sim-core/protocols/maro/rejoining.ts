@@ -1,10 +1,10 @@
 /**
- * `enable_rejoin`, as in v0.2: before it sends, a proxy whose list of peers is older than 10 s
- * reads Redis again, and connects, disconnects, or connects anew. One that does not send does not
- * look, and a wait in progress never does.
+ * Rejoining (`enable_rejoin`, as in v0.2). Before sending, a proxy whose peer list is older than 10
+ * s rereads Redis and connects, disconnects or reconnects. A proxy that does not send never
+ * refreshes the list, and neither does a blocked call.
  *
- *     enough peers of the type     goes on sending
- *     too few                      looks every 10 s; after 300 s its process ends with 65, which
+ *     enough peers of the type     continues sending
+ *     too few                      polls every 10 s; after 300 s it exits with code 65, which
  *                                  stops the whole job
  */
 import type { Json } from '../../base/json.ts';
@@ -17,12 +17,12 @@ import { hasAllTypes, type Answer } from './joining.ts';
 import { typesOf, type Peer, type Proxy } from './proxy.ts';
 import { hashOf } from './redis-entries.ts';
 
-/** The list is believed for so long. */
+/** Timer after which the cached peer list expires. */
 export function lifetime(): KeyedTimer {
   return { name: 'lifetime', key: '' };
 }
 
-/** The list is there, and will be read again. */
+/** True if the peer list is complete and will need refreshing. */
 export function isToAge(proxy: Proxy): boolean {
   return proxy.options.enable_rejoin && hasAllTypes(proxy);
 }
@@ -39,7 +39,7 @@ export function askWho(proxy: Proxy): PartCall {
   return redis({ type: 'HGETALL', key: hashOf(proxy, typesOf(proxy)[proxy.typeIndex] ?? '') });
 }
 
-/** All that are in Redis: how many were expected at the start no longer matters. */
+/** Updates the list to all peers in Redis. The number expected at startup no longer matters. */
 export function compare(proxy: Proxy, { value }: Answer): Partial<Proxy> {
   const type = typesOf(proxy)[proxy.typeIndex] ?? '';
   const before = proxy.peers[type] ?? [];
@@ -58,7 +58,7 @@ export function compare(proxy: Proxy, { value }: Answer): Partial<Proxy> {
   };
 }
 
-/** Names and addresses take turns. */
+/** Parses a flat list of alternating names and addresses. */
 function pairsIn(value: Json): readonly Peer[] {
   const flat = value as readonly string[];
   const names = flat.filter((_, place) => place % 2 === 0);
@@ -70,8 +70,8 @@ export function isFresh(): Partial<Proxy> {
 }
 
 /**
- * The type is cut out of the name. In v0.3 the names that MARO gives lack the mark at which it is
- * cut, so the first send ends the process.
+ * True if the destination's type cannot be extracted from its name. The names that v0.3 generates
+ * lack the separator, so the first send terminates the process.
  */
 export function isOfNoType(proxy: Proxy): boolean {
   const { options, call } = proxy;
@@ -81,12 +81,15 @@ export function isOfNoType(proxy: Proxy): boolean {
   return !isCut || !typesOf(proxy).includes(typeIn(destination));
 }
 
-/** `worker` of `worker_1`, `worker_eval` of `worker_eval_1`; a name without a number is a type. */
+/**
+ * Returns `worker` for `worker_1` and `worker_eval` for `worker_eval_1`. A name without a number is
+ * a type.
+ */
 function typeIn(name: NodeId): string {
   return name.replace(/(?:_proxy)?_\d+$/, '');
 }
 
-/** Of the type that the next message is for. */
+/** True if there are too few peers of the next message's type. */
 export function areTooFew(proxy: Proxy): boolean {
   const { options, peers, call } = proxy;
   if (!options.enable_rejoin) return false;
@@ -103,7 +106,7 @@ export function isOverdue({ call, options }: Proxy): boolean {
   return ((call?.looks ?? 0) + 1) * peers_catch_lifetime >= timeout_for_minimal_peer_number;
 }
 
-// The cache for those who have left.
+// The message cache for peers that have left.
 
 export function isToKeep(proxy: Proxy): boolean {
   return proxy.away.includes(firstOut(proxy)?.destination ?? '') && isStranger(proxy);
@@ -116,7 +119,10 @@ export function keeping(proxy: Proxy): readonly Fact[] {
     : [{ fact: 'dropped', to: destination, why: 'no peer', for: session_id }];
 }
 
-/** What is for one that has left is kept, if there is a cache, and its session is not returned. */
+/**
+ * Caches a message for a peer that has left, or drops it if there is no cache. The call does not
+ * return its session.
+ */
 export function keep({ call, kept, options }: Proxy): Partial<Proxy> {
   const message = call?.outbox[call.sent];
   if (!call || !message) return {};
@@ -128,7 +134,10 @@ export function keep({ call, kept, options }: Proxy): Partial<Proxy> {
   return { ...rest, kept: { ...kept, [destination]: newest } };
 }
 
-/** It is back: what was kept for it goes out first, and its sessions are returned as well. */
+/**
+ * True if messages are cached for a rejoined peer. They are sent first, and the call also returns
+ * their sessions.
+ */
 export function hasKept(proxy: Proxy): boolean {
   const destination = firstOut(proxy)?.destination ?? '';
   return (proxy.kept[destination] ?? []).length > 0;

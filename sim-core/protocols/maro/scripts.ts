@@ -1,7 +1,7 @@
 /**
- * Entries that expire unless they are renewed: a way to mend MARO's, and not part of it. Beside its
- * field in the hash, each peer has a key that runs out; who counts the peers leaves out those
- * without one.
+ * Redis scripts for entries that expire unless renewed. This is our fix and not part of MARO.
+ * Besides its hash field, each peer has a key with a time to live. Counting the peers skips those
+ * whose key has expired.
  */
 import type { Call, Scripts } from '../redis/index.ts';
 

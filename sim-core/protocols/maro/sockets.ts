@@ -1,7 +1,7 @@
 /**
- * The sockets of a proxy (`driver/zmq_driver.py`): two that are bound to the ports of this life,
- * one PUSH to each peer, and a single PUB that connects to the SUB of all. So the sender connects,
- * either way.
+ * Proxy sockets (`driver/zmq_driver.py`). Two receiving sockets are bound to the current
+ * incarnation's ports. There is one PUSH socket per peer, and a single PUB socket that connects to
+ * every peer's SUB. In both cases the sender connects.
  */
 import type { Close, Open, PartCall } from '../../kernel/effects.ts';
 import { callSocket, connectTo } from '../zeromq/index.ts';
@@ -12,7 +12,7 @@ export function bindUnicast(proxy: Proxy): Open {
   return { part: 'unicast_receiver', key: portOf(proxy), payload: { type: 'PULL' } };
 }
 
-/** v0.1 subscribes to everything, later versions to their own type: a prefix, and no more. */
+/** v0.1 subscribes to everything. Later versions subscribe to their own type, as a plain prefix. */
 export function bindBroadcast(proxy: Proxy): Open {
   const { version, component_type } = proxy.options;
   const topics = [version === 'v0.1' ? '' : component_type];
@@ -47,7 +47,7 @@ export function hasToClose({ toClose }: Proxy): boolean {
   return toClose.length > 0;
 }
 
-/** What still waits for it is gone. */
+/** Closes the socket to a peer that has left. Messages still queued for it are lost. */
 export function closeNext({ toClose: [left] }: Proxy): Close {
   return { part: 'unicast_sender', key: left?.name ?? '' };
 }
@@ -71,7 +71,7 @@ export function beginClose(_proxy: Proxy, { from }: Closing): Partial<Proxy> {
 }
 
 /**
- * `close()`: it comes back when all that was sent has gone out, and to a dead peer it never does.
+ * `close()`. Returns once all queued messages have been sent, which never happens for a dead peer.
  */
 export function closeSenders(proxy: Proxy): readonly PartCall[] {
   return peersOf(proxy).flatMap(({ name }) => [

@@ -1,6 +1,6 @@
 /**
- * The first states of a proxy, up to `sleeping`, and the ways out that all its states share.
- * `proxy.machine.ts` has them drawn.
+ * Startup states of a proxy, up to `sleeping`, and the exit transitions that all states share. See
+ * the diagram in `proxy.machine.ts`.
  */
 import { begin, call, close, open, setTimer, update, when } from '../../kernel/chart.ts';
 import * as answering from './answering.ts';
@@ -27,7 +27,7 @@ const constructed = (proxy: Proxy, { from }: Constructing): Partial<Proxy> => ({
   call: newCall('Proxy', from, { waits: !joining.isKnown(proxy) }),
 });
 
-/** Redis still owes an answer: its entry is taken out when that has come. */
+/** SIGTERM while a Redis reply is outstanding. The entry is removed once that reply arrives. */
 export const interrupts = {
   SIGTERM: { target: 'interrupted', actions: update(answering.terminated) },
 };
@@ -126,7 +126,7 @@ export const starting = {
   sleeping: { after: { sleep: 'answering' } },
 };
 
-/** For the start, and whenever peers have come or left. */
+/** Connects and disconnects peers, at startup and whenever peers have joined or left. */
 export const connecting = {
   always: [
     {

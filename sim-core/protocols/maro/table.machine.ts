@@ -1,6 +1,6 @@
 /**
- * The register table in a process: messages are pushed, and it is asked after each. What no
- * condition will ever take is said to be dropped: in the original nothing is said.
+ * Register table state machine. It polls the table after every pushed message. A message that no
+ * condition matches is reported as dropped, whereas the original ignores it silently.
  */
 import type { EventWritten, TableError } from '../../conditions/condition.ts';
 import * as tables from '../../conditions/register-table.ts';
@@ -11,20 +11,22 @@ import { definePart, type Part, type PartInput } from '../../kernel/part.ts';
 import type { Message } from './messages.ts';
 
 export interface Handlers {
-  /** By the handler's name: when it is to be called. */
+  /** Conditions, by handler name. */
   readonly events: { readonly [handler: string]: EventWritten };
-  /** As `peers_name` has them when the table is made: it does not follow those who leave. */
+  /**
+   * A snapshot of `peers_name` from when the table is created. It does not track peers that leave.
+   */
   readonly peers: tables.Peers;
   readonly rules?: Partial<tables.Rules>;
 }
 
-/** A handler's name, and when it is to be called. */
+/** A handler's name and its condition. */
 type Named = readonly [name: string, event: EventWritten];
 
 type Table = tables.Table<Message> & {
-  /** What is still to be registered. */
+  /** Handlers that are still to be registered. */
   readonly handlers: readonly Named[];
-  /** What the last question came to. */
+  /** Result of the last poll. */
   readonly batches: readonly tables.Batch<Message>[];
   readonly failure: TableError | null;
 };
@@ -52,9 +54,9 @@ const tableChart = createMachine({
   },
 });
 
-/** The part `table` of a process. */
+/** Creates the `table` part of a process. */
 export function registerTable({ events, peers, rules }: Handlers): Part {
-  // A list, for the order in which they are registered matters.
+  // Events are passed as a list because registration order matters.
   const options = {
     events: Object.entries(events),
     peers,

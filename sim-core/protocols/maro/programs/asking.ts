@@ -1,5 +1,5 @@
 /**
- * A program that works, and then asks another one that may ask it, too.
+ * Calling program. It works, then sends a request to a peer that may be calling it too.
  *
  *   send    working --> looking --none--> asking, which waits --> serving ...
  *                        ^     | a question
@@ -32,16 +32,16 @@ export type Manner = 'send' | 'serve one' | 'serve until quiet';
 export interface Asking {
   readonly other: NodeId;
   readonly manner: Manner;
-  /** How long it works before it asks. */
+  /** Time spent working before sending the request. */
   readonly before: Range;
-  /** How long it thinks about a question. */
+  /** Time spent processing a request. */
   readonly work: Range;
 }
 
 type Memory = { readonly message: Message | null; readonly ids: Json };
 type State = ProgramState<Memory, Result>;
 
-/** What is there is there at once; and after such a silence nothing more will come. */
+/** Receive timeouts: a quick check for queued messages, and the silence that counts as idle. */
 const AT_ONCE = ms(1);
 const QUIET = ms(50);
 
@@ -64,7 +64,7 @@ export function asking({ other, manner, before, work }: Asking): Part {
   });
 }
 
-/** What was asked before it asks itself is answered first. */
+/** States for `send`. The program serves any queued requests before it sends its own. */
 function waiting(ask: () => PartCall): Readonly<Record<string, State>> {
   return {
     looking: asks(
@@ -78,7 +78,7 @@ function waiting(ask: () => PartCall): Readonly<Record<string, State>> {
   };
 }
 
-/** Between the question and the wait for its answer it listens to the other one. */
+/** States for `isend`. The program serves its peer before it waits for its own reply. */
 function collectingLater(ask: () => PartCall, manner: Manner): Readonly<Record<string, State>> {
   const isOne = manner === 'serve one';
   return {
@@ -115,7 +115,7 @@ function isQuiet(_memory: Memory, { value }: Result): boolean {
   return value === null;
 }
 
-/** It is for the call that was made before, and the loop has taken it away. */
+/** True if the message is the reply to the earlier call, which the loop has now consumed. */
 function isReply(_memory: Memory, { value }: Result): boolean {
   return (value as Message).tag === 'answer';
 }

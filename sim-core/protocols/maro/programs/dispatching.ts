@@ -1,12 +1,13 @@
 /**
- * The loop that MARO writes around a register table (`dist`, `launch`): read a message, push it,
- * ask the table, and call the handlers one after the other. While one works, nothing is read.
+ * Dispatch loop, as MARO runs it around a register table (`dist`, `launch`). It reads a message,
+ * pushes it, polls the table, and calls the handlers in turn. No message is read while a handler
+ * runs.
  *
  *   joining --> registering --> acting --> receiving --> pushing --> acting ...
  *                                  |          ^
  *                                  +--a batch--> handling --> calling ... --> acting
  *
- * There is no `try` in it: an exception ends the process.
+ * The loop has no `try`, so an exception terminates the process.
  */
 import type { AnyStateMachine } from 'xstate';
 import type { Range } from '../../../base/integers.ts';
@@ -28,23 +29,28 @@ import {
 } from '../calls.ts';
 
 export interface Dispatching {
-  /** How long a handler works on a batch. */
+  /** Time that a handler spends on a batch. */
   readonly work: Range;
-  /** What it calls before it reads for the first time, and how long it waits before that. */
+  /** Calls to make before the first read, and the delay before them. */
   readonly first?: readonly PartCall[];
   readonly starts?: Micros;
-  /** `dist` calls its handlers wrongly: at every message, or as soon as an event is complete. */
+  /**
+   * The point at which `dist` calls its handlers incorrectly: on every message, or when an event
+   * completes.
+   */
   readonly breaks?: 'at a message' | 'at an event' | undefined;
-  /** It catches what the table raises, and goes on. Usual: its process ends. */
+  /**
+   * True if the loop catches the table's exceptions and continues. By default the process exits.
+   */
   readonly catches?: boolean;
-  /** What a handler calls when it has worked: one after the other. */
+  /** Calls that a handler makes, in order, after its work. */
   readonly calls?: (handled: Handled) => readonly PartCall[];
 }
 
 interface Handled {
   readonly handler: string;
   readonly messages: readonly Message[];
-  /** How many batches were handled before this one. */
+  /** Number of batches handled before this one. */
   readonly before: number;
 }
 
@@ -70,7 +76,8 @@ export function dispatching(how: Dispatching): Part {
     const todo = calls({ handler, messages, before: handled });
     return { batches: others, handled: handled + 1, todo };
   };
-  // Its type is read off a literal, and the rules above are not known to it.
+  // The cast is needed because the type is inferred from a literal and does not know the rules
+  // above.
   const machine = (createMachine as unknown as (chart: object) => AnyStateMachine)({
     id: 'loop',
     context: { message: null, batches: [], todo: [], handled: 0 },
@@ -131,7 +138,7 @@ function fails(_loop: Loop, { error }: Result): boolean {
   return error !== '';
 }
 
-/** What an exception says before the process ends. */
+/** Reports an exception before the process exits. */
 function noticed(_loop: Loop, { error, code }: Result): Fact {
   return { fact: 'noticed', about: TABLE_ERROR, value: code === 0 ? error : `${error} ${code}` };
 }
@@ -152,7 +159,7 @@ function hasBatch({ batches }: Loop): boolean {
   return batches.length > 0;
 }
 
-/** Of a handler: whose messages it gets. */
+/** Describes a handler call as an operation, with the messages that it receives. */
 function handling({ batches: [batch] }: Loop): Begin {
   const messages = (batch?.messages ?? []).map(({ source, tag, message_id: id, payload }) => {
     return { source, tag, id, payload };

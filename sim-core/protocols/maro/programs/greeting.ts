@@ -1,6 +1,6 @@
 /**
- * A master that says hello to all until each worker has answered. Only one that has subscribed can
- * have heard it.
+ * Handshaking master. It broadcasts a hello until every worker has replied. A worker can only
+ * receive the hello once it has subscribed.
  *
  *   starting --> joining --> greeting --> hearing --all--> telling --> done
  *                               ^            |
@@ -15,15 +15,15 @@ import { ibroadcast, makeProxy, receive, type Message, type Result } from '../ca
 
 export interface Greeting {
   readonly starts: Range;
-  /** How many it waits for. */
+  /** Number of workers to wait for. */
   readonly workers: number;
   readonly tells: () => PartCall;
 }
 
-/** Those that have answered, by the name that they give: their source is only a type. */
+/** Workers that have replied, by the name in their payload. A reply's source is only a type. */
 type Memory = { readonly there: readonly string[] };
 
-/** How long it listens before it says hello again. */
+/** Time to wait for replies before repeating the hello. */
 const PATIENCE = ms(200);
 
 export function greeting({ starts, workers, tells }: Greeting): Part {

@@ -1,5 +1,5 @@
 /**
- * A program that does one thing after the other, as a script does. What a call returned is known
+ * Sequential program. It runs its steps in order, like a script. Each call's return value is stored
  * under the name of its step.
  *
  *     inOrder({
@@ -17,12 +17,12 @@ import type { Part } from '../../../kernel/part.ts';
 import { programPart, type Path, type ProgramState } from '../../program/index.ts';
 import { makeProxy, type Result } from '../calls.ts';
 
-/** What the steps have returned so far, by name. */
+/** Return values of the steps so far, by step name. */
 export type Known = { readonly [step: string]: Json };
 
 export type Step = ((known: Known) => PartCall) | Pause | Repeated;
 
-/** It calls again until what comes back will do. */
+/** A call that is repeated until its result satisfies `until`. */
 interface Repeated {
   readonly calls: (known: Known) => PartCall;
   readonly until: (value: Json) => boolean;
@@ -30,7 +30,7 @@ interface Repeated {
 
 export interface Pause {
   readonly lasts: Range;
-  /** It works meanwhile, on this; left out: it only waits. */
+  /** The key of the work done during the pause. If omitted, the program only waits. */
   readonly on?: string;
 }
 
@@ -42,7 +42,10 @@ export function works(lasts: Range, on: string): Pause {
   return { lasts, on };
 }
 
-/** It stops at the first call that fails. Unless a step makes its proxy, that comes first. */
+/**
+ * Creates the program, which stops at the first failed call. It first creates its proxy, unless a
+ * step does so.
+ */
 export function inOrder(given: { readonly [name: string]: Step }): Part {
   const makesOne = Object.values(given).includes(makeProxy);
   const all: { readonly [name: string]: Step } = {
@@ -67,7 +70,7 @@ export function inOrder(given: { readonly [name: string]: Step }): Part {
 
 type Way = Pick<Path<Known, { readonly type: string }>, 'go' | 'begins'>;
 
-/** On its way into a step that is work, the work begins. */
+/** Starts a `work` operation on entering a step that is work. */
 function begun(step: Step | undefined): Omit<Way, 'go'> {
   if (step === undefined || !('lasts' in step) || step.on === undefined) return {};
   const { on } = step;

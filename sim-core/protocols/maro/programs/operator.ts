@@ -1,6 +1,6 @@
 /**
- * What a cluster does to a process: it tells it to end (SIGTERM), so long after it has begun. Once
- * it was started again, it is left alone.
+ * Cluster operator. It sends a process SIGTERM a given time after the process starts. A restarted
+ * process is left alone.
  */
 import type { Range } from '../../../base/integers.ts';
 import { call, chartOf, when } from '../../../kernel/chart.ts';

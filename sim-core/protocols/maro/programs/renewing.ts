@@ -1,4 +1,4 @@
-/** Renews its process's entry in Redis, three times in its lifetime. Not in MARO. */
+/** Entry renewal. Renews the process's Redis entry three times per lifetime. Not part of MARO. */
 import type { NodeId } from '../../../base/names.ts';
 import type { Part } from '../../../kernel/part.ts';
 import { asks, programPart } from '../../program/index.ts';

@@ -1,5 +1,5 @@
 /**
- * A worker: reads a task, works on it, answers. While it works it reads nothing.
+ * Worker program. It reads a task, works on it and replies. It reads nothing while it works.
  *
  *   receiving --task--> working --> replying --> receiving ...
  */
@@ -19,19 +19,19 @@ import {
 
 export interface Serving {
   readonly work: Range;
-  /** Before it works it says that it has got the task. */
+  /** True if the worker acknowledges a task before working on it. */
   readonly acknowledges?: boolean;
-  /** Left out: it answers all. */
+  /** Selects the messages to reply to. Defaults to all. */
   readonly answers?: (message: Message) => boolean;
-  /** How long it takes between the end of its work and the reply; usual: no time. */
+  /** Delay between finishing the work and replying. Defaults to none. */
   readonly packs?: Range;
-  /** After a message with this tag it checks out, and reads no more. */
+  /** The worker checks out and stops reading after a message with this tag. */
   readonly stopsAt?: string;
-  /** Before its proxy is made. */
+  /** Delay before the proxy is created. */
   readonly starts?: Range;
-  /** What it calls before it reads for the first time, and how long it waits before that. */
+  /** Calls to make before the first read, and the delay before them. */
   readonly first?: { readonly after: Range; readonly calls: () => PartCall };
-  /** What it answers with; usual: its tag is `done`. */
+  /** Creates the reply. By default its tag is `done`. */
   readonly answer?: (message: Message) => Reply;
 }
 
@@ -86,7 +86,10 @@ export function serving(how: Serving): Part {
   });
 }
 
-/** What it replied to may have been changed by that: it goes on with what it has now. */
+/**
+ * Acknowledges a task. `reply` may mutate the message, so the worker continues with the mutated
+ * one.
+ */
 const confirming: State = asks(
   ({ message }: Memory) => reply(message as Message, { ack_reply: true }),
   { if: fails, go: 'failed' },
@@ -103,7 +106,7 @@ function fails(_memory: Memory, { error }: Result): boolean {
   return error !== '';
 }
 
-/** As the document has it: a notification, which no one has to answer. */
+/** Checks out as documented, with a notification that needs no reply. */
 function checkOut({ message }: Memory): PartCall {
   const destination = message?.source ?? '';
   return isend({ tag: 'check_out', destination, payload: '', session_type: 'notification' });

@@ -1,4 +1,4 @@
-/** A worker that trains by itself: it works, sends what it has learned, and goes on. */
+/** Training worker. It repeatedly works and sends an update, without being asked. */
 import type { Range } from '../../../base/integers.ts';
 import type { NodeId } from '../../../base/names.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
@@ -8,7 +8,7 @@ import { isend, makeProxy, type Result } from '../calls.ts';
 
 export interface Training {
   readonly master: NodeId;
-  /** How many updates it sends, and how long it works on each. */
+  /** Number of updates to send, and the time spent on each. */
   readonly updates: number;
   readonly work: Range;
 }

@@ -1,13 +1,13 @@
 /**
- * A program that calls its proxy at given times, and keeps what it was given: so a message can be
- * answered twice, as it is after the first time.
+ * Test program that calls its proxy at given times and stores the messages that it gets back. A
+ * second reply therefore uses the message as the first reply left it.
  */
 import { call, chartOf, setTimer, update } from '../../../kernel/chart.ts';
 import type { PartCall } from '../../../kernel/effects.ts';
 import { definePart, type Part } from '../../../kernel/part.ts';
 import { makeProxy, type Message, type Result } from '../calls.ts';
 
-/** When, in microseconds, and what; a message is named by what it came as. */
+/** A call and its time in microseconds. `about` names a message by the ID that it arrived with. */
 export interface Act {
   readonly at: number;
   readonly about?: string;

@@ -1,4 +1,7 @@
-/** A case of `testdata/calls.jsonl`, played by real proxies, and told in its words. */
+/**
+ * Test harness. Runs a case of `testdata/calls.jsonl` on simulated proxies and reports the results
+ * in that file's format.
+ */
 import { ms } from '../../../base/time.ts';
 import type { TraceEvent } from '../../../kernel/event.ts';
 import { defineNode, type NodeSpec } from '../../../kernel/part.ts';
@@ -31,10 +34,10 @@ export interface Step {
 const SELF = 'master_1';
 const WORKERS = ['worker_1', 'worker_2', 'worker_3'];
 
-/** Milliseconds from one step to the next: longer than any limit in a case. */
+/** Milliseconds between steps. Longer than any timeout in a case. */
 const PACE = 200;
 
-/** @returns an answer per call, as the file has them */
+/** @returns one result per call, in the file's format */
 export function answersTo(steps: readonly Step[], version: Version): readonly object[] {
   const names = new Names(steps, version);
   const timed = steps.map((step, place) => ({ step, at: (place + 1) * PACE }));
@@ -64,7 +67,7 @@ export function answersTo(steps: readonly Step[], version: Version): readonly ob
   return new Telling(events, seen, names).answersTo(acts, times);
 }
 
-/** The master after a step: its proxy, and what lies unread in its socket. */
+/** The master's state after a step: its proxy and the unread messages in its socket. */
 interface Seen {
   readonly event: number;
   readonly proxy: Proxy | null;
@@ -83,7 +86,7 @@ interface Socket {
   readonly pipes: readonly { readonly inbox?: readonly { readonly body: unknown }[] }[];
 }
 
-/** s1, s2 ... as the proxy calls them, in the order in which the calls will open them. */
+/** Maps s1, s2 ... to the proxy's session IDs, in the order in which the calls will open them. */
 class Names {
   private readonly real: readonly string[];
   private readonly messages = new Map<string, Message>();
@@ -96,7 +99,7 @@ class Names {
     let count = 0;
     this.real = opened.flatMap((all) => {
       const ids = all.map((to) => `${SELF}#${++count}.${to}`);
-      // A session that a failed call did not come to has no name.
+      // Sessions that a failed call did not reach get no name.
       const failed = all.findIndex((to) => /_\d/.test(to) && !WORKERS.includes(to));
       return failed < 0 ? ids : ids.slice(0, failed + 1);
     });
@@ -133,7 +136,7 @@ interface Timed {
   readonly at: number;
 }
 
-/** Sends what the case says: all over one connection, so that it is read in this order. */
+/** Creates a node that sends the case's messages over one connection, so they are read in order. */
 function postOf(timed: readonly Timed[], names: Names): NodeSpec {
   const acts = timed
     .filter(({ step }) => step.arrives !== undefined)
@@ -179,7 +182,7 @@ function idsIn({ ids = [] }: Step, names: Names) {
   return typeof ids === 'string' ? names.session(ids) : ids.map((id) => names.session(id));
 }
 
-/** What became of each call, until the next one was made. */
+/** Reports the outcome of each call, up to the next step. */
 class Telling {
   constructor(
     private readonly events: readonly TraceEvent[],
@@ -214,7 +217,7 @@ class Telling {
     return { returns: this.said(value), ...sends, ...this.leftIn(last) };
   }
 
-  /** Ids by name, messages by theirs. */
+  /** Replaces session IDs with their short names, and messages with their IDs. */
   private said(value: unknown): unknown {
     if (Array.isArray(value)) return value.map((one) => this.said(one));
     if (value === null) return null;
