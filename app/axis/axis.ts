@@ -1,11 +1,11 @@
-/** What an axis is made of: a run's times, and how they are laid along the sheet. */
+/** Time axis types. A time scale maps a run's times and events to positions along the axis. */
 import type { TraceData } from '../../sim-core/trace/columns.ts';
 
-/** How time runs along the sheet: as it does, event by event, or so that words fit. */
+/** Axis ids: physical time, logical time (event order) and compressed time (`warped`). */
 export const AXES = ['physical', 'logical', 'warped'] as const;
 export type Axis = (typeof AXES)[number];
 
-/** A run as far as its axis goes. */
+/** The fields of a trace that a time scale needs. */
 export interface TimedRun {
   readonly length: number;
   readonly ends: number;
@@ -14,17 +14,17 @@ export interface TimedRun {
 
 export interface Pace {
   readonly axis: Axis;
-  /** When the run is over. */
+  /** End time of the run. */
   readonly ends: number;
-  /** Quiet stretches that are drawn short, in order. */
+  /** Idle periods that are drawn shortened, in time order. */
   readonly breaks: readonly Break[];
-  /** The least that a view shows at once, in shown length. */
+  /** Smallest span that a view can show, in axis units. */
   readonly shortest: number;
   shown(at: number): number;
   at(shown: number): number;
-  /** Where an event is: what happens at one instant may have places of its own. */
+  /** Returns an event's axis position. Simultaneous events may have distinct positions. */
   place(event: number): number;
-  /** The number of the first event whose place is not before this one. */
+  /** Returns the index of the first event at or after this axis position. */
   first(shown: number): number;
 }
 

@@ -7,7 +7,7 @@ const stretch = fc
   .map(([start, length]) => [start, start + length]);
 const stretches = fc.array(stretch as fc.Arbitrary<[number, number]>, { maxLength: 60 });
 
-it('finds what touches a window, and counts it', () => {
+it('finds and counts the intervals that overlap a window', () => {
   fc.assert(
     fc.property(stretches, fc.nat(1200), fc.nat(500), (all, from, length) => {
       const until = from + length;
@@ -19,7 +19,7 @@ it('finds what touches a window, and counts it', () => {
   );
 });
 
-it('gives the longest where there are too many, and none that is too short', () => {
+it('returns the longest intervals up to the limit, and none that is too short', () => {
   fc.assert(
     fc.property(stretches, fc.nat(200), fc.nat(8), (all, least, most) => {
       const lengthOf = (member: number): number =>
@@ -33,8 +33,8 @@ it('gives the longest where there are too many, and none that is too short', () 
   );
 });
 
-it('gives the longest of those in sight where most of a long run is not', () => {
-  // Here and there three at once, of other lengths each time.
+it('returns the longest visible intervals when most of the run is off screen', () => {
+  // Groups of three simultaneous intervals with varying lengths.
   const all = Array.from({ length: 300 }, (_, i): [number, number] => {
     const start = Math.floor(i / 3) * 1000;
     return [start, start + 10 + ((i * 7) % 90)];
@@ -46,7 +46,7 @@ it('gives the longest of those in sight where most of a long run is not', () => 
   expect(prepared(all).longest(window, 2)).toEqual(longest.slice(0, 2));
 });
 
-it('counts what is between edges, each value once', () => {
+it('counts each value once, in the bin between its edges', () => {
   const values = Uint32Array.from([0, 1, 1, 4, 9, 10]);
   const counts = new Uint32Array(3);
   addHistogram(counts, values, [0, 1, 5, 10]);

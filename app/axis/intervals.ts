@@ -1,21 +1,23 @@
 /**
- * Stretches of time, kept so that a frame pays for what it shows. They are sorted into classes by
- * length, each twice as long as the one before, and by start within a class: what touches a window
- * starts at most one class length before it. Where too many touch it, the longest stand for them.
+ * Interval index. It makes the cost of a frame depend only on what is visible.
+ *
+ * Intervals are grouped into length classes, each twice as long as the previous one, and sorted by
+ * start within a class. An interval that overlaps a window therefore starts at most one class
+ * length before it. If too many overlap the window, only the longest are returned.
  */
 import { bisectLeft as before, bisectRight as after } from 'd3-array';
 
-/** How many of these ascending numbers are less than a value, and how many are no greater. */
+/** Binary searches: the number of sorted values below a value, and the number at or below it. */
 export { before, after };
 
 export interface Intervals {
   readonly starts: Float64Array;
   readonly ends: Float64Array;
-  /** How many touch the window. */
+  /** Counts the intervals that overlap the window. */
   count(from: number, until: number): number;
   /**
-   * Of those that touch the window and are no shorter than `least`, at most `most`: the longest,
-   * and of equally long ones the first.
+   * Returns up to `limit` intervals that overlap the window and are at least `minLength` long.
+   * Prefers longer intervals, then earlier ones.
    */
   longest(window: Window, most: number): number[];
 }
@@ -23,12 +25,12 @@ export interface Intervals {
 interface Window {
   readonly from: number;
   readonly until: number;
-  /** Shorter ones are left out. */
+  /** Shorter intervals are omitted. */
   readonly least?: number;
 }
 
 interface Class {
-  /** The longest that can be in it. */
+  /** Maximum length of an interval in this class. */
   readonly length: number;
   readonly starts: Float64Array;
   readonly members: Uint32Array;
@@ -40,7 +42,7 @@ interface Kept {
   readonly classes: readonly Class[];
 }
 
-/** Prepares intervals given by their starts and ends; one is named by its index. */
+/** Indexes intervals given by their starts and ends. An interval's id is its array index. */
 export function intervalsOf(starts: Float64Array, ends: Float64Array): Intervals {
   const sortedStarts = starts.slice().sort();
   const sortedEnds = ends.slice().sort();
@@ -62,7 +64,7 @@ export function intervalsOf(starts: Float64Array, ends: Float64Array): Intervals
   };
 }
 
-/** Some of the intervals, under the names that they have among all. */
+/** Returns a subset of the intervals, which keep their original ids. */
 export function subsetOf(
   { starts, ends }: Intervals,
   isOf: (member: number) => boolean,
@@ -78,10 +80,10 @@ export function subsetOf(
   };
 }
 
-/** Where but one of so many is in sight, those in sight are fewer than those that are longer. */
+/** If under 1 in 12 intervals is visible, sorting those beats scanning all by length. */
 const RARE = 12;
 
-/** Few touch the window: they are looked up. */
+/** Looks up all intervals that overlap the window. Used when there are few. */
 function allOf({ starts, ends, classes }: Kept, { from, until, least = 0 }: Window): number[] {
   const found: number[] = [];
   for (const { length, starts: own, members } of classes) {
@@ -97,7 +99,7 @@ function allOf({ starts, ends, classes }: Kept, { from, until, least = 0 }: Wind
   return found;
 }
 
-/** Many touch the window: going by length, enough of them are soon met. */
+/** Scans from longest to shortest. This ends early when many intervals overlap the window. */
 function firstOf({ starts, ends }: Kept, order: Uint32Array, window: Window, most: number) {
   const { from, until, least = 0 } = window;
   const found: number[] = [];
@@ -115,8 +117,9 @@ function pickOf({ starts, ends }: Kept, members: number[], most: number): number
 }
 
 /**
- * Numbers made of both, length and member, sort many times as fast as a function that compares
- * would. Lengths are whole microseconds, or told apart as far as a double has bits for them.
+ * Sorts ids by descending length. Packing length and id into one number sorts many times faster
+ * than a comparator does. Lengths are compared to the microsecond, or as precisely as a double
+ * allows.
  */
 function longestFirst(starts: Float64Array, ends: Float64Array): Uint32Array {
   const lengths = ends.map((end, member) => end - (starts[member] ?? 0));
@@ -129,10 +132,10 @@ function longestFirst(starts: Float64Array, ends: Float64Array): Uint32Array {
   return Uint32Array.from(keys.sort(), (key) => key % size);
 }
 
-/** Two million intervals times this is a whole number that a double holds. */
+/** This times two million intervals is still an exact integer in a double. */
 const FINEST = 2 ** 32;
 
-/** There is a class for every length that a double can have, so many at most. */
+/** Maximum number of length classes, enough for any length. */
 const CLASSES = 64;
 
 function classesOf(starts: Float64Array, ends: Float64Array): Class[] {
@@ -156,7 +159,7 @@ function classesOf(starts: Float64Array, ends: Float64Array): Class[] {
   });
 }
 
-/** Most often they are in that order already. */
+/** Sorts ids by start time. They are usually sorted already. */
 function byStart(starts: Float64Array): Uint32Array {
   const members = Uint32Array.from(starts, (_start, member) => member);
   if (starts.every((start, member) => member === 0 || (starts[member - 1] ?? 0) <= start)) {
@@ -165,12 +168,12 @@ function byStart(starts: Float64Array): Uint32Array {
   return members.sort((a, b) => (starts[a] ?? 0) - (starts[b] ?? 0) || a - b);
 }
 
-/** 0 for lengths up to 1, 1 up to 2, 2 up to 4 ... */
+/** Returns 0 for lengths up to 1, 1 for lengths up to 2, 2 for lengths up to 4, and so on. */
 function classOf(length: number): number {
   return length <= 1 ? 0 : Math.ceil(Math.log2(length));
 }
 
-/** Adds to the counts how many of these ascending values are from each edge up to the next. */
+/** Adds to `counts` the number of sorted values between each edge and the next. */
 export function addHistogram(
   counts: Uint32Array,
   values: Uint32Array,
@@ -185,8 +188,9 @@ export function addHistogram(
 }
 
 /**
- * As `before`, for a place known to be at or after `start`. Asked of every lane for every column of
- * pixels, near ones are found in few steps: D3's search from there takes 3 to 15 times as long.
+ * Galloping search: like `before`, for a result known to be at or after `start`. It runs for every
+ * lane and pixel column, and the result is usually near. D3's bisection from `start` takes 3 to 15
+ * times as long.
  */
 function seek(values: Uint32Array, start: number, value: number): number {
   let step = 1;

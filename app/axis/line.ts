@@ -1,7 +1,7 @@
 /**
- * A line through corners, both of whose coordinates rise from one to the next. A run has one for
- * each event: D3's scale would make functions for every two of them, four seconds' worth for a
- * million.
+ * A piecewise linear function whose breakpoints increase in both coordinates. A run has one
+ * breakpoint per event. D3's scale creates functions for every segment, which takes four seconds
+ * for a million events.
  */
 import { bisectRight } from 'd3-array';
 
@@ -10,7 +10,7 @@ export interface Line {
   readonly y: Float64Array;
 }
 
-/** The y of the line at this x; beyond its ends it goes on as it was. */
+/** Interpolates y at the given x, and extrapolates beyond the ends. */
 export function along(x: Float64Array, y: Float64Array, value: number): number {
   const next = bisectRight(x, value, 1, x.length - 1);
   const [x0 = 0, y0 = 0, x1 = 0, y1 = 0] = [x[next - 1], y[next - 1], x[next], y[next]];
@@ -18,8 +18,8 @@ export function along(x: Float64Array, y: Float64Array, value: number): number {
 }
 
 /**
- * The same line with as much again on both sides, at its mean slope: the air beside a run is as
- * wide along every axis, and a view that has some can go from one axis to another.
+ * Extends the line by its own length on both sides, at its mean slope. The margin around a run is
+ * then equally wide on every axis, so a view that includes it survives a change of axis.
  */
 export function withAir({ x, y }: Line): Line {
   return { x: aired(x), y: aired(y) };

@@ -1,7 +1,7 @@
 /**
- * The logical axis: one event after the other, evenly, in the order in which they came about. What
- * happened at one instant is side by side, and a minute of silence is as long as a microsecond.
- * Bookkeeping is where the event is that it belongs to.
+ * Logical time axis. Events are evenly spaced in execution order. Simultaneous events appear side
+ * by side, and an idle minute is as wide as a microsecond. A bookkeeping event shares the position
+ * of the event that it belongs to.
  */
 import { EVENT_KINDS } from '../../sim-core/trace/event.ts';
 import { isShown } from './steps.ts';
@@ -9,7 +9,7 @@ import { before } from './intervals.ts';
 import { along, withAir } from './line.ts';
 import type { Pace, TimedRun } from './axis.ts';
 
-/** So few events fill the sheet when one is as near as it gets. */
+/** Number of events that fill the plot at maximum zoom. */
 const SHORTEST = 4;
 
 const COUNTS = Uint8Array.from(EVENT_KINDS, (kind) => (isShown(kind, false) ? 1 : 0));
@@ -29,7 +29,7 @@ export function logicalPace({ data, length, ends }: TimedRun): Pace {
   };
 }
 
-/** How many events have happened, that one included. */
+/** Returns each event's position: the number of visible events up to and including it. */
 function placesOf(kinds: Uint8Array, length: number): Uint32Array {
   const places = new Uint32Array(length);
   let count = 0;
@@ -41,8 +41,8 @@ function placesOf(kinds: Uint8Array, length: number): Uint32Array {
 }
 
 /**
- * Every instant at which something happened is where the last of it is: a playhead there has passed
- * all of it.
+ * Maps each instant to the position of its last event, so that a playhead at that time has passed
+ * all of its events.
  */
 function cornersOf(times: Uint32Array, places: Uint32Array, ends: number) {
   const { length } = places;

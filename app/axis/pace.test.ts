@@ -3,27 +3,27 @@ import { expect, it } from 'vitest';
 import { paceOf, paceWith } from './pace.ts';
 import { recorded, type WrittenEvent } from '../timeline/testing/recorded.ts';
 
-it('runs evenly where things happen all the time', () => {
+it('has no breaks when events occur throughout', () => {
   expect(paceOf(at(0, 5, 9, 20, 31, 40)).breaks).toEqual([]);
 });
 
-it('draws a stretch short beside which all else would shrink to a line', () => {
+it('shortens an idle period that would dwarf everything else', () => {
   const pace = paceOf(at(0, 5, 9, 20, 60_020, 60_024, 60_031));
   expect(pace.breaks).toEqual([{ from: 20_000, until: 60_020_000 }]);
   expect(pace.shown(pace.ends)).toBeLessThan(40_000);
 });
 
-it('draws several such stretches short', () => {
+it('shortens several long idle periods', () => {
   const { breaks } = paceOf(at(0, 5, 9, 12, 20, 60_020, 60_024, 60_031, 60_033, 120_033, 120_040));
   expect(breaks).toHaveLength(2);
 });
 
-it('runs evenly where the long stretches are all there is', () => {
+it('has no breaks when all gaps are long', () => {
   expect(paceOf(at(0, 1000, 2000, 3000)).breaks).toEqual([]);
   expect(paceOf(at(0)).breaks).toEqual([]);
 });
 
-it('shows every moment somewhere, in order, and finds it again', () => {
+it('is monotonic and invertible', () => {
   const pace = paceWith(1_000_000, [
     { from: 100, until: 400_000 },
     { from: 500_000, until: 900_000 },
@@ -36,13 +36,13 @@ it('shows every moment somewhere, in order, and finds it again', () => {
   );
 });
 
-it('is as even before a run that begins with a quiet stretch', () => {
+it('stays linear before a run that starts with an idle period', () => {
   const pace = paceWith(60_100, [{ from: 0, until: 60_000 }]);
   expect(pace.shown(-100)).toBeCloseTo(-100);
   expect(pace.shown(60_100) - pace.shown(60_000)).toBeCloseTo(100);
 });
 
-it('finds the first event of a place, to the microsecond', () => {
+it('finds the first event at a position, to the microsecond', () => {
   const times = fc.uniqueArray(fc.nat(900_000), { minLength: 1 });
   fc.assert(
     fc.property(times, (some) => {
@@ -53,7 +53,7 @@ it('finds the first event of a place, to the microsecond', () => {
   );
 });
 
-it('is time itself where nothing is left out', () => {
+it('is the identity when there are no breaks', () => {
   const pace = paceWith(500, []);
   for (const moment of [-10, 0, 250, 500, 510]) expect(pace.shown(moment)).toBe(moment);
 });

@@ -1,13 +1,13 @@
 /**
- * How a run goes along the sheet. `shown` is the length that the sheet has for a time or an event;
- * a pace turns the one into the other, and no one else needs to know along which axis:
+ * Time scales. A scale converts times and events to positions in axis units, and back. No other
+ * code needs to know which axis is in use.
  *
- *     physical   time, evenly; but where nothing happens, and all else would shrink to a line
- *                beside it, a break
- *     logical    one event after the other, evenly
- *     warped     time, with more room where more happens
+ *     physical   linear in time, except that an idle period that would dwarf everything else
+ *                becomes a break
+ *     logical    events evenly spaced in order
+ *     warped     compressed time, with more space where there are more events
  *
- *     what happens   ●●─●──●●                                    ●●─●
+ *     the events     ●●─●──●●                                    ●●─●
  *     physical       ●●─●──●●──//──●●─●
  *     logical        ●──●──●──●──●──●──●──●
  *     warped         ●─●──●──●─●─────────●─●──●
@@ -20,12 +20,12 @@ import { logicalPace } from './logical.ts';
 import { quietStretches } from './quiet.ts';
 import { warpedPace } from './warped.ts';
 
-/** A break is drawn as long as this share of all that is not quiet. */
+/** Width of a break, as a fraction of the run's total non-idle time. */
 const BREAK_SHARE = 0.14;
 
-/** At this length a microsecond is as wide as a finger ... */
+/** Minimum span of a view. At this zoom a microsecond is about as wide as a finger. */
 const SHORTEST = 50;
-/** ... and at this many of the least times between two events they are all well apart. */
+/** Minimum span in multiples of the smallest gap between events. All events are then well apart. */
 const LEAST_APART = 3;
 
 const NO_TIMES = new Uint32Array();
@@ -50,7 +50,7 @@ function physicalPace({ data, length, ends }: TimedRun): Pace {
   return { ...paceWith(ends, quiet, times), shortest };
 }
 
-/** A pace that draws these stretches short. @param times of the events, in order */
+/** Creates a physical scale that shortens the given idle periods. @param times event times, in order */
 export function paceWith(
   ends: number,
   breaks: readonly Break[],
@@ -70,7 +70,7 @@ export function paceWith(
   };
 }
 
-/** Even before the run, between the breaks, and after the last one. */
+/** Builds a scale that is linear before the run, between breaks and after the last break. */
 function scaleWith(ends: number, breaks: readonly Break[]): ScaleLinear<number, number> {
   if (breaks.length === 0) return scaleLinear();
   const quiet = breaks.reduce((sum, { from, until }) => sum + until - from, 0);

@@ -1,22 +1,23 @@
 /**
- * Stretches in which nothing happens and beside which all else would shrink to a line. A client
- * that waits a minute for an answer that a wall took would otherwise leave nothing to see.
+ * Idle period detection. Finds gaps between events that would dwarf everything else. Without
+ * breaks, a client that waits a minute for a reply lost in a partition would make the rest of the
+ * run unreadable.
  */
 import type { Break } from './axis.ts';
 
-/** Quiet stretches are so much longer than everything else together ... */
+/** Idle periods must total at least this multiple of the remaining time. */
 const OUTWEIGHS = 12;
-/** ... and they are the exception. */
+/** Maximum number of breaks. They should be the exception. */
 const MOST = 6;
 
 export interface Quiet {
-  /** In order. */
+  /** Idle periods in time order. */
   readonly quiet: readonly Break[];
-  /** The shortest time from one event to the next. */
+  /** Smallest gap between consecutive events. */
   readonly least: number;
 }
 
-/** @param times of the events, in order */
+/** @param times event times, in order */
 export function quietStretches(times: Uint32Array, ends: number): Quiet {
   const { longest, count, least } = gapsIn(times, ends);
   let quiet = 0;
@@ -36,13 +37,13 @@ export function quietStretches(times: Uint32Array, ends: number): Quiet {
 }
 
 interface Gaps {
-  /** The longest first, and of equally long ones the earlier; no more than can matter. */
+  /** The longest gaps, longest first and then earliest first. Holds only as many as can matter. */
   readonly longest: readonly Break[];
   readonly count: number;
   readonly least: number;
 }
 
-/** From one event to the next, where that takes time. */
+/** Collects the non-zero gaps between consecutive events. */
 function gapsIn(times: Uint32Array, ends: number): Gaps {
   const longest: Break[] = [];
   let least = ends;

@@ -1,10 +1,10 @@
-/** From one event to another: in order, on one lane, along a message, to the next verdict. */
+/** Event navigation: in execution order, within a lane, or along a message. */
 import { bisectRight } from 'd3-array';
 import { isInTransit, type EventKind } from '../../sim-core/trace/event.ts';
 import type { Journey } from '../../sim-core/trace/spans.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 
-/** What a viewer need not see to follow a run: it repeats what its neighbours say. */
+/** Event kinds that are hidden by default, because neighbouring events imply them. */
 const BOOKKEEPING: ReadonlySet<EventKind> = new Set<EventKind>([
   'start',
   'step',
@@ -22,7 +22,7 @@ export function isShown(kind: EventKind, all: boolean): boolean {
   return all || !BOOKKEEPING.has(kind);
 }
 
-/** The numbers of the events that are shown, in order. */
+/** Returns the indices of the visible events, in order. */
 export function shownEvents(trace: Trace, all: boolean): readonly number[] {
   const shown: number[] = [];
   for (let index = 0; index < trace.length; index++) {
@@ -33,13 +33,13 @@ export function shownEvents(trace: Trace, all: boolean): readonly number[] {
 
 export type Direction = 1 | -1;
 
-/** The nearest shown event after or before one, or null where the run ends. */
+/** Returns the next or previous visible event, or null at either end of the run. */
 export function neighbour(shown: readonly number[], from: number, by: Direction): number | null {
   const place = countUpTo(shown, by === 1 ? from : from - 1);
   return shown[by === 1 ? place : place - 1] ?? null;
 }
 
-/** The same, on the line of that event only. */
+/** Like `findNeighbour`, but stays on the event's lane. */
 export function neighbourOnLane(
   trace: Trace,
   shown: readonly number[],
@@ -54,7 +54,7 @@ export function neighbourOnLane(
   return null;
 }
 
-/** The other end of the message that this event sent or ended, or null. */
+/** Returns the other end of the message that this event sent or ended, or null. */
 export function alongMessage(
   trace: Trace,
   journeys: readonly Journey[],
@@ -70,7 +70,7 @@ export function alongMessage(
   return journey && journey.until >= 0 ? journey.until : null;
 }
 
-/** How many of these ascending numbers are at most `limit`: where the next one would stand. */
+/** Counts the sorted numbers that are at most `limit`. This is also the insertion index. */
 export function countUpTo(ascending: readonly number[], limit: number): number {
   return bisectRight(ascending, limit);
 }

@@ -4,15 +4,15 @@ import { paceWith } from './pace.ts';
 import { clamp, fit, fitTo, isWhole, pan, reveal, zoom } from './view.ts';
 
 const RUN = paceWith(100_000, []);
-/** A minute of silence from 60 ms on. */
+/** A run with an idle minute that starts at 60 ms. */
 const QUIET = paceWith(60_100_000, [{ from: 60_000, until: 60_060_000 }]);
 
-it('fits the whole run with a little air', () => {
+it('fits the whole run with a small margin', () => {
   expect(fit(RUN)).toEqual({ from: -2000, until: 102_000 });
   expect(isWhole(fit(RUN), RUN)).toBe(true);
 });
 
-it('zooms about a moment, which stays where it is', () => {
+it('keeps the anchor time fixed while zooming', () => {
   expect(zoom({ from: 0, until: 80_000 }, 20_000, 0.5, RUN)).toEqual({
     from: 10_000,
     until: 50_000,
@@ -29,30 +29,30 @@ it('zooms in until the nearest events are well apart, and no farther', () => {
   expect(length(zoom(fit(RUN), 500, 1e-9, { ...RUN, shortest: 900 }))).toBeCloseTo(900);
 });
 
-it('pans by a share of what is on the screen, and stops at the ends of the run', () => {
+it('pans by a fraction of the view and stops at the ends of the run', () => {
   expect(pan({ from: 10_000, until: 30_000 }, 0.5, RUN)).toEqual({ from: 20_000, until: 40_000 });
   expect(pan({ from: 10_000, until: 30_000 }, -9, RUN)).toEqual({ from: -2000, until: 18_000 });
 });
 
-it('moves no more than brings a moment into sight', () => {
+it('pans no further than needed to reveal a time', () => {
   const view = { from: 10_000, until: 30_000 };
   expect(reveal(view, 20_000, RUN)).toBe(view);
   expect(reveal(view, 50_000, RUN).until).toBeCloseTo(51_600);
   expect(reveal(view, 5000, RUN).from).toBeCloseTo(3400);
 });
 
-it('fits to some events, or to all of them if there are none', () => {
+it('fits the given times, or the whole run if there are none', () => {
   expect(fitTo([40_000, 60_000], RUN)).toEqual({ from: 35_000, until: 65_000 });
   expect(fitTo([], RUN)).toEqual(fit(RUN));
 });
 
-it('zooms in shown time: a quiet minute is no obstacle', () => {
+it('zooms in axis units, so an idle minute does not get in the way', () => {
   const { from, until } = zoom(fit(QUIET), 20_000, 0.4, QUIET);
   expect(from).toBeGreaterThan(0);
   expect(until).toBeLessThan(61_000);
 });
 
-it('stays within the run and in order, whatever hands do', () => {
+it('stays within the run and non-empty after any sequence of zooms and pans', () => {
   const pace = fc.constantFrom(RUN, QUIET, paceWith(0, []), paceWith(3, []));
   const edit = fc.oneof(
     fc.record({ zoom: fc.double({ min: 0.01, max: 100, noNaN: true }), about: fc.nat(100_000) }),

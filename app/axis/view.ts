@@ -1,44 +1,44 @@
 /**
- * Which stretch of a run is on the screen, and how keys, buttons and the playhead change it. A
- * view's times are those of the run; changes are reckoned in shown time, so that they feel the same
- * everywhere. On gestures, D3 changes it (`timeline/gestures.ts`).
+ * The view: the visible time range, and the operations by which keys, buttons and the playhead
+ * change it. A view is stored in run time. Changes are computed in axis units, so that they feel
+ * the same everywhere. D3 handles gestures (`timeline/gestures.ts`).
  */
 import { scaleLinear, type ScaleLinear } from 'd3-scale';
 import type { Pace } from './axis.ts';
 
-/** From and until when, in microseconds of the run. */
+/** A time range in microseconds of the run. */
 export interface TimeView {
   readonly from: number;
   readonly until: number;
 }
 
-/** Room on both sides of a run that fits exactly. */
+/** Margin on each side of a fitted run, as a fraction of its length. */
 const MARGIN = 0.02;
 
-/** The whole run. */
+/** Returns the view of the whole run. */
 export function fit(pace: Pace): TimeView {
   return inTime(wholeOf(pace), pace);
 }
 
-/** The whole run along a stretch of the screen: from shown time to x. */
+/** Returns a scale from axis units to x that fits the whole run between `left` and `right`. */
 export function wholeScale(pace: Pace, left: number, right: number): ScaleLinear<number, number> {
   const { from, until } = wholeOf(pace);
   return scaleLinear([from, until], [left, right]);
 }
 
-/** These times, with air around them, or the whole run when there are none. */
+/** Returns a view of these times with a margin, or of the whole run if there are none. */
 export function fitTo(times: readonly number[], pace: Pace): TimeView {
   if (times.length === 0) return fit(pace);
   const from = pace.shown(Math.min(...times));
   const until = pace.shown(Math.max(...times));
   const least = (until - from) * 0.25;
   const air = Math.max(least, pace.shown(pace.ends) * MARGIN);
-  // Before the run there is nothing to see.
+  // Limit the left margin, because nothing happens before the run starts.
   const before = Math.min(air, from + least);
   return inTime(within({ from: from - before, until: until + air }, pace), pace);
 }
 
-/** Longer by `factor`, with the moment `about` where it was on the screen. */
+/** Multiplies the view's span by `factor`, keeping the time `about` fixed on screen. */
 export function zoom(view: TimeView, about: number, factor: number, pace: Pace): TimeView {
   const { from, until } = shown(view, pace);
   const whole = wholeOf(pace);
@@ -49,14 +49,14 @@ export function zoom(view: TimeView, about: number, factor: number, pace: Pace):
   return inTime(within(zoomed, pace), pace);
 }
 
-/** On by a share of what is on the screen; back if it is negative. */
+/** Pans by a fraction of the visible span. A negative fraction pans backwards. */
 export function pan(view: TimeView, share: number, pace: Pace): TimeView {
   const { from, until } = shown(view, pace);
   const by = (until - from) * share;
   return inTime(within({ from: from + by, until: until + by }, pace), pace);
 }
 
-/** The same length, moved as little as brings a moment well into sight. */
+/** Pans as little as needed to bring a time well inside the view. */
 export function reveal(view: TimeView, at: number, pace: Pace): TimeView {
   const { from, until } = shown(view, pace);
   const length = until - from;
@@ -65,17 +65,17 @@ export function reveal(view: TimeView, at: number, pace: Pace): TimeView {
   return place > 0.92 ? pan(view, place - 0.92, pace) : view;
 }
 
-/** The view as it is, if the moment is in it; else moved there. */
+/** Returns the view unchanged if it contains the time, and otherwise pans to it. */
 export function inSight(view: TimeView | null, at: number, pace: Pace): TimeView | null {
   return view === null || (view.from <= at && at <= view.until) ? view : reveal(view, at, pace);
 }
 
-/** Within the run, and no shorter than can be drawn. */
+/** Clamps the view to the run and to the minimum span. */
 export function clamp(view: TimeView, pace: Pace): TimeView {
   return inTime(within(shown(view, pace), pace), pace);
 }
 
-/** Whether it is all of the run: then it need not be remembered. */
+/** True if the view covers the whole run. Such a view need not be stored. */
 export function isWhole(view: TimeView, pace: Pace): boolean {
   const { from, until } = shown(view, pace);
   const whole = wholeOf(pace);
@@ -83,7 +83,7 @@ export function isWhole(view: TimeView, pace: Pace): boolean {
   return from <= whole.from + slack && until >= whole.until - slack;
 }
 
-/** A stretch of shown time. */
+/** A range in axis units. */
 interface Shown {
   readonly from: number;
   readonly until: number;

@@ -1,6 +1,6 @@
 /**
- * The warped axis: time, in which whatever happens has room beside what happened before it, and a
- * stretch a thousand times as long is not a thousand times as wide. No two moments change places.
+ * Compressed time axis (id `warped`). Every instant with an event gets space of its own, and gaps
+ * grow only logarithmically with their duration. The order of times is preserved.
  */
 import { EVENT_KINDS } from '../../sim-core/trace/event.ts';
 import { isShown } from './steps.ts';
@@ -8,7 +8,7 @@ import { before } from './intervals.ts';
 import { along, withAir, type Line } from './line.ts';
 import type { Pace, TimedRun } from './axis.ts';
 
-/** So few gaps fill the sheet when one is as near as it gets. */
+/** Number of gaps that fill the plot at maximum zoom. */
 const SHORTEST = 3;
 
 const COUNTS = Uint8Array.from(EVENT_KINDS, (kind) => (isShown(kind, false) ? 1 : 0));
@@ -30,7 +30,7 @@ export function warpedPace({ data, length, ends }: TimedRun): Pace {
   };
 }
 
-/** When anything worth seeing happens, and the ends of the run. */
+/** Returns the distinct times of visible events, plus the start and end of the run. */
 function instantsOf(times: Uint32Array, kinds: Uint8Array, ends: number): Float64Array {
   const instants = new Float64Array(times.length + 2);
   let last = 0;
@@ -41,7 +41,7 @@ function instantsOf(times: Uint32Array, kinds: Uint8Array, ends: number): Float6
   return instants.subarray(0, last + 1);
 }
 
-/** A gap is as wide as 1, and once more for every doubling beyond what is usual. */
+/** A gap has width 1, plus 1 for every doubling of its duration beyond the median. */
 function cornersOf(instants: Float64Array): Line {
   const usual = usualGap(instants);
   const shown = new Float64Array(instants.length);
@@ -52,7 +52,6 @@ function cornersOf(instants: Float64Array): Line {
   return { x: instants, y: shown };
 }
 
-/** The middle one of the gaps. */
 function usualGap(instants: Float64Array): number {
   const gaps = instants.subarray(1).map((at, i) => at - (instants[i] ?? 0));
   return gaps.sort()[gaps.length >> 1] ?? 1;

@@ -1,5 +1,5 @@
 /**
- * One canvas, sharp at any pixel ratio, painted on the next frame whenever its painting changes.
+ * Canvas layer. It is sharp at any pixel ratio and repaints on the next frame when `draw` changes.
  */
 import { useCallback, useRef, useSyncExternalStore } from 'react';
 import type { Brush } from './brush.ts';
@@ -8,12 +8,12 @@ import { usePainting } from './use-painting.ts';
 import styles from './layer.module.css';
 
 export interface LayerProps {
-  /** Where it lies on the sheet; left out: in its corner. */
+  /** Offset within the plot. Defaults to the top left corner. */
   readonly left?: number;
   readonly top?: number;
   readonly width: number;
   readonly height: number;
-  /** In css pixels of the sheet, which is clean. A new function is a new painting. */
+  /** Draws on a cleared canvas, in the plot's CSS pixels. A new function triggers a repaint. */
   readonly draw: (brush: Brush) => void;
 }
 
@@ -37,7 +37,7 @@ function paintOn(
   const brush = canvas.getContext('2d');
   if (!brush) return;
   const [across, down] = [Math.round(width * ratio), Math.round(height * ratio)];
-  // Setting a size wipes the canvas, so it is set here and only when it is another one.
+  // Setting the size clears the canvas, so set it only when it changes.
   if (canvas.width !== across) canvas.width = across;
   if (canvas.height !== down) canvas.height = down;
   brush.setTransform(ratio, 0, 0, ratio, -left * ratio, -top * ratio);
@@ -46,7 +46,8 @@ function paintOn(
 }
 
 /**
- * Another screen or another page zoom. A query tells of one ratio, so it is asked anew each time.
+ * Subscribes to pixel ratio changes (another screen, or page zoom). A media query matches only one
+ * ratio, so it is recreated after each change.
  */
 function onPixelRatio(changed: () => void): () => void {
   let query: MediaQueryList;

@@ -1,4 +1,4 @@
-/** The members of a canvas context that we paint with, and the few strokes made of them. */
+/** Drawing primitives, and the subset of the canvas context that they use. */
 import type { Box, Polyline, Label } from './geometry.ts';
 import { TYPE_SIZE, type Face } from './room.ts';
 
@@ -83,7 +83,9 @@ export function strokeBox(
   brush.stroke();
 }
 
-/** How round the corners of an operation's bar are: a narrow one would be a pill. */
+/**
+ * Returns the corner radius of an operation's bar. Narrow bars are square, to avoid a pill shape.
+ */
 export function cornerOf({ left, right, top, bottom }: Box): number {
   return right - left < 12 ? 0 : Math.min(6, (bottom - top) / 4, (right - left) / 4);
 }
@@ -95,14 +97,14 @@ export function fillDisc(brush: Brush, x: number, y: number, radius: number): vo
 }
 
 /**
- * Parallel lines from lower left to upper right, as long as the box has them: cut here, because a
- * clipped canvas takes several times as long.
+ * Fills a box with diagonal hatching. The lines are clipped here, because clipping the canvas is
+ * several times slower.
  */
 export function hatch(brush: Brush, box: Box, pen: Pen, spacing: number): void {
   const { left, right, top, bottom } = box;
   const height = bottom - top;
   brush.beginPath();
-  // On a grid of the sheet and not of the box, so that hatching stands still under a moving window.
+  // Align to the plot's grid, not the box's, so that the hatching does not move during a pan.
   const first = Math.floor((left - height) / spacing) * spacing;
   for (let x = first; x < right; x += spacing) {
     const [from, until] = [Math.max(0, left - x), Math.min(height, right - x)];
@@ -119,11 +121,11 @@ export function hatch(brush: Brush, box: Box, pen: Pen, spacing: number): void {
 interface Hand {
   readonly face: Face;
   readonly color: string;
-  /** The colour of a rim about the words, if they lie on lines. */
+  /** Colour of an outline around the text, for labels that lie over lines. */
   readonly halo?: string;
 }
 
-/** A label, level or turned; nothing where there is none. */
+/** Draws a horizontal or rotated label. Does nothing if the label is null. */
 export function write(brush: Brush, label: Label | null, style: Hand): void {
   if (!label) return;
   const { x, y, turn } = label;
@@ -137,7 +139,7 @@ export function write(brush: Brush, label: Label | null, style: Hand): void {
 
 function writeAt(brush: Brush, { text, x, y, align }: Label, style: Hand): void {
   const font = FONTS[style.face];
-  // To set a font costs more than to write with it.
+  // Setting the font costs more than drawing the text.
   if (brush.font !== font) brush.font = font;
   brush.textAlign = align;
   brush.textBaseline = 'middle';

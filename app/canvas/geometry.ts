@@ -1,4 +1,4 @@
-/** Points, boxes and paths, in css pixels. */
+/** Points, boxes and paths, in CSS pixels. */
 
 export interface Point {
   readonly x: number;
@@ -14,7 +14,7 @@ export interface Box {
 
 export type Polyline = readonly Point[];
 
-/** A word with its place. Turned about (x, y) by `turn` radians. */
+/** Positioned text, rotated about (x, y) by `turn` radians. */
 export interface Label extends Point {
   readonly text: string;
   readonly align: 'left' | 'center' | 'right';
@@ -41,18 +41,18 @@ export function distance(a: Point, b: Point): number {
   return Math.hypot(b.x - a.x, b.y - a.y);
 }
 
-/** The point a share of the way from a to b. */
+/** Interpolates linearly from a to b. */
 export function between(a: Point, b: Point, share: number): Point {
   return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
 }
 
-/** As far along the way from a to b as `length`, and no farther than b. */
+/** Returns the point at distance `length` from a towards b, but not beyond b. */
 export function towards(a: Point, b: Point, length: number): Point {
   const whole = distance(a, b);
   return whole === 0 ? a : between(a, b, Math.min(1, length / whole));
 }
 
-/** How far a point is from the path's nearest one. */
+/** Returns the shortest distance from the point to the path. */
 export function distanceTo(path: Polyline, point: Point): number {
   let least = Infinity;
   for (let i = 1; i < path.length; i++) {
@@ -70,9 +70,9 @@ function nearest(a: Point, b: Point, point: Point): Point {
 }
 
 /**
- * The part of a path between two x. A run that is zoomed into reaches millions of pixels to both
- * sides, and a dashed line of that length would keep a canvas busy for minutes. Paths never go back
- * in x, as time does not.
+ * Clips a path to an x range. At high zoom a run extends millions of pixels to each side, and a
+ * canvas would take minutes to draw a dashed line that long. Assumes that x never decreases along
+ * the path, because time does not.
  */
 export function clipX(path: Polyline, left: number, right: number): Polyline {
   const clipped: Point[] = [];
@@ -85,7 +85,7 @@ export function clipX(path: Polyline, left: number, right: number): Polyline {
   return clipped;
 }
 
-/** Where a path is at this x; null where it is not. */
+/** Returns the path's point at this x, or null if there is none. */
 export function pointAtX(path: Polyline, x: number): Point | null {
   for (let i = 1; i < path.length; i++) {
     const [a, b] = [path[i - 1], path[i]];
@@ -98,9 +98,9 @@ function atX(a: Point, b: Point, x: number): Point {
   return { x, y: a.y + ((b.y - a.y) * (x - a.x)) / (b.x - a.x) };
 }
 
-/** Whether a path runs through a box. */
+/** True if the path passes through the box. */
 export function crossesBox(path: Polyline, { left, right, top, bottom }: Box): boolean {
-  // Most are far away, and asked about in every frame.
+  // Fast path: this runs in every frame, and most paths are far away.
   if ((path[0]?.x ?? right) > right || (path.at(-1)?.x ?? left) < left) return false;
   const within = clipX(path, left, right);
   return within.some((b, i) => {
@@ -109,7 +109,7 @@ export function crossesBox(path: Polyline, { left, right, top, bottom }: Box): b
   });
 }
 
-/** The longest straight piece of a path. */
+/** Returns the longest segment of a path. */
 export function longestPiece(path: Polyline): readonly [Point, Point] | null {
   let best: readonly [Point, Point] | null = null;
   for (let i = 1; i < path.length; i++) {
@@ -127,7 +127,7 @@ export function overlaps(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
-/** The box of this size about a point. */
+/** Returns a box of this size centred on the point. */
 export function boxAbout({ x, y }: Point, width: number, height: number): Box {
   return { left: x - width / 2, right: x + width / 2, top: y - height / 2, bottom: y + height / 2 };
 }

@@ -1,8 +1,8 @@
 /**
- * A term is told by its colour, so any two must look different to every viewer: the tints are seen
- * with each of the three common deficiencies of colour vision (Machado, Oliveira and Fernandes, "A
+ * Terms are identified by colour, so every user must be able to distinguish any two. The tests
+ * simulate the three common colour vision deficiencies (Machado, Oliveira and Fernandes, "A
  * Physiologically-based Model for Simulation of Color Vision Deficiency", 2009, at full severity)
- * and held apart in CIELAB.
+ * and measure distances in CIELAB.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -27,14 +27,14 @@ const EYES = {
   ],
 } as const;
 
-/** A difference that is easy to see when looked for; 2 is about the least that can be seen. */
+/** A CIELAB distance that is easy to see. About 2 is the just-noticeable difference. */
 const APART = 6;
 
-describe.each(THEMES)('the terms of the %s theme', (_name, text) => {
+describe.each(THEMES)('term colours of the %s theme', (_name, text) => {
   const terms = [0, 1, 2, 3, 4, 5].map((term) => colour(text, `term-${term}-soft`));
   const lane = colour(text, 'lane');
 
-  it.each(Object.entries(EYES))('are told apart by %s eyes', (_eye, matrix) => {
+  it.each(Object.entries(EYES))('are distinguishable with %s vision', (_eye, matrix) => {
     for (const tint of [TERM_TINT.faint, TERM_TINT.strong]) {
       const seen = terms.map((term) => lab(seenBy(matrix, blend(term, lane, tint))));
       seen.forEach((one, i) => {
@@ -43,7 +43,7 @@ describe.each(THEMES)('the terms of the %s theme', (_name, text) => {
     }
   });
 
-  it.each(['strong', 'faint'] as const)('keep words on their %s tints readable', (tint) => {
+  it.each(['strong', 'faint'] as const)('keep text readable on their %s tints', (tint) => {
     const ink = luminance(colour(text, 'ink'));
     for (const term of terms) {
       const ground = luminance(blend(term, lane, TERM_TINT[tint]));
@@ -64,7 +64,7 @@ function blend(a: Triple, b: Triple, share: number): Triple {
   return each((i) => (a[i] ?? 0) * share + (b[i] ?? 0) * (1 - share));
 }
 
-/** Linear light, as these eyes take it. */
+/** Converts a colour to linear RGB and applies a vision matrix. */
 function seenBy(matrix: readonly number[], colour: Triple): Triple {
   const [r, g, b] = colour.map(linear);
   return each((row) => {

@@ -1,8 +1,8 @@
-/** The page's colours as the painter needs them: read from the theme's custom properties. */
+/** Canvas colour palette, read from the theme's CSS custom properties. */
 import { unreachable } from '../../sim-core/base/assert.ts';
 import type { Tone } from '../words/tone.ts';
 
-/** The page's tokens, and what each is where no theme is loaded. */
+/** Colour tokens, with the fallback values used when no theme is loaded. */
 const TOKENS = {
   paper: '#fbfaf7',
   ink: '#1d2126',
@@ -42,13 +42,13 @@ const TOKENS = {
 
 export type Palette = Readonly<Record<keyof typeof TOKENS, string>>;
 
-/** The tint of a term, and what is readable and an edge on it. */
+/** A term's fill colour, and a contrasting colour for text and outlines on it. */
 export interface TermColors {
   readonly tint: string;
   readonly edge: string;
 }
 
-/** Six in turn, as everywhere on the page. */
+/** Cycles through six colours, as the rest of the page does. */
 export function termColors(term: number, palette: Palette): TermColors {
   const turn = TERMS[((term % TERMS.length) + TERMS.length) % TERMS.length] ?? 'term0';
   return { tint: palette[`${turn}Soft`], edge: palette[turn] };
@@ -56,7 +56,7 @@ export function termColors(term: number, palette: Palette): TermColors {
 
 const TERMS = ['term0', 'term1', 'term2', 'term3', 'term4', 'term5'] as const;
 
-/** What a verdict is marked and its witness is lit with. */
+/** Returns the colour of a verdict's mark and of its highlighted witness. */
 export function toneColor(tone: Tone, palette: Palette): string {
   switch (tone) {
     case 'violated':
@@ -79,12 +79,12 @@ export function toneColor(tone: Tone, palette: Palette): string {
 
 let current: Palette | null = null;
 
-/** The colours of the theme that the page has now. The same object until they change. */
+/** Returns the current theme's colours. The object is the same until they change. */
 export function palette(): Palette {
   return (current ??= readPalette());
 }
 
-/** Calls back when the theme has changed or its letters have come; returns how to stop that. */
+/** Subscribes to theme changes and font loads. Returns a function that unsubscribes. */
 export function onPalette(changed: () => void): () => void {
   const reread = (): void => {
     current = readPalette();
@@ -102,7 +102,7 @@ export function onPalette(changed: () => void): () => void {
   };
 }
 
-/** The custom property behind a colour: `term0Soft` is `--term-0-soft`. */
+/** Returns the custom property for a colour: `term0Soft` becomes `--term-0-soft`. */
 export function propertyOf(name: string): string {
   return `--${name.replace(/[A-Z\d]/g, (sign) => `-${sign.toLowerCase()}`)}`;
 }
@@ -112,6 +112,6 @@ function readPalette(): Palette {
   const entries = Object.entries(TOKENS).map(([name, fallback]) => {
     return [name, style.getPropertyValue(propertyOf(name)).trim() || fallback];
   });
-  // The keys are those of TOKENS: they came from there.
+  // The cast is safe because the keys come from TOKENS.
   return Object.fromEntries(entries) as Palette;
 }

@@ -3,7 +3,7 @@ import { Room, widthOf } from './room.ts';
 
 const SHEET = { left: 0, right: 400, top: 0, bottom: 200 };
 
-it('places a word once, and nothing over it', () => {
+it('places no label over another', () => {
   const room = new Room(SHEET);
   const spot = { x: 100, y: 100, align: 'left' } as const;
   expect(room.place('put', 'code', spot)).toMatchObject({ text: 'put', x: 100, y: 100 });
@@ -11,14 +11,14 @@ it('places a word once, and nothing over it', () => {
   expect(room.place('get', 'code', { ...spot, y: 120 })).not.toBeNull();
 });
 
-it('leaves out a word that would run off the sheet or over a mark', () => {
+it('omits a label that would leave the plot or cover a mark', () => {
   const room = new Room(SHEET);
   expect(room.place('far out', 'words', { x: 390, y: 50, align: 'left' })).toBeNull();
   room.block({ left: 50, right: 60, top: 40, bottom: 60 });
   expect(room.place('on it', 'words', { x: 52, y: 50, align: 'center' })).toBeNull();
 });
 
-it('writes along a line, off it, and reads from left to right both ways', () => {
+it('places a label beside a line, reading left to right in either direction', () => {
   const down = new Room(SHEET).placeAlong(
     'put',
     [
@@ -41,7 +41,7 @@ it('writes along a line, off it, and reads from left to right both ways', () => 
   expect(down?.y).toBeLessThan(50);
 });
 
-it('writes nothing along a line that is too short for it', () => {
+it('places no label along a line that is too short', () => {
   const line = [
     { x: 10, y: 10 },
     { x: 10 + widthOf('put', 'code'), y: 10 },

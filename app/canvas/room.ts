@@ -1,6 +1,4 @@
-/**
- * Where words already are. A label is placed if nothing is in its way, and is left out otherwise.
- */
+/** Label placement. A label is placed if it overlaps nothing, and is omitted otherwise. */
 import {
   between,
   boxAbout,
@@ -12,37 +10,37 @@ import {
 } from './geometry.ts';
 
 /**
- * Identifiers are set in JetBrains Mono, where every letter is as wide, and what a picture is about
- * in the same, bold and larger; other words in Inter.
+ * Font faces. `code` is the monospaced JetBrains Mono, for identifiers. `value` is the same font,
+ * bold and larger, for a lesson's key values. `words` is Inter, for all other text.
  */
 export type Face = 'code' | 'value' | 'words';
 
 export const TYPE_SIZE = 11;
 
-/** Letter widths in ems: exact for JetBrains Mono, a little generous for Inter. */
+/** Character widths in ems: exact for JetBrains Mono, slightly generous for Inter. */
 const ADVANCE: Readonly<Record<Face, number>> = { code: 0.6, value: 0.655, words: 0.54 };
 
-/** The height of a line of words. */
+/** Line height of a label. */
 export const LINE = TYPE_SIZE + 3;
 
 export function widthOf(text: string, face: Face): number {
   return text.length * TYPE_SIZE * ADVANCE[face];
 }
 
-/** Between two labels in a line, beside what each has about it. */
+/** Extra horizontal space between labels, in addition to their padding. */
 const SPACE = 6;
 
-/** Where a level label is to stand. */
+/** Anchor position of a horizontal label. */
 export type Spot = Pick<Label, 'x' | 'y' | 'align'>;
 
-/** What a level label covers. */
+/** Returns the bounding box of a horizontal label. */
 export function levelBox(text: string, face: Face, { x, y, align }: Spot): Box {
   const width = widthOf(text, face);
   const left = align === 'left' ? x : align === 'right' ? x - width : x - width / 2;
   return { left: left - 2, right: left + width + 2, top: y - LINE / 2, bottom: y + LINE / 2 };
 }
 
-/** What is found for the first of these for which anything is. */
+/** Returns the first non-null result of `find`. */
 export function firstOf<T, R>(things: readonly T[], find: (thing: T) => R | null): R | null {
   for (const thing of things) {
     const found = find(thing);
@@ -52,12 +50,12 @@ export function firstOf<T, R>(things: readonly T[], find: (thing: T) => R | null
 }
 
 export class Room {
-  /** Boxes by the stripes of the sheet that they touch, from the left. */
+  /** Occupied boxes, indexed by the vertical stripes that they touch. */
   private readonly taken: (Box[] | undefined)[] = [];
 
   constructor(private readonly bounds: Box) {}
 
-  /** Keeps words away from a mark. */
+  /** Reserves a box, so that no label is placed over it. */
   block(box: Box): void {
     const last = stripeAt(box.right);
     for (let stripe = stripeAt(box.left); stripe <= last; stripe++) {
@@ -67,31 +65,34 @@ export class Room {
     }
   }
 
-  /** Whether a level label would have room there. */
+  /** True if a horizontal label fits at this anchor. */
   fits(text: string, face: Face, spot: Spot): boolean {
     const box = levelBox(text, face, spot);
     return this.isWithin(box) && !this.isTaken(box);
   }
 
-  /** A level label whose line is about (x, y), if there is room for it; then the room is taken. */
+  /**
+   * Places a horizontal label, vertically centred on y, and reserves its box. Null if it does not
+   * fit.
+   */
   place(text: string, face: Face, spot: Spot): Label | null {
     const box = levelBox(text, face, spot);
     if (!this.isWithin(box) || this.isTaken(box)) return null;
-    // Words beside these are not to be read with them.
+    // Leave a gap, so that neighbouring labels do not read as one.
     this.block({ ...box, left: box.left - SPACE, right: box.right + SPACE });
     return { text, x: spot.x, y: spot.y, align: spot.align, turn: 0 };
   }
 
   /**
-   * A label along the way from a to b, just off it and never upside down, about the point `share`
-   * of the way.
+   * Places a label parallel to the segment from a to b, centred at `fraction` of its length. The
+   * label is slightly offset and never upside down.
    */
   placeAlong(text: string, [a, b]: readonly [Point, Point], share: number): Label | null {
     const width = widthOf(text, 'code');
     if (distance(a, b) * Math.min(share, 1 - share) < width / 2) return null;
     const turn = upright(Math.atan2(b.y - a.y, b.x - a.x));
     const middle = between(a, b, share);
-    // The side that is up once the text is turned.
+    // Offset towards the top of the rotated text.
     const x = middle.x + Math.sin(turn) * 8;
     const y = middle.y - Math.cos(turn) * 8;
     const pieces = Math.ceil(width / LINE);
@@ -123,7 +124,7 @@ export class Room {
 
 const STRIPE = 64;
 
-/** What lies beyond the left edge counts to the first one. */
+/** Positions beyond the left edge belong to the first stripe. */
 function stripeAt(x: number): number {
   return Math.max(0, Math.floor(x / STRIPE));
 }

@@ -1,9 +1,9 @@
-/** What is on a canvas: painted on the next frame when it changes or the browser has lost it. */
+/** Canvas repainting. Paints on the next frame after a change, or after the context is restored. */
 import { useEffect, type RefObject } from 'react';
 import { useFailing } from '../failures/Section.tsx';
 import { drawOnNextFrame, forgetDrawing } from '../page/frames.ts';
 
-/** @param paint a new function is a new painting */
+/** @param paint a new function triggers a repaint */
 export function usePainting(
   canvas: RefObject<HTMLCanvasElement | null>,
   paint: (canvas: HTMLCanvasElement) => void,
@@ -21,7 +21,7 @@ export function usePainting(
     };
     const drawAgain = (): void => drawOnNextFrame(draw);
     drawAgain();
-    // When a graphics driver restarts, a canvas comes back empty.
+    // A canvas is empty after the graphics driver restarts.
     element.addEventListener('contextrestored', drawAgain);
     return () => {
       element.removeEventListener('contextrestored', drawAgain);

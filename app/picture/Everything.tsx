@@ -1,4 +1,4 @@
-/** A switch: whether messages that the lesson is not about stand back. */
+/** Toggle that shows background traffic at full strength. */
 import { useStore } from 'zustand';
 import { player, showAll } from '../session/player.ts';
 import styles from './picture.module.css';
@@ -14,9 +14,10 @@ export function Everything() {
       title={ABOUT}
       onClick={() => player.setState(showAll)}
     >
-      Everything
+      Show all
     </button>
   );
 }
 
-const ABOUT = 'Messages that this lesson is not about stand back, until you ask for everything.';
+const ABOUT =
+  'Messages that this lesson is not about are dimmed. Turn this on to show them normally.';

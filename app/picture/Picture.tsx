@@ -1,4 +1,10 @@
-/** The diagram, told what the viewer looks at, and telling where the viewer goes. */
+/**
+ * The diagram, connected to the player store. It passes the view state to `Timeline` and writes the
+ * user's navigation back.
+ *
+ * A lesson names the messages and values that matter. The values are drawn on the lanes, and other
+ * messages are dimmed until the user turns on "Show all".
+ */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useBefore } from '../editing/before.ts';
@@ -28,7 +34,7 @@ const NO_VERDICTS: OpenRecording['verdicts'] = [];
 
 export interface PictureProps {
   readonly run: OpenRecording;
-  /** As one of two that are compared. */
+  /** Set if this diagram is one of two compared runs. */
   readonly half?: PictureHalf | null;
 }
 
@@ -37,13 +43,13 @@ export interface PictureHalf {
   readonly view: TimeView | null;
   readonly onView: (view: TimeView | null) => void;
   readonly differs: Uint8Array | null;
-  /** The axis of both, as this run goes along it. */
+  /** This run's scale on the shared axis. */
   readonly pace: Pace;
-  /** Both runs as one, in time. */
+  /** The combined time span of both runs. */
   readonly span: TimedRun;
-  /** The run that the viewer looks at: its cone is shown. */
+  /** True for the active run, whose light cone is shown. */
   readonly looked: boolean;
-  /** The viewer turns to this one, whatever comes next. */
+  /** Makes this run the active one. Called before any other action. */
   readonly turn: () => void;
 }
 
@@ -78,7 +84,7 @@ export function Picture({ run, half = null }: PictureProps) {
       playhead={at}
       stepped={half && !half.looked ? null : stepped}
       selection={selected}
-      // They would tell how it ends.
+      // Verdicts would give away the outcome.
       verdicts={covered ? NO_VERDICTS : verdicts}
       {...argument}
       axis={axis}
@@ -126,7 +132,10 @@ function handsOn(run: OpenRecording, half: PictureHalf | null) {
   };
 }
 
-/** What is still held back of a run, and what decided it once it was told. */
+/**
+ * Returns the prediction state: whether the rest of the run is hidden and, once the answer is
+ * revealed, the deciding event.
+ */
 function useAsked(run: OpenRecording) {
   const asking = useStore(current, (state) => (state.place === 'lab' ? state.asking : null));
   const axis = useStore(player, (state) => state.axis);
@@ -138,7 +147,7 @@ function useAsked(run: OpenRecording) {
     return {
       covered,
       decided: told && decides !== null ? { event: decides, words: label } : null,
-      // Of all of the run, so that nothing moves when the rest of it comes.
+      // Use the whole run's scale, so that nothing moves when the rest is revealed.
       pace: run.trace === whole.trace ? null : paceOf(whole.trace, axis),
     };
   }, [asking, axis, run]);

@@ -1,4 +1,4 @@
-/** What the selected tool would be used on, lit under the pointer. */
+/** Highlights the target of the selected tool under the pointer. */
 import { arrowNear, lanesFromTop, targetAt, type Aim } from './aim.ts';
 import type { Point } from '../canvas/geometry.ts';
 import type { Scene } from './scene.ts';
@@ -39,7 +39,7 @@ interface StretchProps {
   readonly target: Exclude<ToolTarget, { readonly on: 'event' }>;
 }
 
-/** From then on: a lane, or what lies between two. */
+/** Highlights a lane, or the gap between two lanes, from the target time onwards. */
 function Stretch({ scene, target }: StretchProps) {
   const { sheet } = scene;
   const { plot } = sheet;

@@ -1,7 +1,7 @@
 /**
- * What stands under the diagram. Its legend has more and fewer lines as one looks around, and the
- * picture must not jump at that: the caption keeps the most room that it needed for this run,
- * until the figure gets another size.
+ * Caption below the diagram. The legend gains and loses lines as the user pans, and the diagram
+ * must not jump. The caption therefore keeps its largest height for this run until the figure is
+ * resized.
  */
 import { useRef, type ReactNode } from 'react';
 import type { Trace } from '../../sim-core/trace/trace.ts';

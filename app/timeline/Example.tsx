@@ -1,4 +1,4 @@
-/** How to read the picture: a small run in its own marks, and what each of them is. */
+/** Guide to reading the diagram: a small example run with an explanation of each mark. */
 import { useCallback, useMemo, useRef, useSyncExternalStore } from 'react';
 import { lightCone } from '../../sim-core/trace/causality.ts';
 import type { Spans } from '../../sim-core/trace/spans.ts';
@@ -18,22 +18,22 @@ import type { Scene } from './scene.ts';
 import { NOTHING_SHOWN } from './sheet/drawing.ts';
 import styles from './example.module.css';
 
-/** In the order in which they are read, by their kinds in the legend. */
+/** Explanations by legend kind, in reading order. */
 const MEANINGS: Readonly<Record<string, string>> = {
-  request: 'A message, from where it was sent to where it arrived. The flatter, the slower.',
-  reply: 'The answer to one.',
+  request: 'A message, from sender to receiver. A flatter arrow means a slower message.',
+  reply: 'The reply to a message.',
   lost: 'This message never arrived.',
-  ok: 'A call of a client, from its beginning to its answer.',
-  unknown: 'This call has no answer: it may have been carried out, or not.',
+  ok: 'A client’s call, from invocation to response.',
+  unknown: 'This call got no response. It may or may not have been executed.',
   selection: 'The event that you clicked.',
-  past: 'Its light cone: all that could have caused it …',
-  future: '… and all that it could affect. The rest has nothing to do with it.',
+  past: 'Its light cone: everything that could have caused it …',
+  future: '… and everything it could affect. All other events are concurrent with it.',
 };
 
 export interface ExampleProps {
   readonly trace: Trace;
   readonly spans: Spans;
-  /** An event, which is shown as selected. */
+  /** Index of the event to show as selected. */
   readonly selection: number;
 }
 
@@ -81,7 +81,7 @@ export function Example({ trace, spans, selection }: ExampleProps) {
 
 const HEIGHT = 210;
 const GUTTER = 62;
-/** Until it is measured. */
+/** Size to use until the element is measured. */
 const FIRST: Size = { width: 560, height: HEIGHT };
 
 function Picture({ scene, size }: { readonly scene: Scene; readonly size: Size }) {

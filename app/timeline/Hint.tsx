@@ -1,6 +1,6 @@
 /**
- * What is under the pointer, in a sentence, or what the selected tool would do there. The event
- * table says the same to those without one.
+ * Tooltip that describes the mark under the pointer, or what the selected tool would do there. The
+ * event table gives the same information without a pointer.
  */
 import { targetAt } from './aim.ts';
 import { hitAt } from './hit.ts';
@@ -17,7 +17,7 @@ export interface HintProps extends Pick<
   readonly pointer: Point | null;
 }
 
-/** Wider than this it would run out of the sheet: it then opens to the left. */
+/** Maximum tooltip width. Closer than this to the right edge, the tooltip opens to the left. */
 const WIDEST = 300;
 
 export function Hint(props: HintProps) {

@@ -1,6 +1,6 @@
 /**
- * The heads of the lanes, at the left of the diagram: a name, a menu of what can be done to its
- * lane, and a handle to move it up and down.
+ * Lane headers at the left of the diagram. Each shows the node's name, opens the lane menu and
+ * serves as a drag handle.
  */
 import { lazy, Suspense, useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { load } from '../page/loads.ts';
@@ -20,13 +20,13 @@ export interface LaneHeadsProps {
   readonly trace: Trace;
   /** Microseconds. */
   readonly playhead: number;
-  /** The event that it was put to. */
+  /** The event that the playhead was stepped to. */
   readonly stepped?: number | null;
   readonly arrangement: Arrangement;
   readonly onArrange: (arrangement: Arrangement) => void;
 }
 
-/** What a name with its group takes. */
+/** Height of a name with its group below it. */
 const TWO_LINES = 34;
 
 export function LaneHeads(props: LaneHeadsProps) {
@@ -65,11 +65,11 @@ export function LaneHeads(props: LaneHeadsProps) {
 interface BeneathProps {
   readonly row: Row;
   readonly isTight: boolean;
-  /** What its socket is doing. */
+  /** State of the node's socket. */
   readonly socket: string;
 }
 
-/** A group has room under its name, or the state of a socket; a strand has no other name. */
+/** Second line of a header: the strand's name, or else the socket state or the group. */
 function Beneath({ row, isTight, socket }: BeneathProps) {
   const { strand, group, folded } = row;
   if (strand !== null) {
@@ -134,13 +134,13 @@ function Head({ row, drag, ...props }: HeadProps) {
   );
 }
 
-const LANE_KEYS = 'Press for what can be done to this lane, drag to move it (Alt ↑ ↓)';
+const LANE_KEYS = 'Click for lane options, drag to reorder (Alt ↑ ↓)';
 
 const LaneMenu = lazy(load(() => import('./LaneMenu.tsx')));
 
 const BY_KEY: Readonly<Record<string, -1 | 1>> = { ArrowUp: -1, ArrowDown: 1 };
 
-/** A lane that is moved is moved in the document, which forgets that its head had the focus. */
+/** Restores focus to a header. Reordering a lane moves its DOM element, which loses the focus. */
 function useFocusKept() {
   const list = useRef<HTMLOListElement>(null);
   const focused = useRef<string | null>(null);

@@ -1,4 +1,4 @@
-/** A menu of what can be done to one lane, at its head. Fetched when it is first wanted. */
+/** Lane menu, opened from the lane's header. Loaded on first use. */
 import { DropdownMenu } from 'radix-ui';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../run/arrangement.ts';

@@ -1,4 +1,4 @@
-/** The marks on the screen, each with its word. */
+/** Legend: a swatch and a label for each kind of visible mark. */
 import type { LegendItem } from './legend.ts';
 import { propertyOf } from '../canvas/palette.ts';
 import type { SwatchPath } from './sheet/legend-entry.ts';
@@ -6,7 +6,7 @@ import styles from './timeline.module.css';
 
 export interface LegendProps {
   readonly items: readonly LegendItem[];
-  /** Another mark of this kind is asked for. */
+  /** Called to go to the next mark of this kind. */
   readonly onAnother: (item: LegendItem) => void;
 }
 
@@ -19,8 +19,8 @@ export function Legend({ items, onAnother }: LegendProps) {
             <button
               type="button"
               className={styles.another}
-              aria-label={`${item.words}: show me another`}
-              title="Show me another"
+              aria-label={`${item.words}: go to next`}
+              title="Go to next"
               onClick={() => onAnother(item)}
             >
               <Entry {...item} />
@@ -34,7 +34,7 @@ export function Legend({ items, onAnother }: LegendProps) {
   );
 }
 
-/** A mark in small, and its word. */
+/** A swatch and its label. */
 export function Entry({ swatch, words, tone }: LegendItem) {
   return (
     <>
@@ -48,7 +48,7 @@ export function Entry({ swatch, words, tone }: LegendItem) {
   );
 }
 
-/** In the colours of the theme. */
+/** Returns a swatch path's style in the theme's colours. */
 function styleOf({ color, fill, width, dash }: SwatchPath) {
   return {
     stroke: color && `var(${propertyOf(color)})`,

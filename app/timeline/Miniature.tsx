@@ -1,6 +1,4 @@
-/**
- * A run as a small picture: the diagram's own layout and paint, without words or a pointer.
- */
+/** Thumbnail of a run. Uses the diagram's layout and painter, without labels or interaction. */
 import { useCallback, useMemo, useRef, useSyncExternalStore } from 'react';
 import type { Spans } from '../../sim-core/trace/spans.ts';
 import type { Trace } from '../../sim-core/trace/trace.ts';
@@ -18,11 +16,11 @@ import styles from './timeline.module.css';
 export interface MiniatureProps {
   readonly trace: Trace;
   readonly spans: Spans;
-  /** Null: the whole run. */
+  /** Null shows the whole run. */
   readonly view?: TimeView | null;
 }
 
-/** Fills the box it is put in. */
+/** Fills its container. */
 export function Miniature({ trace, spans, view = null }: MiniatureProps) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);

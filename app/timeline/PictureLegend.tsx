@@ -1,4 +1,4 @@
-/** The legend of a diagram: its marks, and the way from each to the next one of its kind. */
+/** The diagram's legend, with navigation to the next mark of each kind. */
 import { useMemo } from 'react';
 import { Legend } from './Legend.tsx';
 import { anotherOf, legendOf, type LegendItem } from './legend.ts';
@@ -7,7 +7,7 @@ import { surveyOf } from '../survey/survey.ts';
 import { useShown } from './use-shown.ts';
 import type { TimelineProps } from './props.ts';
 
-/** The playhead: it is painted over the scene, and is on no picture that is shared. */
+/** Legend item for the playhead, which is painted over the scene and omitted from shared images. */
 const NOW: LegendItem = {
   kind: 'now',
   words: 'now',

@@ -1,6 +1,6 @@
 /**
- * In a frame the wheel scrolls the page around it, as the reader expects. That the diagram can be
- * zoomed all the same is said once, over it, when the wheel first turns there.
+ * Zoom hint for embedded diagrams. In an iframe the wheel scrolls the host page, as readers expect.
+ * The first wheel event over the diagram shows how to zoom instead.
  */
 import { useEffect } from 'react';
 import styles from './timeline.module.css';
@@ -9,7 +9,7 @@ export interface ScrollHintProps {
   readonly onSeen: () => void;
 }
 
-/** Long enough to read it, in milliseconds. */
+/** Display time in milliseconds, long enough to read the hint. */
 const SHOWN = 2500;
 
 export function ScrollHint({ onSeen }: ScrollHintProps) {

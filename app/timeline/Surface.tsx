@@ -1,6 +1,7 @@
 /**
- * The drawn part of the diagram: two layers of canvas, their gestures, and a hint at the
- * pointer.
+ * The diagram's drawing surface: canvas layers, gestures and the tooltip. The playhead and the
+ * minimap's background have their own canvases. Playback then repaints only the playhead, and
+ * panning does not repaint the minimap's background.
  */
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { useSyncExternalStore, type RefObject } from 'react';
@@ -44,11 +45,11 @@ export interface SurfaceProps extends Pick<
   | 'describe'
 > {
   readonly scene: Scene;
-  /** What it is, for those who cannot see it. */
+  /** Accessible name of the diagram. */
   readonly title: string;
 }
 
-/** What moves the window on a run comes after the first picture of it. */
+/** Gesture handling is loaded after the first paint. */
 export const fetchGestures = load(async () => (await import('./gestures.ts')).Gestures);
 
 export function Surface(props: SurfaceProps) {
@@ -97,10 +98,10 @@ export function Surface(props: SurfaceProps) {
   );
 }
 
-/** So much of it that its rim is on it, too. */
+/** Extra canvas size for the minimap's border. */
 const RIM = 2;
 
-/** The one part that pan and zoom leave as it is, and thousands of strokes. */
+/** The minimap's background. It has thousands of strokes and does not change on pan or zoom. */
 function Ground({ ground, colors }: { readonly ground: MinimapGround; readonly colors: Palette }) {
   const draw = useCallback((brush: Brush) => paintGround(brush, ground, colors), [ground, colors]);
   const [left, top] = [Math.floor(ground.left) - RIM, Math.floor(ground.top) - RIM];
@@ -111,11 +112,11 @@ function Ground({ ground, colors }: { readonly ground: MinimapGround; readonly c
 
 interface Told {
   hover(point: Point | null): void;
-  /** The wheel was left to the page around the frame. */
+  /** Called when a wheel event is left to the host page. */
   pass(): void;
 }
 
-/** Binds the gestures to the surface once; what they do is decided by the newest props. */
+/** Binds the gestures to the surface once. The handlers always use the latest props. */
 function useGestures(
   element: RefObject<HTMLElement | null>,
   props: SurfaceProps,

@@ -1,6 +1,6 @@
 /**
- * The space-time diagram. React owns the elements, `layOut` the geometry, `paint` the pixels. Here
- * they only meet.
+ * The space-time diagram. React owns the elements, `computeLayout` the geometry and `paint` the
+ * pixels. This component only connects them.
  */
 import { lazy, Suspense, useMemo, useRef, useState, type UIEvent } from 'react';
 import { count } from '../../sim-core/base/numbers-in-words.ts';
@@ -96,7 +96,7 @@ function HiddenNote({
 }
 
 interface Sheet {
-  /** The room for logs at its right. */
+  /** Width reserved for logs on the right. */
   readonly logs: number;
   readonly scrolled: number;
 }
@@ -128,10 +128,10 @@ function useScene(
   }, [trace, spans, view, shown, size, logs, arrangement, axis, pace, scrolled, asks]);
 }
 
-/** Small letters: "REQ waiting" takes no more than a name of nine. */
+/** Width of a socket state in characters. In its small font, "REQ waiting" is as wide as nine. */
 const SOCKET = 9;
 
-/** Room for the longest name, within reason. */
+/** Returns a gutter width that fits the longest name, within limits. */
 function gutterFor(trace: Trace, width: number): number {
   const longest = Math.max(
     socketsOf(trace).length > 0 ? SOCKET : 0,
@@ -140,7 +140,7 @@ function gutterFor(trace: Trace, width: number): number {
   return Math.min(width < 600 ? 92 : 172, Math.max(56, longest * 7.6 + 30));
 }
 
-/** Shows the whole run again: under the names, beside the minimap. */
+/** Button that zooms out to the whole run. It sits below the names, beside the minimap. */
 function FitButton({ onFit }: { readonly onFit: () => void }) {
   return (
     <button

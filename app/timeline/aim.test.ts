@@ -1,4 +1,4 @@
-/** What a click in the picture is aimed at, with a tool selected or without. */
+/** Click targets in the diagram, with and without a selected tool. */
 import { expect, it } from 'vitest';
 import { lanesFromTop, targetAt } from './aim.ts';
 import type { Point } from '../canvas/geometry.ts';
@@ -14,7 +14,7 @@ const scene = layOut(survey, { ...sheet, view: fit(paceOf(survey.trace)) });
 const [top, next] = lanesFromTop(scene);
 const NOW = 4321;
 
-it('takes what is near a lane for the lane, and what is between two for the gap', () => {
+it('targets a lane when near it, and the gap when between two lanes', () => {
   const x = (scene.sheet.plot.left + scene.sheet.plot.right) / 2;
   expect(targetAt(scene, { x, y: top!.y - 10 }, 'lane', NOW)).toMatchObject({ lane: top!.lane });
   const middle = (top!.y + next!.y) / 2;
@@ -23,7 +23,7 @@ it('takes what is near a lane for the lane, and what is between two for the gap'
   });
 });
 
-it('takes the first gap for what is above all lanes, and the last for what is below', () => {
+it('targets the first gap above all lanes, and the last gap below them', () => {
   const x = scene.sheet.plot.right - 1;
   const lanes = lanesFromTop(scene).map(({ lane }) => lane);
   const above = targetAt(scene, { x, y: 0 }, 'gap', NOW);
@@ -32,13 +32,13 @@ it('takes the first gap for what is above all lanes, and the last for what is be
   expect(below).toMatchObject({ lanes: lanes.slice(-2) });
 });
 
-it('means the very time of an event whose dot is pointed at', () => {
+it('uses the exact time of an event when pointing at its dot', () => {
   const dot = scene.dots.find(({ events }) => survey.trace.kind(events[0]!) === 'deliver')!;
   const target = targetAt(scene, { x: dot.x + 3, y: dot.y - 2 }, 'lane', NOW);
   expect(target).toMatchObject({ at: survey.trace.at(dot.events[0]!) });
 });
 
-it('means a time as round as a pixel is wide', () => {
+it('rounds the time to pixel precision', () => {
   const x = scene.sheet.plot.left + 123;
   const target = targetAt(scene, { x, y: (top!.y + next!.y) / 2 }, 'gap', NOW);
   const at = target?.on === 'gap' ? target.at : NaN;
@@ -46,11 +46,11 @@ it('means a time as round as a pixel is wide', () => {
   expect(String(at)).toMatch(/^\d{1,3}0+$/);
 });
 
-it('means the playhead by a lane’s name', () => {
+it('uses the playhead time when pointing at a lane’s name', () => {
   expect(targetAt(scene, { x: 10, y: top!.y }, 'lane', NOW)).toMatchObject({ at: NOW });
 });
 
-it('finds a message from some way off, and none from far away', () => {
+it('finds a nearby message but not a distant one', () => {
   const arrow = scene.arrows.find(({ end }) => end === 'head')!;
   const middle = half(arrow.points[0]!, arrow.points.at(-1)!);
   expect(targetAt(scene, { ...middle, x: middle.x + 9 }, 'message', NOW)).toEqual({
@@ -60,7 +60,7 @@ it('finds a message from some way off, and none from far away', () => {
   expect(targetAt(scene, { x: 10, y: 10 }, 'message', NOW)).toBeNull();
 });
 
-it('without a tool, means the event before the lane that it is on', () => {
+it('prefers an event to its lane when no tool is selected', () => {
   const dot = scene.dots[0]!;
   expect(targetAt(scene, dot, 'any', NOW)).toEqual({ on: 'event', event: dot.events[0] });
   const axis = { x: 500, y: scene.sheet.plot.bottom + 40 };

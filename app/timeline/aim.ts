@@ -1,6 +1,6 @@
 /**
- * What a tool would be used on: the message, lane or gap at the pointer. A function of the scene,
- * so that it needs no canvas to be asked.
+ * Tool targeting: finds the message, lane or gap at the pointer. It uses only the scene, so it
+ * needs no canvas.
  */
 import { distance, distanceTo, type Point } from '../canvas/geometry.ts';
 import { hitAt } from './hit.ts';
@@ -8,16 +8,16 @@ import type { ArrowMark } from './marks/arrows.ts';
 import type { Scene } from './scene.ts';
 import type { ToolTarget } from './props.ts';
 
-/** What a click can be aimed at: anything, or only what the selected tool can be used on. */
+/** Kind of target that a click can hit: anything, or only what the selected tool applies to. */
 export type Aim = 'any' | 'message' | 'lane' | 'gap';
 
-/** With a tool for messages selected, a click hits a message from some way off. */
+/** Hit radius for messages while a message tool is selected. */
 const MESSAGE_REACH = 24;
-/** Nearer than this to the middle of a lane it is the lane that is meant. */
+/** Within this distance of a lane's centre, the target is the lane. */
 const LANE_REACH = 14;
 const DOT_REACH = 7;
 
-/** @param now the playhead: the time of what is pointed at beside the plot, by its name */
+/** @param now playhead time, used when the pointer is over a lane's name */
 export function targetAt(scene: Scene, point: Point, aim: Aim, now: number): ToolTarget | null {
   const at = timeAt(scene, point, now);
   switch (aim) {
@@ -51,7 +51,7 @@ export function arrowNear({ arrows }: Scene, point: Point): ArrowMark | null {
   return nearest;
 }
 
-/** The rows' middles, each lane once, from the top. */
+/** Returns each lane once with its centre y, from top to bottom. */
 export function lanesFromTop({ lanes }: Scene): readonly { lane: number; y: number }[] {
   const seen = new Set<number>();
   return [...lanes]
@@ -73,31 +73,31 @@ function gapAt(scene: Scene, { y }: Point, at: number): ToolTarget | null {
   const rows = lanesFromTop(scene);
   if (rows.length < 2) return null;
   const below = rows.findIndex((row) => row.y > y);
-  // Above the first lane it is the first gap that is near, below the last one the last.
+  // Above the first lane, use the first gap. Below the last lane, use the last gap.
   const place = below < 0 ? rows.length - 1 : Math.max(1, below);
   const [upper, lower] = [rows[place - 1], rows[place]];
   return upper && lower ? { on: 'gap', lanes: [upper.lane, lower.lane], at } : null;
 }
 
-/** The end that tells which copy it was. */
+/** Returns the event that identifies this copy of the message. */
 function endOf({ sent, until, copy }: ArrowMark): number {
   return copy && until >= 0 ? until : sent;
 }
 
-/** The exact time of an event, if the click is at its dot. */
+/** Returns an event's exact time if the pointer is on its dot. */
 function dotTime({ dots, sheet }: Scene, point: Point): number | null {
   const dot = dots.find((one) => distance(one, point) < DOT_REACH);
   return dot ? Math.round(sheet.at(dot.x)) : null;
 }
 
-/** A pointer is no finer than a pixel: the roundest time there, as it will be listed. */
+/** Returns the time at the pointer, rounded to pixel precision so that it reads well in lists. */
 function timeAt({ sheet, ends }: Scene, { x }: Point, now: number): number {
   if (x < sheet.plot.left - 4) return Math.floor(now);
   const step = roundStep(sheet.pixel);
   return Math.max(0, Math.min(Math.round(sheet.at(x) / step) * step, ends));
 }
 
-/** The least of 1, 2, 5, 10, 20 … that is no less. */
+/** Rounds up to 1, 2, 5, 10, 20 and so on. */
 function roundStep(least: number): number {
   for (let step = 1; ; step *= 10) {
     const found = [step, 2 * step, 5 * step].find((one) => one >= least);

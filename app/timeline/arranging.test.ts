@@ -8,7 +8,7 @@ import type { Row } from './sheet/sheet.ts';
 
 const trace = recorded(['A', 'B', 'S1'], [], ['raft', 'jobs']);
 
-it('moves a lane past the next one in sight, among the pinned or among the others', () => {
+it('moves a lane past the next visible lane, within its pinned or unpinned group', () => {
   expect(move('0-1-2', 0, 1)).toBe('1-0-2');
   expect(move('0-1h-2', 0, 1)).toBe('2-0-1h');
   expect(move('0-1h-2', 2, -1)).toBe('2-0-1h');
@@ -17,7 +17,7 @@ it('moves a lane past the next one in sight, among the pinned or among the other
   expect(move('0-1-2', 2, 1)).toBeNull();
 });
 
-it('puts a lane before another one, or last, and loses none', () => {
+it('moves a lane before another or to the end, and loses no lane', () => {
   fc.assert(
     fc.property(fc.nat(4), fc.option(fc.nat(4)), (lane, before) => {
       const lanes = movedBefore(plainArrangement(5), lane, before).lanes.map((one) => one.lane);
@@ -28,7 +28,7 @@ it('puts a lane before another one, or last, and loses none', () => {
   );
 });
 
-it('offers what can be done to a lane now, and keeps the last one in sight', () => {
+it('offers only the available edits, and keeps the last lane visible', () => {
   const offered = (text: string, lane: number) =>
     laneEdits(readArrangement(text, 3), lane, trace).map(({ id, next }) => [id, next !== null]);
   expect(offered('0-1-2', 0)).toEqual([
@@ -43,11 +43,11 @@ it('offers what can be done to a lane now, and keeps the last one in sight', () 
   expect(offered('0f-1-2', 0)).toContainEqual(['unfold', false]);
 });
 
-it('shows every lane again as it was', () => {
+it('unhides all lanes and keeps their other flags', () => {
   expect(writeArrangement(allShown(readArrangement('2h-0p-1hf', 3)))).toBe('2-0p-1f');
 });
 
-it('drops a lane into the nearest gap of its kind', () => {
+it('drops a lane into the nearest gap of its group', () => {
   const rows = [row(0, 50), row(1, 100), row(1, 130, false), row(2, 200)];
   expect(dropAt(rows, rows[2]!, 40).before).toBe(0);
   expect(dropAt(rows, rows[0]!, 90).before).toBe(1);

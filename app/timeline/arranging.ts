@@ -1,13 +1,13 @@
-/** What a viewer does to the lanes of a picture: from one arrangement to the next. */
+/** Lane arrangement edits: fold, pin, move and hide. Each returns a new arrangement. */
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { ArrangedLane, Arrangement } from '../run/arrangement.ts';
 import { strandsOf } from '../survey/strands.ts';
 
-/** Something that can be done to a lane. */
+/** An action in the lane menu. */
 export interface LaneEdit {
   readonly id: 'fold' | 'unfold' | 'pin' | 'up' | 'down' | 'hide';
   readonly words: string;
-  /** Null: not now. */
+  /** The resulting arrangement, or null if the action is unavailable. */
   readonly next: Arrangement | null;
 }
 
@@ -16,9 +16,9 @@ export function laneEdits(arrangement: Arrangement, lane: number, trace: Trace):
   const strands = strandsOf(trace.nodes[lane] ?? { name: '', group: '', parts: [], threads: [] });
   const flip = (flag: Flag): Arrangement => flipped(arrangement, lane, flag);
   const shown = arrangement.lanes.filter(({ hidden }) => !hidden).length;
-  const apart = is.unfolded && !is.folded ? 'Show as one lane' : 'Show its parts apart';
+  const apart = is.unfolded && !is.folded ? 'Show as one lane' : 'Split into parts';
   return [
-    { id: 'fold', words: is.folded ? 'Unfold' : 'Fold to a line', next: flip('folded') },
+    { id: 'fold', words: is.folded ? 'Expand' : 'Collapse', next: flip('folded') },
     ...(strands.length > 0
       ? [{ id: 'unfold', words: apart, next: is.folded ? null : flip('unfolded') } as const]
       : []),
@@ -39,7 +39,10 @@ function flipped({ lanes }: Arrangement, lane: number, flag: Flag): Arrangement 
   return { lanes: lanes.map((one) => (one.lane === lane ? { ...one, [flag]: !one[flag] } : one)) };
 }
 
-/** One place up or down among the lanes in sight; null at the end. Pinned ones stay above. */
+/**
+ * Moves a lane up or down among the visible lanes, or returns null at the end. Pinned lanes stay on
+ * top.
+ */
 export function moved(arrangement: Arrangement, lane: number, by: -1 | 1): Arrangement | null {
   const peers = peersOf(arrangement, lane);
   const place = peers.indexOf(lane);
@@ -48,7 +51,7 @@ export function moved(arrangement: Arrangement, lane: number, by: -1 | 1): Arran
   return by === 1 ? movedBefore(arrangement, other, lane) : movedBefore(arrangement, lane, other);
 }
 
-/** Before another lane, or after all of them. */
+/** Moves a lane before another one, or to the end if `before` is null. */
 export function movedBefore(
   { lanes }: Arrangement,
   lane: number,
@@ -61,19 +64,19 @@ export function movedBefore(
   return { lanes: [...others.slice(0, place), ...taken, ...others.slice(place)] };
 }
 
-/** Every lane in sight again, the rest as it is. */
+/** Unhides all lanes. */
 export function allShown({ lanes }: Arrangement): Arrangement {
   return { lanes: lanes.map((one) => ({ ...one, hidden: false })) };
 }
 
-/** The lanes among which this one can be moved, as they are in the picture. */
+/** Returns the lanes among which this lane can move, in display order. */
 function peersOf(arrangement: Arrangement, lane: number): readonly number[] {
   const { pinned } = laneOf(arrangement, lane);
   const peers = arrangement.lanes.filter((one) => !one.hidden && one.pinned === pinned);
   return peers.map((one) => one.lane);
 }
 
-/** A picture without a lane would be nothing. */
+/** The last visible lane cannot be hidden. */
 function hideable({ hidden }: ArrangedLane, shown: number): boolean {
   return hidden || shown > 1;
 }

@@ -14,19 +14,19 @@ import type { Survey } from '../survey/survey.ts';
 import { fit, fitTo, pan, zoom, type TimeView } from '../axis/view.ts';
 import { AXES, type Axis } from '../axis/axis.ts';
 
-/** Longer than can be drawn whole. */
+/** A run too long to draw in full. */
 const LONG = surveyed(openTrace(repeated(syntheticTrace({ events: 3000, nodes: 8 }), 5)));
 
 const SHEET = { width: 1000, height: 420, furniture: 'whole', gutter: 100 } as const;
 
-it('lays the same calls out along each axis', async () => {
+it('lays out the same calls on each axis', async () => {
   for (const axis of AXES) {
     const text = sketch(layOut(surveyed(calls()), sheetFor(surveyed(calls()), axis)));
     await expect(text).toMatchFileSnapshot(`testdata/axis-${axis}.txt`);
   }
 });
 
-it('keeps a stretch with air before the run on the screen when it changes the axis', () => {
+it('keeps the margin before the run small when the axis changes', () => {
   const { trace } = LONG;
   const view = fitTo([0, trace.ends / 3], paceOf(trace));
   expect(view.from).toBeLessThan(0);
@@ -36,7 +36,7 @@ it('keeps a stretch with air before the run on the screen when it changes the ax
   }
 });
 
-it('gives what happened at one instant places of its own on the logical axis, evenly', () => {
+it('spaces simultaneous events evenly on the logical axis', () => {
   const survey = surveyed(atOnce());
   const { xOf, x } = sheetOf(survey, sheetFor(survey, 'logical'));
   const places = [0, 1, 2, 3, 4].map(xOf);
@@ -46,7 +46,7 @@ it('gives what happened at one instant places of its own on the logical axis, ev
   expect(x(survey.trace.at(3))).toBeCloseTo(places[3]!);
 });
 
-it('finds what is in sight although its instant began before the sheet does', () => {
+it('finds visible events whose instant starts left of the plot', () => {
   const survey = surveyed(atOnce());
   const pace = paceOf(survey.trace, 'logical');
   const view = { from: pace.at(1.5), until: pace.at(3.5) };
@@ -54,7 +54,7 @@ it('finds what is in sight although its instant began before the sheet does', ()
   expect(dots.map(({ events }) => events)).toEqual([[1], [2]]);
 });
 
-it('puts a playhead that was stepped to an event where that event is', () => {
+it('puts a stepped playhead at its event', () => {
   const survey = surveyed(atOnce());
   const scene = layOut(survey, sheetFor(survey, 'logical'));
   const place = (stepped: number): number => playheadOn(scene, 20_000, stepped)!.x;
@@ -63,7 +63,7 @@ it('puts a playhead that was stepped to an event where that event is', () => {
   );
 });
 
-it('makes room on the warped axis where much happens, and takes it where nothing does', () => {
+it('widens busy periods and narrows idle ones on the compressed axis', () => {
   const dense = Array.from({ length: 20 }, (_, i) => 100 + i);
   const survey = surveyed(times(0, ...dense, 5000));
   const warped = sheetOf(survey, sheetFor(survey, 'warped'));
@@ -73,7 +73,7 @@ it('makes room on the warped axis where much happens, and takes it where nothing
   expect(dots(warped)).toBeGreaterThan(400);
 });
 
-it('goes forward on every axis, and finds the time of a place again', () => {
+it('is monotonic and invertible on every axis', () => {
   const survey = LONG;
   const axis = fc.constantFrom(...AXES);
   const { ends, length } = survey.trace;
@@ -92,7 +92,7 @@ it('goes forward on every axis, and finds the time of a place again', () => {
   );
 });
 
-it('goes on evenly where a run goes on after its last event', () => {
+it('extends the axis evenly when a run continues after its last event', () => {
   const { data } = times(0, 10, 20);
   const survey = surveyed(openTrace({ ...data, ends: 90_000 as Instant }));
   for (const axis of AXES) {
@@ -105,7 +105,7 @@ it('goes on evenly where a run goes on after its last event', () => {
   }
 });
 
-it('draws no more arrows, dots and bars than a frame can bear, wherever hands go', () => {
+it('limits the number of arrows, dots and bars at any zoom and pan', () => {
   const survey = LONG;
   const axis = fc.constantFrom(...AXES);
   const share = fc.double({ min: -1, max: 1, noNaN: true });
@@ -132,7 +132,7 @@ it('draws no more arrows, dots and bars than a frame can bear, wherever hands go
   );
 });
 
-it('names the events and moments that stand under the lanes', () => {
+it('labels ticks with event numbers or times', () => {
   const survey = LONG;
   const texts = (axis: Axis, view?: TimeView): string[] =>
     layOut(survey, { ...sheetFor(survey, axis), ...(view ? { view } : {}) }).ticks.map(

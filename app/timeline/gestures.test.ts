@@ -11,7 +11,7 @@ import { fit, type TimeView } from '../axis/view.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it('takes a press and a release at one spot for a click', () => {
+it('treats a press and release at one point as a click', () => {
   const { surface, hand } = hands({ from: 20_000, until: 70_000 });
   surface.mouse('down', { x: 219, y: 105 });
   surface.mouse('move', { x: 221, y: 105 });
@@ -20,18 +20,18 @@ it('takes a press and a release at one spot for a click', () => {
   expect(hand.look).not.toHaveBeenCalled();
 });
 
-it('pans by what it is dragged, and takes no click for it', () => {
+it('pans by the dragged distance and does not click', () => {
   const { surface, hand } = hands({ from: 20_000, until: 70_000 });
   surface.mouse('down', { x: 600, y: 220 });
   surface.mouse('move', { x: 500, y: 220 });
   surface.mouse('move', { x: 498, y: 220 });
   surface.mouse('up', { x: 498, y: 220 });
-  // 102 px of 1024 are what share of 50 ms.
+  // 102 of 1024 pixels, as a fraction of 50 ms.
   expect(hand.lastView().from).toBeCloseTo(20_000 + (102 / 1024) * 50_000);
   expect(hand.tap).not.toHaveBeenCalled();
 });
 
-it('goes on from where somebody else has moved the window', () => {
+it('continues from a view that was changed elsewhere', () => {
   const { surface, hand, see } = hands({ from: 20_000, until: 70_000 });
   see({ from: 10_000, until: 30_000 });
   expect(hand.look).not.toHaveBeenCalled();
@@ -40,7 +40,7 @@ it('goes on from where somebody else has moved the window', () => {
   expect(hand.lastView().until).toBeCloseTo(32_000);
 });
 
-it('seeks where the axis is pressed, and along it', () => {
+it('seeks when the axis is pressed or dragged', () => {
   const { surface, hand } = hands();
   surface.mouse('down', { x: 612, y: 355 });
   surface.mouse('move', { x: 710, y: 300 });
@@ -50,7 +50,7 @@ it('seeks where the axis is pressed, and along it', () => {
   expect(hand.look).not.toHaveBeenCalled();
 });
 
-it('moves the window on the minimap, and leaves it alone where it is the whole run', () => {
+it('moves the view from the minimap, unless it shows the whole run', () => {
   const near = hands({ from: 20_000, until: 40_000 });
   near.surface.mouse('down', { x: 612, y: 385 });
   const { from, until } = near.hand.lastView();
@@ -60,7 +60,7 @@ it('moves the window on the minimap, and leaves it alone where it is the whole r
   expect(whole.hand.look).not.toHaveBeenCalled();
 });
 
-it('zooms by a pinch that Safari reckons from its start, about where it began', () => {
+it('zooms about the start of a Safari pinch, whose scale is cumulative', () => {
   const { surface, hand } = hands({ from: 20_000, until: 70_000 });
   surface.safari('start', { x: 612, y: 200 }, 1);
   surface.safari('change', { x: 612, y: 200 }, 1.5);
@@ -70,7 +70,7 @@ it('zooms by a pinch that Safari reckons from its start, about where it began', 
   expect((from + until) / 2).toBeCloseTo(45_000, -3);
 });
 
-it('leaves a pinch to the fingers on the screen, which say the same', () => {
+it('ignores Safari pinch events during a touch pinch', () => {
   const { surface, hand } = hands();
   surface.fingers('down', [{ x: 500, y: 200 }]);
   surface.fingers('down', [
@@ -82,7 +82,7 @@ it('leaves a pinch to the fingers on the screen, which say the same', () => {
   expect(hand.look).not.toHaveBeenCalled();
 });
 
-it('zooms by about as much for a notch of a wheel with Ctrl as for one without', () => {
+it('zooms about equally per wheel notch with and without Ctrl', () => {
   const spans = [false, true].map((ctrlKey) => {
     const { surface, hand } = hands();
     surface.wheel({ x: 612, y: 200 }, { deltaY: -120, ctrlKey });
@@ -92,13 +92,13 @@ it('zooms by about as much for a notch of a wheel with Ctrl as for one without',
   expect(spans[1]! / spans[0]!).toBeCloseTo(1, 1);
 });
 
-it('keeps every turn of a wheel from the page, at a limit too', () => {
+it('keeps wheel events from scrolling the page, even at a zoom limit', () => {
   const { surface, hand } = hands();
   expect(surface.wheel({ x: 612, y: 200 }, { deltaY: 120 })).toBe('held');
   expect(hand.look).not.toHaveBeenCalled();
 });
 
-it('leaves a wheel in a frame to the page around it, but for one with Ctrl or sideways', () => {
+it('lets the wheel scroll the host page, except with Ctrl or horizontally', () => {
   const { surface, hand } = hands({ from: 20_000, until: 70_000 }, true);
   expect(surface.wheel({ x: 612, y: 200 }, { deltaY: -120 })).toBe('left to the page');
   expect(hand.pass).toHaveBeenCalledOnce();
@@ -108,7 +108,7 @@ it('leaves a wheel in a frame to the page around it, but for one with Ctrl or si
   expect(hand.look).toHaveBeenCalledTimes(2);
 });
 
-it('zooms with two fingers: what was under them stays under them', () => {
+it('zooms with two fingers and keeps the content under them', () => {
   const { surface, hand } = hands();
   surface.fingers('down', [{ x: 500, y: 200 }]);
   surface.fingers('down', [
@@ -121,7 +121,7 @@ it('zooms with two fingers: what was under them stays under them', () => {
   ]);
   const { from, until } = hand.lastView();
   expect(until - from).toBeCloseTo(52_000);
-  // The one that stays drags on.
+  // The remaining finger continues to drag.
   surface.fingers('up', [{ x: 450, y: 200 }]);
   surface.fingers('move', [{ x: 350, y: 200 }]);
   expect(hand.lastView().from).toBeCloseTo(from + (100 / 1024) * 52_000);
@@ -129,7 +129,7 @@ it('zooms with two fingers: what was under them stays under them', () => {
   expect(hand.tap).not.toHaveBeenCalled();
 });
 
-it('takes no click for two fingers that come and go', () => {
+it('does not treat a two-finger tap as a click', () => {
   const { surface, hand } = hands();
   const [one, other] = [
     { x: 500, y: 200 },
@@ -142,7 +142,7 @@ it('takes no click for two fingers that come and go', () => {
   expect(hand.tap).not.toHaveBeenCalled();
 });
 
-it('leaves the page to a finger that goes up, and holds it for one that goes aside', () => {
+it('scrolls the page on a vertical swipe and pans on a horizontal one', () => {
   const { surface, hand } = hands({ from: 20_000, until: 70_000 });
   surface.fingers('down', [{ x: 600, y: 220 }]);
   expect(surface.fingers('move', [{ x: 602, y: 190 }])).toBe('left to the page');
@@ -154,7 +154,7 @@ it('leaves the page to a finger that goes up, and holds it for one that goes asi
   expect(hand.look).toHaveBeenCalledOnce();
 });
 
-it('moves nothing more by a finger that the browser took to scroll', () => {
+it('ignores a finger after the browser takes it over for scrolling', () => {
   const { surface, hand } = hands({ from: 20_000, until: 70_000 });
   surface.fingers('down', [{ x: 600, y: 220 }]);
   surface.send('pointercancel', { x: 600, y: 220 });
@@ -164,7 +164,7 @@ it('moves nothing more by a finger that the browser took to scroll', () => {
   expect(hand.hover).toHaveBeenLastCalledWith({ x: 100, y: 220 });
 });
 
-it('takes a press that an extension made up, which is in no window', () => {
+it('accepts a synthetic press from an extension, which has no window', () => {
   const { surface, hand } = hands();
   surface.send('pointerdown', { x: 219, y: 105 });
   surface.send('mousedown', { x: 219, y: 105 }, { view: null });
@@ -172,7 +172,7 @@ it('takes a press that an extension made up, which is in no window', () => {
   expect(hand.tap).toHaveBeenCalledWith({ x: 219, y: 105 });
 });
 
-it('asks what can be done where a finger rests, and takes no click or drag for it', () => {
+it('opens the menu on a long press, without a click or drag', () => {
   const { surface, hand } = hands({ from: 20_000, until: 70_000 });
   const point = { x: 600, y: 220 };
   surface.fingers('down', [point]);
@@ -186,7 +186,7 @@ it('asks what can be done where a finger rests, and takes no click or drag for i
   expect(hand.look).not.toHaveBeenCalled();
 });
 
-it('asks nothing where a finger moves, or is lifted, or is no finger', () => {
+it('opens no menu for a moving finger, a short tap or a held mouse button', () => {
   const { surface, hand } = hands();
   surface.fingers('down', [{ x: 600, y: 220 }]);
   surface.fingers('move', [{ x: 620, y: 220 }]);

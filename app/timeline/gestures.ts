@@ -1,8 +1,10 @@
 /**
- * The diagram's gestures. D3's zoom behaviour moves the window on the run, by drag, wheel,
- * pinch and double click, and keeps its limits. Ours is what D3 does not know: a click selects, the
- * axis seeks, the minimap moves the window; one finger rests to ask for a menu, or scrolls the
- * page; a wheel goes sideways, or belongs to the page around a frame; Safari has its own pinch.
+ * Diagram gestures. D3's zoom behaviour moves the view on drag, wheel, pinch and double click, and
+ * enforces its limits. This file adds the rest:
+ * - A click selects, the axis seeks, and the minimap moves the view.
+ * - One finger opens a menu with a long press, or scrolls the page.
+ * - A wheel pans horizontally, or scrolls the host page when the diagram is embedded.
+ * - Safari has its own pinch events.
  */
 import { pointer, select, type Selection } from 'd3-selection';
 import { zoom, zoomIdentity, type D3ZoomEvent, type ZoomTransform } from 'd3-zoom';
@@ -12,32 +14,32 @@ import { holdPointer } from '../page/hold-pointer.ts';
 import { hitAt, type Hit } from './hit.ts';
 import type { Scene } from './scene.ts';
 
-/** What a gesture can bring about. */
+/** Actions that gestures trigger. */
 export interface Hand {
   look(view: TimeView): void;
   seek(at: number): void;
   tap(point: Point): void;
   hover(point: Point | null): void;
-  /** What can be done there is asked for. */
+  /** Opens the context menu at the point. */
   ask(point: Point): void;
-  /** The wheel was left to the page around the frame. */
+  /** Called when a wheel event is left to the host page. */
   pass(): void;
 }
 
-/** Closer than this a press and its release are a click. */
+/** A press that moves no further than this, in pixels, is a click. */
 const STILL = 4;
 
-/** A touch that does not move for so long, in milliseconds, asks for a menu. */
+/** Duration of a long press, which opens the menu, in milliseconds. */
 const LONG_TOUCH = 450;
 
-/** A line and a page, for wheels that count in them. */
+/** Pixels per wheel unit, by `deltaMode`: pixel, line and page. */
 const WHEEL_UNITS = [1, 16, 400] as const;
 
-/** A button or a finger that is down. */
+/** A mouse button or finger that is down. */
 interface Press {
   readonly on: Hit['on'];
   readonly start: Point;
-  /** What has come of it. */
+  /** The gesture that the press has become. */
   way: 'click' | 'drag' | 'pinch' | 'scroll' | 'menu';
 }
 
@@ -46,10 +48,10 @@ export class Gestures {
   private readonly surface: Selection<HTMLElement, unknown, null, undefined>;
   private press: Press | null = null;
   private resting: ReturnType<typeof setTimeout> | undefined;
-  /** The window, as D3 and the scene both know it. */
+  /** The last transform on which D3 and the scene agreed. */
   private known = zoomIdentity;
 
-  /** @param framed the page is in a frame: a wheel without Ctrl belongs to the one around it */
+  /** @param framed true if embedded, so that a wheel without Ctrl scrolls the host page */
   constructor(
     element: HTMLElement,
     private scene: Scene,
@@ -57,11 +59,11 @@ export class Gestures {
     private readonly framed: boolean,
   ) {
     this.surface = select(element);
-    // Before D3 does: it ends the events that it takes.
+    // Register before D3, which stops propagation of the events that it handles.
     this.listen();
     this.zoom
       .duration(0)
-      // A screen that can be touched may come later.
+      // A touch screen may be connected later.
       .touchable(true)
       .filter((event: MouseEvent | TouchEvent) => this.isForD3(event))
       .wheelDelta(nearerBy)
@@ -76,8 +78,8 @@ export class Gestures {
   }
 
   /**
-   * What is on the screen now: keys, buttons and the playhead move the window, too. D3's plane is
-   * the sheet with the whole run on it, which is also how the minimap has it.
+   * Syncs D3 with the scene, because keys, buttons and the playhead also move the view. D3's
+   * untransformed plane is the plot fitted to the whole run, which matches the minimap.
    */
   show(scene: Scene): void {
     this.scene = scene;
@@ -99,7 +101,7 @@ export class Gestures {
       .transform(this.surface, this.known);
   }
 
-  /** What came from the scene does not go back to it, and a click that trembles moves nothing. */
+  /** Ignores transforms that came from the scene, and jitter during a click. */
   private zoomed(transform: ZoomTransform): void {
     const { known } = this;
     if (transform.k === known.k && transform.x === known.x) return;
@@ -114,7 +116,7 @@ export class Gestures {
   private isForD3(event: MouseEvent | WheelEvent | TouchEvent): boolean {
     if ('deltaY' in event) return !isSideways(event) && !this.isForPage(event);
     const way = this.press?.way;
-    // Of two taps D3 makes a double click, and so does the browser.
+    // D3 turns two taps into a double click, and the browser already does that.
     if ('touches' in event) return event.type === 'touchstart' && way !== 'drag';
     if (event.type === 'mousedown') return way === 'click' && event.view !== null;
     return ['sheet', 'event'].includes(hitAt(this.scene, pointOf(event)).on);
@@ -129,24 +131,24 @@ export class Gestures {
       .on('pointercancel.hand', () => this.lose())
       .on('pointerleave.hand', () => this.hand.hover(null))
       .on('touchmove.hand', (event) => {
-        // D3 would hold the page that a finger scrolls, and drag what a menu is open for.
+        // Otherwise D3 would block page scrolling, and would drag while a menu is open.
         const way = this.press?.way ?? 'drag';
         if (way !== 'drag' && way !== 'pinch') event.stopImmediatePropagation();
       })
       .on('touchend.hand', (event) => {
-        // A click would follow, and take the focus from the menu.
+        // Prevent the click that would follow and take the focus from the menu.
         if (this.press?.way === 'menu') event.preventDefault();
         this.forget();
       })
       .on('contextmenu.hand', (event) => {
         event.preventDefault();
-        // A long touch is told by the fingers, the menu key by the keys.
+        // The touch handlers detect long presses, and the keyboard handlers detect the menu key.
         const isMouse = event.button === 2 || event.ctrlKey;
         if (isMouse && event.pointerType !== 'touch') this.ask(pointOf(event));
       })
       .on('wheel.hand', (event) => {
         if (this.isForPage(event)) return this.hand.pass();
-        // At a limit D3 leaves it to the page.
+        // At a zoom limit, D3 would let the page scroll.
         event.preventDefault();
         const pixels = (event.deltaX || event.deltaY) * unitOf(event);
         if (isSideways(event)) this.zoom.translateBy(surface, -pixels / this.known.k, 0);
@@ -159,7 +161,7 @@ export class Gestures {
       })
       .on('gesturechange.hand', (event) => {
         event.preventDefault();
-        // Fingers on the screen are touches, too, and have said the same already.
+        // A touch-screen pinch also fires touch events, which D3 has already handled.
         if (!this.press) this.zoom.scaleTo(surface, scale * event.scale, pointer(event));
       });
   }
@@ -204,7 +206,7 @@ export class Gestures {
     if (on === 'minimap') this.zoom.translateTo(this.surface, x, 0);
   }
 
-  /** The browser scrolls the page by this finger. */
+  /** Called when the browser takes over the finger to scroll the page. */
   private lose(): void {
     clearTimeout(this.resting);
     if (this.press && this.press.way !== 'menu') this.press.way = 'scroll';
@@ -225,7 +227,9 @@ export class Gestures {
     this.hand.ask(point);
   }
 
-  /** What a browser cancels in a frame does not scroll the page around it either. */
+  /**
+   * True if the host page should get the event. Cancelling it in an iframe would block scrolling.
+   */
   private isForPage(event: WheelEvent): boolean {
     return this.framed && !isSideways(event) && !event.ctrlKey && !event.metaKey;
   }
@@ -239,9 +243,9 @@ function unitOf({ deltaMode }: WheelEvent): number {
   return WHEEL_UNITS[deltaMode as 0 | 1 | 2] ?? 1;
 }
 
-/** How many times as near a turn of the wheel brings the run, as a power of two. */
+/** Returns the zoom factor for a wheel event, as a power of two. */
 function nearerBy(event: WheelEvent): number {
-  // A pinch on a trackpad comes as a wheel with ctrl, in smaller steps; a wheel may, in its own.
+  // A trackpad pinch arrives as Ctrl+wheel in small steps. A real Ctrl+wheel has larger steps.
   const [strength, most] = event.ctrlKey ? [0.01, 24] : [0.0018, 240];
   const turned = Math.max(-most, Math.min(most, event.deltaY * unitOf(event)));
   return -turned * strength * Math.LOG2E;
@@ -259,8 +263,8 @@ declare global {
   }
 }
 
-/** Safari's: a pinch on a trackpad, which other browsers send as a wheel with Ctrl. */
+/** Safari's trackpad pinch event. Other browsers send Ctrl+wheel. */
 interface GestureEvent extends MouseEvent {
-  /** 1 at its start, more as the fingers part. */
+  /** Starts at 1 and grows as the fingers spread. */
   readonly scale: number;
 }

@@ -8,25 +8,25 @@ import { calls } from './testing/calls.ts';
 import { surveyed } from './testing/recorded.ts';
 import { fit } from '../axis/view.ts';
 
-// The places are those of `testdata/calls.txt`.
+// The coordinates come from `testdata/calls.txt`.
 
 it('finds the event whose dot is under the pointer', () => {
   expect(hitAt(scene(), { x: 219, y: 105 })).toEqual({ on: 'event', event: 3 });
 });
 
-it('goes on to the next event at the same spot when it is asked again', () => {
+it('cycles through the events at one point on repeated clicks', () => {
   const spot = { x: 317, y: 271 };
   expect(hitAt(scene(), spot)).toEqual({ on: 'event', event: 5 });
   expect(hitAt(scene(), spot, 5)).toEqual({ on: 'event', event: 6 });
   expect(hitAt(scene(), spot, 6)).toEqual({ on: 'event', event: 5 });
 });
 
-it('finds a message by its line: its sending near the start, its delivery near the end', () => {
+it('finds a message’s send near its start, and its delivery near its end', () => {
   expect(hitAt(scene(), { x: 240, y: 141 })).toEqual({ on: 'event', event: 3 });
   expect(hitAt(scene(), { x: 295, y: 234 })).toEqual({ on: 'event', event: 5 });
 });
 
-it('finds the loss, and not the sending, by its cross', () => {
+it('finds the loss, not the send, at the cross', () => {
   expect(hitAt(scene(), { x: 671, y: 180 })).toEqual({ on: 'event', event: 13 });
 });
 
@@ -35,7 +35,7 @@ it('finds an operation by the nearer end of its bar', () => {
   expect(hitAt(scene(), { x: 420, y: 75 })).toEqual({ on: 'event', event: 9 });
 });
 
-it('finds a wall, the axis, the minimap and the empty sheet', () => {
+it('finds a partition, the axis, the minimap and the empty plot', () => {
   expect(hitAt(scene(), { x: 540, y: 190 })).toEqual({ on: 'event', event: 10 });
   expect(hitAt(scene(), { x: 540, y: 371 })).toEqual({ on: 'axis' });
   expect(hitAt(scene(), { x: 540, y: 401 })).toEqual({ on: 'minimap' });

@@ -1,4 +1,4 @@
-/** What is under the pointer. A function of the scene, so that it needs no canvas to be asked. */
+/** Hit testing. It uses only the scene, so it needs no canvas. */
 import type { Point } from '../canvas/geometry.ts';
 import { MARKS, type Scene } from './scene.ts';
 import type { ShownRace } from './sheet/drawing.ts';
@@ -13,7 +13,7 @@ export type Hit =
 
 type EventAt = (scene: Scene, point: Point, selection: number | null) => number | null;
 
-/** What is nearest to the eye is asked first; then all other marks that can be pointed at. */
+/** Marks that are tested first, topmost first. All other hit-testable marks follow. */
 const FIRST: readonly EventAt[] = [
   MARKS.executions.eventAt,
   MARKS.drops.eventAt,
@@ -29,7 +29,7 @@ const POINTED_AT: ReadonlySet<EventAt> = new Set([
   ...Object.values(MARKS).flatMap((mark) => ('eventAt' in mark ? [mark.eventAt] : [])),
 ]);
 
-/** A finger is broader than a dot. */
+/** Hit radius. A finger is wider than a dot. */
 const REACH = 9;
 
 export function hitAt(scene: Scene, point: Point, selection: number | null = null): Hit {

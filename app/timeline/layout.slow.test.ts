@@ -22,11 +22,11 @@ const NO_BOX = { left: Infinity, right: -Infinity } as const;
 
 const SHEET = { width: 1140, height: 416, furniture: 'whole', gutter: 100 } as const;
 
-it('lays out calls, a reply, a copy, a loss at a wall and an unknown outcome', async () => {
+it('lays out calls, a reply, a duplicate, a partition loss and an unknown outcome', async () => {
   await expect(sketch(scene())).toMatchFileSnapshot('testdata/calls.txt');
 });
 
-it('breaks off the lane of a process that is down, and tells what befell the network', async () => {
+it('leaves a gap in a crashed node’s lane and labels network faults', async () => {
   const drawn = scene(surveyed(troubles()));
   await expect(sketch(drawn)).toMatchFileSnapshot('testdata/troubles.txt');
   expect(legendOf(drawn).map(({ words }) => words)).toEqual([
@@ -36,16 +36,16 @@ it('breaks off the lane of a process that is down, and tells what befell the net
     'crash',
     'restart',
     'paused',
-    'connection broken',
-    'connected again',
+    'connection reset',
+    'reconnected',
     'clock or disk changed',
-    'the network changed',
+    'network change',
     'event',
     'start',
   ]);
 });
 
-it('lets what two futures share stand back, but not the past before they part', () => {
+it('dims what two runs share after they diverge, but not their common past', () => {
   const survey = surveyed(calls());
   const { trace } = survey;
   const sends = scene(survey).arrows.map(({ sent }) => sent);
@@ -61,11 +61,11 @@ it('lets what two futures share stand back, but not the past before they part', 
     return [first, sends.at(-1)].map((one) => arrows.find(({ sent }) => sent === one)?.weight);
   };
   expect(weights(true)).toEqual(['plain', 'dim']);
-  // Of two runs beside each other the common past is beside the point.
+  // In a side-by-side comparison the common past is dimmed too.
   expect(weights(false)).toEqual(['dim', 'dim']);
 });
 
-it('lets messages stand back that the lesson does not name, unless a verdict rests on them', () => {
+it('dims messages that the lesson does not name, unless they are a witness', () => {
   const survey = surveyed(calls());
   const picture = { messages: ['put', 'get'] };
   const replies = (witness: readonly number[]) => {
@@ -77,7 +77,7 @@ it('lets messages stand back that the lesson does not name, unless a verdict res
   expect(replies([6])).toEqual([]);
 });
 
-it('makes less of what servers say to each other where there are clients', () => {
+it('de-emphasises messages between servers when there are clients', () => {
   const vote = { kind: 'send', node: 'S1', peer: 'S2', type: 'RequestVote' } as const;
   const ask = { kind: 'send', node: 'A', peer: 'S1', type: 'ClientRequest' } as const;
   const quiet = (
@@ -93,7 +93,7 @@ it('makes less of what servers say to each other where there are clients', () =>
   expect(quiet(['S1', 'S2'], { ms: 1, ...vote }, end)).toEqual([false]);
 });
 
-it('names a long stay over its lane where events leave no room in it', () => {
+it('labels a long state above its lane when events leave no space inside', () => {
   const beats = Array.from({ length: 60 }, (_, i) => {
     return {
       ms: 2 * i,
@@ -109,7 +109,7 @@ it('names a long stay over its lane where events leave no room in it', () => {
   ]);
 });
 
-it('keeps the words beside one fault clear of the next fault in its row', () => {
+it('keeps a fault’s label clear of the next fault in its row', () => {
   const notes = Array.from({ length: 20 }, (_, i) => {
     return { ms: 20 + 10 * i, kind: 'note', node: 'S1', data: 'on' } as const;
   });
@@ -132,7 +132,7 @@ it('keeps the words beside one fault clear of the next fault in its row', () => 
   expect(clog!.label).toMatchObject({ text: 'clogged → S2', align: 'right' });
 });
 
-it('lets a pointer find what befell the network, and who crashed', () => {
+it('hit-tests network faults and crashes', () => {
   const survey = surveyed(troubles());
   const drawn = scene(survey);
   for (const { event, left, right, top, bottom } of drawn.faults) {
@@ -154,7 +154,7 @@ it('tints the cone of an event, and dims what is concurrent with it', async () =
   expect(text).toMatch(/^ring selection .* #7$/m);
 });
 
-it('rings a witness, and marks on the axis what broke and what held all the same', () => {
+it('rings a witness, and marks violated and holding claims on the axis', () => {
   const survey = surveyed(calls());
   const never = { kind: 'never', sentence: 'It was lost.', premises: 1 } as const;
   const holds = { ...never, outcome: 'holds', tone: 'holds', witness: [8] } as const;
@@ -169,11 +169,11 @@ it('rings a witness, and marks on the axis what broke and what held all the same
   expect(rings.map(({ tone }) => tone)).toEqual(['violated', 'violated']);
   expect(marks.map(({ claim }) => claim)).toEqual(['store-is-right', 'nothing-lost']);
   expect(marks[1]?.x).toBeCloseTo(rings[1]?.x ?? 0);
-  // The ring of a loss is where the message was last seen, and not on the receiver's lane.
+  // A loss is ringed at the end of its arrow, not on the receiver's lane.
   expect(rings[1]).toMatchObject(arrows.find(({ end }) => end === 'lost')?.points.at(-1) ?? {});
 });
 
-it('keeps the marks of verdicts on the axis, one for each tone at one spot, all with names', () => {
+it('draws one named verdict mark per tone and position, within the axis', () => {
   const survey = surveyed(calls());
   const at = { kind: 'always', sentence: '', premises: 1, witness: [survey.trace.length - 1] };
   const bad = { ...at, outcome: 'violated', tone: 'violated' } as const;
@@ -191,7 +191,7 @@ it('keeps the marks of verdicts on the axis, one for each tone at one spot, all 
   }
 });
 
-it('puts no name of a verdict over the mark of another one', () => {
+it('places no verdict label over another verdict’s mark', () => {
   const survey = surveyed(calls());
   const at = {
     kind: 'always',
@@ -217,7 +217,7 @@ it('puts no name of a verdict over the mark of another one', () => {
   }
 });
 
-it('shows all lanes and the axis on a low sheet, and no minimap', () => {
+it('shows all lanes and the axis, but no minimap, in a short plot', () => {
   const survey = surveyed(calls());
   const height = leastHeight(survey);
   const { sheet, minimap, ticks } = layOut(survey, { ...sheetFor(survey), height });
@@ -228,14 +228,14 @@ it('shows all lanes and the axis on a low sheet, and no minimap', () => {
   expect(second!.y - first!.y).toBeGreaterThan(2 * sheet.half);
 });
 
-it('ends a message that a wall took at the wall, on the side it came from', () => {
+it('ends a message lost to a partition on the sender’s side of it', () => {
   const { arrows, walls } = scene();
   const lost = arrows.find(({ end }) => end === 'lost')?.points.at(-1);
   expect(lost?.y).toBeLessThan(walls[0]?.top ?? 0);
   expect(lost?.y).toBeGreaterThan((walls[0]?.top ?? 0) - 8);
 });
 
-it('ends it at the wall that stood then, of those between sender and receiver', () => {
+it('ends a lost message at the partition that was active at the time', () => {
   const raise = (ms: number, node: string): WrittenEvent => {
     return { ms, kind: 'partition', data: { type: 'isolate', node } };
   };
@@ -257,7 +257,7 @@ it('ends it at the wall that stood then, of those between sender and receiver', 
   expect(end).toBeLessThan(fourth!.y);
 });
 
-it('lets a message that was kept back wait just short of its receiver', () => {
+it('draws a delayed message waiting just short of its receiver', () => {
   const message = { type: 'ask', node: 'A', peer: 'server' };
   const back = { type: 'ask', node: 'server', peer: 'A', cause: 0 };
   const trace = recorded(
@@ -271,12 +271,12 @@ it('lets a message that was kept back wait just short of its receiver', () => {
   const [arrow] = scene(surveyed(trace)).arrows;
   const [sent, held, delivered] = arrow?.points ?? [];
   expect(arrow?.delays).toEqual([held]);
-  expect(arrow?.reason?.text).toBe('sent again');
+  expect(arrow?.reason?.text).toBe('retransmitted');
   expect(sent?.y).toBeLessThan(held?.y ?? 0);
   expect(held?.y).toBeLessThan(delivered?.y ?? 0);
 });
 
-it('never lets two words run into each other', () => {
+it('never overlaps two labels', () => {
   const { arrows } = scene(surveyOf(...synthetic(120)));
   const labels = arrows.flatMap(({ label }) => label ?? []);
   const spots = labels.map(({ x, y }) => ({ x, y }));
@@ -293,7 +293,7 @@ it('turns no label upside down', () => {
   }
 });
 
-it('draws a profile where there are too many events, and says what it left out', () => {
+it('draws density profiles for too many events, and reports what it omitted', () => {
   const survey = surveyOf(...synthetic(20_000));
   const crowded = scene(survey);
   expect(crowded.dots).toEqual([]);
@@ -307,7 +307,7 @@ it('draws a profile where there are too many events, and says what it left out',
   expect(near.leftOut).toBe('');
 });
 
-it('still draws the selected message and the witness where it draws few others', () => {
+it('still draws the selected message when most messages are omitted', () => {
   const survey = surveyOf(...synthetic(20_000));
   const shortest = survey.spans.journeys.findIndex(({ sent, until }) => {
     return until >= 0 && survey.trace.at(until) - survey.trace.at(sent) < 1100;
@@ -320,7 +320,7 @@ it('still draws the selected message and the witness where it draws few others',
   expect(rings).toHaveLength(1);
 });
 
-it('keeps every stroke near the sheet, however far it is zoomed in', () => {
+it('keeps every stroke near the plot at any zoom', () => {
   const survey = surveyed(calls());
   const { arrows, bars, walls, bands } = scene(survey, { from: 52_000, until: 52_020 });
   const strokes = [...arrows.flatMap(({ points }) => points.map(({ x }) => x))];
@@ -329,14 +329,14 @@ it('keeps every stroke near the sheet, however far it is zoomed in', () => {
   expect(Math.max(...strokes)).toBeLessThan(1200);
 });
 
-it('explains the marks that are there, and no others', () => {
+it('lists exactly the visible marks in the legend', () => {
   expect(legendOf(scene()).map(({ words }) => words)).toEqual([
     'message',
     'reply',
     'lost',
-    'second copy',
+    'duplicate',
     'partition',
-    'call answered ok',
+    'call succeeded',
     'outcome unknown',
     'waiting',
     'event',
@@ -346,14 +346,14 @@ it('explains the marks that are there, and no others', () => {
   expect(legendOf(early).map(({ kind }) => kind)).toEqual(['request', 'copy', 'ok', 'waiting']);
 });
 
-it('pays for what is on the screen, and not for a hundred thousand events', () => {
+it('does work proportional to the visible events, not to the length of the run', () => {
   const countReads = (events: number): number => {
     let reads = 0;
     const counted = (target) => new Proxy(target, { get: (_, key) => (reads++, target[key]) });
     const [trace, spans] = synthetic(events);
     const lists = { journeys: counted(spans.journeys), operations: counted(spans.operations) };
     const survey = surveyOf(counted(trace), { ...spans, ...lists });
-    // The first layout fills the caches of the run.
+    // The first layout fills the run's caches.
     scene(survey, { from: 200_000, until: 260_000 });
     reads = 0;
     scene(survey, { from: 201_000, until: 261_000 });
@@ -362,7 +362,7 @@ it('pays for what is on the screen, and not for a hundred thousand events', () =
   expect(countReads(100_000)).toBeLessThan(1.5 * countReads(10_000));
 });
 
-it('says of a hundred thousand events what it left out', async () => {
+it('reports what it omitted from 100,000 events', async () => {
   const { leftOut, profiles, arrows, bars } = scene(surveyOf(...synthetic(100_000)));
   const counts = `${profiles.length} profiles, ${arrows.length} arrows, ${bars.length} bars`;
   await expect(`${leftOut}\n${counts}\n`).toMatchFileSnapshot('testdata/dense.txt');

@@ -6,14 +6,14 @@ import { surveyed } from './testing/recorded.ts';
 
 const KINDS = ENTRIES.map(({ kind }) => kind);
 
-it('explains each kind of mark once, and each has a drawing of its own', () => {
+it('has one entry and a fixture for each kind of mark', () => {
   expect(new Set(KINDS).size).toBe(KINDS.length);
   expect(KINDS).toEqual(expect.arrayContaining([...FIRST]));
   const drawn = new Set(FIXTURES.flatMap((one) => legendOf(sceneOf(one)).map(({ kind }) => kind)));
   expect(KINDS.filter((kind) => !drawn.has(kind))).toEqual([]);
 });
 
-it('leads from every mark of a legend that is a button to an event', () => {
+it('finds an event for every clickable legend entry', () => {
   for (const fixture of FIXTURES) {
     for (const { kind, eventsIn } of legendOf(sceneOf(fixture))) {
       const found = next(fixture, kind, fixture.shown?.selection ?? null);
@@ -24,7 +24,7 @@ it('leads from every mark of a legend that is a button to an event', () => {
   }
 });
 
-it('goes from one mark to the next, and after the last one to the first', () => {
+it('steps to the next mark and wraps around after the last', () => {
   const three = fixtureOf('six-terms');
   const first = next(three, 'leads', null) ?? -1;
   const second = next(three, 'leads', first) ?? -1;

@@ -1,7 +1,4 @@
-/**
- * The marks that are on the screen, in words, and from each the way to the next one of its kind.
- * What is not there is not explained.
- */
+/** Legend model. It lists only the visible kinds of mark, and finds the next mark of each kind. */
 import type { LegendEntry } from './sheet/legend-entry.ts';
 import type { Shown } from './sheet/drawing.ts';
 import { MARKS, type Scene } from './scene.ts';
@@ -13,8 +10,8 @@ export interface LegendItem extends LegendEntry<Scene> {
 }
 
 /**
- * An argument comes first: where there is no room for all, the last are cut off. What is not here
- * comes after these, in the order of the marks.
+ * Legend order. Highlights come first, because the last entries are cut off when space is short.
+ * Kinds not listed here follow in the order of `MARKS`.
  */
 export const FIRST: readonly string[] = [
   'races',
@@ -89,8 +86,8 @@ export function legendOf(scene: Scene): readonly LegendItem[] {
 }
 
 /**
- * "Show me another": the event at which the next mark of a kind is, on the screen or off it. After
- * the last one comes the first. Null if there is none to go to.
+ * Returns the event of the next mark of this kind after the selection, on or off screen. Wraps
+ * around at the end. Returns null if there is none.
  */
 export function anotherOf(
   survey: Survey,

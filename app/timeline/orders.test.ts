@@ -30,7 +30,7 @@ it('draws how far an order gets, and what cannot come next', async () => {
   expect(legendOf(scene).map(({ words }) => words)).toEqual([
     'one order of the calls',
     'cannot come next',
-    'call answered ok',
+    'call succeeded',
   ]);
 });
 

@@ -16,7 +16,7 @@ import type { Aim } from './aim.ts';
 export interface TimelineProps {
   readonly trace: Trace;
   readonly spans: Spans;
-  /** Null: the whole run. */
+  /** Null shows the whole run. */
   readonly view: TimeView | null;
   /** Microseconds; a fraction while playing. */
   readonly playhead: number;

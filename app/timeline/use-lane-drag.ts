@@ -13,7 +13,7 @@ export interface LaneDrag {
   wasMoved(): boolean;
 }
 
-/** Closer than this a press and its release are a click. */
+/** A press that moves no further than this, in pixels, is a click. */
 const STILL = 4;
 
 interface Drop {

@@ -1,4 +1,4 @@
-/** At the right end of each lane the log of its server, as it is at the playhead. */
+/** Each server's replicated log at the playhead, drawn at the right end of its lane. */
 import { memo, useMemo, type CSSProperties } from 'react';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { logStepAt, type LogCell } from '../../survey/logs/log-table.ts';
@@ -11,18 +11,18 @@ import controls from '../../style/controls.module.css';
 import terms from '../../style/terms.module.css';
 
 export interface LaneLogsProps {
-  /** Of the diagram. */
+  /** The diagram's rows. */
   readonly rows: readonly Row[];
   readonly trace: Trace;
   /** Microseconds. */
   readonly playhead: number;
-  /** The event that it was put to. */
+  /** The event that the playhead was stepped to. */
   readonly stepped?: number | null;
   /** In CSS pixels. */
   readonly width: number;
 }
 
-/** In CSS pixels: an entry, which is lower where lanes are close together; and between two logs. */
+/** Entry height, which shrinks when lanes are close, and the gap between logs. In CSS pixels. */
 const TALL = 26;
 const GAP = 2;
 
@@ -94,15 +94,15 @@ interface SnapshotProps extends LaneSnapshot {
   readonly down: boolean;
 }
 
-/** One state in the place of entries. Words that have no room go to a line out of sight. */
+/** A snapshot, which replaces several entries. Text that does not fit wraps to a hidden line. */
 function Snapshot({ last, term, width, down }: SnapshotProps) {
   const said = snapshotWords(last);
-  const ends = term === null ? '' : `, the last of term ${term}`;
+  const ends = term === null ? '' : `, last term ${term}`;
   return (
     <span
       className={`${styles['entry']} ${styles['snapshot']} ${terms['term']}`}
       style={{ width }}
-      title={`It has ${said}${ends}`}
+      title={`Contains ${said}${ends}`}
       data-term={term === null ? undefined : term % 6}
       data-committed
       data-down={down || undefined}
@@ -145,12 +145,16 @@ function Entry({ index, cell, down, width }: EntryProps) {
   );
 }
 
-/** What it had at an index where there is something else now, or nothing. */
+/** An entry that the server had at this index, and that was overwritten or removed. */
 function Lost({ loss: { index, term, name, committed } }: { readonly loss: LogLoss }) {
   const was = committed ? ', which was committed' : '';
-  const said = `lost ${name} of term ${term} at ${index}${was}`;
+  const said = `lost ${name} (term ${term}) at index ${index}${was}`;
   return (
-    <span className={styles['lost']} title={`It ${said}`} data-committed={committed || undefined}>
+    <span
+      className={styles['lost']}
+      title={`The server ${said}`}
+      data-committed={committed || undefined}
+    >
       <s aria-hidden>{name}</s>
       <span className={controls['hidden']}>{said}; </span>
     </span>

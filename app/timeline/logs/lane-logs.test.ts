@@ -7,7 +7,7 @@ import { recorded, type WrittenEvent } from '../testing/recorded.ts';
 const WIDTH = 190;
 const end: WrittenEvent = { ms: 9, kind: 'note', node: 'S1', data: 'the end' };
 
-/** S2 had applied an entry that S1 does not have, and it is replaced; S3 has no disk. */
+/** S2 applies an entry that S1 does not have, and it is overwritten. S3 has no disk. */
 const replaced = recorded(
   ['A', 'S1', 'S2', 'S3'],
   [
@@ -21,21 +21,21 @@ const replaced = recorded(
 );
 
 describe('logs at the ends of lanes', () => {
-  it('have room on a wide picture of a run with logs, and nowhere else', () => {
+  it('get space only in a wide diagram of a run with logs', () => {
     expect(logsWidth(replaced, 684)).toBeGreaterThan(170);
     expect(logsWidth(replaced, 480)).toBe(0);
     expect(logsWidth(calls(), 1280)).toBe(0);
   });
 
-  it('say who has which entry of which term', () => {
+  it('show each server’s entries and their terms', () => {
     expect(told(3)).toEqual(['S1 b3', 'S2 a2*', 'S3 a2']);
   });
 
-  it('say who lost which entry, committed or not, once it is gone', () => {
+  it('show lost entries and whether they were committed', () => {
     expect(told(5)).toEqual(['S1 b3 -', 'S2 b3 c3, lost a2*']);
   });
 
-  it('show the end of a long log, and say how much is before it', () => {
+  it('show the end of a long log and count the earlier entries', () => {
     const letters = [...'abcdefghij'].map((letter) => `1${letter}`).join(' ');
     const long = recorded(['S1', 'S2'], [has(1, 'S1', letters), has(2, 'S2', '1a'), end]);
     const { columns, before, logs } = laneLogsAt(long, 1, WIDTH);
@@ -46,7 +46,7 @@ describe('logs at the ends of lanes', () => {
     ]);
   });
 
-  it('begin with a snapshot where the first entries are in one', () => {
+  it('start with a snapshot if it covers the first entries', () => {
     const events = [has(1, 'S1', '1c 1d', 0, 3), has(2, 'S2', '1d', 0, 4), end];
     const both = recorded(['S1', 'S2'], events);
     const { columns, before, logs } = laneLogsAt(both, 1, 2 * WIDTH);
@@ -55,13 +55,13 @@ describe('logs at the ends of lanes', () => {
       [2, 64],
       [3, 64 + 3 + 64],
     ]);
-    // Where there is no room for the beginning, there is none for the snapshot.
+    // The snapshot is omitted if the start of the log does not fit.
     expect(laneLogsAt(both, 1, 90).logs.map(({ snapshot }) => snapshot)).toEqual([null, null]);
     const only = recorded(['S1'], [has(1, 'S1', '', 0, 3), end]);
     expect(laneLogsAt(only, 0, WIDTH).columns.map(({ label }) => label)).toEqual(['1–2']);
   });
 
-  it('give long names more room, up to a limit', () => {
+  it('give long names more space, up to a limit', () => {
     const long = recorded(['S1'], [has(1, 'S1', `1a 1${'long'.repeat(9)}`), end]);
     const widths = laneLogsAt(long, 0, WIDTH).columns.map(({ width }) => width);
     expect(widths).toEqual([40, 96]);
@@ -81,7 +81,7 @@ function entry({ name, term, committed }: { name: string; term: number; committe
   return `${name}${term}${committed ? '*' : ''}`;
 }
 
-/** Entries as `1a`: `write a` of term 1. */
+/** Builds a step with a log. `1a` stands for the entry `write a` in term 1. */
 function has(ms: number, node: string, entries: string, commitIndex = 0, firstIndex = 1) {
   const list = entries === '' ? [] : entries.split(' ');
   const log = list.map((one) => {

@@ -1,6 +1,6 @@
 /**
- * Replicated logs at the ends of lanes, as they are at one moment: the same columns in all of them,
- * up to the last entry that any server has.
+ * Layout of the replicated logs at one point in time. All logs share the same columns, up to the
+ * last entry that any server has.
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { lossesIn, type LogLoss } from '../../survey/logs/losses.ts';
@@ -14,16 +14,16 @@ import { snapshotName } from '../../survey/logs/snapshots.ts';
 
 export interface LaneLogs {
   readonly columns: readonly LogColumn[];
-  /** Entries before the first column. */
+  /** Number of entries before the first column. */
   readonly before: number;
   readonly logs: readonly LaneLog[];
 }
 
 export interface LogColumn {
   readonly index: number;
-  /** `6`, or `1–5` where none has any of these. */
+  /** `6`, or `1–5` if no server has any of these entries. */
   readonly label: string;
-  /** In CSS pixels: the longest name in it has room, within reason. */
+  /** Width in CSS pixels. Fits the column's longest name, within limits. */
   readonly width: number;
 }
 
@@ -31,11 +31,11 @@ export interface LaneLog {
   readonly lane: number;
   readonly name: string;
   readonly down: boolean;
-  /** In the place of its first entries; of its columns only those count that are shown. */
+  /** The snapshot that replaces the first entries. It counts only the visible columns. */
   readonly snapshot: LaneSnapshot | null;
-  /** By column; null where the log has nothing. */
+  /** Entries by column, or null where the log has none. */
   readonly cells: readonly (LogCell | null)[];
-  /** What it had and has no more, the newest last. */
+  /** Entries that the server has lost, newest last. */
   readonly lost: readonly LogLoss[];
 }
 
@@ -44,16 +44,16 @@ export interface LaneSnapshot extends RowSnapshot {
   readonly width: number;
 }
 
-/** The width of an entry, with what its name and its term take; the gap; what is before all. */
+/** Widths: an entry (limits, per character, term), the gap between entries, and the left margin. */
 const ENTRY = { least: 40, most: 96, letter: 9, term: 28 } as const;
 const GAP = 3;
 const BEFORE = 10;
-/** Entries that a server lost, at its log's end. */
+/** Maximum number of lost entries shown after a log. */
 const MOST_LOST = 2;
-/** In CSS pixels: a letter of its name, and what is about it; and the room that is always there. */
+/** Widths of a lost entry in CSS pixels: per character, padding, and the space always reserved. */
 const LOST = { letter: 9, around: 11, least: 34 } as const;
 
-/** @param width what they all have */
+/** @param width total width available to a log */
 export function laneLogsAt(trace: Trace, event: number, width: number): LaneLogs {
   const { columns: all, packed, rows } = logTableAt(trace, event);
   const ends = all.findLastIndex((_, place) => {
@@ -100,7 +100,7 @@ function shownOf(
 function entryWidth(rows: readonly LogRow[], place: number): number {
   const longest = Math.max(
     ...rows.map(({ cells, snapshot }) => {
-      // Its last column may be the only one that is shown; its edge is broader than an entry's.
+      // The snapshot's last column may be its only visible one, and its border is wider.
       const isLast = place + 1 === snapshot?.columns;
       return isLast ? snapshotName(snapshot.last).length + 1 : (cells[place]?.name.length ?? 0);
     }),
@@ -129,7 +129,7 @@ function isThere(cell: LogCell | null | undefined, { term, name }: LogLoss): boo
   return cell?.term === term && cell.name === name;
 }
 
-/** At one index only the newest. */
+/** Keeps only the newest loss at each index. */
 function lastOfEach(losses: readonly LogLoss[]): readonly LogLoss[] {
   return losses.filter(({ index }, place) => {
     return losses.findLastIndex((other) => other.index === index) === place;

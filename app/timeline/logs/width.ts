@@ -1,12 +1,14 @@
-/** The room for logs at the ends of lanes. They themselves are fetched when there are any. */
+/** Width reserved for the lane logs. The component itself is loaded only if a run has logs. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { hasCommands } from '../../survey/logs/keepers.ts';
 
-/** In CSS pixels: of a picture so wide logs take a share, up to what a long one needs. */
+/**
+ * Minimum diagram width, the fraction of it that logs take, and their maximum width in CSS pixels.
+ */
 const ROOM = { from: 560, share: 0.28, most: 260 } as const;
 /**
- * The room that they have beside a picture of this width; 0 if there is none, or nothing in them
- * but the no-ops of leaders.
+ * Returns the width of the logs. Returns 0 if the diagram is too narrow, or if the logs hold only
+ * leaders' no-op entries.
  */
 export function logsWidth(trace: Trace, width: number): number {
   if (width < ROOM.from || !hasCommands(trace)) return 0;

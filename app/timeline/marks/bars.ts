@@ -65,7 +65,7 @@ export const bars = {
   legend: [
     {
       kind: 'ok',
-      words: 'call answered ok',
+      words: 'call succeeded',
       swatch: [{ path: BAR, color: 'ok', fill: 'okSoft' }],
       isIn: ({ bars }) => bars.some(({ outcome }) => outcome === 'ok'),
       eventsIn: ({ spans }) => endsOf(spans, 'ok'),

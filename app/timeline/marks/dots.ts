@@ -115,7 +115,7 @@ export const dots = {
   ] satisfies readonly LegendEntry<Dots>[],
 };
 
-/** A finger is broader than a dot. */
+/** Hit radius. A finger is wider than a dot. */
 const REACH = 9;
 /** More events than this in sight are no longer dots. */
 const MOST = 2500;

@@ -61,7 +61,7 @@ export const faults = {
   legend: [
     {
       kind: 'fault',
-      words: 'the network changed',
+      words: 'network change',
       swatch: [{ path: 'M2 2v10M2 2h23v10H2', color: 'wall' }],
       isIn: ({ faults }) => faults.length > 0,
       eventsIn: ({ faults }) => faults.map(({ event }) => event),
