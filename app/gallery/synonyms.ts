@@ -31,11 +31,11 @@ export const SYNONYMS: readonly Synonym[] = [
   },
   {
     typed: ['mutual exclusion', 'mutex', 'critical section', 'distributed lock', 'semaphore'],
-    said: ['two holders', 'as a lock', 'who has the lock'],
+    said: ['two holders', 'as a lock', 'who holds the lock'],
   },
   {
     typed: ['at least once', 'at most once', 'idempotent', 'idempotence', 'idempotency', 'retry'],
-    said: ['no answer', 'applied twice', 'put again', 'asks again', 'served twice'],
+    said: ['no reply', 'applied twice', 'put again', 'retries', 'served twice'],
   },
   {
     typed: ['deduplication', 'duplicate', 'duplicated message', 'exactly once'],
@@ -43,7 +43,7 @@ export const SYNONYMS: readonly Synonym[] = [
   },
   {
     typed: ['timeout', 'packet loss', 'lost message', 'message loss', 'dropped message'],
-    said: ['no answer', 'answer is lost', 'lost setroot'],
+    said: ['no reply', 'reply is lost', 'lost setroot'],
   },
   {
     typed: ['watch', 'subscribe', 'subscription', 'pub sub', 'publish subscribe', 'observer'],
@@ -51,20 +51,20 @@ export const SYNONYMS: readonly Synonym[] = [
   },
   {
     typed: ['broadcast', 'multicast', 'gossip'],
-    said: ['telling everybody', 'notify and persist'],
+    said: ['notifying every rank', 'notify and persist'],
   },
-  { typed: ['quorum', 'majority'], said: ['majority', 'more than half', 'how many must have it'] },
+  { typed: ['quorum', 'majority'], said: ['majority', 'how many replicas'] },
   {
     typed: ['replication', 'replicas', 'redundancy', 'replicated log', 'state machine replication'],
-    said: ['how many must have it', 'copies', 'replica', 'figure 8'],
+    said: ['how many replicas', 'copies', 'replica', 'figure 8'],
   },
   {
     typed: ['failover', 'fail over', 'node failure', 'crash', 'high availability'],
-    said: ['dies', 'one dies', 'copies', 'power fails'],
+    said: ['crashes', 'a broker crashes', 'copies', 'power fails'],
   },
   {
     typed: ['partition', 'network partition', 'split brain', 'netsplit', 'cap theorem'],
-    said: ['cut in two', 'network is cut', 'behind a wall', 'two leaders'],
+    said: ['a partitioned ring', 'partition', 'in the minority', 'two leaders'],
   },
   { typed: ['leader election', 'raft election'], said: ['an election', 'forgotten vote'] },
   { typed: ['paxos', 'agreement', 'total order'], said: ['consensus'] },
@@ -78,7 +78,7 @@ export const SYNONYMS: readonly Synonym[] = [
   },
   {
     typed: ['livelock', 'circular wait', 'starvation', 'hang', 'hangs', 'stuck'],
-    said: ['deadlock', 'never a leader', 'for ever'],
+    said: ['deadlock', 'never a leader', 'forever'],
   },
   {
     typed: ['head of line blocking', 'event loop', 'latency', 'slow consumer'],
@@ -86,11 +86,11 @@ export const SYNONYMS: readonly Synonym[] = [
   },
   {
     typed: ['durability', 'fsync', 'write ahead log', 'wal', 'power failure', 'crash recovery'],
-    said: ['power fails', 'in memory', 'on the disk'],
+    said: ['power fails', 'in memory', 'from disk'],
   },
   {
     typed: ['ordering', 'out of order', 'reordering', 'fifo', 'causality', 'happens before'],
-    said: ['overtaken', 'overtakes', 'answers that cross', 'older after newer'],
+    said: ['overtaken', 'overtakes', 'reordered replies', 'older after newer'],
   },
   {
     typed: ['consistent hashing', 'dht', 'chord', 'sharding', 'rebalancing', 'data migration'],

@@ -110,7 +110,7 @@ it('rejects an invalid spec with an error message', () => {
   expect(() => sampleRun({ variant: 'nix' })).toThrow(/no variant “nix”/);
   expect(() => sampleRun({ seed: -1 })).toThrow(/seed should be/);
   const stranger = { do: 'drop', from: 'Z', to: 'server', type: 'put', n: 0, copy: 0 } as const;
-  expect(() => sampleRun({ interventions: [stranger] })).toThrow(/names “Z”/);
+  expect(() => sampleRun({ interventions: [stranger] })).toThrow(/names the unknown node “Z”/);
   expect(SAMPLE.interventions).toEqual([]);
 });
 
@@ -118,7 +118,7 @@ it('reports an edit that had no effect', () => {
   const absent = { do: 'drop', from: 'A', to: 'server', type: 'put', n: 7, copy: 0 } as const;
   const { notApplied, fingerprint } = sampleRun({ interventions: [absent] });
   expect(notApplied).toEqual([
-    'The intervention “drop put 8 from A to server” found nothing to act on in this run.',
+    'The intervention “drop put 8 from A to server” matched nothing in this run.',
   ]);
   expect(fingerprint).toBe(run.fingerprint);
 });

@@ -69,7 +69,7 @@ it('sets a text parameter on the latest request, and rejects invalid values', ()
     ok: false,
     error: '“who” (Who) should have at most 5 characters, not 8.',
   });
-  expect(setText('whom', '')).toMatchObject({ error: expect.stringMatching(/did you mean who/) });
+  expect(setText('whom', '')).toMatchObject({ error: expect.stringMatching(/Did you mean who/) });
   expect(setText('who', 'A')).toMatchObject({ ok: true });
   const asked = questions.map(({ spec }) => [spec.seed, spec.parameters]);
   expect(asked).toEqual([
@@ -94,7 +94,7 @@ it('keeps the previous run after an edit, until another run is requested', async
   await arrive(questions[0]!, shownOf([drop]));
   expect(current.getState().ghost).toBe(run);
   const { before, run: now } = current.getState();
-  expect(doneSentence(before!, now as OpenRun)).toMatch(/^The connection is reset at .*\. /);
+  expect(doneSentence(before!, now as OpenRun)).toMatch(/^Reset the connection at .*\. /);
   // An undo returns to the original run, which has no overlay.
   void undo();
   await arrive(questions[1]!, shownOf([]));
