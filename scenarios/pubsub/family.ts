@@ -24,6 +24,17 @@ export const FAMILY: Family = {
         sending: 'blocked: queue full',
         'watching.hearing': '',
         'watching.missing': 'heartbeats missing',
+        looking: 'processing',
+        welcoming: 'acknowledging',
+        over: 'done',
+      },
+      timers: {
+        patience: 'heartbeat timeout',
+        period: 'heartbeat interval',
+        shift: 'stop time',
+        grace: 'grace period',
+        moment: 'processing',
+        gap: 'pause',
       },
     },
     claims: {

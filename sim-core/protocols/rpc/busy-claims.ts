@@ -47,7 +47,7 @@ export function shortRequestsWait(client: NodeId, within: Micros): Claim {
           ended++;
           const took = event.at - begun.at;
           if (took <= within || isBehind === '') return;
-          const sentence = `${client} waited ${timeWords(took)}behind ${isBehind}.`;
+          const sentence = `${client} waited ${timeWords(took)} behind ${isBehind}.`;
           broken ??= violated(sentence, [begun.index, event.index]);
         },
         verdict() {

@@ -1,5 +1,6 @@
 /**
- * ZeroMQ's sockets. REQ and REP take turns, and refuse any other call with `EFSM`:
+ * ZeroMQ socket state machines. REQ and REP alternate between send and recv, and reject any other
+ * call with `EFSM`:
  *
  *            send                               recv
  *   ready ---------> waiting          ready ---------> working
@@ -7,9 +8,9 @@
  *     +-----------------+               +-----------------+
  *            recv                               send
  *
- * All others send and read as they like: they are `open`. A call that finds no room, or nothing to
- * read, waits; `always` ends it as soon as it can. Whatever an application sends comes under a name
- * of its own, so any input that has no name here is a message.
+ * The other types have the single state `open`, and send and receive in any order. A call blocks if
+ * it finds no room or no message, and an `always` transition completes it as soon as possible.
+ * Applications choose their own message types, so any input that is not named here is a message.
  */
 import type { AnyStateMachine } from 'xstate';
 import {
@@ -35,13 +36,13 @@ import * as topics from './topics.ts';
 
 const { createMachine } = chartOf<Socket, Data>()();
 
-/** XState has no type for what `*` stands for; the rules have theirs. */
+/** XState cannot type the inputs that `*` matches. The rule functions declare their own types. */
 const socketMachine = createMachine as unknown as (chart: object) => AnyStateMachine;
 
 /** A socket has one timer of each name. */
 const timer = (name: string) => () => ({ name, key: '' });
 
-/** Puts these actions before those of a transition. */
+/** Prepends these actions to a transition's actions. */
 function startingWith(...first: readonly object[]) {
   return <Transition extends { readonly actions: object }>(transition: Transition) => ({
     ...transition,
@@ -49,10 +50,10 @@ function startingWith(...first: readonly object[]) {
   });
 }
 
-/** The connections take what waits for them. */
+/** Flushes queued messages to the connections. */
 const leave = [send(sending.outbox), update(sending.afterOutbox)];
 
-/** The call of `send` that waits has room: its message is on its way, or dropped. */
+/** Completes a pending `send` once there is room. Its message is sent or dropped. */
 const write = {
   guard: when(sending.mayWrite),
   actions: [
@@ -64,7 +65,7 @@ const write = {
   ],
 };
 
-/** The call of `recv` that waits gets a message. */
+/** Completes a pending `recv` with a message. */
 const read = {
   guard: when(receiving.mayRead),
   actions: [
@@ -104,7 +105,7 @@ const noSend = { actions: call(sending.wrongState) };
 
 const noRecv = { actions: call(receiving.wrongState) };
 
-/** What befalls the connections, even of a closed socket that still has something to send. */
+/** Connection events. They also apply to a closed socket that still has messages to send. */
 const breaks = {
   'link.up': { guard: when(connecting.isAwaited), actions: setTimer(connecting.retry) },
   'link.down': {
@@ -150,7 +151,7 @@ const close = [
 
 const disconnect = [send(connecting.finTo), update(connecting.disconnectFrom)];
 
-/** What every open socket does, whatever its state. */
+/** Transitions of every open socket, in any state. */
 const always = {
   ...breaks,
   'zmtp.ready': [
@@ -198,7 +199,7 @@ const always = {
   '*': { actions: update(receiving.arrive) },
 };
 
-/** The context ends: every call fails, until the program closes the socket. */
+/** While the context terminates, every call fails until the program closes the socket. */
 const over = {
   on: {
     ...always,
@@ -207,7 +208,10 @@ const over = {
   },
 };
 
-/** What waits to be sent still is (`LINGER`); the end of the context waits for it. */
+/**
+ * A closed socket still sends its queued messages (`LINGER`), and context termination waits for
+ * that.
+ */
 const closedThenOpen = (first: string) => ({
   always: [
     {
@@ -232,7 +236,7 @@ const closedThenOpen = (first: string) => ({
 
 type States = Readonly<Record<string, object>>;
 
-/** An instance gets its options when it is opened, so the chart says whether it is simplified. */
+/** An instance gets its options when it is opened, so `simplified` is part of the state machine. */
 function createCharts(states: States) {
   return { full: socketOf(states, false), simplified: socketOf(states, true) };
 }
@@ -262,7 +266,7 @@ const request = createCharts({
       ...always,
       send: [
         { guard: when(receiving.isStrict), ...noSend },
-        // `REQ_RELAXED` gives up on the answer, even if the new request finds no room.
+        // `REQ_RELAXED` abandons the pending reply, even if there is no room for the new request.
         ...onSend.map((transition) => ({ ...transition, target: 'ready' })),
       ],
       recv: onRecv,
@@ -307,7 +311,7 @@ const subscriber = createCharts({
   },
 });
 
-/** One chart serves all sockets of a kind: a socket's type and options are told to each. */
+/** All sockets of a kind share one state machine, and get their type and options as input. */
 export function socketChart(type: SocketType, model: 'full' | 'simplified'): AnyStateMachine {
   if (type === 'REQ') return request[model];
   if (type === 'REP') return response[model];

@@ -1,6 +1,6 @@
 /**
- * A socket: its type, its options under their original names, and its connections. What a program
- * asked for and has no answer to yet is part of it: a call that blocks.
+ * Socket state: its type, its options under their original names, its connections and its blocked
+ * calls.
  */
 import { ms, type Micros } from '../../base/time.ts';
 import type { Address } from '../../base/names.ts';
@@ -21,36 +21,38 @@ export type SocketType =
   | 'SUB'
   | 'XPUB';
 
-/** As in `zmq_setsockopt`; what is usual there is usual here. */
+/** Options as in `zmq_setsockopt`, with the same defaults. */
 export type Options = Marks & {
-  /** Addresses to connect to, in this order. A socket without one binds. */
+  /** Addresses to connect to, in order. A socket without any binds. */
   readonly connects: readonly Address[];
-  /** How a ROUTER knows it. '': a name of its own for each connection. */
+  /** The socket's identity at a ROUTER. With '', each connection gets a generated identity. */
   readonly identity: string;
-  /** How long what waits is still sent after `close`, in microseconds. −1: for ever. */
+  /**
+   * Time for which queued messages are still sent after `close`, in microseconds. −1 means forever.
+   */
   readonly linger: Micros;
-  /** Before each further try to connect, and up to as much again by luck. */
+  /** Delay before each reconnect attempt. A random jitter of up to the same length is added. */
   readonly reconnectIvl: Micros;
-  /** The interval doubles up to this. 0: it stays. */
+  /** The interval doubles up to this limit. With 0, it stays constant. */
   readonly reconnectIvlMax: Micros;
-  /** Messages go only where a connection stands. */
+  /** Queue messages only for established connections. */
   readonly immediate: boolean;
-  /** REQ: may send before it has read the answer. */
+  /** REQ: allow a new request before the reply has been read. */
   readonly relaxed: boolean;
-  /** REQ: numbers its requests, and takes no answer to another one. */
+  /** REQ: number the requests, and drop replies to other requests. */
   readonly correlate: boolean;
-  /** ROUTER: says so where it cannot deliver a message. */
+  /** ROUTER: report an error for an unroutable message. */
   readonly mandatory: boolean;
   /** ROUTER: a new connection takes over the identity of an old one. */
   readonly handover: boolean;
-  /** XPUB: hears of every subscription, and not only of the first to a topic. */
+  /** XPUB: report every subscription, not only the first to a topic. */
   readonly verbose: boolean;
-  /** XPUB: waits where it would drop. */
+  /** XPUB: block instead of dropping. */
   readonly nodrop: boolean;
-  /** SUB: what it has subscribed to from the start. */
+  /** SUB: the initial subscriptions. */
   readonly topics: readonly string[];
   readonly keys: Keys;
-  /** Whether it is open from the start. */
+  /** True if the socket is open from the start. */
   readonly opens: boolean;
 };
 
@@ -78,34 +80,34 @@ export type Socket = {
   readonly type: SocketType;
   /** See `simplifiedSocket` in `index.ts`. */
   readonly simplified: boolean;
-  /** Those that are not as usual. */
+  /** The options that differ from the defaults. */
   readonly options: Partial<Options>;
-  /** How often it was opened: its connections are named by it. */
+  /** Number of times the socket has been opened. It is part of the connection names. */
   readonly opened: number;
-  /** In the order in which they were made. */
+  /** In creation order. */
   readonly pipes: readonly Pipe[];
-  /** The connection that is next to get a message, and the next to be read. */
+  /** Indexes of the next connection to send to and the next to read from. */
   readonly toSend: number;
   readonly toRead: number;
-  /** A call of `send` that waits for room, and one of `recv` that waits for a message. */
+  /** A `send` call that is waiting for room, and a `recv` call that is waiting for a message. */
   readonly writer: Writer | null;
   readonly reader: Reader | null;
-  /** Frames of a message that is not complete yet: `ZMQ_SNDMORE`. */
+  /** Frames of an incomplete message (`ZMQ_SNDMORE`). */
   readonly begun: readonly string[];
-  /** REQ: the connection that its request went to. REP: the one that it has to answer. */
+  /** REQ: the connection that its request went to. REP: the connection to reply to. */
   readonly talksTo: string;
-  /** REQ: the number of its request. */
+  /** REQ: the number of the current request. */
   readonly number: number;
-  /** REP: the envelope of what it has to answer. */
+  /** REP: the envelope of the current request. */
   readonly envelope: readonly string[];
-  /** The request that it is about: what REQ has asked, and REP answers. */
+  /** The id of the request that a REQ has sent, or that a REP is serving. */
   readonly about: string;
   readonly topics: readonly string[];
-  /** How often it has tried to connect in vain, since it last did. */
+  /** Number of connection attempts since the last successful one. */
   readonly tries: number;
-  /** How often a connection broke. */
+  /** Number of times a connection has broken. */
   readonly breaks: number;
-  /** The part that ends the socket's context, and waits until it is closed. */
+  /** The part that is terminating the context, and waiting for the socket to close. */
   readonly ender: string;
 };
 
@@ -118,14 +120,14 @@ type Writer = {
 export type Reader = {
   readonly part: string;
   readonly timeout: Micros;
-  /** REQ: the request whose answer it waits for; '' if there is something to read. */
+  /** REQ: the id of the request whose reply is awaited, or '' if a message is available. */
   readonly awaits: string;
 };
 
-/** Of a `timeout`: no end. */
+/** The `timeout` value for no limit. */
 export const FOR_EVER = -1;
 
-/** No node opens a socket as often as this in one life. */
+/** More opens than any socket has between two restarts. */
 const LIVES = 1000;
 
 export function newSocket({ self, opened, lives = 0 }: PartInput, simplified: boolean): Socket {
@@ -135,7 +137,7 @@ export function newSocket({ self, opened, lives = 0 }: PartInput, simplified: bo
     type,
     simplified,
     options,
-    // A socket of an earlier life of its node had other connections.
+    // Keeps connection names distinct from those used before the node restarted.
     opened: lives * LIVES,
     pipes: [],
     toSend: 0,
@@ -154,7 +156,7 @@ export function newSocket({ self, opened, lives = 0 }: PartInput, simplified: bo
   };
 }
 
-/** As it was set, or else as usual. */
+/** Returns an option's value, or its default. */
 export function option<Name extends keyof Options>(
   { options }: Pick<Socket, 'options'>,
   name: Name,
@@ -167,17 +169,17 @@ export function marksOf({ options }: Pick<Socket, 'options'>): Marks {
   return { sndhwm: options.sndhwm ?? sndhwm, rcvhwm: options.rcvhwm ?? rcvhwm };
 }
 
-/** It is open from the start, unless its program opens it. */
+/** True if the socket opens at startup, without a call from its program. */
 export function opensAtOnce(socket: Socket): boolean {
   return option(socket, 'opens') && socket.opened % LIVES === 0;
 }
 
-/** What its program sets before it opens it anew. */
+/** Applies the options that the program sets when it reopens the socket. */
 export function set({ options }: Socket, { identity }: LifeCall): Partial<Socket> {
   return identity === undefined ? {} : { options: { ...options, identity } };
 }
 
-/** New connections, beside those of the closed socket that still have something to send. */
+/** Adds new connections, and keeps the lingering ones of the closed socket. */
 export function open(socket: Socket): Partial<Socket> {
   const opened = socket.opened + 1;
   const made = option(socket, 'connects').map((peer): Pipe => {
@@ -187,7 +189,10 @@ export function open(socket: Socket): Partial<Socket> {
   return { opened, pipes, topics: option(socket, 'topics'), tries: 0 };
 }
 
-/** `RECONNECT_IVL`, and up to as much again by luck; the interval may double each time. */
+/**
+ * Returns the reconnect delay: `RECONNECT_IVL` plus a random jitter of up to the same length. The
+ * interval may double with each attempt.
+ */
 export function reconnectsAfter(socket: Pick<Socket, 'options' | 'tries'>): Range {
   const reconnectIvl = option(socket, 'reconnectIvl');
   const reconnectIvlMax = option(socket, 'reconnectIvlMax');
@@ -197,13 +202,14 @@ export function reconnectsAfter(socket: Pick<Socket, 'options' | 'tries'>): Rang
   return { low: interval, high: interval + Math.max(0, reconnectIvl - 1) };
 }
 
-/** The connections with this one changed. */
+/** Returns the connections with one of them replaced. */
 export function withPipe(pipes: readonly Pipe[], pipe: Pipe, next: Pipe): readonly Pipe[] {
   return pipes.with(pipes.indexOf(pipe), next);
 }
 
 /**
- * Each connection changed, or gone (null). Whose turn it is to be read, and to be sent to, stays.
+ * Maps each connection, and removes those mapped to null. Preserves the round-robin positions for
+ * reading and sending.
  */
 export function eachPipe(
   { pipes, toSend, toRead }: Socket,
@@ -218,7 +224,7 @@ export function eachPipe(
   };
 }
 
-/** As long as the call that waits wants to. */
+/** Returns the timer duration for a blocked call. */
 export function waits({ timeout }: Pick<Reader, 'timeout'>): Range {
   return { low: timeout, high: timeout };
 }

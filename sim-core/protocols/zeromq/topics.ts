@@ -1,6 +1,6 @@
 /**
- * Subscriptions: prefixes of a message's first frame, kept by the publisher. Until one has arrived,
- * the publisher does not know its subscriber, and sends it nothing.
+ * Subscriptions. A subscription is a prefix of a message's first frame, and the publisher stores
+ * it. Until a subscription arrives, the publisher sends that subscriber nothing.
  */
 import { parseAddress } from '../../base/names.ts';
 import type { Outgoing } from '../../kernel/effects.ts';
@@ -28,7 +28,7 @@ export function unsubscribe({ topics }: Socket, { topic }: TopicCall): Partial<S
   return { topics: topics.filter((_, n) => n !== place) };
 }
 
-/** Every subscription is sent, also a repeated one; of the cancels only the last is sent. */
+/** Every subscription is sent, even a repeated one. Only the last cancel of a topic is sent. */
 export function tellSubscribed(socket: Socket, { topic }: TopicCall): readonly Outgoing[] {
   return tell(socket, 'zmtp.subscribe', topic);
 }
@@ -46,7 +46,7 @@ function command({ peer, connection }: Pipe, type: string, topic: string): Outgo
   return { to: peer, type, payload: { connection, topic } };
 }
 
-/** On every connection that stands anew, all that it has subscribed to. */
+/** Sends all subscriptions on a newly established connection. */
 export function subscribeAnew(socket: Socket, ready: Ready): readonly Outgoing[] {
   const pipe = pipeOf(socket, ready);
   return socket.type !== 'SUB' || !pipe || pipe.silent ? [] : subscriptions(socket, pipe);
@@ -56,7 +56,10 @@ function subscriptions({ topics }: Socket, pipe: Pipe): readonly Outgoing[] {
   return [...new Set(topics)].map((topic) => command(pipe, 'zmtp.subscribe', topic));
 }
 
-/** The program calls `recv`: those that have connected to it meanwhile are told. */
+/**
+ * True if the program has called `recv` and some newly connected publishers still lack the
+ * subscriptions.
+ */
 export function isToSpeak({ reader, pipes }: Socket): boolean {
   return reader !== null && pipes.some(({ silent }) => silent);
 }
@@ -72,7 +75,9 @@ export function hasSpoken({ pipes }: Socket): Partial<Socket> {
   return { pipes: pipes.map(({ silent: _silent, ...pipe }) => pipe) };
 }
 
-/** A SUB filters too, when its program reads: it discards messages up to the first that matches. */
+/**
+ * A SUB also filters when its program reads. It discards messages up to the first one that matches.
+ */
 export function discardUnsubscribed(socket: Socket): Partial<Socket> {
   return eachPipe(socket, (pipe) => {
     const count = countUnsubscribed(socket, pipe);
@@ -82,7 +87,7 @@ export function discardUnsubscribed(socket: Socket): Partial<Socket> {
   });
 }
 
-/** Discarded messages free their places in the publisher's queue. */
+/** Discarded messages free their slots in the publisher's queue. */
 export function reportDiscarded(socket: Socket): readonly Outgoing[] {
   return socket.pipes.flatMap((pipe) => {
     const { state, peer, connection, read = 0 } = pipe;
@@ -96,7 +101,7 @@ export function mustDiscard(socket: Socket): boolean {
   return socket.reader !== null && hasUnsubscribed(socket);
 }
 
-/** A `recv` that must not wait discards them too. */
+/** A non-blocking `recv` discards them too. */
 export function findsOnlyUnsubscribed(socket: Socket, { timeout }: RecvCall): boolean {
   return timeout === 0 && hasUnsubscribed(socket) && !hasMatch(socket);
 }
@@ -147,7 +152,7 @@ export function cancelAfterLinkDown(socket: Socket, { peer }: LinkChange): Parti
   return cancelAll(socket, (pipe) => parseAddress(pipe.peer).node === peer);
 }
 
-/** A pipe that connects outlives its connection and keeps its topics, unless it is `IMMEDIATE`. */
+/** A connecting pipe outlives its connection and keeps its topics, unless it is `IMMEDIATE`. */
 function cancelAll(socket: Socket, isBroken: (pipe: Pipe) => boolean): Partial<Socket> {
   if (socket.type !== 'XPUB' || socket.simplified) return {};
   let { pipes } = socket;

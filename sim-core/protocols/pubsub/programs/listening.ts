@@ -6,8 +6,8 @@
  *                                            |
  *                                            +--has to stop--> closing --> over
  *
- *   separate main running --stop / sets the loop's flag--> joining (blocked) --ended--> over
- *   thread        running --stop / zmq_ctx_term--> terminating (blocked) --> joining ...
+ *   main thread   running --stop / sets the loop's flag--> joining (blocked) --ended--> over
+ *   or            running --stop / zmq_ctx_term--> terminating (blocked) --> joining ...
  */
 import { ms, type Micros } from '../../../base/time.ts';
 import type { PartCall } from '../../../kernel/effects.ts';

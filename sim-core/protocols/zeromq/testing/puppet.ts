@@ -1,5 +1,6 @@
 /**
- * A program that calls its sockets at given times, and what it was told: how libzmq was asked, too.
+ * Test puppet: a program that calls its sockets at given times and records the results. The known
+ * answers were obtained from libzmq in the same way.
  *
  *     play([
  *       puppet('C', [socket('ask', 'REQ', { connects: ['S/rep'] })], [[1, sendTo('ask', ask)]]),
@@ -18,7 +19,7 @@ import { standardStepper } from '../../../kernel/stepper.ts';
 import { BOUNDS } from '../../../kernel/world.ts';
 import type { TraceEvent } from '../../../kernel/event.ts';
 
-/** A call, and when it is made, in milliseconds. */
+/** A call and its time in milliseconds. */
 export type Act = readonly [at: number, asked: PartCall];
 
 type Puppet = { readonly acts: readonly Act[]; readonly next: number };
@@ -29,7 +30,7 @@ export function puppet(name: string, parts: readonly Part[], acts: readonly Act[
   return defineNode(name, 'puppets', [acting(acts), ...parts]);
 }
 
-/** A program that makes these calls. */
+/** Creates a program that makes these calls. */
 export function acting(acts: readonly Act[]): Part {
   const machine = createMachine({
     id: 'puppet',
@@ -63,7 +64,7 @@ function count({ next }: Puppet): Partial<Puppet> {
   return { next: next + 1 };
 }
 
-/** What a puppet was told: `sent` or `received`, with the error or the body. */
+/** The result of a puppet's call: `sent` or `received`, with its error or body. */
 interface Told {
   readonly at: number;
   readonly node: string;
@@ -88,9 +89,9 @@ export function play(
 }
 
 /**
- * All that happens. Messages take a millisecond.
+ * Runs the nodes and returns all events. Messages take a millisecond.
  *
- * @param settled is shown each node's state after a step
+ * @param settled called with each node's state after a step
  */
 export function playNodes(
   nodes: readonly NodeSpec[],
