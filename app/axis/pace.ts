@@ -50,7 +50,10 @@ function physicalPace({ data, length, ends }: TimedRun): Pace {
   return { ...paceWith(ends, quiet, times), shortest };
 }
 
-/** Creates a physical scale that shortens the given idle periods. @param times event times, in order */
+/**
+ * Creates a physical scale that shortens the given idle periods.
+ * @param times event times, in order
+ */
 export function paceWith(
   ends: number,
   breaks: readonly Break[],

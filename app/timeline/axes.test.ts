@@ -138,8 +138,8 @@ it('labels ticks with event numbers or times', () => {
     layOut(survey, { ...sheetFor(survey, axis), ...(view ? { view } : {}) }).ticks.map(
       ({ text }) => text,
     );
-  for (const text of texts('logical')) expect(text).toMatch(/^#[\d\u202f]+$/);
-  for (const text of texts('warped')) expect(text).toMatch(/^(0|[\d\u202f]+(\.\d+)? (s|ms|µs))$/);
+  for (const text of texts('logical')) expect(text).toMatch(/^#[\d,]+$/);
+  for (const text of texts('warped')) expect(text).toMatch(/^(0|[\d,]+(\.\d+)? (s|ms|µs))$/);
   expect(texts('warped').length).toBeGreaterThan(4);
   expect(new Set(texts('logical')).size).toBe(texts('logical').length);
 });

@@ -300,7 +300,7 @@ it('draws density profiles for too many events, and reports what it omitted', ()
   expect(crowded.profiles).toHaveLength(7);
   expect(crowded.arrows.length).toBeLessThanOrEqual(120);
   expect(crowded.leftOut).toMatch(
-    /events are drawn as profiles; \d+\u202f\d{3} messages, .* and .* are not drawn: zoom in$/,
+    /events are drawn as density profiles; \d+,\d{3} messages, .* and .* are not drawn: zoom in$/,
   );
   const near = scene(survey, { from: 100_000, until: 110_000 });
   expect(near.profiles).toEqual([]);

@@ -1,6 +1,6 @@
 /**
- * One drawing per mark as text: what the layout decided, then what the painter did about it. How
- * each looks is in the picture tests of the same fixtures.
+ * Golden text for each mark: its layout, then the painter's calls. The screenshot tests cover the
+ * appearance of the same fixtures.
  */
 import { expect, it } from 'vitest';
 import { legendOf } from './legend.ts';
@@ -21,7 +21,7 @@ it.each(FIXTURES.map((one) => [one.name, one] as const))('%s', async (name, fixt
   await expect(`${text.join('\n')}\n`).toMatchFileSnapshot(`testdata/marks/${name}.txt`);
 });
 
-it('paints all that a mark knows how to paint, once', () => {
+it('lists every paint function of every mark in LAYERS exactly once', () => {
   const known = Object.values(MARKS).flatMap((mark) => {
     return Object.entries(mark).flatMap(([name, act]) => (name.startsWith('paint') ? [act] : []));
   });
@@ -29,7 +29,7 @@ it('paints all that a mark knows how to paint, once', () => {
   expect(LAYERS).toHaveLength(known.length);
 });
 
-it('has no two fixtures of one name', () => {
+it('has unique fixture names', () => {
   const names = FIXTURES.map(({ name }) => name);
   expect(new Set(names).size).toBe(names.length);
 });

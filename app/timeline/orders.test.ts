@@ -23,18 +23,18 @@ const SMALL: readonly ToldCall[] = [
   ['A', 'read 1', 90, 99],
 ];
 
-it('draws how far an order gets, and what cannot come next', async () => {
+it('draws the longest valid order and the step that cannot come next', async () => {
   const survey = history(['A', 'B', 'C'], SMALL);
   const scene = draw(survey, orderOf(survey, [0, 1, 2], 3));
   await expect(sketch(scene)).toMatchFileSnapshot('testdata/order-stuck.txt');
   expect(legendOf(scene).map(({ words }) => words)).toEqual([
-    'one order of the calls',
+    'call order',
     'cannot come next',
     'call succeeded',
   ]);
 });
 
-it('draws what took effect after its client had given up beside its bar', async () => {
+it('draws a call that took effect after its timeout beside its bar', async () => {
   const survey = history(
     ['A', 'B', 'C'],
     [
@@ -50,7 +50,7 @@ it('draws what took effect after its client had given up beside its bar', async 
   expect(legendOf(scene).map(({ words }) => words)).not.toContain('cannot come next');
 });
 
-it('runs along the lane from call to call of one client, above it and under it', () => {
+it('routes between one client’s calls along its lane, above or below it', () => {
   const survey = history(
     ['A', 'B'],
     [
@@ -71,7 +71,7 @@ it('runs along the lane from call to call of one client, above it and under it',
   for (const y of between(2, 3)) expect((bars[2]!.top - y) * (y - under)).toBeGreaterThan(0);
 });
 
-it('keeps the points of one instant apart, and each in its own bar', () => {
+it('keeps simultaneous points apart and inside their bars', () => {
   const crowd: ToldCall[] = [...'ABCDEFGH'].map((node) => [node, 'write 1', 10, 14]);
   const survey = history([...'ABCDEFGH'], [...crowd, ['A', 'read 1', 90, 100]]);
   const order = orderMarkOf(draw(survey, orderOf(survey, [7, 6, 5, 4, 3, 2, 1, 0])));
@@ -83,7 +83,7 @@ it('keeps the points of one instant apart, and each in its own bar', () => {
   expect(Math.max(...xs)).toBeLessThan(bars[0]?.right ?? 0);
 });
 
-it('stands where the store carried a call out, if that is known', () => {
+it('puts a point where the store executed the call, if that is known', () => {
   const survey = history(['A', 'B', 'C'], SMALL);
   const { steps } = orderOf(survey, [0, 1, 2]);
   const [, , begunByB, begunByC, endedByB] = Array.from({ length: 5 }, (_, event) => event);
@@ -98,7 +98,7 @@ it('stands where the store carried a call out, if that is known', () => {
   };
   const store = known([1, begunByC, endedByB]);
   expect(store.xs).toEqual([store.at(30), store.at(52), store.at(75)]);
-  // Never before the step before it; and what may be anywhere leaves room for what may not.
+  // A point never precedes the previous one, and free points leave space for fixed ones.
   const early = known([1, endedByB, begunByC]);
   expect(early.xs[1]).toBe(early.at(75));
   expect(early.xs[2]).toBeGreaterThanOrEqual(early.at(75));
@@ -107,7 +107,7 @@ it('stands where the store carried a call out, if that is known', () => {
   expect(mixed.xs[2]).toBeGreaterThan(mixed.at(52));
 });
 
-it('keeps the points of an order that real time does not bind within their bars', () => {
+it('keeps points inside their bars for an order that ignores real time', () => {
   const survey = history(['A', 'B', 'C'], SMALL);
   const { steps } = orderMarkOf(draw(survey, orderOf(survey, [3, 1, 2, 0])));
   const { bars } = draw(survey, orderOf(survey, [0]));
@@ -118,7 +118,7 @@ it('keeps the points of an order that real time does not bind within their bars'
   }
 });
 
-it('outlines the bar of what cannot come next, as far as it is in sight', () => {
+it('outlines the visible part of the bar that cannot come next', () => {
   const survey = history(['A', 'B', 'C'], SMALL);
   const shown = orderOf(survey, [0, 1, 2], 3);
   const { bars, order } = draw(survey, shown);
@@ -129,7 +129,7 @@ it('outlines the bar of what cannot come next, as far as it is in sight', () => 
   expect(near.order?.stuck?.right).toBeLessThanOrEqual(right + 10);
 });
 
-it('never goes back in time, and stays in the bars, whatever order explains the calls', () => {
+it('moves forward in time and stays inside the bars for any valid order', () => {
   fc.assert(
     fc.property(fc.array(told(), { minLength: 1, maxLength: 14 }), (calls) => {
       const { survey, places } = explained(calls);
@@ -146,7 +146,7 @@ it('never goes back in time, and stays in the bars, whatever order explains the 
   );
 });
 
-it('draws only what is on the screen, and leaves at its edges', () => {
+it('draws only the visible steps, and continues past the edges', () => {
   const calls = Array.from({ length: 1500 }, (_, i): ToldCall => [
     'A',
     'write 1',
@@ -168,10 +168,10 @@ it('draws only what is on the screen, and leaves at its edges', () => {
   for (const { x } of path) expect(Math.abs(x - 600)).toBeLessThan(1000);
   const whole = draw(survey, shown);
   expect(orderMarkOf(whole).steps).toHaveLength(400);
-  expect(whole.leftOut).toMatch(/1\u202f100 steps of the order are not drawn: zoom in$/);
+  expect(whole.leftOut).toMatch(/1,100 steps of the order are not drawn: zoom in$/);
 });
 
-it('numbers its ticks and says why in words that run into nothing', () => {
+it('places step numbers and the reason without overlaps', () => {
   const survey = history(['A', 'B', 'C'], SMALL);
   for (const width of [1140, 700, 390]) {
     const scene = draw(survey, orderOf(survey, [0, 1, 2], 3), undefined, width);
@@ -192,7 +192,7 @@ it('numbers its ticks and says why in words that run into nothing', () => {
   }
 });
 
-it('lets everything else step back, until a cone is asked for', () => {
+it('dims operations outside the order, unless a light cone is shown', () => {
   const survey = history(['A', 'B', 'C'], SMALL);
   const weights = draw(survey, orderOf(survey, [0, 1])).bars.map(({ weight }) => weight);
   expect(weights).toEqual(['lit', 'lit', 'dim', 'dim']);
@@ -216,17 +216,17 @@ function sheetOf({ trace }: Survey): SheetOptions {
 }
 
 function orderMarkOf({ order }: Scene): OrderMark {
-  if (!order) throw new Error('An order is on the picture.');
+  if (!order) throw new Error('The scene has no order.');
   return order;
 }
 
-/** When a call took effect, and for how long it was underway before and after that. */
+/** Generates the time at which a call takes effect, and its duration before and after that. */
 function told() {
   const time = fc.integer({ min: 0, max: 30 });
   return fc.record({ at: fc.integer({ min: 40, max: 200 }), before: time, after: time });
 }
 
-/** Calls, each by a client of its own, and the order in which they took effect. */
+/** Builds a history with one client per call, and the order in which the calls took effect. */
 function explained(calls: readonly { at: number; before: number; after: number }[]) {
   const sorted = [...calls].sort((a, b) => a.at - b.at);
   const clients = sorted.map((_, i) => String.fromCharCode(65 + i));

@@ -14,25 +14,25 @@ import { surveyed } from './testing/recorded.ts';
 import { troubles } from './testing/troubles.ts';
 import { fit } from '../axis/view.ts';
 
-it('strokes a scene', async () => {
+it('paints a scene', async () => {
   await expect(painted(scene())).toMatchFileSnapshot('testdata/paint.txt');
 });
 
-it('strokes faults: signs on lanes, gaps in them, and a strip above', async () => {
+it('paints faults as glyphs, lane gaps and a strip above the lanes', async () => {
   const survey = surveyed(troubles());
   const view = fit(paceOf(survey.trace));
   const sheet = { width: 1140, height: 416, furniture: 'whole', gutter: 100, view } as const;
   await expect(painted(layOut(survey, sheet))).toMatchFileSnapshot('testdata/paint-troubles.txt');
 });
 
-it('strokes a lost message as a line that ends in a cross, and never with a head', () => {
+it('paints a lost message with a cross and no arrowhead', () => {
   const lines = painted(scene()).split('\n');
   const lost = lines.findIndex((line) => line.startsWith('line 1.5 message: 614.5,107.4'));
   expect(lines[lost + 1]).toMatch(/^line 5 paper/);
   expect(lines.filter((line) => line.startsWith('line 2.2 bad'))).toHaveLength(1);
 });
 
-it('strokes an order of calls behind the bars, and over them its ticks and the red ✕', async () => {
+it('paints an order’s line behind the bars, and its ticks and ✕ over them', async () => {
   const survey = surveyed(calls());
   const [put, get] = survey.spans.operations.map(({ begun }) => begun);
   const order = {
@@ -48,13 +48,13 @@ it('strokes an order of calls behind the bars, and over them its ticks and the r
   await expect(lines.join('\n')).toMatchFileSnapshot('testdata/paint-order.txt');
 });
 
-it('puts back what it changed: nothing of one mark is left for the next', () => {
+it('restores the opacity after painting', () => {
   const { brush } = writingBrush(new Map());
   paint(brush, scene(), colorNames());
   expect(brush.globalAlpha).toBe(1);
 });
 
-it('veils what is to come, and shows messages on their way', () => {
+it('veils the future and shows in-flight messages', () => {
   const mark = playheadOn(scene(), 15_000);
   expect(mark?.travellers).toHaveLength(2);
   expect(mark?.veil?.left).toBeCloseTo(mark?.x ?? 0, 0);
@@ -63,7 +63,7 @@ it('veils what is to come, and shows messages on their way', () => {
   expect(lines.filter((line) => line.includes('disc'))).toHaveLength(2);
 });
 
-it('veils nothing once the run is over, nor where a cone or an order says what matters', () => {
+it('veils nothing after the run ends, or while a cone or order is shown', () => {
   const survey = surveyed(calls());
   expect(playheadOn(scene(), survey.trace.ends)?.veil).toBeNull();
   const shown = { ...NOTHING_SHOWN, selection: 5, cone: lightCone(survey.trace, 5) };
@@ -72,7 +72,7 @@ it('veils nothing once the run is over, nor where a cone or an order says what m
   expect(playheadOn(scene({ ...NOTHING_SHOWN, order }), 15_000)?.veil).toBeNull();
 });
 
-it('lights what was just handed to a handler, until a moment later, and not at the end', () => {
+it('highlights a batch briefly after it is handled, but not at the end', () => {
   const fixture = FIXTURES.find(({ name }) => name === 'batch');
   const gathered = sceneOf({ ...fixture, shown: {} });
   const lit = (at: number) => playheadOn(gathered, at)?.batch?.arrivals.length ?? 0;
@@ -84,7 +84,7 @@ it('lights what was just handed to a handler, until a moment later, and not at t
   expect(lines.filter((line) => line.startsWith('line 2 accent'))).toHaveLength(3);
 });
 
-it('interrupts the playhead where words say why a call cannot come next, and at names', () => {
+it('leaves gaps in the playhead for verdict names and a stuck call’s reason', () => {
   const [put, get] = surveyed(calls()).spans.operations.map(({ begun }) => begun);
   const steps = [{ begun: put ?? -1, words: "A's put", leaves: '' }];
   const stuck = { begun: get ?? -1, words: "A's get", because: 'car holds roadster' };

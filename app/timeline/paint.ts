@@ -1,19 +1,17 @@
-/**
- * From scene to strokes. No decisions: what is not in the scene is not painted, what is there is.
- */
+/** Scene painter. It makes no decisions and paints exactly what the scene contains. */
 import type { Brush } from '../canvas/brush.ts';
 import { paintAxis } from './marks/paint-axis.ts';
 import { paintGround, paintOverGround } from './marks/paint-minimap.ts';
 import type { Palette } from '../canvas/palette.ts';
 import { MARKS, type Scene } from './scene.ts';
 
-/** From the ground up: what comes later lies over what came before. */
+/** Paint order, from bottom to top. */
 export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) => void)[] = [
   MARKS.cones.paint,
   MARKS.ticks.paint,
   MARKS.lanes.paint,
   MARKS.ghost.paint,
-  // What lasts: on lanes, between them, and above them.
+  // Intervals: on the lanes, between them and above them.
   MARKS.held.paint,
   MARKS.bands.paint,
   MARKS.held.paintEdges,
@@ -43,7 +41,7 @@ export const LAYERS: readonly ((brush: Brush, scene: Scene, palette: Palette) =>
   MARKS.drops.paint,
   MARKS.divergence.paint,
   MARKS.order.paintTicks,
-  // Words come last: nothing may be drawn over them.
+  // Labels come last, so that nothing covers them.
   MARKS.held.paintWords,
   MARKS.bands.paintWords,
   MARKS.cones.paintWords,
@@ -67,7 +65,7 @@ export function paint(brush: Brush, scene: Scene, palette: Palette): void {
   paintMoving(brush, scene, palette);
 }
 
-/** All but the minimap's ground, for a canvas that lies over one with that. */
+/** Paints everything except the minimap's background, which is on a canvas below. */
 export function paintMoving(brush: Brush, scene: Scene, palette: Palette): void {
   const { plot, height } = scene.sheet;
   brush.save();

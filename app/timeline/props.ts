@@ -1,4 +1,4 @@
-/** What the diagram is told, and what it tells. */
+/** Props and callbacks of the diagram. */
 import type { ReactNode } from 'react';
 import type { Trace } from '../../sim-core/trace/trace.ts';
 import type { Spans } from '../../sim-core/trace/spans.ts';
@@ -18,77 +18,74 @@ export interface TimelineProps {
   readonly spans: Spans;
   /** Null shows the whole run. */
   readonly view: TimeView | null;
-  /** Microseconds; a fraction while playing. */
+  /** Playhead time in microseconds. Fractional during playback. */
   readonly playhead: number;
-  /** The event that the playhead was put to; null: it is at its time. */
+  /** The event that the playhead was stepped to, or null if it is positioned by time. */
   readonly stepped?: number | null;
-  /** An event. */
+  /** Index of the selected event. */
   readonly selection: number | null;
   readonly cone: LightCone | null;
   readonly verdicts: readonly ToldVerdict[];
-  /** Events lit as evidence. */
+  /** Events highlighted as evidence. */
   readonly witness: readonly number[];
-  /** The tone of the verdict that rests on them. */
+  /** Tone of the witness's verdict. */
   readonly tone: Tone | null;
-  /** An order of operations that it rests on. */
+  /** The order of operations that supports the verdict. */
   readonly order: OrderShown | null;
   readonly axis: Axis;
-  /** How the run goes along an axis that it shares with another; left out: along its own. */
+  /** Scale for an axis shared with another run. Defaults to the run's own scale. */
   readonly pace?: Pace | null;
-  /** Null: every lane, in the order of the run. */
+  /** Null shows every lane in the run's order. */
   readonly arrangement: Arrangement | null;
-  /** Another run behind this one: what would have happened without what the viewer did. */
+  /** The run before the user's edit, drawn behind this one. */
   readonly ghost: Ghost | null;
-  /**
-   * By event of this run: 1 if the run that it is compared with has no such event, 2 if it has it
-   * otherwise.
-   */
+  /** By event: 1 if the compared run has no such event, 2 if it has a different version of it. */
   readonly differs: Uint8Array | null;
-  /** The rest of the run is covered, from the playhead on: it is asked about, or played on. */
+  /** Hides the run after the playhead, while a question is open or while the rest is played. */
   readonly covered?: 'asked' | 'played' | null;
-  /** What made the difference to a prediction. */
+  /** The event that decided a prediction. */
   readonly decided?: DecidedEvent | null;
   /** Pairs of deliveries whose order decides a verdict. */
   readonly races?: readonly ShownRace[];
   /**
-   * It is a figure in a page that scrolls: the wheel is the page's, its lanes end in no logs, and
-   * it has no playhead.
+   * True for a figure in a scrolling page. The wheel then scrolls the page, and there are no logs
+   * and no playhead.
    */
   readonly isInset?: boolean;
-  /** What stands above it, along the same axis. */
+  /** Renders content above the diagram, on the same axis. */
   readonly above?: (sheet: Sheet) => ReactNode;
-  /** Events from which "why?" was asked on the way to the selection, the first one first. */
+  /** Events on which the user asked "Why?" to reach the selection, in that order. */
   readonly causes?: readonly number[];
-  /** Beside its legend. */
+  /** Content shown beside the legend. */
   readonly children?: ReactNode;
-  /** What matters in it; left out: everything alike. */
+  /** The messages and values that the lesson focuses on. If omitted, all are drawn the same. */
   readonly picture?: LessonPicture | null;
   readonly onSelect: (event: number | null) => void;
   readonly onView: (view: TimeView | null) => void;
   /** Microseconds. */
   readonly onSeek: (at: number) => void;
   readonly onVerdict: (claim: string) => void;
-  /** The letter of a pair was chosen. */
+  /** Called when a race's letter is clicked. */
   readonly onRace?: (race: ShownRace) => void;
   readonly onArrange: (arrangement: Arrangement) => void;
-  /** Opens the menu of what can be done there: a secondary click, a long touch, the menu key. */
+  /** Opens the context menu, on a secondary click, a long press or the menu key. */
   readonly onTools: (target: ToolTarget, at: ClientPoint) => void;
-  /** What a plain click uses the selected tool on. Null: a click selects. */
+  /** Kind of target for the selected tool. If null, a click selects. */
   readonly aim: Aim | null;
-  /** What that tool would do there. */
+  /** Describes what the selected tool would do to the target. */
   readonly foretell: (target: ToolTarget) => string;
-  /** The event's sentence. */
+  /** Describes an event. */
   readonly describe: (event: number) => string;
 }
 
-/** What a tool can be used on. Times are in microseconds of the run. */
+/** Target of a tool. Times are in microseconds of the run. */
 export type ToolTarget =
   | { readonly on: 'event'; readonly event: number }
   | { readonly on: 'lane'; readonly lane: number; readonly at: number }
-  /** Between two lanes that are neighbours in the picture. */
+  /** The gap between two adjacent lanes. */
   | { readonly on: 'gap'; readonly lanes: readonly [number, number]; readonly at: number };
 
-/** In CSS pixels of the window. */
+/** A point in the viewport, in CSS pixels. */
 export interface ClientPoint {
   readonly x: number;
   readonly y: number;

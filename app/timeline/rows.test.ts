@@ -14,14 +14,14 @@ const SHEET = {
   view: fit(paceOf(survey.trace)),
 };
 
-it('hides, pins, folds and unfolds lanes, and puts them in any order', async () => {
+it('hides, pins, folds, unfolds and reorders lanes', async () => {
   const text = sketch(layOut(survey, arranged('3p-0-1h-2f-4u')));
   await expect(text).toMatchFileSnapshot('testdata/lanes.txt');
   const lanes = ['lane S3', 'lane A', 'lane S2', 'lane S4/raft', 'lane S4/jobs'];
   expect(text.match(/^lane [\w/]+/gm)).toEqual(lanes);
 });
 
-it('lets a message to a hidden lane fade away, and one between two such lanes be', () => {
+it('fades a message to a hidden lane, and omits one between two hidden lanes', () => {
   const { arrows, sheet } = layOut(survey, arranged('0-1h-2h-3-4'));
   expect(sheet.hidden).toEqual([1, 2]);
   const [asked, answered] = arrows.filter(({ fades }) => fades !== null);
@@ -34,7 +34,7 @@ it('lets a message to a hidden lane fade away, and one between two such lanes be
   }
 });
 
-it('puts every event into the row of its strand, or of its node where that is whole', () => {
+it('puts each event in its strand’s row, or its node’s if that is not unfolded', () => {
   const apart = sheetOf(survey, arranged('0-1-2-3-4u'));
   const jobs = survey.trace.length - 2;
   expect(apart.rowOf(jobs)).toMatchObject({ lane: 4, strand: 'jobs', first: false });
@@ -42,7 +42,7 @@ it('puts every event into the row of its strand, or of its node where that is wh
   expect(apart.rowsOf(4).map(({ strand }) => strand)).toEqual(['raft', 'jobs']);
 });
 
-it('keeps pinned rows at the top of a sheet that is scrolled, and nothing behind them', () => {
+it('keeps pinned rows on top when scrolled, and hides the rows behind them', () => {
   const still = sheetOf(survey, arranged('1p-0-2-3-4'));
   const scrolled = sheetOf(survey, { ...arranged('1p-0-2-3-4'), scrolled: 130 });
   expect(scrolled.rows[0]!.y).toBe(still.rows[0]!.y + 130);
@@ -51,7 +51,7 @@ it('keeps pinned rows at the top of a sheet that is scrolled, and nothing behind
   expect(scrolled.rowsOf(0)).toEqual([]);
 });
 
-it('has rows from the top, apart, and within the sheet, however lanes are arranged', () => {
+it('keeps rows ordered, separate and inside the plot for any arrangement', () => {
   const flags = fc.constantFrom('', 'p', 'f', 'u', 'pf', 'h');
   const order = fc.shuffledSubarray([0, 1, 2, 3, 4], { minLength: 5 });
   const text = fc

@@ -1,7 +1,7 @@
 /**
- * What is on the sheet, once it is decided: the marks, a file each. Every `x` and `y` is in css
- * pixels from the canvas's upper left corner; `event` is an event's number. The painter strokes a
- * scene as it stands, the pointer asks it what is where, the legend lists what is in it.
+ * The scene: all marks after layout, with one file per mark. Every `x` and `y` is in CSS pixels
+ * from the canvas's top left corner, and `event` is an event index. The painter, hit testing and
+ * the legend all read the scene.
  */
 import { arrows } from './marks/arrows.ts';
 import { attempts } from './marks/attempts.ts';
@@ -38,8 +38,8 @@ import { walls } from './marks/walls.ts';
 import { works } from './marks/works.ts';
 
 /**
- * In the order in which they are laid out: what must not be covered comes before what can do
- * without a word.
+ * Marks in layout order. Marks that must not be covered come before those whose labels are
+ * optional.
  */
 export const MARKS = {
   breaks,
@@ -78,13 +78,13 @@ export const MARKS = {
 
 export interface Scene extends LaidOut {
   readonly sheet: Sheet;
-  /** When the run is over, in microseconds. */
+  /** End time of the run, in microseconds. */
   readonly ends: number;
-  /** A sentence about what is there and not drawn; '' when all of it is. */
+  /** A note about marks in view that are not drawn, or '' if there are none. */
   readonly leftOut: string;
 }
 
-/** Each mark by its name, as its file lays it out. */
+/** The layout result of each mark, by name. */
 export type LaidOut = {
   readonly [Name in keyof typeof MARKS]: ReturnType<(typeof MARKS)[Name]['layOut']>;
 };

@@ -1,4 +1,4 @@
-/** A lane is taken by its head and dropped between two others. */
+/** Drag and drop for reordering lanes by their headers. */
 import { useRef, useState, type PointerEvent } from 'react';
 import type { Arrangement } from '../run/arrangement.ts';
 import { movedBefore } from './arranging.ts';
@@ -6,10 +6,10 @@ import { holdPointer } from '../page/hold-pointer.ts';
 import type { Row } from './sheet/sheet.ts';
 
 export interface LaneDrag {
-  /** The y of the gap into which the lane would be dropped; null while none is dragged. */
+  /** The y of the gap where the lane would be dropped, or null if no lane is being dragged. */
   readonly line: number | null;
   begin(event: PointerEvent<HTMLElement>, row: Row): void;
-  /** Whether the press that is over was a drag: then it is no click. */
+  /** True if the last press was a drag and must not count as a click. */
   wasMoved(): boolean;
 }
 
@@ -18,7 +18,7 @@ const STILL = 4;
 
 interface Drop {
   readonly line: number;
-  /** The lane that is to come after it; null: it comes last. */
+  /** The lane that will follow the dropped lane, or null to drop it last. */
   readonly before: number | null;
 }
 
@@ -31,7 +31,7 @@ export function useLaneDrag(
   const moved = useRef(false);
   const begin = (down: PointerEvent<HTMLElement>, row: Row): void => {
     if (down.button !== 0) return;
-    // The menu opens on a click, so that a press can become a drag.
+    // The menu opens on click, not on press, so that a press can become a drag.
     down.preventDefault();
     const head = down.currentTarget;
     holdPointer(head, down.pointerId);
@@ -69,7 +69,7 @@ export function useLaneDrag(
   return { line, begin, wasMoved: () => moved.current };
 }
 
-/** The gap that is nearest, among lanes that are pinned or not as this one is. */
+/** Returns the nearest gap within the lane's pinned or unpinned group. */
 export function dropAt(rows: readonly Row[], { pinned }: Row, y: number): Drop {
   const heads = rows.filter((row) => row.first && row.pinned === pinned);
   const ends = heads.map(({ lane }) => rows.findLast((row) => row.lane === lane)?.y ?? 0);
@@ -83,5 +83,5 @@ export function dropAt(rows: readonly Row[], { pinned }: Row, y: number): Drop {
   );
 }
 
-/** From the first and the last lane to the line beyond it. */
+/** Distance from the first or last lane to the drop line beyond it. */
 const MARGIN = 18;

@@ -1,4 +1,4 @@
-/** What a diagram is asked to show, as one value that changes only when some of it does. */
+/** Memoizes the diagram's display state, so that its identity changes only when a field does. */
 import { useMemo } from 'react';
 import type { Shown } from './sheet/drawing.ts';
 import type { TimelineProps } from './props.ts';

@@ -1,6 +1,6 @@
 /**
- * The path of a message on the sheet: from the sender's lane to the receiver's, past where it was
- * kept back, or as far as it came. Where one of the two is not in the picture, a stub of it.
+ * Message paths. A path runs from the sender's lane through any delays to the receiver's lane, or
+ * to the point where the message was lost. If either lane is hidden, the path is a short stub.
  */
 import type { Journey } from '../../../sim-core/trace/spans.ts';
 import type { Drawing } from '../sheet/drawing.ts';
@@ -12,21 +12,21 @@ import { stripBetween, type Strip } from './walls.ts';
 export interface ArrowPath {
   readonly points: Polyline;
   readonly end: 'head' | 'lost' | 'underway';
-  /** It goes to, or comes from, a node that is not in the picture: that end fades away. */
+  /** The end that fades out because its node is hidden. */
   readonly fades: 'from' | 'to' | null;
-  /** Where it was kept back. */
+  /** Points where the message was delayed. */
   readonly delays: readonly Point[];
 }
 
-/** From a dot's middle to where the line begins, and to the arrow's tip. */
+/** Gap between a dot's centre and the start or tip of an arrow. */
 const CLEAR_OF_DOT = 5;
 
-/** Null for a message that is out of sight. */
+/** Returns null if the message is not visible. */
 export function pathOf(drawing: Drawing, journey: Journey): ArrowPath | null {
   return stubOf(drawing, journey) ?? wholeOf(drawing, journey);
 }
 
-/** A slim head whose tip is where the message arrives. */
+/** Returns a slim arrowhead with its tip at the arrival point. */
 export function headAt(from: Point, tip: Point, length: number): Polyline {
   const angle = Math.atan2(tip.y - from.y, tip.x - from.x);
   const side = (turn: number): Point => ({
@@ -51,13 +51,13 @@ function wholeOf(drawing: Drawing, journey: Journey): ArrowPath | null {
   return { points, end: journey.fate === 'delivered' ? 'head' : journey.fate, fades: null, delays };
 }
 
-/** How far a stub goes from its row, and how far it would go to the row that is not there. */
+/** Height of a stub, and the assumed distance to the hidden row. */
 const STUB = 22;
 const STUB_GAP = 80;
 
 /**
- * Where a message leaves for a node that is not in the picture, or arrives from one: a piece of it
- * that goes the way the other node would be. Between two such nodes there is nothing to see.
+ * Returns a stub that points towards the hidden sender or receiver. Returns null if both ends are
+ * visible or both are hidden.
  */
 function stubOf({ sheet, survey }: Drawing, { sent, until, fate }: Journey): ArrowPath | null {
   const [from, to] = [sheet.rowOf(sent), sheet.peerRowOf(sent)];
@@ -82,7 +82,7 @@ function stubOf({ sheet, survey }: Drawing, { sent, until, fate }: Journey): Arr
   return { points, end: 'head', fades: 'from', delays: [] };
 }
 
-/** From which row to which. */
+/** Source and destination rows of a message. */
 interface Way {
   readonly drawing: Drawing;
   readonly row: number;
@@ -97,7 +97,7 @@ function wayOf(drawing: Drawing, { sent }: Journey): Way | null {
   const [from, to] = [sheet.rowOf(sent), sheet.peerRowOf(sent)];
   if (!from) return null;
   const start = { x: sheet.xOf(sent), y: from.y };
-  // A message without a receiver is seen leaving: down, or up from the last lane.
+  // A message without a receiver points down, or up from the last lane.
   const target = to?.y ?? from.y + (from.row + 1 < sheet.rows.length ? 40 : -40);
   return { drawing, row: from.row, peer: to?.row ?? -1, start, target };
 }
@@ -120,7 +120,7 @@ function lastPointOf(way: Way, { sent, fate, until, why }: Journey): Point {
   return { x: sheet.x(survey.trace.ends), y: start.y + (target - start.y) * 0.5 };
 }
 
-/** Where a message was when something befell it: at the wall that did it, or nearly there. */
+/** Returns the point of a loss or delay: at the partition that caused it, or near the receiver. */
 function stopAt({ drawing, row, peer, start, target }: Way, event: number, why: string): Point {
   const at = drawing.survey.trace.at(event);
   const strip = why === 'partition' ? stripBetween(drawing, at, row, peer) : null;
@@ -132,7 +132,7 @@ function trimmed(from: Point, to: Point): Point {
   return towards(from, to, Math.max(0, distance(from, to) - CLEAR_OF_DOT));
 }
 
-/** Just short of the receiver's lane: the eye should see that it left and never came. */
+/** Returns a y just short of the receiver's lane, to show that the message never arrived. */
 function justShort(from: number, to: number): number {
   const gap = to - from;
   return to - Math.sign(gap) * Math.min(26, Math.abs(gap) * 0.3);

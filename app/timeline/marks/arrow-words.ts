@@ -1,4 +1,4 @@
-/** What messages say: along their arrows, or beside them. */
+/** Message labels, placed along or beside their arrows. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { once } from '../../page/once.ts';
 import type { Drawing } from '../sheet/drawing.ts';
@@ -7,15 +7,15 @@ import type { Box, Label, Polyline, Point } from '../../canvas/geometry.ts';
 import { firstOf, levelBox, type Spot } from '../../canvas/room.ts';
 import { isRefusal, messageWords } from '../../words/wording.ts';
 
-/** A message to be named. */
+/** A message to label. */
 export interface NamedArrow {
   readonly sent: number;
   readonly points: Polyline;
-  /** Whether its words may stand beside it, where it is too short for them. */
+  /** True if the label may go beside the arrow when the arrow is too short for it. */
   readonly beside: boolean;
 }
 
-/** Words beside a message keep clear of all arrows. */
+/** Places a message's label. A label beside its arrow avoids all other arrows. */
 export function nameArrow(
   drawing: Drawing,
   { sent, points, beside }: NamedArrow,
@@ -29,21 +29,22 @@ export function nameArrow(
   );
   if (along || !beside) return along;
   return placeBeside(drawing, piece, words.at(-1) ?? '', (box) => {
-    // A refusal is worth a crossing; it then stands where it crosses least.
+    // An error reply is labelled even if that crosses arrows, at the position with fewest
+    // crossings.
     if (refusal) return all.filter((arrow) => crossesBox(arrow.points, box)).length;
     return all.some((arrow) => crossesBox(arrow.points, box)) ? null : 0;
   });
 }
 
 interface MessageWords {
-  /** From the longest to the shortest. */
+  /** Alternative labels, from longest to shortest. */
   readonly words: readonly string[];
   readonly refusal: boolean;
 }
 
 const known = new WeakMap<Trace, Map<number, MessageWords>>();
 
-/** A message says the same in every frame: its words are put together once. */
+/** Returns a message's labels. They are the same in every frame, so they are cached. */
 function wordsOf(trace: Trace, sent: number): MessageWords {
   const ofTrace = once(known, trace, () => new Map<number, MessageWords>());
   return once(ofTrace, sent, () => {
@@ -53,17 +54,19 @@ function wordsOf(trace: Trace, sent: number): MessageWords {
   });
 }
 
-/** About its middle, then nearer to its ends. */
+/** Positions to try along the arrow: the middle first, then towards the ends. */
 const SHARES = [0.5, 0.36, 0.64, 0.25, 0.75] as const;
 
-/** On either side of its line, where it costs least; null is too much. */
+/**
+ * Places a label on either side of the line, at the lowest cost. A null cost rules a position out.
+ */
 function placeBeside(
   { room }: Drawing,
   [a, b]: readonly [Point, Point],
   text: string,
   costOf: (box: Box) => number | null,
 ): Label | null {
-  // A line that leans runs into an upper and a lower corner of level words.
+  // A slanted line would cut the corners of a horizontal label, so move the label further away.
   const aside = 5 + 7 * Math.min(2, Math.abs((b.x - a.x) / (b.y - a.y)));
   const spots = SHARES.flatMap((share): Spot[] => {
     const { x, y } = between(a, b, share);

@@ -1,7 +1,7 @@
 /**
- * Messages as arrows at their true latency. What became of a message is in its shape: it arrives
- * with a head, is lost in mid-air, is kept back with a kink, or is still underway when the run
- * ends.
+ * Messages, drawn as arrows with their true latency. The shape shows the delivery outcome. A
+ * delivered message has a head, a lost one ends in a cross, and a delayed one has a kink. A message
+ * may also still be in flight when the run ends.
  */
 import type { Journey } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -28,19 +28,19 @@ export interface ArrowMark extends ArrowPath {
   readonly sent: number;
   readonly until: number;
   readonly shape: 'request' | 'reply';
-  /** A further copy of the same message: thinner. */
+  /** True for a duplicate, which is drawn thinner. */
   readonly copy: boolean;
-  /** Between servers, beside clients: less is made of it. */
+  /** True for a message between servers in a run with clients. It is drawn fainter. */
   readonly quiet: boolean;
-  /** Nothing came of it: the least is made of it. */
+  /** True for a message that changed nothing, such as a heartbeat. It is drawn faintest. */
   readonly idle: boolean;
-  /** The lesson is not about it, and nor is anything that is looked at. */
+  /** True for background traffic that is not highlighted. */
   readonly aside: boolean;
   readonly weight: Weight;
-  /** The viewer changed what became of it. */
+  /** True if the user changed the delivery outcome. */
   readonly byViewer: boolean;
   readonly label: Label | null;
-  /** Why it was lost or kept back. */
+  /** The reason for the loss or delay. */
   readonly reason: Label | null;
 }
 
@@ -49,7 +49,7 @@ export interface Arrows {
 }
 
 export const arrows = {
-  /** Once for a drawing: a ring about a loss is where the message was. */
+  /** Cached per drawing, because the ring around a loss also needs the arrow's end point. */
   layOut(drawing: Drawing): readonly ArrowMark[] {
     return once(known, drawing, () => arrowsIn(drawing));
   },
@@ -71,7 +71,7 @@ export const arrows = {
     brush.globalAlpha = 1;
   },
 
-  /** The end of the message that is nearer, as far as it came. */
+  /** Returns the event at the nearer end of the arrow. */
   eventAt({ arrows }: Arrows, point: Point): number | null {
     const arrow = nearest(arrows, ({ points }) => distanceTo(points, point), REACH.line);
     const [first, last] = [arrow?.points[0], arrow?.points.at(-1)];
@@ -80,7 +80,7 @@ export const arrows = {
     return early || arrow.until < 0 ? arrow.sent : arrow.until;
   },
 
-  /** A ✕ stands for the loss, and not for the sending. */
+  /** A click on the ✕ selects the loss, not the send. */
   lossAt({ arrows }: Arrows, point: Point): number | null {
     const lost = arrows.filter(({ end }) => end === 'lost');
     const away = ({ points }: ArrowMark): number => distance(points.at(-1) ?? point, point);
@@ -90,7 +90,7 @@ export const arrows = {
   legend: [
     {
       kind: 'byViewer',
-      words: 'by you',
+      words: 'your edit',
       swatch: [{ path: boxPath(1, 2, [24, 10], 4), color: 'accent', fill: 'accentSoft' }],
       isIn: ({ arrows }) => arrows.some(({ byViewer }) => byViewer),
       eventsIn: ({ spans, trace }) =>
@@ -128,7 +128,7 @@ export const arrows = {
     },
     {
       kind: 'copy',
-      words: 'second copy',
+      words: 'duplicate',
       swatch: [{ path: 'M1 7h18M19 5l5 2-5 2z', color: 'message', fill: 'message', width: 0.8 }],
       isIn: ({ arrows }) => arrows.some(({ copy }) => copy),
       eventsIn: ({ spans }) =>
@@ -136,20 +136,20 @@ export const arrows = {
     },
     {
       kind: 'idle',
-      words: 'nothing new',
+      words: 'heartbeat',
       swatch: [{ path: [6, 13, 20].map((x) => discPath(x, 1.6)).join(''), fill: 'soft', width: 0 }],
       isIn: ({ arrows, dots }) => [...dots, ...arrows].some(({ idle }) => idle),
       eventsIn: (survey) => sentOf(survey, (number) => survey.idle.journeys[number] === 1),
     },
     {
       kind: 'aside',
-      words: 'matters less here',
+      words: 'background traffic',
       swatch: [{ path: 'M1 7h18M18 4l6 3-6 3z', color: 'faint', width: 0.6 }],
       isIn: ({ arrows }) => arrows.some(({ aside }) => aside),
     },
     {
       kind: 'delayed',
-      words: 'kept back',
+      words: 'delayed',
       swatch: [{ path: 'M1 7h24M11 2v10M15 2v10', color: 'unknown' }],
       isIn: ({ arrows }) => arrows.some(({ delays }) => delays.length > 0),
       eventsIn: ({ spans }) => spans.journeys.flatMap(({ delays }) => delays),
@@ -158,20 +158,20 @@ export const arrows = {
 };
 
 /**
- * With more messages than these in sight, those with nothing new are left out, and less is made
- * of each that is left. A miniature has less room.
+ * Thresholds on the number of visible messages. Above `idle`, heartbeats and background traffic are
+ * omitted. Above `loud`, the remaining arrows are drawn fainter. Thumbnails have lower thresholds.
  */
 const ROOM = { whole: { idle: 200, loud: 400 }, bare: { idle: 40, loud: 40 } } as const;
-/** So many are drawn, the longest ... */
+/** Maximum number of arrows. The longest are kept. */
 const MOST = 400;
-/** ... and with so many that events are no longer dots, a few stand for all. */
+/** Above this many messages, where events are no longer dots, only the longest few are drawn. */
 const CROWD = 2500;
 const LONGEST = 120;
 
-/** Above this many, words on arrows would be a carpet. */
+/** Above this many arrows, labels would be unreadable. */
 const MOST_LABELLED = 160;
 
-/** A finger is broader than an arrow, and a ✕ broader than a line. */
+/** Hit radii. A finger is wider than a line, and so is a ✕. */
 const REACH = { line: 6, loss: 9 } as const;
 
 const known = new WeakMap<Drawing, readonly ArrowMark[]>();
@@ -193,11 +193,12 @@ function arrowsIn(drawing: Drawing): readonly ArrowMark[] {
     if (arrow) arrows.push(arrow);
   }
   const named = arrows.length <= MOST_LABELLED && total <= MOST && drawing.furniture === 'whole';
-  // What the lesson is not about is there for the asking, and no fault of the zoom.
+  // Background traffic is not reported as omitted, because "Show all" reveals it and zooming may
+  // not.
   const others = survey.telling.count(from, until);
   drawing.leftOut.note(
     { number: total - found.length, noun: 'message' },
-    { number: all - Math.max(total, others), noun: 'message', which: 'with nothing new' },
+    { number: all - Math.max(total, others), noun: 'heartbeat' },
   );
   return named ? withWords(drawing, arrows) : arrows;
 }
@@ -208,7 +209,7 @@ function markedJourneys({ survey, marked, request }: Drawing): number[] {
     .filter((number) => number >= 0);
 }
 
-/** @param quiet less is made of each of them */
+/** @param quiet true to draw the arrow fainter */
 function arrowOf(drawing: Drawing, number: number, quiet: boolean): ArrowMark | null {
   const { survey } = drawing;
   const journey = survey.spans.journeys[number];
@@ -237,13 +238,13 @@ function arrowOf(drawing: Drawing, number: number, quiet: boolean): ArrowMark | 
   };
 }
 
-/** What befell the message says so. */
+/** True if one of the message's events was caused by the user. */
 function isByViewer(trace: Trace, { sent, from, delays, why }: Journey): boolean {
   if (why === 'you' || (from !== sent && trace.why(from) === 'you')) return true;
   return delays.some((event) => trace.why(event) === 'you');
 }
 
-/** What was lost says why first; then the marked arrows are named, then the long ones. */
+/** Places loss and delay reasons first, then labels for highlighted arrows, then for long ones. */
 function withWords(drawing: Drawing, arrows: readonly ArrowMark[]): ArrowMark[] {
   const { trace } = drawing.survey;
   const transport = new Set(trace.data.guide?.transport);
@@ -255,7 +256,8 @@ function withWords(drawing: Drawing, arrows: readonly ArrowMark[]): ArrowMark[] 
     if (arrow.copy || arrow.fades !== null || arrow.aside) continue;
     const standsBack = transport.has(trace.type(arrow.sent)) || (polls && arrow.idle);
     if (standsBack && arrow.weight !== 'lit') continue;
-    // What one step says to all is named once, if not along each way.
+    // A broadcast gets at most one label beside its arrows. Labels along the arrows are not
+    // limited.
     const step = `${trace.cause(arrow.sent)} ${trace.type(arrow.sent)}`;
     const beside = !named.has(step) && !arrow.idle;
     const label = nameArrow(drawing, { sent: arrow.sent, points: arrow.points, beside }, arrows);
@@ -281,7 +283,7 @@ function urgency({ weight, points, shape, idle }: ArrowMark): number {
   );
 }
 
-/** Beside the ✕ or the kink: to the right if there is room, else to the left. */
+/** Places the reason beside the ✕ or the kink: on the right if it fits, otherwise on the left. */
 function reasonFor({ survey, room, sheet }: Drawing, arrow: ArrowMark): Label | null {
   const { end, delays, until } = arrow;
   const spot = end === 'lost' ? arrow.points.at(-1) : (delays[0] ?? doubledAt(arrow));
@@ -290,7 +292,7 @@ function reasonFor({ survey, room, sheet }: Drawing, arrow: ArrowMark): Label | 
   const delay = survey.spans.journeys[arrow.journey]?.delays[0] ?? -1;
   const event = end === 'lost' ? until : delay;
   const why = event < 0 ? '' : survey.trace.why(event);
-  const delayed = delays.length > 0 ? delayWords(why) : 'doubled by you';
+  const delayed = delays.length > 0 ? delayWords(why) : 'duplicated by you';
   const text = end === 'lost' ? lossWords(why) : delayed;
   return (
     room.place(text, 'words', { x: spot.x + 10, y: spot.y, align: 'left' }) ??
@@ -298,13 +300,13 @@ function reasonFor({ survey, room, sheet }: Drawing, arrow: ArrowMark): Label | 
   );
 }
 
-/** Early on its way a copy that the viewer made says so. */
+/** Returns the label position for a duplicate that the user created, early on its path. */
 function doubledAt({ points, copy, byViewer }: ArrowMark): Point | undefined {
   const piece = copy && byViewer ? longestPiece(points) : null;
   return piece ? between(...piece, 0.3) : undefined;
 }
 
-/** Between servers; and where nothing came of it. */
+/** Opacity of messages between servers, and of heartbeats. */
 const QUIET = 0.5;
 const IDLE = 0.28;
 
@@ -334,14 +336,14 @@ function colorOf({ shape }: ArrowMark, palette: Palette): string {
 const FADE = 24;
 const FADE_STEPS = 4;
 
-/** Where it goes to, or comes from, a lane that is not in the picture, it fades away. */
+/** Strokes the line. An end that leads to a hidden lane fades out. */
 function paintLine(brush: Brush, { points, fades }: ArrowMark, pen: Pen): void {
   if (fades === null) return strokePath(brush, points, pen);
   const [tip, before, ...rest] = fades === 'to' ? points.toReversed() : points;
   if (!tip || !before) return;
   const alpha = brush.globalAlpha;
   if (rest.length > 0) strokePath(brush, [before, ...rest], pen);
-  // Of the last piece the farther end is paler, in steps that the eye takes for one slope.
+  // Fade the end of the last segment in steps that look like a gradient.
   const length = Math.max(1, distance(before, tip));
   const solid = Math.max(0, 1 - FADE / length);
   if (solid > 0) strokePath(brush, [before, between(before, tip, solid)], pen);
@@ -372,7 +374,7 @@ function paintCross(brush: Brush, { x, y }: Point, palette: Palette): void {
   }
 }
 
-/** What the viewer did is on a tag of its own: it is no accident. */
+/** A user's edit is drawn on a tag, to distinguish it from a random fault. */
 function paintReason(brush: Brush, arrow: ArrowMark, reason: Label, palette: Palette): void {
   const { end, weight, byViewer } = arrow;
   brush.globalAlpha = weight === 'dim' ? 0.5 : 1;
@@ -389,7 +391,7 @@ function paintReason(brush: Brush, arrow: ArrowMark, reason: Label, palette: Pal
   brush.globalAlpha = 1;
 }
 
-/** Where the messages were sent that are of a kind, by their numbers. */
+/** Returns the send events of the messages whose indices match the predicate. */
 function sentOf({ spans }: Survey, isOfKind: (number: number) => boolean): readonly number[] {
   return spans.journeys.filter((_one, number) => isOfKind(number)).map(({ sent }) => sent);
 }

@@ -1,6 +1,6 @@
 /**
- * How often the request that is looked at was asked, carried out and answered, in words beside the
- * lane that asks: "C#1: asked 3 times, carried out twice, answered once".
+ * Attempt counts for the selected request, shown beside the client's lane. The label says how often
+ * the request was sent, executed and replied to.
  */
 import { write, type Brush } from '../../canvas/brush.ts';
 import type { Label } from '../../canvas/geometry.ts';
@@ -25,7 +25,7 @@ export const attempts = {
     if (!told || !row) return null;
     const { left, right } = sheet.plot;
     const first = sheet.xOf(events[0] ?? 0);
-    // A tag of its first execution may stand there.
+    // The tag of the first execution may occupy the first position.
     const place = (text: string, y: number) =>
       firstOf([first, first + ASIDE], (from) => {
         const x = Math.max(left + 4, Math.min(from, right - widthOf(text, 'words') - 4));
@@ -42,7 +42,7 @@ export const attempts = {
   },
 };
 
-/** Where no message passes: above the first lane or below the last one, and under all lanes. */
+/** Returns label positions that no message crosses: beyond the outer lanes, or below all lanes. */
 function linesFor({ row, y, half }: Row, { rows, plot }: Sheet): readonly number[] {
   const isOuter = row === 0 || row === rows.length - 1;
   const side = row === 0 ? -1 : 1;
@@ -50,7 +50,7 @@ function linesFor({ row, y, half }: Row, { rows, plot }: Sheet): readonly number
   return [...beside, plot.bottom - 2];
 }
 
-/** The room for the names of verdicts, where there are none. */
+/** Falls back to the space for verdict labels, if there are no verdicts. */
 function atFoot({ sheet, verdicts }: Drawing, text: string, first: number): Label | null {
   const { plot, axis } = sheet;
   const width = widthOf(text, 'words');
@@ -62,5 +62,5 @@ function atFoot({ sheet, verdicts }: Drawing, text: string, first: number): Labe
 
 const ASIDE = 16;
 
-/** From the lane's edge to the middle of the words, in lines. */
+/** Distances from the lane's edge to the label's centre, in lines. */
 const LINES = [0.5, 1.5, 2.5, 3.5, 4.5] as const;

@@ -1,4 +1,4 @@
-/** The axis under the lanes: its figures, and where it leaves something out. */
+/** Axis layout: ticks and breaks. */
 import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
 import { tickStep } from 'd3-array';
 import type { Drawing } from '../sheet/drawing.ts';
@@ -9,12 +9,12 @@ import type { TimeView } from '../../axis/view.ts';
 import { lengthWords } from '../../words/wording.ts';
 import type { Pace } from '../../axis/axis.ts';
 
-/** Room that one figure needs. */
+/** Width needed per tick label. */
 const PER_TICK = 88;
-/** So many of them, about, tell a stretch. */
+/** Approximate number of ticks in a view. */
 const FIGURES = 10;
 
-/** Figures where there is room; in a break there is none, and after it they go on. */
+/** Computes the ticks. There are none inside a break. */
 export function ticksOf(drawing: Drawing): Tick[] {
   const { sheet } = drawing;
   const { plot, view, pace } = sheet;
@@ -39,7 +39,7 @@ export function ticksOf(drawing: Drawing): Tick[] {
   return ticks;
 }
 
-/** On the logical axis: the numbers of events, as the table has them. */
+/** Ticks of the logical axis: event numbers, as in the event table. */
 function numbersOf({ survey, sheet }: Drawing): Tick[] {
   const { plot, view, pace } = sheet;
   const [from, until] = [pace.shown(view.from), pace.shown(view.until)];
@@ -55,8 +55,8 @@ function numbersOf({ survey, sheet }: Drawing): Tick[] {
 }
 
 /**
- * On the warped axis: at about even distances, the roundest time that is near. How round depends on
- * how much time there is to either side.
+ * Ticks of the compressed axis: the roundest time near each evenly spaced position. The precision
+ * depends on how much time lies to either side.
  */
 function timesOf({ survey, sheet }: Drawing): Tick[] {
   const { plot, view } = sheet;
@@ -71,7 +71,9 @@ function timesOf({ survey, sheet }: Drawing): Tick[] {
   return ticks;
 }
 
-/** Of all times between these, one with the fewest figures; null where there is none. */
+/**
+ * Returns a time in the range with the fewest significant digits, or null if the range is empty.
+ */
 function roundest(from: number, until: number): number | null {
   if (from > until) return null;
   for (let unit = 10 ** Math.ceil(Math.log10(until + 1)); unit >= 1; unit /= 10) {
@@ -83,14 +85,14 @@ function roundest(from: number, until: number): number | null {
   return Math.round((from + until) / 2);
 }
 
-/** One after the other, where each has room. */
+/** Appends a tick if its label fits after the previous one. */
 function add({ width }: Sheet, ticks: Tick[], tick: Tick): void {
   const room = widthOf(tick.text, 'code');
   const before = ticks.at(-1)?.x ?? -Infinity;
   if (tick.x - before >= room + 10 && tick.x + room / 2 <= width) ticks.push(tick);
 }
 
-/** Where a break says how much it leaves out, no figure has room. */
+/** True if the tick's label would overlap a break's label. */
 function isUnderBreak(breaks: readonly BreakMark[], { x, text }: Tick): boolean {
   const reach = widthOf(text, 'code') / 2 + 6;
   return breaks.some(({ label }) => {
@@ -98,12 +100,12 @@ function isUnderBreak(breaks: readonly BreakMark[], { x, text }: Tick): boolean 
   });
 }
 
-/** In the middle of a pixel, so that a line of one pixel is one. */
+/** Snaps to the pixel centre, so that a one-pixel line is crisp. */
 function sharp(x: number): number {
   return Math.floor(x) + 0.5;
 }
 
-/** What is on the screen, without its breaks. */
+/** Returns the visible time ranges between breaks. */
 function busyStretches(pace: Pace, { from, until }: TimeView): TimeView[] {
   const stretches: TimeView[] = [];
   let start = from;
@@ -115,7 +117,7 @@ function busyStretches(pace: Pace, { from, until }: TimeView): TimeView[] {
   return [...stretches, { from: start, until }];
 }
 
-/** Where time is drawn short, and how much of it: only that, or the axis would be a lie. */
+/** Lays out the visible breaks. Each is labelled with its duration, or the axis would mislead. */
 export function breaksOf({ sheet }: Drawing): BreakMark[] {
   const { plot, pace } = sheet;
   return pace.breaks.flatMap(({ from, until }) => {
@@ -144,16 +146,13 @@ interface Unit {
   readonly micros: number;
 }
 
-/**
- * Seconds once ticks are seconds apart, microseconds once they are nearer than a tenth of a
- * millisecond.
- */
+/** Chooses seconds, milliseconds or microseconds from the tick spacing. */
 function unitFor(apart: number): Unit {
   if (apart >= 500_000) return { name: 's', micros: 1_000_000 };
   return apart < 10 ? { name: 'µs', micros: 1 } : { name: 'ms', micros: 1000 };
 }
 
-/** With as many digits as its neighbours need, and the thousands set apart. */
+/** Formats a tick value with the given decimals and thousands separators. */
 function figure(value: number, digits: number): string {
   const [whole = '', part] = value.toFixed(digits).split('.');
   const grouping = grouped(Number(whole));

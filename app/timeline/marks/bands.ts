@@ -1,4 +1,4 @@
-/** Stretches of a lane in which a node is in one state of its chart, or blocked. */
+/** State bands: intervals of a lane during which a node is in one state, or is blocked. */
 import { fillBox, hatch, strokeBox, write, type Brush } from '../../canvas/brush.ts';
 import { doingsOf, type Block } from '../../survey/doings.ts';
 import type { Drawing } from '../sheet/drawing.ts';
@@ -14,10 +14,10 @@ import type { Stance } from '../../survey/terms.ts';
 
 export interface BandMark extends Box {
   readonly tone: 'busy' | 'waiting' | 'blocked';
-  /** Where nodes elect a leader: whose colour and edge it has. */
+  /** The term, in protocols that elect a leader. It sets the band's colours. */
   readonly term: number | null;
   readonly stance: Stance | null;
-  /** What the run's protocol calls a term, if that is another word. */
+  /** The protocol's own word for a term, if it has one. */
   readonly termName?: string;
   readonly label: Label | null;
 }
@@ -34,10 +34,10 @@ export const bands = {
       const block = blocks[number];
       return block ? blockedBands(drawing, block) : [];
     });
-    // A state that blocks its thread is told by that.
+    // A state that blocks its thread is already shown by the blocked band.
     const isTold = ({ left, top }: Box): boolean =>
       blocked.some((block) => block.top === top && Math.abs(block.left - left) < 1);
-    // Who leads is named before who follows, where there is no room for both.
+    // Label leaders before followers, in case there is no space for both.
     const inSight = longestIn(drawing, survey.stayIntervals).flatMap((n) => survey.stays[n] ?? []);
     const stays = [...inSight.filter(leads), ...inSight.filter((stay) => !leads(stay))].flatMap(
       (stay) => stayBands(drawing, stay, isTold),
@@ -52,7 +52,7 @@ export const bands = {
     }
   },
 
-  /** In its band without a rim, over it with one. */
+  /** Labels above a band get a halo. Labels inside it get one only on a blocked band. */
   paintWords(brush: Brush, { bands }: Bands, palette: Palette): void {
     for (const { label, top, term, tone } of bands) {
       const over = label !== null && label.y < top;
@@ -65,22 +65,22 @@ export const bands = {
   legend: [
     {
       kind: 'leads',
-      words: 'leads; colour is the term',
-      wordsIn: ({ bands }) => `leads; colour is the ${bands[0]?.termName ?? 'term'}`,
+      words: 'leader; colour is the term',
+      wordsIn: ({ bands }) => `leader; colour is the ${bands[0]?.termName ?? 'term'}`,
       swatch: [{ path: BAR, color: 'term0', fill: 'term0Soft' }],
       isIn: ({ bands }) => bands.some(({ stance }) => stance === 'leads'),
       eventsIn: ({ stays }) => stepsInto(stays, ({ stance }) => stance === 'leads'),
     },
     {
       kind: 'stands',
-      words: 'stands for election',
+      words: 'candidate',
       swatch: [{ path: BAR, color: 'term0', fill: 'term0Soft', dash: '3 2' }],
       isIn: ({ bands }) => bands.some(({ stance }) => stance === 'stands'),
       eventsIn: ({ stays }) => stepsInto(stays, ({ stance }) => stance === 'stands'),
     },
     {
       kind: 'follows',
-      words: 'follows',
+      words: 'follower',
       swatch: [{ path: BAR, fill: 'term0Soft', width: 0 }],
       isIn: ({ bands }) => bands.some(({ stance }) => stance === 'follows'),
       eventsIn: ({ stays }) => stepsInto(stays, ({ stance }) => stance === 'follows'),
@@ -106,21 +106,21 @@ export const bands = {
 };
 
 const MOST = 600;
-/** What is narrower cannot be told from its neighbours. */
+/** Minimum width in pixels. Narrower bands cannot be distinguished. */
 const LEAST = 3;
 const PADDING = 7;
-/** So many times its name is long a stay worth naming over its lane. */
+/** A band is labelled above its lane if it is at least this many times as wide as the label. */
 const LONG = 4;
-/** Terms are what such a picture is about: named wherever there is room for it. */
+/** The same ratio for terms, which matter most and are labelled wherever they fit. */
 const SHORT = 1.1;
-/** Half the height that a figure needs. */
+/** Half the height that a digit needs. */
 const FIGURE = 5;
-/** So many places in a stretch are tried for the shortest name. */
+/** Number of positions to try for the shortest label. */
 const TRIES = 16;
-/** Who leads is worth a word that is wider than its stay. */
+/** The same ratio for leaders, whose label may be wider than the band. */
 const LEADS = 0.5;
 
-/** The longest that are in sight and wide enough to be seen. */
+/** Returns the longest visible intervals that are wide enough to see. */
 export function longestIn({ sheet }: Drawing, intervals: Intervals): number[] {
   const least = LEAST * sheet.pixel;
   return intervals.longest({ ...sheet.seen, least }, MOST).sort((a, b) => a - b);
@@ -132,13 +132,13 @@ function stayBands(drawing: Drawing, stay: Stay, isTold: (box: Box) => boolean):
   const termName = drawing.survey.trace.data.guide?.words?.term;
   const names = namesOf(stay, termName);
   const tone = isWaiting(stay) ? 'waiting' : 'busy';
-  // What a node holds says more than the name of its state.
+  // A stored value is more informative than a state name, so it gets the space.
   const isHolding = heldOf(drawing.survey, drawing.picture).lanes.has(stay.lane);
   const makesRoom = isHolding && term === null && tone === 'busy';
   return rows.flatMap((row): BandMark[] => {
     const box = boxIn(drawing, row, stay);
     if (term === null && isTold(box)) return [];
-    // Nothing is called by less than a letter, and most stays of a long run are that short.
+    // Skip bands narrower than one character, which most bands of a long run are.
     const isNamed = !makesRoom && box.right - box.left >= 2 * PADDING;
     const label = isNamed ? labelIn(drawing, row, box, names) : null;
     return [{ ...box, tone, term, stance, label, ...(termName ? { termName } : {}) }];
@@ -149,23 +149,23 @@ function leads({ stance }: Stay): boolean {
   return stance === 'leads';
 }
 
-/** By the name of the state, which is all that a page knows of it. */
+/** Decides by the state's name, which is all that the page knows about it. */
 function isWaiting({ states, term }: Stay): boolean {
   return term === null && states.some((state) => /wait|block/.test(state));
 }
 
-/** What a stretch may be called. */
+/** Candidate labels for a band. */
 interface Names {
-  /** Where they have room in it, from the longest to the shortest. */
+  /** Labels to try inside the band, from longest to shortest. */
   readonly inside: readonly string[];
-  /** Else above it, if it is so many times as wide as that. */
+  /** Fallback above the band, used if the band is `least` times as wide as the label. */
   readonly above: string;
   readonly least: number;
-  /** Else in it after all, where nothing is in its way. */
+  /** Last resort, placed at any free position inside the band. */
   readonly shortest?: string;
 }
 
-/** All that its parts are doing, or the last of them, which is the nearest to the network. */
+/** Lists the states of all parts, or only of the last part, which is closest to the network. */
 function namesOf({ states, term, stance }: Stay, termName = 'term'): Names {
   const [all, last] = [states.join(' · '), states.at(-1) ?? ''];
   if (term === null) return { inside: [all, last], above: last, least: LONG };
@@ -191,7 +191,7 @@ function blockedBands(drawing: Drawing, block: Block): BandMark[] {
   return [{ ...box, tone: 'blocked', term: null, stance: null, label }];
 }
 
-/** Where a stretch of a lane is, with a little of what is beyond the plot. */
+/** Returns the box of an interval on a lane, clipped to slightly beyond the plot area. */
 export function boxIn(
   { sheet }: Drawing,
   { y, half }: Row,
@@ -203,7 +203,7 @@ export function boxIn(
   return { left, right, top: y - half, bottom: y + half };
 }
 
-/** The first of its names that has room in the stretch, or else above it. */
+/** Places the first label that fits inside the band, or else above it. */
 export function labelIn(
   { sheet, room, furniture }: Drawing,
   row: Row,
@@ -234,10 +234,10 @@ export function labelIn(
   );
 }
 
-/** How strong a term's tint is: of leaders and candidates, and of followers. */
+/** Opacity of a term's tint: strong for leaders and candidates, faint for followers. */
 export const TERM_TINT = { strong: 1, faint: 0.78 } as const;
 
-/** The corners of a narrower band cannot be seen. */
+/** Minimum width at which rounded corners are visible. */
 const ROUND_FROM = 10;
 
 function paintState(brush: Brush, band: BandMark, palette: Palette): void {
@@ -254,7 +254,10 @@ function paintState(brush: Brush, band: BandMark, palette: Palette): void {
   if (tone === 'blocked') strokeBox(brush, band, { color: palette.soft, width: 1 }, 2);
 }
 
-/** The colour is the term. A leader has an edge, a candidate a broken one, a follower none. */
+/**
+ * The colour shows the term. A leader has a solid outline, a candidate a dashed one, a follower
+ * none.
+ */
 function paintTerm(brush: Brush, band: BandMark, term: number, palette: Palette): void {
   const follows = band.stance === 'follows';
   brush.globalAlpha = follows ? TERM_TINT.faint : TERM_TINT.strong;
@@ -266,7 +269,7 @@ function paintTerm(brush: Brush, band: BandMark, term: number, palette: Palette)
   strokeBox(brush, band, { color: edge, width: 1.6, dash }, 2);
 }
 
-/** The step with which each began. */
+/** Returns the step that began each matching interval. */
 function stepsInto(stays: readonly Stay[], isOfKind: (stay: Stay) => boolean): readonly number[] {
   return stays.filter(isOfKind).map(({ step }) => step);
 }

@@ -1,4 +1,7 @@
-/** Clients' operations as bars above their lanes, from invocation to answer, with their outcome. */
+/**
+ * Client operations, drawn as bars beside their lanes from invocation to response, with the
+ * outcome.
+ */
 import type { Spans } from '../../../sim-core/trace/spans.ts';
 import { cornerOf, fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
 import { write, type Brush } from '../../canvas/brush.ts';
@@ -23,7 +26,7 @@ export interface BarMark extends Box {
   readonly operation: number;
   readonly begun: number;
   readonly ended: number;
-  /** Of a call that goes on where a run has stopped, it is still to come. */
+  /** `to come` marks a call that is still pending when the run stops. */
   readonly outcome: 'ok' | 'fail' | 'info' | 'to come';
   readonly weight: Weight;
   readonly label: Label | null;
@@ -34,7 +37,9 @@ interface Bars {
 }
 
 export const bars = {
-  /** First the bars, then the order that leads through them: their words keep clear of it. */
+  /**
+   * Lays out the bars, then the order through them, then the labels, which must avoid the order.
+   */
   layOut(drawing: Drawing): readonly BarMark[] {
     const route = routeOf(drawing);
     const bars = withoutWords(drawing, route);
@@ -54,7 +59,7 @@ export const bars = {
     brush.globalAlpha = 1;
   },
 
-  /** The nearer end of the operation. */
+  /** Returns the event at the nearer end of the operation. */
   eventAt({ bars }: Bars, point: Point): number | null {
     const bar = bars.find((mark) => contains(mark, point));
     if (!bar) return null;
@@ -72,13 +77,13 @@ export const bars = {
     },
     {
       kind: 'to come',
-      words: 'call, not answered yet',
+      words: 'call pending',
       swatch: [{ path: 'M25 2H1v10h24', color: 'ok', fill: 'okSoft' }],
       isIn: ({ bars }) => bars.some(({ outcome }) => outcome === 'to come'),
     },
     {
       kind: 'fail',
-      words: 'call refused',
+      words: 'call failed',
       swatch: [{ path: BAR, color: 'fail', fill: 'failSoft', dash: '4 2' }],
       isIn: ({ bars }) => bars.some(({ outcome }) => outcome === 'fail'),
       eventsIn: ({ spans }) => endsOf(spans, 'fail'),
@@ -96,18 +101,18 @@ export const bars = {
   ] satisfies readonly LegendEntry<Bars>[],
 };
 
-/** With more operations than this in sight, a few of the longest stand for all. */
+/** Above this many visible operations, only the longest few are drawn. */
 const MOST = 240;
 const LONGEST = 120;
-/** Above this many, words beside bars would be a carpet. */
+/** Above this many bars, labels go only inside them. */
 const MOST_NAMED = 80;
 const PADDING = 5;
-/** A bar lower than this cannot hold a word. */
+/** Minimum height of a bar that can hold a label. */
 const LEAST_HEIGHT = 15;
-/** From a bar's edge to the middle of a line of words over or under it. */
+/** Distance from a bar's edge to the centre of a label above or below it. */
 const LINE_OFF = 9;
 
-/** @param route the order that is shown: its bars come forward */
+/** @param route the displayed order, whose bars are highlighted */
 function withoutWords(drawing: Drawing, route: Route | null): readonly BarMark[] {
   const { survey, sheet } = drawing;
   const { from, until } = sheet.seen;
@@ -121,7 +126,7 @@ function withoutWords(drawing: Drawing, route: Route | null): readonly BarMark[]
   return bars;
 }
 
-/** They keep clear of an order's ticks. */
+/** Adds labels that avoid the order's ticks. */
 function withWords(
   drawing: Drawing,
   bars: readonly BarMark[],
@@ -158,8 +163,8 @@ function barOf(drawing: Drawing, number: number, route: Route | null): BarMark |
 }
 
 /**
- * The longest words that fit into the bar. If they would have to leave out what was written, or
- * what went wrong, better have them whole beside it.
+ * Places the longest label that fits inside the bar. A full label beside the bar is preferred to
+ * one inside that omits the written value or the error.
  */
 function labelFor(drawing: Drawing, bar: BarMark, taken: Taken = NOWHERE): Label | null {
   const operation = drawing.survey.spans.operations[bar.operation];
@@ -172,7 +177,7 @@ function labelFor(drawing: Drawing, bar: BarMark, taken: Taken = NOWHERE): Label
   );
 }
 
-/** The longest words that fit into the bar, if any do. */
+/** Places the longest label that fits inside the bar, if any does. */
 function labelInside(drawing: Drawing, bar: BarMark, taken: Taken = NOWHERE): Label | null {
   const operation = drawing.survey.spans.operations[bar.operation];
   if (!operation || bar.right - bar.left < 2 * LINE) return null;
@@ -180,12 +185,14 @@ function labelInside(drawing: Drawing, bar: BarMark, taken: Taken = NOWHERE): La
   return firstOf(labels, (text) => inside(drawing, text, bar, taken));
 }
 
-/** What is in the way within a bar. */
+/** The occupied x range within a bar. */
 type Taken = Pick<Box, 'left' | 'right'>;
 
 const NOWHERE: Taken = { left: Infinity, right: -Infinity };
 
-/** Where it begins, before what is in the way; else behind that. */
+/**
+ * Places a label at the start of the bar if it fits before the occupied range, or else after it.
+ */
 function inside({ sheet }: Drawing, text: string, bar: BarMark, taken: Taken): Label | null {
   if (bar.bottom - bar.top < LEAST_HEIGHT) return null;
   const left = Math.max(bar.left, sheet.plot.left);
@@ -197,7 +204,7 @@ function inside({ sheet }: Drawing, text: string, bar: BarMark, taken: Taken): L
   return { text, x: start + PADDING, y: middleOf(bar), align: 'left', turn: 0 };
 }
 
-/** On the side where no messages are; then where the call ends, then where it begins. */
+/** Tries the side without messages first, then after the bar, then before it. */
 function beside({ sheet, room }: Drawing, bar: BarMark, text: string): Label | null {
   const isLow = middleOf(bar) > (sheet.rows[0]?.y ?? 0);
   const off = (lines: number): number => {
@@ -237,7 +244,7 @@ function paintBar(brush: Brush, bar: BarMark, palette: Palette): void {
   if (bar.outcome === 'info') {
     const ragged = raggedBar(bar);
     fillPath(brush, ragged, palette[fill]);
-    // Open on the right: its end is not known.
+    // Leave the right side open, because the end is unknown.
     const torn = ragged.length - 2;
     strokePath(brush, [...ragged.slice(torn), ...ragged.slice(0, 2)], pen);
   } else {
@@ -247,7 +254,7 @@ function paintBar(brush: Brush, bar: BarMark, palette: Palette): void {
   brush.globalAlpha = 1;
 }
 
-/** The upper side, then down a torn edge, then back along the lower side. */
+/** Returns the outline: the top side, a torn right edge, then the bottom side. */
 function raggedBar({ left, right, top, bottom }: BarMark): Polyline {
   const teeth = 6;
   const depth = Math.min(4, (right - left) / 3);

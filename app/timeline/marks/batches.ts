@@ -1,6 +1,6 @@
 /**
- * Messages that a handler got together: from where each arrived, along the lane, into the handler's
- * bar. Only of one call at a time: the selected one, and while the run plays the newest.
+ * Batches: messages that were passed to a handler together. Lines lead from each arrival along the
+ * lane into the handler's bar. Only the selected call is shown, and during playback the latest one.
  *
  *          ┌────┬─────┬──[ on_update  ok ]
  *     ─────●────●─────●───────────────────   the lane on which they arrived
@@ -16,11 +16,11 @@ import { arrows } from './arrows.ts';
 
 export interface BatchMark {
   readonly isSelected: boolean;
-  /** While the playhead is between these, it is lit: not too short to be seen. */
+  /** The batch is highlighted while the playhead is in this range, which has a minimum width. */
   readonly left: number;
   readonly right: number;
   readonly arrivals: readonly Point[];
-  /** From each arrival into the bar. */
+  /** Paths from each arrival into the bar. */
   readonly ways: readonly Polyline[];
   readonly messages: readonly Polyline[];
 }
@@ -54,7 +54,7 @@ export const batches = {
   ] satisfies readonly LegendEntry<Batches>[],
 };
 
-/** The newest whose handler works at this place, or did a moment ago. */
+/** Returns the latest batch whose handler is running at this x, or has just finished. */
 export function batchAt({ batches }: Batches, x: number): BatchMark | null {
   return batches.findLast(({ left, right }) => left <= x && x < right) ?? null;
 }
@@ -69,9 +69,9 @@ export function paintBatch(brush: Brush, batch: BatchMark, palette: Palette): vo
   for (const { x, y } of arrivals) fillDisc(brush, x, y, DISC);
 }
 
-/** In CSS pixels, as below. */
+/** Radius of an arrival's disc, in CSS pixels. */
 const DISC = 5;
-/** So far does the playhead go on before it is dark again. */
+/** Minimum distance that the playhead travels while the batch is highlighted. */
 const LEAST = 48;
 
 function markOf(drawing: Drawing, { operation, messages }: Batch): BatchMark | null {

@@ -1,4 +1,4 @@
-/** Where the axis leaves out time: a torn strip through all that goes on meanwhile. */
+/** Axis breaks, drawn as a torn strip across all lanes. */
 import { breaksOf } from './axis.ts';
 import { fillPath, strokePath, type Brush } from '../../canvas/brush.ts';
 import type { Drawing } from '../sheet/drawing.ts';
@@ -14,7 +14,7 @@ interface Breaks {
 }
 
 export const breaks = {
-  /** No word should lie across the tear. */
+  /** Reserves the tear, so that no label crosses it. */
   layOut(drawing: Drawing): readonly BreakMark[] {
     const breaks = breaksOf(drawing);
     for (const one of breaks) {
@@ -31,7 +31,7 @@ export const breaks = {
   legend: [
     {
       kind: 'break',
-      words: 'quiet time left out',
+      words: 'idle time skipped',
       swatch: [
         { path: 'M9 0l3 3.5-3 3.5 3 3.5-3 3.5M14 0l3 3.5-3 3.5 3 3.5-3 3.5', color: 'faint' },
       ],

@@ -1,6 +1,6 @@
 /**
- * "Why?", asked again and again, as one heavy line: from the first cause that was found to the
- * event that was asked about. Along a lane, and along the messages between lanes.
+ * Causal chain. Repeated "Why?" steps are drawn as one heavy line along lanes and messages, from
+ * the earliest cause found to the original event.
  */
 import { headAt } from './arrow-path.ts';
 import { fillDisc, fillPath, strokePath, write, type Brush } from '../../canvas/brush.ts';
@@ -10,9 +10,9 @@ import type { LegendEntry } from '../sheet/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 
 export interface CausesMark {
-  /** From the first cause to the event that was asked about, as the causes took effect. */
+  /** The path in causal order, from the earliest cause to the original event. */
   readonly points: Polyline;
-  /** Each event of it, with how many questions it is away; the one asked about has 0. */
+  /** The chain's events, each with its distance in steps from the original event. */
   readonly events: readonly (Point & { readonly event: number; readonly asked: number })[];
 }
 
@@ -21,7 +21,7 @@ interface Causes {
 }
 
 export const causes = {
-  /** Events of hidden lanes are passed over. */
+  /** Skips events on hidden lanes. */
   layOut({ sheet, causes, selection }: Drawing): CausesMark | null {
     if (causes.length === 0 || selection === null) return null;
     const way = [...causes.filter((event) => event !== selection), selection];
@@ -36,7 +36,7 @@ export const causes = {
     return points.length < 2 && inSight.length === 0 ? null : { points, events: inSight };
   },
 
-  /** Heavier than any message, with a head on each piece: cause before effect. */
+  /** Paints a line heavier than any message. Each segment has an arrowhead from cause to effect. */
   paint(brush: Brush, { causes }: Causes, palette: Palette): void {
     if (!causes) return;
     const { points } = causes;
@@ -48,7 +48,7 @@ export const causes = {
     });
   },
 
-  /** The numbers of the questions: 1 is the cause of what was asked about. */
+  /** Numbers the steps. 1 is the direct cause of the original event. */
   paintNumbers(brush: Brush, { causes }: Causes, palette: Palette): void {
     for (const { x, y, asked } of causes?.events ?? []) {
       if (asked === 0) continue;
@@ -62,7 +62,7 @@ export const causes = {
   legend: [
     {
       kind: 'causes',
-      words: 'why: cause by cause',
+      words: 'causal chain',
       swatch: [{ path: 'M2 11L10 4l6 5 8-6', color: 'past', width: 3 }],
       isIn: ({ causes }) => causes !== null,
       eventsIn: (_survey, { causes, selection }) => [

@@ -1,6 +1,6 @@
 /**
- * The light cone as two tinted regions: what could have caused the selected event, and what it
- * could affect. Their edges run from frontier to frontier, lane by lane.
+ * The light cone, drawn as two tinted regions: the causal past and the causal future of the
+ * selected event. Each region's edge connects its frontier events from lane to lane.
  */
 import { fillPath, strokePath, write, type Brush } from '../../canvas/brush.ts';
 import type { Drawing } from '../sheet/drawing.ts';
@@ -37,7 +37,7 @@ export const cones = {
     for (const { side, outline } of cones) {
       fillPath(brush, outline, side === 'past' ? palette.pastSoft : palette.futureSoft);
       brush.globalAlpha = 0.5;
-      // The edge only, without the sides that are the sheet's own.
+      // Stroke only the frontier, not the sides along the plot's border.
       strokePath(brush, outline.slice(1, -1), { color: palette[side], width: 1, dash: [1, 3] });
       brush.globalAlpha = 1;
     }
@@ -52,31 +52,33 @@ export const cones = {
   legend: [
     {
       kind: 'past',
-      words: 'past: could have caused it',
+      words: 'past: possible causes',
       swatch: [{ path: BAR, color: 'past', fill: 'pastSoft' }],
       isIn: ({ cones }) => cones.some(({ side }) => side === 'past'),
     },
     {
       kind: 'future',
-      words: 'future: it could affect',
+      words: 'future: possible effects',
       swatch: [{ path: BAR, color: 'future', fill: 'futureSoft' }],
       isIn: ({ cones }) => cones.some(({ side }) => side === 'future'),
     },
   ] satisfies readonly LegendEntry<Cones>[],
 };
 
-/** Narrower than this a region has no room for its name. */
+/** Minimum width of a labelled region. */
 const LEAST_FOOT = 48;
-/** From the plot's foot, and from its head, to the middle of a region's name. */
+/** Distances from the bottom and top of the plot area to the centre of a region's label. */
 const FOOT = 9;
 const HEAD = 10;
 
 const WORDS = {
-  past: ['past: could have caused it', 'past'],
-  future: ['future: it could affect', 'future'],
+  past: ['past: possible causes', 'past'],
+  future: ['future: possible effects', 'future'],
 } as const;
 
-/** A process that never comes back leaves its lane, and nothing on it: that is no region. */
+/**
+ * True for a crash with no restart and no effects. Its future is an empty lane and is not drawn.
+ */
 function affectsNothing({ cone, selection, survey }: Drawing): boolean {
   const { trace, tracks } = survey;
   if (!cone || selection === null || trace.kind(selection) !== 'crash') return false;
@@ -85,10 +87,13 @@ function affectsNothing({ cone, selection, survey }: Drawing): boolean {
   return tracks.every(({ lane, events }) => lane !== own || (events.at(-1) ?? -1) <= selection);
 }
 
-/** By lane, an event. */
+/** The frontier event of each lane. */
 type Frontier = readonly (number | null)[];
 
-/** A lane without a frontier is outside: there the edge runs to the region's own side. */
+/**
+ * A lane without a frontier event is outside the cone, so the edge returns to the region's far
+ * side.
+ */
 function regionOf(drawing: Drawing, side: ConeMark['side'], frontier: Frontier): ConeMark | null {
   if (frontier.every((event) => event === null)) return null;
   const { sheet, survey } = drawing;
@@ -111,7 +116,10 @@ function regionOf(drawing: Drawing, side: ConeMark['side'], frontier: Frontier):
   return { side, outline, label: labelFor(drawing, side, edge) };
 }
 
-/** Inside its edge: at the region's foot, else at its head. None where it is too narrow. */
+/**
+ * Places the label inside the edge, at the bottom or else at the top. Null if the region is too
+ * narrow.
+ */
 function labelFor(
   { room, sheet, furniture }: Drawing,
   side: ConeMark['side'],

@@ -1,7 +1,7 @@
 /**
- * What has not been played yet: covered, from the playhead on. Where a run has stopped to ask, the
- * messages underway lead to a question mark, and not at their true slope: that would tell when they
- * arrive.
+ * Cover over the unplayed part of a run, from the playhead onwards. When a run stops for a
+ * question, in-flight messages lead to a question mark. They are not drawn at their true slope,
+ * which would reveal when they arrive.
  *
  *     A  ───●────╲──┃▒▒▒▒▒▒▒▒▒▒
  *                 ╲ ┃· · · (?)▒
@@ -16,7 +16,7 @@ import type { Arrows } from './arrows.ts';
 
 export interface CoverMark {
   readonly box: Box;
-  /** Beyond the edge: ways of messages that are underway. */
+  /** Paths of in-flight messages beyond the cover's edge. */
   readonly ways: readonly Polyline[];
   readonly questions: readonly Point[];
   readonly words: string;
@@ -27,7 +27,7 @@ interface Scene extends Arrows {
   readonly ends: number;
 }
 
-/** @param asks the run has a question where it ends; else it is being played on */
+/** @param asks true if the run stops at a question, false if the rest is being played */
 export function coverOn(scene: Scene, at: number, asks: boolean): CoverMark {
   const { sheet, ends } = scene;
   const { plot } = sheet;
@@ -53,9 +53,9 @@ export function coverOn(scene: Scene, at: number, asks: boolean): CoverMark {
   };
 }
 
-const WORDS = ['Not played yet. Your answer plays it.', 'Not played yet.'];
+const WORDS = ['Pick an answer to see what happens.', 'Not played yet.'];
 
-/** So far beyond the edge is the question mark, where there is room for it. */
+/** Distance from the cover's edge to the question mark, if there is enough space. */
 const AHEAD = 96;
 
 function aheadOf({ plot }: Sheet, x: number): number {
@@ -63,8 +63,8 @@ function aheadOf({ plot }: Sheet, x: number): number {
 }
 
 /**
- * A message that is underway where the run stops: from its sender to the question mark on its
- * receiver's lane. Null where one of the two is not in the picture.
+ * Returns the path of an in-flight message from its sender to the question mark on the receiver's
+ * lane. Returns null if either lane is hidden.
  */
 export function wayAhead(sheet: Sheet, sent: number): Polyline | null {
   const [from, to] = [sheet.rowOf(sent), sheet.peerRowOf(sent)];

@@ -1,4 +1,4 @@
-/** The event that made the difference, after a visitor has predicted how a run goes on. */
+/** The deciding event, marked after the user has predicted a run's outcome. */
 import { fillDisc, strokePath, write, type Brush } from '../../canvas/brush.ts';
 import { line, type Label, type Point } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
@@ -52,7 +52,7 @@ export const decided = {
   legend: [
     {
       kind: 'decided',
-      words: 'this decided it',
+      words: 'deciding event',
       swatch: [
         { path: discPath(13, 5), color: 'accent', width: 2.4 },
         { path: discPath(13, 2), color: 'ink', fill: 'ink' },

@@ -1,4 +1,4 @@
-/** A flag at the first event that is not so in the run that this one is compared with. */
+/** Divergence flag: marks the first event that differs from the compared run. */
 import { isShown } from '../../axis/steps.ts';
 import { fillPath, strokePath, write, type Brush } from '../../canvas/brush.ts';
 import type { Dots } from './dots.ts';
@@ -11,7 +11,7 @@ import type { Row, Sheet } from '../sheet/sheet.ts';
 
 export interface DivergenceMark extends Point {
   readonly event: number;
-  /** Where its staff ends, above the lane or below it. */
+  /** The y of the flagpole's tip, above or below the lane. */
   readonly tip: number;
   readonly label: Label | null;
 }
@@ -38,7 +38,7 @@ export const divergence = {
       { x: x + 15, y, align: 'left' },
       { x: x - 6, y, align: 'right' },
     ];
-    const words = ['here they part', 'they part'];
+    const words = ['runs diverge', 'diverge'];
     const label = firstOf(words, (text) =>
       firstOf(spots, (spot) => room.place(text, 'words', spot)),
     );
@@ -71,10 +71,10 @@ export const divergence = {
   ] satisfies readonly LegendEntry<Divergence & Dots>[],
 };
 
-/** From the lane to the flag. */
+/** Length of the flagpole. */
 const STAFF = 24;
 
-/** Bookkeeping has no mark that a flag could stand at, unless nothing else differs. */
+/** Bookkeeping events have no mark, so they are flagged only if nothing else differs. */
 function firstDiffering({ differs, survey }: Drawing): number {
   const isSeen = (one: number, event: number): boolean =>
     one > 0 && isShown(survey.trace.kind(event), false);
@@ -82,7 +82,7 @@ function firstDiffering({ differs, survey }: Drawing): number {
   return seen < 0 ? (differs?.findIndex((one) => one > 0) ?? -1) : seen;
 }
 
-/** On the side of its lane where there are no operations, and not the message that it is about. */
+/** Chooses the side of the lane that has neither operations nor the event's own message. */
 function tipOf({ rows }: Sheet, { y, half, row, bars }: Row, peer: Row | null): number {
   const isLast = row > 0 && row === rows.length - 1;
   const hasBars = bars > 0;

@@ -1,4 +1,4 @@
-/** The signs on a lane: a dot for an event, others for what befalls a node. */
+/** Event glyphs: a dot for an ordinary event, and other shapes for faults and lifecycle events. */
 import { fillBox, fillDisc, fillPath, strokePath, type Brush } from '../../canvas/brush.ts';
 import { line, type Polyline, type Point } from '../../canvas/geometry.ts';
 import type { Palette } from '../../canvas/palette.ts';
@@ -13,7 +13,7 @@ export type DotShape =
   | 'resume'
   | 'linkDown'
   | 'linkUp'
-  /** Something about the node is not as before: its clock, its disk. */
+  /** A change to the node's clock or disk. */
   | 'change';
 
 export function paintSign(
@@ -50,7 +50,7 @@ export function paintSign(
   }
 }
 
-/** ⧗ on a rim, so that it is told from a dot at any size. */
+/** Paints ⧗ on a backing square, so that it differs from a dot at any size. */
 function hourglass(brush: Brush, { x, y }: Point, arm: number, { ink, lane }: Palette): void {
   fillPath(brush, square(x, y, arm + 1), lane);
   const top = [
@@ -87,7 +87,7 @@ function upright(brush: Brush, x: number, y: number, { half, color }: Bar): void
 interface Pen {
   readonly size: number;
   readonly color: string;
-  /** Keeps it clear of what it lies on. */
+  /** Halo colour, which separates the glyph from its background. */
   readonly paper: string;
 }
 
@@ -102,7 +102,7 @@ function cross(brush: Brush, { x, y }: Point, { size: arm, color, paper }: Pen):
   }
 }
 
-/** ↻: most of a circle, with a head where it ends. */
+/** Paints ↻: an almost full circle with an arrowhead. */
 function turn(brush: Brush, { x, y }: Point, radius: number, { paper, ok }: Palette): void {
   brush.fillStyle = paper;
   fillDisc(brush, x, y, radius + 2.5);

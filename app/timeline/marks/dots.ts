@@ -1,4 +1,4 @@
-/** Events as dots on their lanes, or as signs of what befell the node. */
+/** Events, drawn as dots or glyphs on their lanes. */
 import { once } from '../../page/once.ts';
 import { fillDisc, fillPath, strokePath, type Brush } from '../../canvas/brush.ts';
 import { weightOf, type Drawing } from '../sheet/drawing.ts';
@@ -15,15 +15,15 @@ import type { Palette } from '../../canvas/palette.ts';
 import type { Row, Sheet } from '../sheet/sheet.ts';
 
 export interface DotMark extends Point {
-  /** Events at one spot, in order. */
+  /** The events at this point, in order. */
   readonly events: readonly number[];
   readonly shape: DotShape;
   readonly weight: Weight;
-  /** Nothing came of any of them. */
+  /** True if none of the events changed anything. */
   readonly idle: boolean;
-  /** The lesson is about none of them. */
+  /** True if all of the events are background traffic. */
   readonly aside: boolean;
-  /** The run that this one is compared with has no such event. */
+  /** True if the compared run has no such event. */
   readonly differs: boolean;
 }
 
@@ -49,7 +49,7 @@ export const dots = {
     for (const dot of dots) paintDot(brush, dot, sheet.dot, palette);
   },
 
-  /** Of several events at one spot the first; asked again with that one selected, the next. */
+  /** Returns the first event at the point, or the next one if one of them is already selected. */
   eventAt({ dots }: Dots, point: Point, selection: number | null): number | null {
     const dot = nearest(dots, (mark) => distance(mark, point), REACH);
     if (!dot) return null;
@@ -86,14 +86,14 @@ export const dots = {
     },
     {
       kind: 'reset',
-      words: 'connection broken',
+      words: 'connection reset',
       swatch: [{ path: 'M9.5 3.5l7 7m0-7l-7 7', color: 'wall' }],
       isIn: ({ dots }) => dots.some(({ shape }) => shape === 'linkDown'),
       eventsIn: ({ trace }) => eventsOf(trace, 'linkDown'),
     },
     {
       kind: 'reconnect',
-      words: 'connected again',
+      words: 'reconnected',
       swatch: [{ path: discPath(13, 3.4), color: 'wall' }],
       isIn: ({ dots }) => dots.some(({ shape }) => shape === 'linkUp'),
       eventsIn: ({ trace }) => eventsOf(trace, 'linkUp'),
@@ -117,12 +117,12 @@ export const dots = {
 
 /** Hit radius. A finger is wider than a dot. */
 const REACH = 9;
-/** More events than this in sight are no longer dots. */
+/** Above this many visible events, lanes show density profiles instead of dots. */
 const MOST = 2500;
-/** Nearer than this they are one mark. */
+/** Events closer than this many pixels share one mark. */
 const SAME_SPOT = 1;
 
-/** How many events are in sight, where they are too many for a dot each; else 0. */
+/** Returns the number of visible events if there are too many for dots, and 0 otherwise. */
 export function crowdIn(drawing: Drawing): number {
   const total = eventsInSight(drawing)
     .flat()
@@ -132,7 +132,7 @@ export function crowdIn(drawing: Drawing): number {
 
 const known = new WeakMap<Drawing, readonly (readonly Uint32Array[])[]>();
 
-/** By row, and there by track. */
+/** Returns the visible events by row and track. */
 function eventsInSight(drawing: Drawing): readonly (readonly Uint32Array[])[] {
   return once(known, drawing, () => {
     const { rows, pace, view } = drawing.sheet;
@@ -147,7 +147,7 @@ function isAmong(dots: readonly DotMark[], event: number): boolean {
   return dots.some(({ events }) => events.includes(event));
 }
 
-/** What dots cover: those that touch, together. They come lane by lane, in order of time. */
+/** Merges touching dots into boxes. The dots must be ordered by lane and then by time. */
 function crowdsOf(dots: readonly DotMark[]): Box[] {
   const crowds: { -readonly [side in keyof Box]: number }[] = [];
   for (const dot of dots) {
@@ -160,7 +160,7 @@ function crowdsOf(dots: readonly DotMark[]): Box[] {
   return crowds;
 }
 
-/** A row of several strands shows them as one. */
+/** Merges the events of a row's strands into one sorted list. */
 function inOrder(ranges: readonly Uint32Array[]): Uint32Array {
   const [first = new Uint32Array(), ...others] = ranges;
   if (others.length === 0) return first;
@@ -185,13 +185,13 @@ function dotsOn(drawing: Drawing, { y }: Row, events: Uint32Array): DotMark[] {
     shape: shapeOf(drawing, here),
     weight: weightIn(drawing, here),
     idle: here.every(isIdle),
-    // A heartbeat is at one spot with the timer that sent it.
+    // A heartbeat shares its dot with the timer that sent it.
     aside: here.some(isAside) && here.every((event) => isAside(event) || isIdle(event)),
     differs: drawing.differs !== null && here.some((event) => drawing.differs?.[event] === 1),
   }));
 }
 
-/** Something new at a spot is not beside the point because something known is there, too. */
+/** A dot with a differing event is not dimmed just because it also has a common event. */
 function weightIn(drawing: Drawing, events: readonly number[]): Weight {
   if (drawing.isPlain) return 'plain';
   const weights = events.map((event) => weightOf(drawing, event));
@@ -199,7 +199,7 @@ function weightIn(drawing: Drawing, events: readonly number[]): Weight {
   return weightOf(drawing, ...events);
 }
 
-/** The gravest of what happened at one spot gives the mark its shape. */
+/** The most severe event at a point determines the glyph. */
 function shapeOf({ survey }: Drawing, events: readonly number[]): DotShape {
   const [first = 0] = events;
   if (events.length === 1) return SHAPES[survey.trace.kind(first)] ?? 'event';
@@ -224,7 +224,7 @@ const GRAVEST: readonly DotShape[] = [
   ...(['crash', 'restart', 'pause', 'resume', 'linkDown', 'linkUp', 'change'] as const),
 ];
 
-/** Steps, facts and the like have no dots, unless they are what it is about. */
+/** Returns dots for the selection and the witness. Steps and facts get a dot only in this way. */
 function markedDots(drawing: Drawing): DotMark[] {
   const { survey, sheet, marked } = drawing;
   const { trace } = survey;
@@ -247,13 +247,13 @@ function paintDot(brush: Brush, dot: DotMark, radius: number, palette: Palette):
   brush.globalAlpha = 1;
 }
 
-/** Of a heartbeat it is enough to see that there was one. */
+/** Paints a small dot, which is enough for a heartbeat. */
 function paintIdle(brush: Brush, { x, y }: DotMark, radius: number, palette: Palette): void {
   brush.fillStyle = palette.soft;
   fillDisc(brush, x, y, radius * 0.5);
 }
 
-/** What only this run has is a diamond; a sign that it has besides stands in it. */
+/** Paints an event unique to this run as a diamond. Any fault glyph goes inside it. */
 function paintDiffers(brush: Brush, dot: DotMark, radius: number, palette: Palette): void {
   const { shape } = dot;
   const isPlain = shape === 'event' || shape === 'start' || shape === 'timer';
@@ -265,7 +265,7 @@ function paintDiffers(brush: Brush, dot: DotMark, radius: number, palette: Palet
   paintSign(brush, dot, radius, palette);
 }
 
-/** In the whole run. */
+/** Yields all events of these kinds in the whole run. */
 export function* eventsOf(trace: Trace, ...kinds: readonly EventKind[]): Iterable<number> {
   const wanted = new Set(kinds);
   for (let event = 0; event < trace.length; event++) {

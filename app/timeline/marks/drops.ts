@@ -1,6 +1,7 @@
 /**
- * Messages that were dropped before they left, or that nothing wants where they came to, as
- * crossed-out tiles beside the lane that dropped them: what waits is a tile there, too.
+ * Locally dropped messages: those dropped before sending, and those that the receiver has no use
+ * for. They are drawn as crossed-out tiles beside the lane that dropped them, to match the tiles of
+ * queued messages.
  *
  *     ──●────●────●──  P
  *       │    ☒    ☒ 12 dropped: queue full
@@ -18,11 +19,11 @@ import type { Row } from '../sheet/sheet.ts';
 import { sideOf } from './executions.ts';
 
 export interface DropMark extends Point {
-  /** Facts at one spot, in order. */
+  /** The `dropped` facts at this point, in order. */
   readonly events: readonly number[];
-  /** The edge of the band that it fell from. */
+  /** The y of the lane edge that the tile hangs from. */
   readonly edge: number;
-  /** They had come that far already, and nothing there wants them. */
+  /** True if a message had already arrived and nothing at the receiver wanted it. */
   readonly hadArrived: boolean;
   readonly weight: Weight;
   readonly label: Label | null;
@@ -66,7 +67,7 @@ export const drops = {
     }
   },
 
-  /** Asked again with one of them selected, the next. */
+  /** Returns the first event at the point, or the next one if one of them is already selected. */
   eventAt({ drops }: Drops, point: Point, selection: number | null): number | null {
     const { events = [] } = nearest(drops, (mark) => distance(mark, point), REACH) ?? {};
     const place = selection === null ? -1 : events.indexOf(selection);
@@ -76,9 +77,9 @@ export const drops = {
   legend: [
     {
       kind: 'dropped',
-      words: 'dropped unsent',
+      words: 'dropped at sender',
       wordsIn: ({ drops }) =>
-        drops.some(({ hadArrived }) => hadArrived) ? 'dropped' : 'dropped unsent',
+        drops.some(({ hadArrived }) => hadArrived) ? 'dropped' : 'dropped at sender',
       swatch: [{ path: `${boxPath(8, 2, [10, 10], 2)}M10 4l6 6M10 10l6-6`, color: 'bad' }],
       isIn: ({ drops }) => drops.length > 0,
       eventsIn: ({ trace }) => dropsOf(trace).map(({ event }) => event),
@@ -86,22 +87,22 @@ export const drops = {
   ] satisfies readonly LegendEntry<Drops>[],
 };
 
-/** In CSS pixels, as all below. */
+/** Tile size. All sizes here are in CSS pixels. */
 const TILE = 10;
-/** From the edge of the band to a tile's middle. */
+/** Distance from the lane's edge to a tile's centre. */
 const OFF = 12;
-/** A finger is broader than a tile. */
+/** Hit radius. A finger is wider than a tile. */
 const REACH = 9;
 const MOST = 120;
 
-/** Those that would lie over each other. */
+/** Drops whose tiles would overlap. */
 interface Pile {
   readonly row: Row;
   readonly x: number;
   readonly drops: Drop[];
 }
 
-/** On the other side than what was executed again, unless operations are there. */
+/** Places the tile opposite the execution tags, unless operations are on that side. */
 function markOf(drawing: Drawing, { row, x, drops: all }: Pile): DropMark {
   const side = row.bars > 0 ? sideOf(row, drawing.sheet) : -sideOf(row, drawing.sheet);
   const edge = row.y + side * row.half;
@@ -132,6 +133,6 @@ const WHY: Readonly<Record<string, string>> = {
   full: 'queue full',
   'no peer': 'no such peer',
   'peer left': 'receiver left',
-  'no condition': 'no condition takes it',
-  'no call': 'no call asks for it',
+  'no condition': 'no matching condition',
+  'no call': 'no matching call',
 };

@@ -1,6 +1,6 @@
 /**
- * Tags beside the lane of a server: it carried out a request again, or answered from memory. Of the
- * request that is looked at, the first time has one, too.
+ * Execution tags beside a server's lane. A tag shows that a request was executed again or got a
+ * cached reply. The selected request also has a tag for its first execution.
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { fillBox, fillPath, strokeBox, strokePath } from '../../canvas/brush.ts';
@@ -18,7 +18,7 @@ import type { Row, Sheet } from '../sheet/sheet.ts';
 export interface ExecutionMark extends Point {
   readonly event: number;
   readonly kind: Execution['kind'];
-  /** Which execution of its request it is, from 1. */
+  /** The number of this execution of the request, starting at 1. */
   readonly nth: number;
   readonly weight: Weight;
   readonly label: Label | null;
@@ -64,7 +64,7 @@ export const executions = {
     },
     {
       kind: 'recalled',
-      words: 'answered from memory',
+      words: 'cached reply',
       swatch: [
         { path: boxPath(5, 1.5, [16, 11], 3), color: 'ok' },
         { path: 'M17 4v4H9m2-2l-2.4 2 2.4 2', color: 'ok' },
@@ -75,16 +75,18 @@ export const executions = {
   ] satisfies readonly LegendEntry<Executions>[],
 };
 
-/** A finger is broader than a tag. */
+/** Hit radius. A finger is wider than a tag. */
 const REACH = 9;
-/** More than these in sight are a pattern and no longer an argument. */
+/** Maximum number of tags. More would add no information. */
 const MOST = 120;
-/** From the edge of the band to a tag's middle. */
+/** Distance from the lane's edge to a tag's centre. */
 const OFF = 10;
-/** A tag's size. */
 const TAG = { width: 18, height: 13 } as const;
 
-/** Above, unless operations are there; of the last lane below, where no message passes. */
+/**
+ * Returns the side for tags: above, or below the last lane, where no messages pass. Avoids
+ * operations.
+ */
 export function sideOf({ row, bars, y, half }: Row, { rows, axis, height }: Sheet): 1 | -1 {
   const hasRoom = axis !== null || y + half + OFF + TAG.height / 2 <= height;
   const isLast = row > 0 && row === rows.length - 1 && hasRoom;
@@ -98,7 +100,7 @@ function labelOf({ room }: Drawing, { x, y, kind, nth }: ExecutionMark): Label |
     { x: x - aside, y, align: 'right' },
   ];
   if (kind === 'first') return null;
-  const words = kind === 'recalled' ? ['answered from memory', 'from memory'] : wordsFor(nth);
+  const words = kind === 'recalled' ? ['cached reply', 'cached'] : wordsFor(nth);
   return firstOf(words, (text) => firstOf(spots, (spot) => room.place(text, 'words', spot)));
 }
 
@@ -106,7 +108,7 @@ function wordsFor(nth: number): readonly string[] {
   return nth === 2 ? ['executed twice', 'twice'] : [`executed ${nth} times`];
 }
 
-/** Filled with how often it was carried out, or hollow with an arrow back to memory. */
+/** Paints a filled tag with the execution count, or a hollow one with ↩ for a cached reply. */
 function paintTag(brush: Brush, mark: ExecutionMark, palette: Palette): void {
   const { x, y, kind, nth, weight, label } = mark;
   const color = { first: palette.accent, again: palette.bad, recalled: palette.ok }[kind];
@@ -124,7 +126,7 @@ function paintTag(brush: Brush, mark: ExecutionMark, palette: Palette): void {
   brush.globalAlpha = 1;
 }
 
-/** ↩, as far as it fits into a tag. */
+/** Paints ↩ inside a tag. */
 function paintBack(brush: Brush, { x, y }: Point, color: string): void {
   const way = [
     { x: x + 5, y: y - 3 },

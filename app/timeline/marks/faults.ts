@@ -1,5 +1,5 @@
 /**
- * What befell the network as a whole, in a strip above the lanes, for as long as it lasted:
+ * Network-wide faults, drawn for their duration in a strip above the lanes:
  *
  *     ▐ clogged S1 → S2 ▌
  *     S1  ────────────────────────────
@@ -25,7 +25,7 @@ interface Faults {
 }
 
 export const faults = {
-  /** Words beside one mark keep clear of every other. */
+  /** Reserves all boxes first, so that no label overlaps another fault. */
   layOut(drawing: Drawing): readonly FaultMark[] {
     if (drawing.furniture === 'bare') return [];
     const { seen } = drawing.sheet;
@@ -79,7 +79,7 @@ function boxOf({ sheet }: Drawing, { from, until, row }: FaultSpan): Box {
   return { left, right, top, bottom: top + FAULT_ROW - 3 };
 }
 
-/** The longest words that fit into the mark; or those that have room behind it, or before it. */
+/** Places the longest label that fits inside the mark, or else after or before it. */
 function labelFor({ room }: Drawing, box: Box, words: readonly string[]): Label | null {
   const { left, right } = box;
   const y = (box.top + box.bottom) / 2;
@@ -92,7 +92,7 @@ function labelFor({ room }: Drawing, box: Box, words: readonly string[]): Label 
   return firstOf(words, (one) => firstOf(spots, (spot) => room.place(one, 'words', spot)));
 }
 
-/** In the minimap: each in the row of its process. `x` is where a time is there. */
+/** Lays out outages in their node's minimap row. `x` maps a time to the minimap. */
 export function minimapFaults(
   { outages }: Survey,
   x: (at: number) => number,

@@ -1,6 +1,7 @@
 /**
- * The future as it was before the viewer did something: what no longer happens, on the same rows
- * and at the same times. It is there to be compared and cannot be pointed at.
+ * Overlay of the previous run. After a user's edit, it shows the events that no longer happen, at
+ * their original rows and times, until it is dismissed. It is only for comparison and is not
+ * hit-tested.
  */
 import { parsePlace } from '../../../sim-core/trace/places.ts';
 import { once } from '../../page/once.ts';
@@ -34,7 +35,7 @@ export const ghost = {
     return mark.arrows.length + mark.bars.length + mark.dots.length > 0 ? mark : null;
   },
 
-  /** Outlines only, under everything: it happened, and no longer does. */
+  /** Paints outlines only, beneath the current run's marks. */
   paint(brush: Brush, { ghost }: Ghosts, palette: Palette): void {
     if (!ghost) return;
     const pen = { color: palette.faint, width: 1.2, dash: LOOK.dash };
@@ -60,16 +61,16 @@ export const ghost = {
   legend: [
     {
       kind: 'ghost',
-      words: 'as it was before',
+      words: 'previous run',
       swatch: [{ path: 'M1 11L21 3M21 3l-4 0m4 0l-3 3', color: 'faint', dash: '2 2' }],
       isIn: ({ ghost }) => ghost !== null,
     },
   ] satisfies readonly LegendEntry<Ghosts>[],
 };
 
-/** More of it would be a haze: then the longest stand for all. */
+/** Maximum number of arrows and of bars. The longest are kept. */
 const MOST = 250;
-/** How much of its way a lost message is shown to have gone. */
+/** Fraction of the path that is drawn for a lost message. */
 const LOST_AT = 0.82;
 
 const MOST_DOTS = 1000;
@@ -81,7 +82,7 @@ interface Gone {
 
 const known = new WeakMap<Ghost, Gone>();
 
-/** Those with a dot of their own that no longer happen, in order: found once for a ghost. */
+/** Returns the events with dots that no longer happen, in order. Cached per previous run. */
 function goneOf(ghost: Ghost, { tracks, trace }: Survey): Gone {
   return once(known, ghost, () => {
     const isGone = (event: number): boolean => ghost.differs[event] === 1;
@@ -91,7 +92,7 @@ function goneOf(ghost: Ghost, { tracks, trace }: Survey): Gone {
   });
 }
 
-/** The run that was, seen on the sheet of the one that is. */
+/** Lays out the previous run on the current run's plot. */
 class Before {
   private readonly rows = new Map<number, Row | null>();
 
@@ -154,7 +155,10 @@ class Before {
     return row ? { x: this.sheet.x(trace.at(event)), y: row.y } : null;
   }
 
-  /** By place of the trace that was. The nodes are the same, and in the same order. */
+  /**
+   * Finds the row for a place in the previous trace. Both runs have the same nodes in the same
+   * order.
+   */
   private rowAt(place: number): Row | null {
     return once(this.rows, place, () => this.rowOfPlace(place));
   }

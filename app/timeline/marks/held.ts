@@ -1,10 +1,10 @@
 /**
- * What a node holds, along its lane, where the lesson says that this decides:
+ * Stored values, drawn along a node's lane when the lesson names them as important:
  *
- *     ──┃ car = roadster   ┃ car = sedan     the edge is where it changes
+ *     ──┃ car = roadster   ┃ car = sedan     an edge marks each change
  *
- * Equal values have one look on all lanes. Where the colour of a lane is its term, there are only
- * edges and words.
+ * Equal values have the same tint on all lanes. Lanes that are coloured by term get only edges and
+ * labels.
  */
 import { fillBox, strokeBox, strokePath, write, type Brush } from '../../canvas/brush.ts';
 import { line, type Box, type Label, type Point } from '../../canvas/geometry.ts';
@@ -18,7 +18,7 @@ import { boxIn, longestIn } from './bands.ts';
 
 export interface HeldMark extends Box {
   readonly text: string;
-  /** Null: its lane has the colours of terms. */
+  /** Index of the tint, or null if the lane is coloured by term. */
   readonly look: number | null;
   readonly label: Label | null;
 }
@@ -42,7 +42,7 @@ export const held = {
     }
   },
 
-  /** Over what the node is doing meanwhile. */
+  /** Paints the edges over the state bands. */
   paintEdges(brush: Brush, { held }: HeldMarks, palette: Palette): void {
     for (const { look, ...box } of held) {
       const { left, top, bottom } = box;
@@ -58,7 +58,7 @@ export const held = {
     }
   },
 
-  /** What is held where the pointer is: the words on the lane may have been cut, or left out. */
+  /** Returns the value under the pointer, because its label may be shortened or omitted. */
   wordsAt({ held }: HeldMarks, { x, y }: Point): string | null {
     const found = held.find(({ left, right, top, bottom }) => {
       return left <= x && x <= right && top <= y && y <= bottom;
@@ -69,7 +69,7 @@ export const held = {
   legend: [
     {
       kind: 'held',
-      words: 'what it holds',
+      words: 'stored value',
       swatch: [
         { path: BAR, color: 'faint', fill: 'term4Soft', width: 1 },
         { path: 'M2 1v12', color: 'ink', width: 2 },
@@ -80,7 +80,7 @@ export const held = {
   ] satisfies readonly LegendEntry<HeldMarks>[],
 };
 
-/** What is held first looks as the lane does; the others do not, and not as each other. */
+/** The first value has the lane's colour. Each later value has a distinct tint. */
 const TINTS = ['lane', 'term4Soft', 'term0Soft', 'term3Soft', 'term2Soft', 'term5Soft'] as const;
 
 function marksOf(drawing: Drawing, stay: HeldStay): HeldMark[] {
@@ -92,7 +92,7 @@ function marksOf(drawing: Drawing, stay: HeldStay): HeldMark[] {
   });
 }
 
-/** The band is a little higher than its lane, as far as the bars above that leave it room. */
+/** The band is slightly taller than its lane, as far as the bars above it allow. */
 const TALL = { by: 1.35, least: 13 } as const;
 
 function tall(box: Box, { y, half, folded }: Row, squeeze: number): Box {
@@ -102,7 +102,7 @@ function tall(box: Box, { y, half, folded }: Row, squeeze: number): Box {
 }
 
 const PADDING = 8;
-/** So many places are tried for a word, from its beginning on: dots may lie in its way. */
+/** Number of positions to try for a label, from left to right. Dots may be in the way. */
 const TRIES = 24;
 const STEP = 9;
 
@@ -127,7 +127,7 @@ function labelIn(
   const over = (words: string): Label | null => {
     const y = box.top - LINE / 2 - 1;
     const last = right - widthOf(words, 'value');
-    // A tag and its words may stand where it begins.
+    // A tag and its label may occupy the start of the band.
     for (let x = left - PADDING, tries = 0; x <= last && tries < TRIES; x += STEP, tries++) {
       const label = room.place(words, 'value', { x, y, align: 'left' });
       if (label) return label;

@@ -1,5 +1,5 @@
 /**
- * A lock, along its lane: who has it, and under it who waits for it.
+ * Locks. The lock's lane shows its holders, with the waiters below it.
  *
  *     ──▐ A ▌▐ R1 R2 ▌───▐ B ▌──   the lane of the lock
  *           B waits ▨▨▨▨▨
@@ -49,7 +49,7 @@ export const holdings = {
     return { holdings: held, queue };
   },
 
-  /** Alone: an edge all around. Shared: none. */
+  /** An exclusive hold has an outline, and a shared hold has none. */
   paint(brush: Brush, { holdings: { holdings, queue } }: Holdings, palette: Palette): void {
     for (const box of holdings) {
       fillBox(brush, box, palette.accentSoft, 2);
@@ -78,21 +78,21 @@ export const holdings = {
   legend: [
     {
       kind: 'alone',
-      words: 'has the lock alone',
+      words: 'exclusive lock',
       swatch: [{ path: BAR, color: 'accent', fill: 'accentSoft' }],
       isIn: ({ holdings: { holdings } }) => holdings.some(({ isShared }) => !isShared),
       eventsIn: (survey) => eventsOf(resourcesOf(survey).holdings.filter((one) => !one.isShared)),
     },
     {
       kind: 'shares',
-      words: 'share the lock',
+      words: 'shared lock',
       swatch: [{ path: BAR, fill: 'accentSoft', width: 0 }],
       isIn: ({ holdings: { holdings } }) => holdings.some(({ isShared }) => isShared),
       eventsIn: (survey) => eventsOf(resourcesOf(survey).holdings.filter((one) => one.isShared)),
     },
     {
       kind: 'queue',
-      words: 'waits for the lock',
+      words: 'waiting for lock',
       swatch: [
         { path: boxPath(1, 4, [24, 6], 2), color: 'soft' },
         { path: 'M4 10l4-6M9 10l4-6M14 10l4-6M19 10l4-6', color: 'soft', width: 1 },
@@ -108,8 +108,8 @@ function eventsOf(stretches: readonly { readonly event: number }[]): readonly nu
 }
 
 /**
- * Of a node whose parts share one lane there is no room to tell its locks apart. What the node
- * itself has is no part's.
+ * Returns null if the node's parts share one row, because their locks would overlap. A lock held by
+ * the node itself is always drawn.
  */
 function rowFor({ sheet, survey }: Drawing, event: number, by: string): Row | null {
   const row = sheet.rowOf(event);
@@ -124,12 +124,12 @@ function holdingOf(drawing: Drawing, holding: Holding): HoldingMark | null {
   const row = rowFor(drawing, event, by);
   if (!row) return null;
   const box = boxIn(drawing, row, holding);
-  // On its own lane its name is there already.
+  // Omit the holder's name on its own lane.
   const label = by === row.name ? null : labelOf(drawing, box, by);
   return { ...box, event, isShared, label };
 }
 
-/** Behind the dots with which it began, where there is room. */
+/** Places the label after the dots at the start of the hold, if it fits. */
 function labelOf({ room, furniture }: Drawing, box: Box, text: string): Label | null {
   if (furniture !== 'whole') return null;
   const y = (box.top + box.bottom) / 2;
@@ -142,7 +142,7 @@ function labelOf({ room, furniture }: Drawing, box: Box, text: string): Label | 
 
 const TALL = 6;
 const PITCH = 9;
-/** More than these over one another would lie on the next lane. */
+/** Maximum number of stacked waiters. More would overlap the next lane. */
 const SLOTS = 3;
 
 function queueingOf(drawing: Drawing, queueing: Queueing): QueueingMark | null {

@@ -1,5 +1,5 @@
 /**
- * What waits in an inbox, as tiles stacked under its lane, for as long as each of them waits:
+ * Queued messages, drawn as tiles stacked below the lane for as long as each one waits:
  *
  *     ──●──●──────●──●──●──  the lane
  *       ▭▭▭▭▭▭▭▭▭▭   └──────  taken
@@ -20,13 +20,13 @@ import type { Wait } from '../../survey/waits.ts';
 
 export interface InboxMark {
   readonly tiles: readonly TileMark[];
-  /** How many more there are than tiles. */
+  /** Labels that count the queued messages without a tile. */
   readonly surplus: readonly Label[];
 }
 
-/** A message that has arrived and waits to be taken. */
+/** A message that has been delivered but not yet handled. */
 export interface TileMark extends Box {
-  /** Its delivery. */
+  /** The delivery event. */
   readonly event: number;
   readonly shape: 'request' | 'reply';
   readonly weight: Weight;
@@ -54,7 +54,7 @@ export const inbox = {
     return { tiles, surplus: surplus.flatMap((crowd) => surplusOf(drawing, crowd)) };
   },
 
-  /** Solid for what asks, hollow for what answers: as their arrows are solid and dashed. */
+  /** Requests are solid and replies are hollow, to match their solid and dashed arrows. */
   paint(brush: Brush, { inbox }: Inbox, palette: Palette): void {
     for (const tile of inbox.tiles) {
       const { shape, weight } = tile;
@@ -74,7 +74,7 @@ export const inbox = {
     for (const label of inbox.surplus) write(brush, label, style);
   },
 
-  /** Tiles are low, so the nearest one counts. */
+  /** Tiles are thin, so the nearest one counts as a hit. */
   eventAt({ inbox }: Inbox, point: Point): number | null {
     const within = inbox.tiles.filter(({ left, right }) => left <= point.x && point.x <= right);
     const away = ({ top, bottom }: TileMark): number => Math.abs((top + bottom) / 2 - point.y);
@@ -84,7 +84,7 @@ export const inbox = {
   legend: [
     {
       kind: 'inbox',
-      words: 'waits in the inbox',
+      words: 'queued',
       swatch: [{ path: 'M2 3h14M6 7h14M10 11h14', color: 'message', width: 2.4 }],
       isIn: ({ inbox }) => inbox.tiles.length > 0,
       eventsIn: (survey) => doingsOf(survey).waits.map(({ event }) => event),
@@ -92,16 +92,16 @@ export const inbox = {
   ] satisfies readonly LegendEntry<Inbox>[],
 };
 
-/** How far from its middle a pointer finds a tile. */
+/** Vertical hit radius around a tile's centre. */
 const REACH = 4;
 const MOST = 600;
-/** More than these over one another are a number. */
+/** Maximum number of stacked tiles. The rest are counted. */
 const SLOTS = 5;
 const TALL = 4;
 const PITCH = 5;
-/** From the band to the first tile. */
+/** Distance from the lane's edge to the first tile. */
 const OFF = 3;
-/** As narrow as something can be and still be seen. */
+/** Minimum visible width of a tile. */
 const LEAST = 5;
 
 function tileOf(drawing: Drawing, wait: Wait, row: Row): TileMark {
@@ -125,7 +125,7 @@ function boxOf({ sheet }: Drawing, { event, until, slot }: Wait, row: Row): Box 
     : { left, right, top: row.y + away, bottom: row.y + away + TALL };
 }
 
-/** The last row has its bars below it, so its tiles are above. */
+/** The last row has its bars below it, so its tiles go above. */
 function isUnderneath({ row, bars }: Row, rows: number): boolean {
   return row > 0 && row === rows - 1 && bars > 0;
 }
@@ -135,7 +135,7 @@ interface Seen {
   readonly row: Row;
 }
 
-/** What is too much at one time in one row: the longest queue says how much. */
+/** A period in which a row's queue overflows, with the largest overflow. */
 interface Crowd extends Seen {
   readonly most: number;
   readonly until: number;
@@ -159,7 +159,10 @@ function crowdsIn(seen: readonly Seen[]): Crowd[] {
   return crowds;
 }
 
-/** Where the next tile would be. It is a number of what is not drawn, so it is never left out. */
+/**
+ * Places the count where the next tile would be. It stands for undrawn tiles, so it is never
+ * omitted.
+ */
 function surplusOf(drawing: Drawing, { wait, row, most }: Crowd): Label[] {
   const { left, top, bottom } = boxOf(drawing, { ...wait, slot: SLOTS }, row);
   if (drawing.furniture === 'bare' || left < drawing.sheet.plot.left) return [];

@@ -1,4 +1,4 @@
-/** Each row of the picture as a band, as long as the run and broken off where its node is down. */
+/** Lanes. Each row is a band that spans the run, with gaps while its node is down. */
 import { fillBox, type Brush } from '../../canvas/brush.ts';
 import type { Drawing } from '../sheet/drawing.ts';
 import type { Box } from '../../canvas/geometry.ts';
@@ -7,10 +7,10 @@ import type { Palette } from '../../canvas/palette.ts';
 import type { Row } from '../sheet/sheet.ts';
 
 export interface LaneMark extends Row {
-  /** From where to where it is drawn: the run's extent within the plot. */
+  /** Horizontal extent: the run's duration, clipped to the plot area. */
   readonly left: number;
   readonly right: number;
-  /** Where its process is down. */
+  /** Ranges in which the process is down. */
   readonly gaps: readonly Pick<Box, 'left' | 'right'>[];
 }
 

@@ -1,4 +1,4 @@
-/** The whole run, small: how much happens when, what befell it, and which part is on the screen. */
+/** Minimap layout: event density, faults and verdicts for the whole run, and the visible range. */
 import { isMarked, type ToldVerdict } from '../../words/tone.ts';
 import type { Drawing } from '../sheet/drawing.ts';
 import { minimapFaults } from './faults.ts';
@@ -37,7 +37,9 @@ interface Kept {
 
 const known = new WeakMap<Survey, Kept>();
 
-/** It changes with the sheet's size only, so it is kept while the viewer pans and zooms. */
+/**
+ * The background depends only on the plot's size and scale, so it is cached across pans and zooms.
+ */
 function groundOf(survey: Survey, box: Box, pace: Pace): MinimapGround {
   const kept = known.get(survey);
   if (kept?.pace === pace && isSame(kept.ground, box)) return kept.ground;

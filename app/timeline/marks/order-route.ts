@@ -1,18 +1,19 @@
 /**
- * Where an order of operations is on the sheet: a point in each bar, and from one to the next.
+ * Route of an order of operations: a linearization point in each bar, joined in order.
  *
  *     A  ────[ 1│ put roadster  ok ]────────[ 3│ get  ok ]────
  *               └────────┐             ┌───────┘
  *     B  ──────────────[ 2│ put sedan  ok ]──
  *
- * Where the order is the store's own, an operation's point is the event at which the store carried
- * it out. Elsewhere it is the moment at which the last of those up to it in the order had begun.
- * That is within the operation's bar: it had begun by then itself, and none that comes before it
- * can have begun after it ended, for an order respects real time. So no path goes back in time.
+ * If the order is the store's own, each point is the event at which the store executed the
+ * operation. Otherwise it is the latest invocation time among the operations up to and including
+ * this one. That time lies within the bar: the operation has begun by then, and because the order
+ * respects real time, no earlier operation begins after it ends. The path therefore never goes back
+ * in time.
  *
- * An order that keeps no more than each client's own program, as sequential consistency asks, may
- * put an operation after one that began when it was over. Its points are kept within their bars,
- * and its path may run back.
+ * An order that preserves only each client's program order, as sequential consistency requires, may
+ * put an operation after one that began after it ended. The points are then clamped to their bars,
+ * and the path may run backwards.
  */
 import type { OrderShown } from '../../../sim-core/checkers/evidence.ts';
 import { once } from '../../page/once.ts';
@@ -22,41 +23,45 @@ import { after, before } from '../../axis/intervals.ts';
 import { barBox, type Sheet } from '../sheet/sheet.ts';
 import type { Survey } from '../../survey/survey.ts';
 
-/** The steps of an order that are on the sheet, with one beyond either edge. */
+/** The visible steps of an order, plus one beyond each edge. */
 export interface Route {
   readonly stops: readonly Stop[];
   readonly stuck: Stop | null;
-  /** Whether the operation that began there is in the order, or the one that cannot come next. */
+  /**
+   * True if the operation begun by this event is in the order, or is the one that cannot come next.
+   */
   has(begun: number): boolean;
 }
 
 export interface Stop {
   readonly begun: number;
-  /** Its place in the order, from 1. */
+  /** Position in the order, starting at 1. */
   readonly number: number;
   readonly x: number;
-  /** Its operation's bar; of what took effect after its client had given up, a mark beside it. */
+  /**
+   * The operation's bar, or a mark beside it if the operation took effect after the client gave up.
+   */
   readonly bar: Box;
-  /** The side on which its lane is. */
+  /** The side of the bar that faces its lane. */
   readonly inner: 'top' | 'bottom';
-  /** Where its own bar ended, if it is beyond that. */
+  /** The x at which the operation's own bar ended, if the point lies beyond it. */
   readonly since: number | null;
 }
 
-/** More steps in sight are a thicket: the last ones before the end are what it is about. */
+/** Maximum number of visible steps. The last ones are kept, because they matter most. */
 const MOST = 400;
-/** From one point to the next that could be at the same instant. */
+/** Horizontal distance between points that could be simultaneous. */
 const STEP = 9;
-/** How many points to come are seen to have room. */
+/** Number of later points to leave space for. */
 const AHEAD = 24;
-/** What lies farther beyond the edge is not worth knowing. */
+/** Points are clamped to this distance beyond the plot area. */
 const BEYOND = 24;
-/** The mark of a point beyond its own bar: between the bars and the lane. */
+/** Size of the mark for a point beyond its own bar. It lies between the bars and the lane. */
 const LATE = { off: 3, height: 7 } as const;
 
 const routes = new WeakMap<Drawing, Route | null>();
 
-/** Found once for a drawing: operations ask for it, too. */
+/** Cached per drawing, because the bars also need the route. */
 export function routeOf(drawing: Drawing): Route | null {
   return once(routes, drawing, () => findRoute(drawing));
 }
@@ -83,15 +88,15 @@ function findRoute(drawing: Drawing): Route | null {
   };
 }
 
-/** When each step may have happened, in microseconds: found once for an order. */
+/** Time bounds of each step, in microseconds. Cached per order. */
 interface Times {
-  /** The steps, and the one that cannot come next. */
+  /** Number of steps, including the one that cannot come next. */
   readonly size: number;
-  /** By step, the operation's number: -1 if it is not one of this run. */
+  /** Operation index by step, or -1 if the operation is not in this run. */
   readonly operations: Int32Array;
-  /** When the last of those up to it had begun, or been carried out. Never falls. */
+  /** Latest invocation or execution time among the steps up to this one. Never decreases. */
   readonly earliest: Float64Array;
-  /** When the first of those from it on had ended, or was carried out. Never falls. */
+  /** Earliest response or execution time among the steps from this one on. Never decreases. */
   readonly latest: Float64Array;
   readonly begun: ReadonlySet<number>;
 }
@@ -122,9 +127,8 @@ function timed({ trace, spans }: Survey, { steps, stuck }: OrderShown): Times {
 }
 
 /**
- * The x of these steps: each where it is earliest, but a step beyond the one before it; nearer
- * where those to come would not have room for that. One whose moment is known has no room but
- * there.
+ * Returns the x of each step. A step goes at its earliest time, but `STEP` after the previous one,
+ * or closer if later steps need the space. A step with a known time goes exactly there.
  */
 function spread(
   sheet: Sheet,
@@ -168,7 +172,7 @@ function nearTo({ plot }: Sheet, x: number): number {
   return Math.max(plot.left - BEYOND, Math.min(x, plot.right + BEYOND));
 }
 
-/** Its row may hold the next bar by now. */
+/** Moves the mark out of the bar's row, which may already hold the next bar. */
 function besideBar(bar: Box, inner: Stop['inner'], x: number): Box {
   const { off, height } = LATE;
   const top = inner === 'bottom' ? bar.bottom + off : bar.top - off - height;

@@ -1,6 +1,7 @@
 /**
- * The path of an order as marks: a tick in each bar with its number, a line from tick to tick in
- * the gaps between bars and lanes, and at its end the step that cannot come next.
+ * Marks for an order of operations. Each bar gets a numbered tick, and a line joins the ticks
+ * through the gaps between bars and lanes. The line ends at the step that cannot come next, if
+ * there is one.
  */
 import type { Stuck } from '../../../sim-core/checkers/evidence.ts';
 import { once } from '../../page/once.ts';
@@ -15,7 +16,7 @@ import { firstOf, LINE, widthOf, type Spot } from '../../canvas/room.ts';
 import type { Tone } from '../../words/tone.ts';
 
 export interface OrderMark {
-  /** From tick to tick, behind the bars. */
+  /** The line from tick to tick, drawn behind the bars. */
   readonly path: Polyline;
   readonly steps: readonly StepMark[];
   readonly stuck: StuckMark | null;
@@ -24,21 +25,21 @@ export interface OrderMark {
 /** A tick across a bar. */
 interface StepMark {
   readonly begun: number;
-  /** Its place in the order, from 1. */
+  /** Position in the order, starting at 1. */
   readonly number: number;
   readonly x: number;
   readonly top: number;
   readonly bottom: number;
-  /** From the bar's end, where the tick is beyond it. */
+  /** Line from the bar's end to a tick that lies beyond it. */
   readonly lead: Polyline;
   readonly label: Label | null;
 }
 
-/** What cannot come next: the way there, and a ✕ on its bar, whose box this is. */
+/** The step that cannot come next: its bar's box, the path to it and a ✕. */
 interface StuckMark extends Point, Box {
   readonly begun: number;
   readonly way: Polyline;
-  /** Of the verdict: where it is not known, other orders may get farther. */
+  /** The verdict's tone. If the verdict is unknown, another order may get further. */
   readonly tone: Tone;
   readonly label: Label | null;
 }
@@ -48,12 +49,12 @@ export interface OrderMarks {
 }
 
 export const order = {
-  /** Laid out once for a drawing: the words of operations keep clear of it. */
+  /** Cached per drawing, because the bars' labels must avoid the order. */
   layOut(drawing: Drawing): OrderMark | null {
     return once(known, drawing, () => markOf(drawing));
   },
 
-  /** The lines: they pass behind bars that are not on the way. */
+  /** Paints the lines, which pass behind unrelated bars. */
   paint(brush: Brush, { order }: OrderMarks, palette: Palette): void {
     if (!order) return;
     const { path, stuck } = order;
@@ -66,7 +67,7 @@ export const order = {
     strokePath(brush, stuck.way, { color: toneColor(stuck.tone, palette), width: 2, dash: DASH });
   },
 
-  /** Ticks, numbers, the ✕ and its reason. */
+  /** Paints the ticks, their numbers, and the ✕ with its reason. */
   paintTicks(brush: Brush, { order }: OrderMarks, palette: Palette): void {
     if (!order) return;
     const { steps, stuck } = order;
@@ -79,7 +80,7 @@ export const order = {
   legend: [
     {
       kind: 'order',
-      words: 'one order of the calls',
+      words: 'call order',
       swatch: [{ path: 'M1 10h12V3h12M4 7v6M22 0v6' }],
       isIn: ({ order }) => order !== null && order.steps.length > 0,
       eventsIn: (_survey, { order }) => order?.steps.map(({ begun }) => begun) ?? [],
@@ -98,17 +99,17 @@ export const order = {
   ] satisfies readonly LegendEntry<OrderMarks>[],
 };
 
-/** From a bar's edge to where a line runs along it. */
+/** Distance from a bar's edge to a line that runs along it. */
 const AISLE = 5;
-/** On either side of a line or a tick, no words. */
+/** Label clearance on each side of a line or tick. */
 const CLEAR = 4;
-/** From a bar's edge to the middle of a line of words over or under it. */
+/** Distance from a bar's edge to the centre of a label above or below it. */
 const LINE_OFF = 9;
-/** A bar lower than this cannot hold a word. */
+/** Minimum height of a bar that can hold a label. */
 const LEAST_HEIGHT = 15;
-/** As far as bars are drawn beyond the edge of the plot. */
+/** Distance by which bars extend beyond the plot area. */
 const BEYOND = 10;
-/** Half of what the ✕ takes. */
+/** Half the width reserved for the ✕. */
 const CROSS = 8;
 
 const known = new WeakMap<Drawing, OrderMark | null>();
@@ -124,9 +125,7 @@ function markOf(drawing: Drawing): OrderMark | null {
   return { path, steps, stuck: end };
 }
 
-/**
- * What a tick with its number, or the ✕, takes of its own bar: the bar's words keep clear of it.
- */
+/** Returns the range of a bar that its numbered tick or ✕ occupies. The bar's label avoids it. */
 export function takenOf(stop: Stop, isStuck: boolean): Pick<Box, 'left' | 'right'> {
   const half = isStuck ? CROSS : CLEAR;
   const tick = { left: stop.x - half, right: stop.x + half };
@@ -154,7 +153,7 @@ function stepMark(drawing: Drawing, stop: Stop): StepMark {
   return { begun, number, x, top: bar.top, bottom: bar.bottom, lead, label };
 }
 
-/** Behind its tick, or before it, where the bar has room. */
+/** Places the number inside the bar, after or before its tick. */
 function numberInside({ number, x, bar, since }: Stop): Label | null {
   if (since !== null || bar.bottom - bar.top < LEAST_HEIGHT) return null;
   const text = String(number);
@@ -165,7 +164,7 @@ function numberInside({ number, x, bar, since }: Stop): Label | null {
   return null;
 }
 
-/** On the far side of the lane; else beside the tick. */
+/** Places the number on the side away from the lane, or else beside the tick. */
 function numberBeside({ room }: Drawing, { number, x, bar, inner }: Stop): Label | null {
   const y = (bar.top + bar.bottom) / 2;
   const spots: Spot[] = [
@@ -176,7 +175,7 @@ function numberBeside({ room }: Drawing, { number, x, bar, inner }: Stop): Label
   return firstOf(spots, (spot) => room.place(String(number), 'words', spot));
 }
 
-/** The way to the step that cannot be, its ✕, and why, where there is room for that. */
+/** Lays out the path to the impossible step, its ✕ and, if it fits, the reason. */
 function stuckMark(drawing: Drawing, from: Stop | undefined, stop: Stop): StuckMark {
   const { begun, x, bar } = stop;
   const way = legTo(from, stop);
@@ -185,7 +184,7 @@ function stuckMark(drawing: Drawing, from: Stop | undefined, stop: Stop): StuckM
   const label = becauseOf(drawing, stop, drawing.order?.stuck ?? null);
   const tone = drawing.tone ?? 'violated';
   const { plot } = drawing.sheet;
-  // A dashed outline of a bar that reaches far out would take very long.
+  // Clip the bar, because a very long dashed outline is slow to draw.
   const left = Math.max(bar.left, plot.left - BEYOND);
   const right = Math.min(bar.right, plot.right + BEYOND);
   return { begun, way, x, y, ...bar, left, right, tone, label };
@@ -206,8 +205,8 @@ function becauseOf({ room }: Drawing, { x, bar, inner }: Stop, stuck: Stuck | nu
 }
 
 /**
- * From one tick into the next: out of the bar on the next one's side, along the bar, and across
- * when it is time.
+ * Returns the path between two ticks. It leaves the bar towards the next one, runs along the bar,
+ * and crosses over at the next tick's x.
  */
 function legTo(from: Stop | undefined, to: Stop): Point[] {
   const { top, bottom } = to.bar;
@@ -216,7 +215,7 @@ function legTo(from: Stop | undefined, to: Stop): Point[] {
   const above = bottom < from.bar.top;
   const down = below || (!above && from.inner === 'bottom');
   const start = down ? from.bar.bottom : from.bar.top;
-  // Between two rows of one lane there is hardly a gap.
+  // Two rows of bars on one lane have only a small gap.
   const gap = below || above ? Math.abs((down ? top : bottom) - start) / 2 : AISLE;
   const aisle = start + (down ? 1 : -1) * Math.min(AISLE, gap);
   const entry = below ? top : above ? bottom : start;
@@ -224,7 +223,7 @@ function legTo(from: Stop | undefined, to: Stop): Point[] {
   return [exit, { x: from.x, y: aisle }, { x: to.x, y: aisle }, { x: to.x, y: entry }];
 }
 
-/** What a path keeps words from: its level and its upright pieces. */
+/** Returns boxes around the path's horizontal and vertical segments, for labels to avoid. */
 function boxesOf(path: Polyline): Box[] {
   return path.slice(1).map((b, i) => {
     const a = path[i] ?? b;
@@ -234,17 +233,17 @@ function boxesOf(path: Polyline): Box[] {
 }
 
 interface Pens {
-  /** In the paper's colour: the line is to be told from the messages that it crosses. */
+  /** Width of the halo that separates the line from the messages it crosses. */
   readonly rim: number;
   readonly line: number;
   readonly tick: number;
 }
 
 const FEW: Pens = { rim: 5.5, line: 1.8, tick: 3 };
-/** Of very many steps, so that there is something to be seen between them. */
+/** Thinner pens for long orders, so that the marks between steps stay visible. */
 const MANY: Pens = { rim: 2.6, line: 1, tick: 2 };
 const MANY_STEPS = 100;
-/** So a tick stands out of its bar. */
+/** Distance by which a tick extends beyond its bar. */
 const OVER = 2;
 /** Half the width of the ✕. */
 const ARM = 5;
@@ -263,7 +262,7 @@ function paintStep(brush: Brush, step: StepMark, width: number, palette: Palette
 function paintStuck(brush: Brush, stuck: StuckMark, palette: Palette): void {
   const { x, y, left, right, top, bottom, label } = stuck;
   const color = toneColor(stuck.tone, palette);
-  // In place of its outcome's outline: answered it was, and the answer is what cannot be.
+  // Replace the outcome's outline: the call got a response, but that response is impossible.
   if (left < right) {
     strokeBox(brush, stuck, { color: palette.paper, width: 3 }, cornerOf(stuck));
     strokeBox(brush, stuck, { color, width: 1.6, dash: DASH }, cornerOf(stuck));

@@ -1,4 +1,4 @@
-/** Processes that are down, as gaps in their lanes, or stand still, as veiled stretches of them. */
+/** Outages. A crashed process has a gap in its lane, and a paused process has a faded interval. */
 import { fillBox, strokePath, write, type Brush } from '../../canvas/brush.ts';
 import { eventsOf } from './dots.ts';
 import type { Drawing } from '../sheet/drawing.ts';
@@ -19,7 +19,7 @@ interface Outages {
 }
 
 export const outages = {
-  /** What a word in their place says: in the lane, where it has room. */
+  /** Labels each outage inside the lane, if the label fits. */
   layOut(drawing: Drawing): readonly OutageMark[] {
     const { sheet, furniture } = drawing;
     return (['down', 'paused'] as const).flatMap((kind) =>
@@ -34,7 +34,10 @@ export const outages = {
     );
   },
 
-  /** Translucent: what is under it goes on later. Where a process is down, its lane has a gap. */
+  /**
+   * Pauses are translucent, because the state beneath resumes later. The lane itself draws crash
+   * gaps.
+   */
   paint(brush: Brush, { outages }: Outages, palette: Palette): void {
     const pen = { color: palette.faint, width: 1, dash: [2, 3] };
     for (const outage of outages.filter(({ kind }) => kind === 'paused')) {
@@ -62,10 +65,10 @@ export const outages = {
 };
 
 const PADDING = 5;
-/** What the signs at its beginning and end take of a gap. */
+/** Width of the glyphs at each end of a gap. */
 const SIGN = 9;
 
-/** Where a lane is broken off: from a crash to the restart. */
+/** Returns the gaps in a lane, each from a crash to the restart. */
 export function gapsOf(drawing: Drawing, lane: number): readonly Pick<Box, 'left' | 'right'>[] {
   return inSight(drawing, 'down')
     .filter((outage) => outage.lane === lane)

@@ -1,4 +1,4 @@
-/** What stands under the lanes, as strokes: axis, figures, verdicts. */
+/** Axis painter: the axis line, tick labels and verdict marks. */
 import { fillDisc, fillPath, strokePath, write, type Brush } from '../../canvas/brush.ts';
 import { line } from '../../canvas/geometry.ts';
 import type { Tone } from '../../words/tone.ts';
@@ -18,7 +18,7 @@ export function paintAxis(brush: Brush, scene: Scene, palette: Palette): void {
   for (const verdict of scene.verdicts) paintVerdict(brush, verdict, palette);
 }
 
-/** Each tone has a shape of its own, and its colour. */
+/** Each tone has its own shape as well as a colour. */
 function paintVerdict(brush: Brush, { x, y, tone, label }: VerdictMark, palette: Palette): void {
   const color = toneColor(tone, palette);
   const outline = SHAPES[tone].map(([dx, dy]) => ({ x: x + dx, y: y + dy }));

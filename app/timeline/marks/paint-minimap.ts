@@ -1,6 +1,6 @@
 /**
- * The minimap as strokes. Its ground stays the same during pan and zoom, and a page keeps
- * it on a canvas of its own; over it go the window and the verdicts.
+ * Minimap painter. The background does not change on pan or zoom, so the page keeps it on a
+ * separate canvas. The visible range and the verdicts are painted over it.
  */
 import { fillBox, fillPath, hatch, strokeBox, strokePath, type Brush } from '../../canvas/brush.ts';
 import { line } from '../../canvas/geometry.ts';
@@ -27,12 +27,12 @@ export function paintGround(brush: Brush, ground: MinimapGround, palette: Palett
   for (const x of breaks) fillBox(brush, { left: x - 2, right: x + 2, top, bottom }, palette.paper);
 }
 
-/** The height that a lane has. */
+/** Returns the height of one lane's row. */
 function pitchOf({ top, bottom, rows }: MinimapGround): number {
   return (bottom - top - 4) / Math.max(1, rows.length);
 }
 
-/** In its process's row: nothing where it is down, after a tick; dots where it stands still. */
+/** Paints a crash as a tick followed by a blank, and a pause as a dotted line. */
 function paintFault(
   brush: Brush,
   ground: MinimapGround,
@@ -52,7 +52,7 @@ function paintFault(
   strokePath(brush, line(left, y, right, y), pen);
 }
 
-/** What goes over the ground: the verdicts, and which part of the run is on the sheet. */
+/** Paints the verdicts and the visible range over the background. */
 export function paintOverGround(
   brush: Brush,
   { ground, verdicts, window }: MinimapMark,

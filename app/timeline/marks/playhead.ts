@@ -1,6 +1,6 @@
 /**
- * Where the viewer is in the run: a line, a veil over what is still to come, and messages on their
- * way as travelling dots. Painted over the scene, so that playing repaints nothing but this.
+ * The playhead: a line, a veil over the future, and moving dots for in-flight messages. It is
+ * painted on its own layer, so that playback repaints nothing else.
  */
 import { fillBox, fillDisc, strokePath, type Brush } from '../../canvas/brush.ts';
 import { line, pointAtX, type Box, type Polyline, type Point } from '../../canvas/geometry.ts';
@@ -13,7 +13,7 @@ import type { OrderMarks } from './order.ts';
 import type { Sheet } from '../sheet/sheet.ts';
 import type { Verdicts } from './verdicts.ts';
 
-/** What it goes by. */
+/** The parts of the scene that the playhead needs. */
 interface Scene extends Arrows, Batches, Cones, OrderMarks, Verdicts {
   readonly sheet: Sheet;
   readonly ends: number;
@@ -23,18 +23,18 @@ type Piece = Pick<Box, 'top' | 'bottom'>;
 
 export interface PlayheadMark {
   readonly x: number;
-  /** From where to where its line goes: over the words of an argument it is interrupted. */
+  /** Vertical segments of the line, which has gaps for important labels. */
   readonly pieces: readonly Piece[];
-  /** What is still to come. With a cone or an order there is none: they say what matters. */
+  /** Veil over the future. Null while a light cone or an order provides the emphasis. */
   readonly veil: Box | null;
   readonly travellers: readonly Point[];
-  /** What was just handed to a handler. At the end of the run nothing is new. */
+  /** The batch that was just passed to a handler. Null at the end of the run. */
   readonly batch: BatchMark | null;
 }
 
 /**
- * Where the playhead is on a scene; null for one that is out of sight and veils nothing.
- * @param stepped the event that it was put to, if it was: there it is, among others of its time
+ * Lays out the playhead. Returns null if it is beyond the right edge and veils nothing.
+ * @param stepped the event that it was stepped to, which fixes its x among simultaneous events
  */
 export function playheadOn(
   scene: Scene,
@@ -57,7 +57,10 @@ export function playheadOn(
   };
 }
 
-/** Why a call cannot come next, and the names of verdicts, where the line would strike them out. */
+/**
+ * Returns the boxes of verdict labels and of the impossible step's reason that the line would
+ * cross.
+ */
 function wordsAt({ order, verdicts }: Scene, x: number): readonly Box[] {
   return [order?.stuck, ...verdicts]
     .flatMap((mark) => (mark?.label ? [levelBox(mark.label.text, 'words', mark.label)] : []))
@@ -73,7 +76,7 @@ function without({ top, bottom }: Piece, gaps: readonly Box[]): readonly Piece[]
     .filter((piece) => piece.top < piece.bottom);
 }
 
-/** Where a message is that has set out and is not there yet. */
+/** Returns the position of a message that is in flight at this x. */
 function onItsWay(points: Polyline, x: number): Point | null {
   const [first, last] = [points[0], points.at(-1)];
   return first && last && first.x < x && x < last.x ? pointAtX(points, x) : null;

@@ -1,4 +1,4 @@
-/** Lanes with so many events that they are drawn as a profile of how many there are when. */
+/** Density profiles, which replace dots when too many events are visible. */
 import type { Brush } from '../../canvas/brush.ts';
 import { crowdIn } from './dots.ts';
 import type { Drawing } from '../sheet/drawing.ts';
@@ -10,10 +10,10 @@ import { COLUMN } from '../sheet/foot.ts';
 export interface ProfileMark {
   readonly row: number;
   readonly y: number;
-  /** The height of 1. */
+  /** Half the height of a column with value 1. */
   readonly half: number;
   readonly left: number;
-  /** Column by column, from 0 to 1. */
+  /** Height of each column, from 0 to 1. */
   readonly heights: readonly number[];
 }
 
@@ -36,7 +36,7 @@ export const profiles = {
     });
   },
 
-  /** Lines of one pixel: a canvas has them ready much sooner than boxes. */
+  /** Uses one-pixel lines, which a canvas draws much faster than rectangles. */
   paint(brush: Brush, { profiles }: Profiles, palette: Palette): void {
     for (const { left, y, half, heights } of profiles) {
       brush.beginPath();

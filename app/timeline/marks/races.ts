@@ -1,6 +1,6 @@
 /**
- * Deliveries whose order decides a verdict: a diamond on each, and a lettered bracket from one to
- * the other.
+ * Races: pairs of deliveries whose order decides a verdict. Each delivery gets a diamond, and a
+ * lettered bracket joins the pair.
  *
  *          ┌─────(a)─────┐
  *     ─────◆──────◆──────◆──────◆───
@@ -20,7 +20,7 @@ export interface RaceMarks {
 
 interface Bracket {
   readonly race: ShownRace;
-  /** From the first delivery, off the lane and along it, to the second. */
+  /** Path from the first delivery, parallel to the lane, to the second. */
   readonly path: readonly [Point, Point, Point, Point];
   readonly badge: Label;
 }
@@ -60,7 +60,7 @@ export const races = {
     }
   },
 
-  /** The pair whose letter is there. */
+  /** Returns the race whose letter is at the point. */
   raceAt({ races: { brackets } }: Races, point: Point): ShownRace | null {
     return brackets.find(({ badge }) => distance(badge, point) <= BADGE + 3)?.race ?? null;
   },
@@ -68,7 +68,7 @@ export const races = {
   legend: [
     {
       kind: 'races',
-      words: 'their order decides',
+      words: 'racing deliveries',
       swatch: [
         { path: 'M5 9V2h16v7', color: 'bad' },
         { path: 'M5 7l3 3-3 3-3-3zM21 7l3 3-3 3-3-3z', color: 'bad', fill: 'bad' },
@@ -79,17 +79,17 @@ export const races = {
   ] satisfies readonly LegendEntry<Races>[],
 };
 
-/** Radii. */
+/** Radii of a diamond and of a letter badge. */
 const DIAMOND = 6.5;
 const BADGE = 9;
-/** From a lane's edge to its nearest bracket, and from that to the next. */
+/** Distance from a lane's edge to the first bracket, and between brackets. */
 const STOREY = 2 * BADGE + 1;
 
 function eventsOf({ first, second }: ShownRace): readonly number[] {
   return [first, second];
 }
 
-/** In the nearest storey, above its lane or below, in which no other is in its way. */
+/** Places a bracket at the nearest free level above or below its lane. */
 function bracketOf(sheet: Sheet, race: ShownRace, others: readonly Bracket[]): Bracket[] {
   const [row, end] = [sheet.rowOf(race.first), sheet.rowOf(race.second)];
   const [from, until] = [sheet.xOf(race.first), sheet.xOf(race.second)];
@@ -112,7 +112,7 @@ function bracketOf(sheet: Sheet, race: ShownRace, others: readonly Bracket[]): B
   return [{ race, path, badge }];
 }
 
-/** Away from the bars of its operations first. */
+/** Returns the candidate levels, trying the side without operation bars first. */
 function storeysOf({ plot, rows }: Sheet, { y, half, row, bars }: Row): readonly number[] {
   const isLast = row > 0 && row === rows.length - 1;
   const side = bars > 0 && !isLast ? 1 : -1;

@@ -1,10 +1,10 @@
 /**
- * The request that is looked at, as one thread: a ribbon along each lane, from the first to the
- * last of its events there, and along its messages, which are the way from lane to lane.
+ * Path of the selected request. A ribbon runs along each lane from the request's first event there
+ * to its last, and along its messages between lanes.
  *
- *     A   ──●═══════●═══════●──     sends, sends again, is answered
+ *     A   ──●═══════●═══════●──     sends, retries, gets the reply
  *            ╲╲      ╲╲    ╱╱
- *     S1  ────●═══════●═══●────     executes, answers from memory
+ *     S1  ────●═══════●═══●────     executes, sends the cached reply
  */
 import { strokePath, type Brush } from '../../canvas/brush.ts';
 import { shownRequest, type Drawing } from '../sheet/drawing.ts';
@@ -15,7 +15,7 @@ import type { Row } from '../sheet/sheet.ts';
 import { arrows } from './arrows.ts';
 
 export interface RequestThread {
-  /** Along both edges of bands: between them are words. */
+  /** Lines along both edges of each lane, which leave the middle free for labels. */
   readonly lanes: readonly Polyline[];
   readonly messages: readonly Polyline[];
 }
@@ -47,7 +47,7 @@ export const requestPath = {
     return { lanes, messages: own.map(({ points }) => points) };
   },
 
-  /** Under its messages and its events, and over the bands. */
+  /** Painted over the bands, and under messages and events. */
   paint(brush: Brush, { requestPath }: RequestPath, palette: Palette): void {
     const { lanes, messages } = requestPath;
     brush.globalAlpha = 0.5;
@@ -60,7 +60,7 @@ export const requestPath = {
   legend: [
     {
       kind: 'requestPath',
-      words: 'one request',
+      words: 'request path',
       swatch: [{ path: 'M1 3h9l6 8h9', color: 'accent' }],
       isIn: ({ requestPath }) => requestPath.lanes.length + requestPath.messages.length > 0,
       eventsIn: ({ trace }, shown) => shownRequest(trace, shown),

@@ -1,4 +1,4 @@
-/** Rings about the selected event, and about each that shows the open verdict. */
+/** Rings around the selected event and around each witness event of the open verdict. */
 import { arrows } from './arrows.ts';
 import type { Brush } from '../../canvas/brush.ts';
 import type { Drawing } from '../sheet/drawing.ts';
@@ -10,7 +10,7 @@ import type { Tone } from '../../words/tone.ts';
 export interface RingMark extends Point {
   readonly event: number;
   readonly kind: 'selection' | 'witness';
-  /** A witness is lit in the tone of its verdict. */
+  /** The verdict's tone, for a witness. */
   readonly tone: Tone | null;
 }
 
@@ -45,7 +45,7 @@ export const rings = {
   legend: [
     {
       kind: 'witness',
-      words: 'shows the verdict',
+      words: 'witness',
       swatch: [{ path: discPath(13, 5.2) }],
       isIn: ({ rings }) => rings.some(({ kind }) => kind === 'witness'),
       toneIn: ({ rings }) => rings.find(({ kind }) => kind === 'witness')?.tone ?? null,
@@ -60,7 +60,7 @@ export const rings = {
   ] satisfies readonly LegendEntry<Rings>[],
 };
 
-/** Where an event is on the sheet. What befalls a message is where the message is. */
+/** Returns an event's position. A loss is at the end of its message's arrow. */
 function spotOf(drawing: Drawing, event: number): Point | null {
   const { sheet } = drawing;
   const x = sheet.xOf(event);

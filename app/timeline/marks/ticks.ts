@@ -1,4 +1,4 @@
-/** The figures of the axis, each with a fine line up through the lanes. */
+/** Axis ticks, each with a grid line through the lanes. */
 import { ticksOf } from './axis.ts';
 import { strokePath, type Brush } from '../../canvas/brush.ts';
 import type { Drawing } from '../sheet/drawing.ts';

@@ -1,6 +1,6 @@
 /**
- * Verdicts as marks on the axis, at the last event of each witness. Those of one tone at one spot
- * are one mark with both names; of several tones each has a mark, side by side.
+ * Verdict marks on the axis, at the last event of each witness. Verdicts with the same tone and
+ * position share one mark with all their names. Different tones get marks side by side.
  *
  *       silent conflict            the second row of names
  *     ──────────────▲● store is linearizable ──── axis
@@ -38,14 +38,14 @@ export const verdicts = {
   legend: [
     {
       kind: 'violated',
-      words: 'went wrong',
+      words: 'violated',
       swatch: [{ path: 'M13 2l6 10H7z', color: 'bad', fill: 'bad' }],
       isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'violated'),
       eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'violated'),
     },
     {
       kind: 'undecided',
-      words: 'undecided',
+      words: 'verdict unknown',
       swatch: [{ path: 'M13 2l6 10H7z', color: 'unknown' }],
       isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'unknown'),
       eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'unknown'),
@@ -59,7 +59,7 @@ export const verdicts = {
     },
     {
       kind: 'refused',
-      words: 'conflict refused',
+      words: 'conflict rejected',
       swatch: [{ path: boxPath(8, 2, [10, 10]), color: 'fail', fill: 'fail' }],
       isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'refused'),
       eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'refused'),
@@ -73,7 +73,7 @@ export const verdicts = {
     },
     {
       kind: 'holds',
-      words: 'kept',
+      words: 'holds',
       swatch: [{ path: discPath(13, 4), color: 'ok', fill: 'ok' }],
       isIn: ({ verdicts }) => verdicts.some(({ tone }) => tone === 'holds'),
       eventsIn: (_survey, { verdicts }) => lastShown(verdicts, 'holds'),
@@ -81,34 +81,34 @@ export const verdicts = {
   ] satisfies readonly LegendEntry<Verdicts>[],
 };
 
-/** Verdicts at one spot stand side by side. */
+/** Distance between marks that share a position. */
 const STEP = 14;
 
-/** As far as those that stand side by side are from each other, about. */
+/** Marks within this distance count as neighbours. */
 const NEIGHBOUR = 1.5 * STEP;
 
-/** Nearer than this they would run into each other. */
+/** Minimum distance at which two marks do not overlap. */
 const APART = 12;
 
-/** The rows of names, from the marks' own upwards. */
+/** Height of a row of labels. Rows stack upwards from the marks. */
 const ROW = 17;
 
-/** What a mark needs beside its middle. */
+/** Half the width of a mark. */
 const REACH = 7;
 
-/** A finger is broader than a mark. */
+/** Hit radius. A finger is wider than a mark. */
 const FINGER = 11;
 
-/** What a line of words keeps free on either side, and a mark's neighbour may touch. */
+/** Horizontal padding of a label, which a neighbouring mark may overlap. */
 const PADDING = 2;
 
-/** Verdicts of one tone at one spot. */
+/** Verdicts with the same tone and position. */
 interface VerdictSpot {
   readonly x: number;
   readonly told: ToldVerdict[];
 }
 
-/** What went wrong, what is undecided, and what held all the same: in sight. */
+/** Groups the visible verdicts that get a mark. */
 function spotsOf({ verdicts, survey, sheet }: Drawing): VerdictSpot[] {
   const spots: VerdictSpot[] = [];
   for (const verdict of verdicts.filter(isMarked)) {
@@ -133,7 +133,7 @@ function markOf({ sheet }: Drawing, { told }: VerdictSpot, x: number): VerdictMa
   return { claim, tone, words, sentence, x, label, y: (sheet.axis ?? sheet.height) - 8 };
 }
 
-/** The nearest place that is free, and never beyond the axis. */
+/** Returns the nearest free x on the axis. */
 function asideOf({ sheet }: Drawing, marks: readonly VerdictMark[], x: number): number {
   const { left, right } = sheet.plot;
   const start = Math.max(left + REACH, Math.min(right - REACH, x));
@@ -141,14 +141,17 @@ function asideOf({ sheet }: Drawing, marks: readonly VerdictMark[], x: number): 
     left + REACH <= place &&
     place <= right - REACH &&
     marks.every((other) => Math.abs(other.x - place) >= APART);
-  // Each mark is in the way of two places at most.
+  // Each mark blocks at most two positions.
   const steps = [...marks, ...marks].flatMap((_, i) => {
     return [start + (i + 1) * STEP, start - (i + 1) * STEP];
   });
   return [start, ...steps].find(isFree) ?? start;
 }
 
-/** Each with its claims' names, as long as there is room. The last one has least choice. */
+/**
+ * Labels the marks with their claims' names. Starts with the last mark, which has the fewest
+ * options.
+ */
 function nameVerdicts(drawing: Drawing, marks: readonly VerdictMark[]): VerdictMark[] {
   const { sheet } = drawing;
   const free = new Room({ ...sheet.plot, top: sheet.plot.bottom, bottom: sheet.height });
@@ -161,8 +164,9 @@ function nameVerdicts(drawing: Drawing, marks: readonly VerdictMark[]): VerdictM
 }
 
 /**
- * Never over a mark that is elsewhere: it would be read as that one's name. Rather the first name
- * alone. One at the same spot may be under it if there is no other way, as at the end of the axis.
+ * Places a mark's label. It never goes above a distant mark, whose name it would seem to be, and is
+ * shortened to the first name instead. As a last resort, such as at the end of the axis, it may go
+ * above a neighbouring mark.
  */
 function nameOf(
   drawing: Drawing,
@@ -178,7 +182,7 @@ function nameOf(
   );
 }
 
-/** Beside it, else over it; in the lanes' room only if they left some. */
+/** Tries beside the mark, then above it, then any free space in the plot area. */
 function placeOf(
   { room }: Drawing,
   free: Room,
@@ -199,15 +203,16 @@ function placeOf(
   );
 }
 
-/** Whether words at this spot reach to where a mark is, in whatever row. */
+/** True if a label at this anchor overlaps the mark horizontally, in any row. */
 function isOver({ x }: VerdictMark, words: string, spot: Spot): boolean {
   const { left, right } = levelBox(words, 'words', spot);
   return left < x + REACH - PADDING && right > x - REACH + PADDING;
 }
 
 /**
- * From ending over the mark to beginning there. The width of words is an estimate: what is to end
- * at a place is aligned there, or it would end short of it, over a neighbour perhaps.
+ * Returns anchors above the mark, from right-aligned to left-aligned. Text width is an estimate, so
+ * a label that must end at the mark is right-aligned. Otherwise it could end early, above a
+ * neighbour.
  */
 function over({ x, y }: VerdictMark, text: string, up: number): Spot[] {
   const inset = REACH - 2;
@@ -225,7 +230,7 @@ function over({ x, y }: VerdictMark, text: string, up: number): Spot[] {
   ];
 }
 
-/** Of each verdict of this tone the last event that shows it. */
+/** Returns the last witness event of each verdict with this tone. */
 function lastShown(verdicts: readonly ToldVerdict[], tone: Tone): readonly number[] {
   const told = verdicts.filter((verdict) => verdict.tone === tone);
   return told.map(({ witness }) => Math.max(-1, ...witness));

@@ -1,6 +1,6 @@
 /**
- * Partitions as walls: hatched strips in the gaps between the lanes that they separate, for as long
- * as they stand. A message that a wall took ends at it, so walls are laid out before messages.
+ * Partitions, drawn for their duration as hatched strips between the lanes that they separate. A
+ * message lost to a partition ends at its strip, so partitions are laid out before messages.
  */
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
@@ -18,7 +18,7 @@ import type { Row, Sheet } from '../sheet/sheet.ts';
 
 export interface WallMark extends Box {
   readonly event: number;
-  /** Which way nothing passes. */
+  /** The blocked direction. */
   readonly blocks: 'both' | 'down' | 'up';
   readonly label: Label | null;
 }
@@ -27,7 +27,7 @@ interface Walls {
   readonly walls: readonly WallMark[];
 }
 
-/** A wall in one gap: between the rows `gap` and `gap + 1`. */
+/** A partition's strip between rows `gap` and `gap + 1`. */
 export interface Strip extends Box {
   readonly wall: WallSpan;
   readonly gap: number;
@@ -37,7 +37,7 @@ export interface Strip extends Box {
 }
 
 export const walls = {
-  /** A wall in several gaps is named once, in the first that has room. */
+  /** A partition with several strips is labelled once, at the first strip with space. */
   layOut(drawing: Drawing): readonly WallMark[] {
     const strips = stripsOf(drawing);
     for (const strip of strips) drawing.room.block(strip);
@@ -86,7 +86,7 @@ const THICKNESS = 12;
 
 const known = new WeakMap<Drawing, readonly Strip[]>();
 
-/** Found once for a drawing: messages ask for them, too. */
+/** Cached per drawing, because message paths also need the strips. */
 function stripsOf(drawing: Drawing): readonly Strip[] {
   return once(known, drawing, () => findStrips(drawing));
 }
@@ -110,7 +110,7 @@ function findStrips({ survey, sheet }: Drawing): Strip[] {
   });
 }
 
-/** The strip that a message met on its way between two rows: the first one from its sender. */
+/** Returns the first strip that a message meets on its path from the sender's row. */
 export function stripBetween(
   drawing: Drawing,
   at: number,
@@ -135,7 +135,7 @@ function clipped({ plot }: Sheet, { left, right }: Pick<Box, 'left' | 'right'>) 
   return { left: Math.max(left, plot.left - 10), right: Math.min(right, plot.right + 10) };
 }
 
-/** In the middle of what the lanes and the bars of the lower one leave free. */
+/** Centres the strip in the space between the upper lane and the lower lane's bars. */
 function heightIn(sheet: Sheet, gap: number): Pick<Box, 'top' | 'bottom'> {
   const upper = sheet.rows[gap];
   const above = (upper?.y ?? 0) + (upper?.half ?? 0);
@@ -151,9 +151,10 @@ interface Gap {
 }
 
 /**
- * Gaps between neighbours in the picture whom the wall separates, whatever their order. Where it
- * separates none of them (two clients of one server, say), the gap above the lower one of each pair
- * stands for it; the label says whom. What is unfolded or hidden is no gap.
+ * Returns the gaps between adjacent rows that the partition separates, in any lane order. If it
+ * separates no adjacent rows (two clients of one server, for example), uses the gap above the lower
+ * node of each pair, and the label names the nodes. Hidden lanes and the rows within one node have
+ * no gaps.
  */
 function gapsOf(wall: Json, rows: readonly Row[]): Gap[] {
   const gaps: Gap[] = [];
@@ -183,34 +184,34 @@ function blockedBetween(wall: Json, upper: NodeId, lower: NodeId): WallMark['blo
   return down ? 'down' : up ? 'up' : null;
 }
 
-/** What a wall is called; its event tells it as it was raised. */
+/** Returns a partition's label from its event's payload. */
 function nameOf(wall: Json): string {
   const told = wallOf(wall);
   switch (told.type) {
     case 'groups':
       return `partition ${told.groups.map((group) => group.join(', ')).join(' | ')}`;
     case 'oneWay':
-      return `nothing passes ${told.from.join(', ')} → ${told.to.join(', ')}`;
+      return `one-way partition ${told.from.join(', ')} → ${told.to.join(', ')}`;
     case 'isolate':
       return `${told.node} is isolated`;
     case 'bridge':
       return `partition ${told.sides.map((side) => side.join(', ')).join(' | ')}`;
     case 'majorityRing':
-      return 'each sees its own majority';
+      return 'each node sees a different majority';
     default:
       return unreachable(told);
   }
 }
 
-/** The network raised it: it is one. */
+/** The cast is safe because the network produced this payload. */
 function wallOf(wall: Json): Wall {
   return wall as unknown as Wall;
 }
 
-/** How far apart the heads are that show which way nothing passes. */
+/** Distance between the arrowheads that show the blocked direction. */
 const HEADS_APART = 34;
 
-/** Heads in the direction that is closed, each against the side that closes it. */
+/** Paints arrowheads that point in the blocked direction and touch the blocking side. */
 function paintDirection(brush: Brush, wall: WallMark, palette: Palette): void {
   const { left, right, top, bottom, blocks } = wall;
   const down = blocks === 'down';

@@ -1,4 +1,4 @@
-/** A thread works on one input: from taking it to its step. */
+/** Busy intervals: a thread processes one input, from dequeuing it until its step. */
 import { boxIn, labelIn, longestIn } from './bands.ts';
 import { fillBox, strokePath, write, type Brush } from '../../canvas/brush.ts';
 import { doingsOf, type Work } from '../../survey/doings.ts';
@@ -8,7 +8,7 @@ import type { LegendEntry } from '../sheet/legend-entry.ts';
 import type { Palette } from '../../canvas/palette.ts';
 
 export interface WorkMark extends Box {
-  /** The event of taking it. */
+  /** The `take` event. */
   readonly event: number;
   readonly label: Label | null;
 }
@@ -26,7 +26,7 @@ export const works = {
     });
   },
 
-  /** A solid bar along the middle of the lane: there the thread is busy. */
+  /** Paints a solid bar along the middle of the lane. */
   paint(brush: Brush, { works }: Works, palette: Palette): void {
     const pen = { color: palette.soft, width: 1 };
     for (const work of works) {
@@ -46,7 +46,7 @@ export const works = {
   legend: [
     {
       kind: 'work',
-      words: 'at work on an input',
+      words: 'busy',
       swatch: [{ path: 'M2 3v8M24 3v8M2 7h22', color: 'soft', width: 3 }],
       isIn: ({ works }) => works.length > 0,
       eventsIn: (survey) => doingsOf(survey).works.map(({ event }) => event),
@@ -54,7 +54,7 @@ export const works = {
   ] satisfies readonly LegendEntry<Works>[],
 };
 
-/** What it leaves of the lane above and below it. */
+/** Inset of the bar, as a fraction of half the lane's height. */
 const INSET = 0.62;
 
 function workOf(drawing: Drawing, work: Work): WorkMark | null {

@@ -1,6 +1,6 @@
 /**
- * One drawing being laid out: what was asked for, the sheet, the room that is left for words, and
- * what had none. What one mark has to know of another is worked out once for a drawing.
+ * Layout context for one drawing: the display state, the plot, the free space for labels and the
+ * omitted marks. Results that several marks need are cached per drawing.
  */
 import { once } from '../../page/once.ts';
 import type { Tone, ToldVerdict } from '../../words/tone.ts';
@@ -17,29 +17,29 @@ import type { Weight } from '../../canvas/ink.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Spans } from '../../../sim-core/trace/spans.ts';
 
-/** What is to be shown of a run, beside where. */
+/** Display state other than the view: the selection, highlights and overlays. */
 export interface Shown {
-  /** An event. */
+  /** Index of the selected event. */
   readonly selection: number | null;
-  /** The selection's. */
+  /** The selection's light cone. */
   readonly cone: LightCone | null;
   readonly verdicts: readonly ToldVerdict[];
-  /** Events that a verdict rests on. */
+  /** Events that support a verdict. */
   readonly witness: readonly number[];
   /** That verdict's tone. */
   readonly tone: Tone | null;
-  /** An order of operations that it rests on. */
+  /** The order of operations that supports the verdict. */
   readonly order: OrderShown | null;
-  /** Events from which "why?" was asked on the way to the selection, the first one first. */
+  /** Events on which the user asked "Why?" to reach the selection, in that order. */
   readonly causes: readonly number[];
   readonly ghost: Ghost | null;
-  /** By event: 1 if the run that this one is compared with has no such event. */
+  /** By event: 1 if the compared run has no such event. */
   readonly differs: Uint8Array | null;
-  /** What made the difference to a prediction, with a few words. */
+  /** The event that decided a prediction, with a short label. */
   readonly decided: DecidedEvent | null;
   /** Pairs of deliveries whose order decides a verdict. */
   readonly races: readonly ShownRace[];
-  /** What matters in the lesson's picture; null: everything alike. */
+  /** The messages and values that the lesson focuses on. If null, all are drawn the same. */
   readonly picture: LessonPicture | null;
 }
 
@@ -49,19 +49,19 @@ export interface DecidedEvent {
 }
 
 export interface ShownRace {
-  /** Events. */
+  /** Indices of the two delivery events. */
   readonly first: number;
   readonly second: number;
-  /** Of its bracket; null: it has none, only its diamonds. */
+  /** The bracket's letter, or null to draw only the diamonds. */
   readonly letter: string | null;
   readonly sentence: string;
 }
 
-/** A run as it is drawn behind another one. */
+/** The previous run, drawn behind the current one. */
 export interface Ghost {
   readonly trace: Trace;
   readonly spans: Spans;
-  /** By event of the ghost: 1 if the run in front of it has no such event. */
+  /** By event of the previous run: 1 if the current run has no such event. */
   readonly differs: Uint8Array;
 }
 
@@ -71,13 +71,13 @@ export interface Drawing extends Shown {
   readonly room: Room;
   readonly leftOut: LeftOut;
   readonly furniture: Furniture;
-  /** The selected event and the witness: never left out. */
+  /** The selected event and the witness, which are never omitted. */
   readonly marked: ReadonlySet<number>;
-  /** What belongs to the request that is looked at: lit, and never left out. */
+  /** Events of the selected request, which are highlighted and never omitted. */
   readonly request: ReadonlySet<number>;
-  /** Before this event nothing can be otherwise than in the ghost: it does not stand back. */
+  /** The first event that differs from the previous run. Earlier events are not dimmed. */
   readonly past: number;
-  /** Nothing is lit and nothing beside the point: as most often. */
+  /** True if nothing is highlighted or dimmed, which is the common case. */
   readonly isPlain: boolean;
 }
 
@@ -104,7 +104,7 @@ export function drawingOf(
 ): Drawing {
   const marked = new Set(shown.witness);
   if (shown.selection !== null) marked.add(shown.selection);
-  // A line of words may hang over the plot's foot a little; faults are named above its head.
+  // Labels may extend slightly below the plot area, and fault labels go above it.
   const top = Math.min(sheet.plot.top, sheet.strip);
   const within = { ...sheet.plot, top, bottom: sheet.plot.bottom + 5 };
   const request = new Set(furniture === 'bare' ? [] : shownRequest(survey.trace, shown));
@@ -115,7 +115,10 @@ export function drawingOf(
   return { ...known, room: new Room(within), leftOut: new LeftOut() };
 }
 
-/** Of the selected event; before there is one, a request whose second execution broke a claim. */
+/**
+ * Returns the events of the selected event's request. With no selection, uses a request whose
+ * second execution violated a claim.
+ */
 export function shownRequest(trace: Trace, shown: Shown): readonly number[] {
   const { selection, verdicts, witness, order, ghost, differs } = shown;
   const isPlain = selection === null && witness.length === 0 && !order && !ghost && !differs;
@@ -123,7 +126,7 @@ export function shownRequest(trace: Trace, shown: Shown): readonly number[] {
   const broken = verdicts.filter(({ outcome }) => outcome === 'violated');
   const shownBy = new Set(broken.flatMap((verdict) => verdict.witness));
   const told = executionsOf(trace).filter(({ event }) => shownBy.has(event));
-  // Two servers may have done it, each for the first time.
+  // Two servers may each have executed the request once.
   const again = told.find(({ kind, request }, place) => {
     return kind === 'again' || told.findIndex((one) => one.request === request) < place;
   });
@@ -132,21 +135,21 @@ export function shownRequest(trace: Trace, shown: Shown): readonly number[] {
 
 const firsts = new WeakMap<Uint8Array, number>();
 
-/** Where two runs part: looked for once, and not in every frame. */
+/** Returns the event at which two runs diverge. Cached, because every frame needs it. */
 function firstOther(differs: Uint8Array): number {
   return once(firsts, differs, () => differs.findIndex((one) => one > 0));
 }
 
-/** Whether an event is beside the point: neither a cause nor an effect of the selected one. */
+/** True if the event is neither a cause nor an effect of the selected event. */
 function isBeside({ survey, cone, selection }: Drawing, event: number): boolean {
   if (cone === null || selection === null) return false;
   return relation(survey.trace, cone, selection, event) === 'concurrent';
 }
 
 /**
- * The weight of a mark that is there only if all of these events are: one that is beside the point
- * makes it so. -1 stands for an event that never came. Beside an order of operations all is, and
- * what two runs have in common beside where they differ, until a cone is asked for.
+ * Returns the emphasis of a mark that depends on all of these events. -1 stands for an event that
+ * never happened. With a light cone, one concurrent event dims the mark. Without one, an order of
+ * operations dims every mark, and a comparison dims what both runs share.
  */
 export function weightOf(drawing: Drawing, ...events: readonly number[]): Weight {
   const { marked, request, differs, past } = drawing;
@@ -160,7 +163,7 @@ export function weightOf(drawing: Drawing, ...events: readonly number[]): Weight
   return events.some((event) => event >= 0 && isBeside(drawing, event)) ? 'dim' : 'plain';
 }
 
-/** The weight of a stretch between two events: it matters if either of them does. */
+/** Returns the emphasis of an interval: the stronger emphasis of its two events. */
 export function stretchWeight(drawing: Drawing, from: number, until: number): Weight {
   const weights = [weightOf(drawing, from), weightOf(drawing, until)] as const;
   if (weights.includes('lit')) return 'lit';

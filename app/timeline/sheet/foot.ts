@@ -1,9 +1,9 @@
-/** What stands under the lanes: the axis with its figures, breaks and verdicts, and the minimap. */
+/** Footer types: the axis with its ticks, breaks and verdicts, and the minimap. */
 import type { Box, Label, Point } from '../../canvas/geometry.ts';
 import type { Tone } from '../../words/tone.ts';
 import type { Sheet } from './sheet.ts';
 
-/** What of a scene is painted along the axis. */
+/** The parts of a scene that are painted along the axis. */
 export interface AlongAxis {
   readonly sheet: Sheet;
   readonly ticks: readonly Tick[];
@@ -16,16 +16,16 @@ export interface Tick {
   readonly text: string;
 }
 
-/** Where the axis leaves out time. */
+/** A period that the axis skips. */
 export interface BreakMark {
   readonly left: number;
   readonly right: number;
   readonly label: Label | null;
 }
 
-/** What several claims of one tone showed at one spot is one mark. */
+/** One mark for all verdicts with the same tone and position. */
 export interface VerdictMark extends Point {
-  /** The first of them. */
+  /** The first of their claims. */
   readonly claim: string;
   readonly words: string;
   readonly tone: Tone;
@@ -33,32 +33,32 @@ export interface VerdictMark extends Point {
   readonly label: Label | null;
 }
 
-/** How far apart the columns of a profile are. */
+/** Distance between the columns of a density profile. */
 export const COLUMN = 2;
 
 export interface MinimapFault {
   readonly kind: 'down' | 'paused';
-  /** Which of its rows. */
+  /** Row in the minimap. */
   readonly row: number;
   readonly left: number;
   readonly right: number;
 }
 
 export interface MinimapMark {
-  /** The same one as long as the sheet is as wide, so that it is painted once. */
+  /** The same object until the plot is resized, so that it is painted only once. */
   readonly ground: MinimapGround;
   readonly verdicts: readonly { readonly x: number; readonly tone: Tone }[];
-  /** The part that is on the sheet; null for all of it. */
+  /** The visible range, or null if the whole run is visible. */
   readonly window: { readonly left: number; readonly right: number } | null;
 }
 
-/** The whole run, whatever is on the sheet. */
+/** The minimap's background, which shows the whole run regardless of the view. */
 export interface MinimapGround extends Box {
-  /** Rows of columns, one row per lane, each from 0 to 1. */
+  /** Event density by lane and column, from 0 to 1. */
   readonly rows: readonly (readonly number[])[];
   readonly walls: readonly { readonly left: number; readonly right: number }[];
-  /** What befell processes, in the row of each. */
+  /** Crashes and pauses. */
   readonly faults: readonly MinimapFault[];
-  /** Where quiet stretches are left out. */
+  /** Positions of skipped idle periods. */
   readonly breaks: readonly number[];
 }

@@ -1,4 +1,4 @@
-/** What is in sight and has no mark of its own, noted by each mark as it is laid out. */
+/** Omitted marks. During layout, each mark records the items in view that it does not draw. */
 import { grouped } from '../../../sim-core/base/numbers-in-words.ts';
 import { listed } from '../../../sim-core/run/resolve.ts';
 
@@ -12,22 +12,22 @@ export class LeftOut {
   private profiled = 0;
   private absent: readonly Absent[] = [];
 
-  /** Before what was noted earlier: messages are laid out last, and are most of it. */
+  /** Prepends the items, because messages are laid out last and are the largest group. */
   note(...absent: readonly Absent[]): void {
     this.absent = [...absent.filter(({ number }) => number > 0), ...this.absent];
   }
 
-  /** @param events that are in a profile instead of a dot each */
+  /** @param events number of events drawn as a density profile instead of dots */
   noteProfiled(events: number): void {
     this.profiled += events;
   }
 
-  /** '' when nothing is. */
+  /** Returns a summary, or '' if nothing was omitted. */
   sentence(): string {
     const { profiled, absent } = this;
     const alone = absent.length === 1 && absent[0]?.number === 1;
     const said = [
-      ...(profiled > 0 ? [`${grouped(profiled)} events are drawn as profiles`] : []),
+      ...(profiled > 0 ? [`${grouped(profiled)} events are drawn as density profiles`] : []),
       ...(absent.length > 0
         ? [`${listed(absent.map(absentWords))} ${alone ? 'is' : 'are'} not drawn`]
         : []),

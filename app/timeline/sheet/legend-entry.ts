@@ -1,41 +1,41 @@
-/** What a mark says of itself in the legend: its words, its look in small, and where it is. */
+/** Legend entries. Each mark supplies a label, a swatch and a way to find its events. */
 import type { Palette } from '../../canvas/palette.ts';
 import type { Shown } from './drawing.ts';
 import type { Survey } from '../../survey/survey.ts';
 import type { Tone } from '../../words/tone.ts';
 
-/** `Part` is what of a scene has to be known for it. */
+/** `Part` is the part of the scene that the entry needs. */
 export interface LegendEntry<Part> {
   readonly kind: string;
   readonly words: string;
-  /** Where they depend on what is drawn. */
+  /** Returns the label, if it depends on the scene. */
   readonly wordsIn?: (scene: Part) => string;
   readonly swatch: readonly SwatchPath[];
-  /** Whether the sheet has such a mark. */
+  /** True if the scene has such a mark. */
   readonly isIn: (scene: Part) => boolean;
-  /** Of what it tells, for a mark that has the colour of a verdict. */
+  /** Returns the tone, for a mark that has a verdict's colour. */
   readonly toneIn?: (scene: Part) => Tone | null;
   /**
-   * An event for each such mark in the run, on the sheet or off it, in no order. A mark of the
-   * picture and not of the run has none, and no way leads to another one.
+   * Returns an event for each such mark in the run, visible or not, in any order. Omitted for marks
+   * that belong to the diagram and not to the run, whose entries are not clickable.
    */
   readonly eventsIn?: (survey: Survey, shown: Shown) => Iterable<number>;
 }
 
-/** As SVG has it, on 26 by 14 css pixels. */
+/** An SVG path in a box of 26 by 14 CSS pixels. */
 export interface SwatchPath {
   readonly path: string;
-  /** Left out: the colour of the verdict, or ink. */
+  /** Defaults to the verdict's colour, or to the text colour. */
   readonly color?: keyof Palette;
   readonly fill?: keyof Palette;
-  /** Left out: 1.4. */
+  /** Defaults to 1.4. */
   readonly width?: number;
   readonly dash?: string;
 }
 
 type Size = readonly [number, number];
 
-/** @param corner its radius */
+/** @param corner the corner radius */
 export function boxPath(x: number, y: number, [width, height]: Size, corner = 0): string {
   if (corner === 0) return `M${x} ${y}h${width}v${height}h${-width}z`;
   const turn = (dx: 1 | -1, dy: 1 | -1): string =>
@@ -50,5 +50,5 @@ export function discPath(x: number, radius: number): string {
   return `M${x + radius} 7${half} ${-2 * radius} 0${half} ${2 * radius} 0z`;
 }
 
-/** Of whatever lasts. */
+/** Swatch path for any interval. */
 export const BAR = boxPath(1, 2, [24, 10], 3);

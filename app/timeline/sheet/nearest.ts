@@ -1,4 +1,4 @@
-/** What a pointer means: the nearest of several things within its reach. */
+/** Nearest-item search within a radius, for hit testing. */
 export function nearest<T>(
   things: readonly T[],
   away: (thing: T) => number,

@@ -1,17 +1,17 @@
-/** How much happens when, row by row: where there are too many events for a mark each. */
+/** Event density by row and time, for views with too many events to draw individually. */
 import { addHistogram } from '../../axis/intervals.ts';
 import type { Track } from '../../survey/survey.ts';
 import type { Pace } from '../../axis/axis.ts';
 
-/** A stretch in shown length. */
+/** A range in axis units. */
 export interface ShownRange {
   readonly from: number;
   readonly until: number;
 }
 
 /**
- * For each row, given by what happens in it, a height from 0 to 1 per column of the stretch. By the
- * square root of the count, so that a single event can be seen beside a hundred.
+ * Returns a height from 0 to 1 for each row and column. Heights grow with the square root of the
+ * count, so that a single event stays visible beside a hundred.
  */
 export function profileOf(
   rows: readonly (readonly Track[])[],

@@ -1,6 +1,6 @@
 /**
- * Which rows a picture has, from the top. A row is a node, or one strand of a node that is
- * unfolded: a thread, or a part where all run on one thread. An event is in the row of its place.
+ * Row assignment. A row is a node, or one strand of an unfolded node. A strand is a thread, or a
+ * part if all parts share one thread. An event belongs to the row of its node and part.
  *
  *     pinned      A
  *                 S1
@@ -14,38 +14,38 @@ import { firstArrangement, type ArrangedLane, type Arrangement } from '../../run
 import { strandsOf } from '../../survey/strands.ts';
 import type { Survey, Track } from '../../survey/survey.ts';
 
-/** A row as it is asked for, without its place on the sheet. */
+/** A row before it is positioned. */
 export interface Seat {
-  /** The node. */
+  /** Index of the node. */
   readonly lane: number;
-  /** A thread of it, or a part; null: all of it. */
+  /** A thread or part of the node, or null for the whole node. */
   readonly strand: string | null;
-  /** The node's. */
+  /** The node's name. */
   readonly name: string;
   readonly group: string;
-  /** Thin, without words. */
+  /** A folded row is thin and has no labels. */
   readonly folded: boolean;
   readonly pinned: boolean;
-  /** Whether it is the uppermost of its node. */
+  /** True for the node's top row. */
   readonly first: boolean;
-  /** How many bars are over one another in it. */
+  /** Number of stacked operation bars. */
   readonly bars: number;
-  /** What happens in it. */
+  /** The tracks of events in this row. */
   readonly tracks: readonly Track[];
 }
 
 export interface Seating {
   readonly seats: readonly Seat[];
-  /** By track of the survey: the number of its seat, or -1. */
+  /** Row index for each track of the trace index, or -1 if it is hidden. */
   readonly seatOf: Int16Array;
-  /** Nodes that are not in the picture. */
+  /** Indices of the hidden nodes. */
   readonly hidden: readonly number[];
 }
 
 const known = new WeakMap<Survey, WeakMap<Arrangement, Seating>>();
 const plain = new WeakMap<Survey, Arrangement>();
 
-/** @param arrangement null: as it is shown at first */
+/** @param arrangement null for the default arrangement */
 export function seatingOf(survey: Survey, arrangement: Arrangement | null): Seating {
   const asked = arrangement ?? once(plain, survey, () => firstArrangement(survey.trace));
   const seatings = once(known, survey, () => new WeakMap<Arrangement, Seating>());

@@ -1,12 +1,13 @@
 /**
- * Where rows and times are on the sheet. Four spaces, and a name says which one it is in:
+ * Plot geometry: the positions of rows and times. A variable's name shows which of four coordinate
+ * spaces it is in:
  *
  *   time    microseconds of the run       `at`, `from`, `until`
- *   lane    the number of a node          `lane`
- *   row     0 for the uppermost, 1 ...    `row`
- *   css px  what the pointer speaks       `x`, `y`
+ *   lane    the index of a node           `lane`
+ *   row     0 for the top row, 1 ...      `row`
+ *   css px  pointer coordinates           `x`, `y`
  *
- * Device pixels exist only where the canvas is.
+ * Only the canvas layer uses device pixels.
  */
 import type { Arrangement } from '../../run/arrangement.ts';
 import type { Box } from '../../canvas/geometry.ts';
@@ -23,51 +24,51 @@ export interface Sheet {
   readonly view: TimeView;
   readonly pace: Pace;
   /**
-   * The times of all that is in sight. An event can be in sight although its time is not, where
-   * what happened at one instant is side by side.
+   * Time range of everything visible. It can exceed the view, because the logical axis spreads out
+   * simultaneous events.
    */
   readonly seen: TimeView;
-  /** In microseconds: what is shorter is narrower than a pixel, everywhere on the sheet. */
+  /** Microseconds per pixel. Anything shorter is narrower than a pixel everywhere in the plot. */
   readonly pixel: number;
-  /** Half the height of a row's band, where it is not folded. */
+  /** Half the height of an unfolded row's band. */
   readonly half: number;
-  /** From the top. A node that is hidden has none, one that is unfolded several. */
+  /** Rows from top to bottom. A hidden node has none, and an unfolded node has several. */
   readonly rows: readonly Row[];
-  /** Nodes that are not in the picture. */
+  /** Indices of the hidden nodes. */
   readonly hidden: readonly number[];
-  /** How much of their height bars keep: less than 1 where lanes are crowded. */
+  /** Scale factor for bar heights. Less than 1 when lanes are crowded. */
   readonly squeeze: number;
   /** The radius of an event's dot. */
   readonly dot: number;
-  /** The top of the strip of faults, above the lanes. */
+  /** Top of the fault strip above the lanes. */
   readonly strip: number;
-  /** Where the run stops to ask how it goes on; null: it goes on to its end. */
+  /** The x at which the run stops for a question, or null if it does not. */
   readonly stop: number | null;
   readonly axis: number | null;
   readonly minimap: Box | null;
   x(at: number): number;
   at(x: number): number;
-  /** Where an event is along the sheet: what happens at one instant may have places of its own. */
+  /** Returns an event's x. Simultaneous events may have distinct positions. */
   xOf(event: number): number;
-  /** The row that an event is in; null for one of a hidden node, or of the network as a whole. */
+  /** Returns an event's row, or null for hidden nodes and network-wide events. */
   rowOf(event: number): Row | null;
-  /** The row of an event's other end. */
+  /** Returns the row of an event's peer. */
   peerRowOf(event: number): Row | null;
-  /** All rows of a node, from the top. */
+  /** Returns all rows of a node, from top to bottom. */
   rowsOf(lane: number): readonly Row[];
 }
 
 export interface Row extends Seat {
   readonly row: number;
-  /** Its middle. */
+  /** The y of the row's centre. */
   readonly y: number;
-  /** Half the height of its band. */
+  /** Half the height of the row's band. */
   readonly half: number;
-  /** The least y above it that its bars leave free. The last row has its bars below it. */
+  /** Top of the space that the row and its bars occupy. The last row has its bars below it. */
   readonly ceiling: number;
 }
 
-/** `whole` has names, axis and minimap; `bare` is the picture alone. */
+/** `whole` includes labels, the axis and the minimap. `bare` draws only the marks. */
 export type Furniture = 'whole' | 'bare';
 
 export interface SheetOptions {
@@ -75,50 +76,48 @@ export interface SheetOptions {
   readonly height: number;
   readonly view: TimeView;
   readonly furniture: Furniture;
-  /** Room for the names at the left. */
+  /** Width reserved for lane names on the left. */
   readonly gutter: number;
-  /** None: every lane, in the order of the run. */
+  /** Defaults to every lane, in the run's order. */
   readonly arrangement?: Arrangement | null;
-  /** None: physical time. */
+  /** Defaults to physical time. */
   readonly axis?: Axis;
-  /** None: that of the run alone. */
+  /** Defaults to the run's own scale. */
   readonly pace?: Pace | null;
-  /** How far the sheet is scrolled: pinned rows stay at the top. */
+  /** Vertical scroll offset. Pinned rows stay at the top. */
   readonly scrolled?: number;
-  /** The run stops to ask how it goes on. */
+  /** True if the run stops for a question. */
   readonly asks?: boolean;
 }
 
 const BAR_HEIGHT = 22;
-/** From a lane's middle to the lower edge of its lowest bar. */
+/** Distance from a lane's centre to the near edge of its first bar. */
 const BAR_LIFT = 17;
 const ROW_PITCH = BAR_HEIGHT + 4;
 
-/**
- * Under the lanes: verdicts in two rows of words or in one, the axis with its figures, the minimap.
- */
+/** Footer heights: verdict labels in two rows or one, tick labels, and the minimap. */
 const VERDICT_ROWS = 38;
 const VERDICT_ROW = 22;
 const FIGURES = 24;
 const MINIMAP = 22;
 const EDGE = 8;
 
-/** What happened to the network, above the lanes: a row as high as a line of words. */
+/** Height of a row of network faults above the lanes: one line of text. */
 export const FAULT_ROW = 18;
 
-/** What a lane takes where there is room, and where it is enough to see that it is there. */
+/** Preferred and minimum height of a lane. */
 const LANE = { fair: 36, least: 26 } as const;
-/** What bars keep of their height in either case. */
+/** Scale factor for bars at each of those heights. */
 const BARS = { fair: 0.8, least: 0.5 } as const;
 
-/** Room above the first and below the last lane, in gaps between lanes. */
+/** Space above the first lane and below the last, as a fraction of the gap between lanes. */
 const EDGE_SHARE = 0.32;
-/** Of a folded lane: half the height of its line, and the room that it needs, in lanes. */
+/** Half the height of a folded lane's line, and the space that it needs as a fraction of a lane. */
 const FOLDED = 1.5;
 const FOLDED_SHARE = 0.45;
-/** What is not the first row of an unfolded node keeps near it. */
+/** Space for the later rows of an unfolded node, which stay close to the first. */
 const STRAND_SHARE = 0.75;
-/** Bars may take this share of the height: the rest is for messages. */
+/** Maximum fraction of the height for bars. The rest is for messages. */
 const MOST_FOR_BARS = 0.5;
 
 export function sheetOf(survey: Survey, options: SheetOptions): Sheet {
@@ -179,7 +178,7 @@ function scaleOf({ trace }: Survey, pace: Pace, view: TimeView, { left, right }:
 
 type Finder = Pick<Sheet, 'rowOf' | 'peerRowOf' | 'rowsOf'>;
 
-/** @param rows by seat; null for what is not in sight */
+/** @param rows by row spec, with null for rows that are not visible */
 function finderOf(
   { trace, trackOf }: Survey,
   { seatOf }: Seating,
@@ -195,7 +194,7 @@ function finderOf(
   };
 }
 
-/** Pinned rows stay at the top, and what has been scrolled under them is out of sight. */
+/** Keeps pinned rows at the top and hides the rows that are scrolled behind them. */
 function keepPinned(rows: readonly Row[], scrolled: number): readonly (Row | null)[] {
   const pinned = rows.filter((row) => row.pinned);
   const last = pinned.at(-1);
@@ -210,7 +209,7 @@ function keepPinned(rows: readonly Row[], scrolled: number): readonly (Row | nul
   });
 }
 
-/** The height that shows these lanes and the axis at all. With less the sheet scrolls. */
+/** Returns the minimum height for the lanes and the axis. Below it, the plot scrolls. */
 export function leastHeight(survey: Survey, arrangement: Arrangement | null = null): number {
   const { seats } = seatingOf(survey, arrangement);
   return lanesHeight(survey, seats, 'least') + VERDICT_ROW + FIGURES + 2 * EDGE;
@@ -222,7 +221,7 @@ interface Foot {
   readonly height: number;
 }
 
-/** A low sheet does without the minimap, and then without the second row of verdicts' names. */
+/** A short plot omits the minimap first, and then the second row of verdict labels. */
 function footOf(survey: Survey, { height, furniture }: SheetOptions, { seats }: Seating): Foot {
   if (furniture === 'bare') return { verdicts: 0, minimap: 0, height: 0 };
   const fair = lanesHeight(survey, seats, 'fair') + VERDICT_ROWS + FIGURES + 2 * EDGE;
@@ -243,7 +242,9 @@ function stripHeight({ faults }: Survey): number {
 
 type Rows = Pick<Sheet, 'half' | 'rows' | 'squeeze'>;
 
-/** Rows share what their bars leave; above the first and below the last there is less. */
+/**
+ * Divides the height left by the bars among the rows. The outer margins are smaller than the gaps.
+ */
 function rowsIn(plot: Box, seats: readonly Seat[], most: number): Rows {
   const tall = seats.map(({ bars }) => headroom(bars) * most);
   const needed = tall.reduce((sum, one) => sum + one, 0);
@@ -262,17 +263,17 @@ function rowsIn(plot: Box, seats: readonly Seat[], most: number): Rows {
   return { half, rows, squeeze: most * scale };
 }
 
-/** The gap above a seat, in gaps between lanes: half of it is its own, half its neighbour's. */
+/** Returns the relative gap above a row: the mean of its weight and its neighbour's. */
 function gapShare(seat: Seat, row: number, seats: readonly Seat[]): number {
   return (shareOf(seat) + shareOf(seats[row - 1] ?? seat)) / 2;
 }
 
-/** The room that a seat needs, in lanes. */
+/** Returns the space that a row needs, as a fraction of a lane. */
 function shareOf({ folded, first }: Seat): number {
   return folded ? FOLDED_SHARE : first ? 1 : STRAND_SHARE;
 }
 
-/** Nothing passes under the last row, so there is room for its bars. */
+/** No messages pass below the last row, so its bars go there. */
 function isUnderneath(row: number, rows: number): boolean {
   return row > 0 && row === rows - 1;
 }
@@ -281,7 +282,7 @@ function headroom(rows: number): number {
   return rows === 0 ? 0 : BAR_LIFT + rows * ROW_PITCH;
 }
 
-/** The box of a bar in this storey beside its row. */
+/** Returns the vertical extent of a bar at this stacking level. */
 export function barBox(
   { squeeze, rows }: Sheet,
   { row, y }: Row,

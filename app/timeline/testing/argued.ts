@@ -1,4 +1,4 @@
-/** What is asked about: causes, requests, verdicts, what was before, where runs part. */
+/** Fixtures for highlights: causes, requests, verdicts, the previous run and divergence. */
 import { spansOf } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { lightCone } from '../../../sim-core/trace/causality.ts';
@@ -38,12 +38,12 @@ export const argued: readonly Fixture[] = [
   { name: 'where-they-part', trace: chat(), shown: { differs: from(chat(), 4) } },
 ];
 
-/** A asks S1, S1 asks S2, and all the way back; S2 does something of its own. */
+/** A request goes from A to S1 to S2, which replies to A. S2 also has unrelated timer events. */
 function chat(): Trace {
   return recorded(['A', 'S1', 'S2'], CHAT);
 }
 
-/** Three messages reach S1, and no sender knew of another. */
+/** Three concurrent messages reach S1. */
 function raced(): Trace {
   return recorded(
     ['A', 'S1', 'S2'],
@@ -66,7 +66,7 @@ function races(): Shown['races'] {
   ];
 }
 
-/** A call that goes on where a run has stopped to ask. */
+/** A call that is pending when the run stops for a question. */
 function stopped(): Trace {
   const data = { key: 'x', args: {}, process: 0 };
   return recorded(
@@ -97,7 +97,7 @@ function crashing(): Trace {
   );
 }
 
-/** The answer is lost, A asks again, and S1 does it again, or remembers. */
+/** The reply is lost and A retries. S1 executes the request again or sends a cached reply. */
 function retried(then: 'executed' | 'recalled' = 'executed'): Trace {
   const there = { node: 'A', peer: 'S1', type: 'put', request: 'A#1' } as const;
   const here = { node: 'S1', peer: 'A', type: 'put', request: 'A#1' } as const;
@@ -162,7 +162,7 @@ function orderIn(trace: Trace): NonNullable<Shown['order']> {
   return { steps: [step(second), step(first)], stuck };
 }
 
-/** A's message was dropped, so that nothing came of it. */
+/** The same run with A's message dropped. */
 function shorter(): Trace {
   return recorded(
     ['A', 'S1', 'S2'],
@@ -180,7 +180,7 @@ function before(): NonNullable<Shown['ghost']> {
   return { trace, spans: spansOf(trace), differs };
 }
 
-/** From this event on all but one differ. */
+/** Marks all events from `first` onwards as different, except one. */
 function from(trace: Trace, first: number): Uint8Array {
   return Uint8Array.from({ length: trace.length }, (_none, at) =>
     Number(at >= first && at !== trace.length - 2),

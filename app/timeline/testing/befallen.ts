@@ -1,4 +1,4 @@
-/** What befalls processes, the network between them, and time itself. */
+/** Fixtures for process faults, network faults and the time axis. */
 import { readArrangement } from '../../run/arrangement.ts';
 import type { Fixture } from './fixtures.ts';
 import { recorded, type WrittenEvent } from './recorded.ts';

@@ -1,4 +1,4 @@
-/** A brush that writes down what it was told, a stroke a line: the painter's golden is text. */
+/** A brush that records one line of text per stroke, for the painter's golden files. */
 import type { Brush } from '../../canvas/brush.ts';
 
 export interface WritingBrush {
@@ -6,10 +6,10 @@ export interface WritingBrush {
   readonly lines: readonly string[];
 }
 
-/** Longer paths are hatching, of which a few strokes say enough. */
+/** Longer paths are hatching, and are abbreviated to their first few segments. */
 const MOST = 20;
 
-/** @param names what colours are called in the text, by colour */
+/** @param names the name to print for each colour */
 export function writingBrush(names: ReadonlyMap<string, string>): WritingBrush {
   const lines: string[] = [];
   let path: string[] = [];

@@ -1,10 +1,10 @@
 /**
- * The runs that the tests draw. One with a call that is answered, one whose message is lost, and a
- * wall; one message comes twice.
+ * A test run with one successful call, one duplicated message, and one call whose message is lost
+ * in a partition.
  *
  *     A       ──[ put car=roadster  ok ]────[ get car          unknown ┊
  *                 ╲        ╱                   ╲
- *     server  ─────●──────●──────────────────────✕  ▒▒▒ wall
+ *     server  ─────●──────●──────────────────────✕  ▒▒▒ partition
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { recorded } from './recorded.ts';

@@ -1,4 +1,4 @@
-/** Colours that are called what they mean, for painters whose golden is text. */
+/** A palette whose colours are their own names, for golden text files. */
 import type { Palette } from '../../canvas/palette.ts';
 
 export function colorNames(): Palette {

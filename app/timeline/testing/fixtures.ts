@@ -1,6 +1,5 @@
 /**
- * One small drawing per mark of the diagram's grammar: what each looks like by itself. They are
- * painted by the picture tests and written down by the text tests.
+ * One small fixture per kind of mark. Both the screenshot tests and the golden text tests use them.
  */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import type { Arrangement } from '../../run/arrangement.ts';
@@ -23,7 +22,7 @@ export interface Fixture {
   readonly arrangement?: Arrangement;
 }
 
-/** In css pixels. */
+/** Fixture size in CSS pixels. */
 export const FIXTURE = { width: 310, height: 206, gutter: 14 } as const;
 
 export const FIXTURES: readonly Fixture[] = [...messages, ...states, ...befallen, ...argued];

@@ -1,5 +1,5 @@
 /**
- * Operations and nothing else, for tests of how orders of them are drawn.
+ * Test histories that contain only operations, for tests of how orders are drawn.
  *
  *     A  ─[ write 1 ]──────────[ read 1 ]──
  *     B  ───────[ write 2 ]───────────────
@@ -9,7 +9,7 @@ import type { OrderShown } from '../../../sim-core/checkers/evidence.ts';
 import { recorded, surveyed, type WrittenEvent } from './recorded.ts';
 import type { Survey } from '../../survey/survey.ts';
 
-/** Who calls what, from when to when in milliseconds; how `info` ends is unknown. */
+/** A call with its start and end in milliseconds. `info` marks an unknown outcome. */
 export type ToldCall = readonly [
   node: string,
   call: string,
@@ -30,13 +30,13 @@ export function history(nodes: readonly string[], told: readonly ToldCall[]): Su
       { ms: until, kind: 'end', node, type, n, why, data: {} },
     ];
   });
-  // In order of time; what ends then does so before anything begins.
+  // Sort by time, with ends before beginnings at the same instant.
   const first = (kind: string): number => (kind === 'end' ? 0 : 1);
   events.sort((a, b) => a.ms - b.ms || first(a.kind) - first(b.kind));
   return surveyed(recorded(nodes, events));
 }
 
-/** The order of these operations, by their places in the history; the last one may be stuck. */
+/** Builds an order from indices into the history, optionally with a step that cannot come next. */
 export function orderOf(
   { spans }: Survey,
   steps: readonly number[],

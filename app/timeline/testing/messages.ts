@@ -1,4 +1,4 @@
-/** Messages, each with what can become of it. */
+/** Fixtures for messages and their delivery outcomes. */
 import { readArrangement } from '../../run/arrangement.ts';
 import type { Fixture } from './fixtures.ts';
 import { recorded, type WrittenEvent } from './recorded.ts';
@@ -64,7 +64,7 @@ function answered(from: number, until: number): WrittenEvent[] {
   ];
 }
 
-/** What servers say to each other, beside a client. */
+/** A message between servers, in a run with a client. */
 function among(from: number): WrittenEvent[] {
   const append = { type: 'append', node: 'S1', peer: 'S2' } as const;
   return [
@@ -82,7 +82,7 @@ function lost(from: number, until: number, why: string): WrittenEvent[] {
   ];
 }
 
-/** One goes out; then nothing is read, and the queue is full. */
+/** One message is sent. The receiver then stops reading, and the queue fills up. */
 function news(): WrittenEvent[] {
   const publish = { type: 'news', node: 'S1', peer: 'S2' } as const;
   const drop = { kind: 'fact', node: 'S1', type: 'dropped' } as const;
@@ -94,7 +94,7 @@ function news(): WrittenEvent[] {
   ];
 }
 
-/** It arrives, and nothing there asks for it. */
+/** A message arrives that matches no condition. */
 function unwanted(): WrittenEvent[] {
   return [
     { ms: 4, kind: 'send', type: 'update', node: 'S2', peer: 'S1' },
@@ -103,7 +103,7 @@ function unwanted(): WrittenEvent[] {
   ];
 }
 
-/** Three messages are enough, and two of them come from S2. */
+/** A handler fires after three messages, two of them from S2. */
 function gathered(): WrittenEvent[] {
   const ways = [
     ['S2', 2, 8],
@@ -111,7 +111,7 @@ function gathered(): WrittenEvent[] {
     ['S2', 11, 18],
   ] as const;
   const bodies = ways.map((_way, n) => ({ body: { message_id: `m${n}` } }));
-  const messages = ways.map(([source], n) => ({ source, tag: 'update', id: `m${n}` }));
+  const batch = ways.map(([source], n) => ({ source, tag: 'update', id: `m${n}` }));
   const sent = ways.map(([node, ms], n): WrittenEvent => {
     return { ms, kind: 'send', node, peer: 'S1', type: 'update', n, data: bodies[n] ?? null };
   });
@@ -123,7 +123,7 @@ function gathered(): WrittenEvent[] {
   return [
     ...sent,
     ...arrived,
-    { ms: 18, kind: 'begin', ...call, data: { key: '', args: { messages }, process: 0 } },
+    { ms: 18, kind: 'begin', ...call, data: { key: '', args: { messages: batch }, process: 0 } },
     { ms: 32, kind: 'end', ...call, why: 'ok', data: {} },
   ];
 }
@@ -145,7 +145,7 @@ function doubled(why: string): WrittenEvent[] {
   ];
 }
 
-/** The first one tells that S1 leads; the next ones say the same again. */
+/** The first heartbeat announces S1 as leader. The later ones change nothing. */
 function beat(n: number): WrittenEvent[] {
   const append = { type: 'append', node: 'S1', peer: 'S2' } as const;
   const first = 5 * n;
@@ -159,7 +159,7 @@ function beat(n: number): WrittenEvent[] {
   ];
 }
 
-/** So that every fixture is as long. */
+/** Ends the run, so that all fixtures have the same length. */
 function end(ms: number): WrittenEvent {
   return { ms, kind: 'note', data: 'the end' };
 }

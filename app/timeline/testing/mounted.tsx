@@ -1,6 +1,6 @@
 /**
- * The diagram as the page has it, in a box of its own, and a wheel over it: for measuring what
- * gestures cost.
+ * Benchmark harness. Mounts the real diagram in its own element and sends it wheel events, to
+ * measure the cost of gestures.
  */
 import { flushSync } from 'react-dom';
 import { createRoot, type Root } from 'react-dom/client';
@@ -17,7 +17,7 @@ export interface MountedRun {
   readonly spans: Spans;
 }
 
-/** So many turns of the wheel between the whole run and a thousandth of it. */
+/** Number of wheel steps from the whole run to a thousandth of it. */
 const STEPS = 26;
 
 export class Mounted {
@@ -39,7 +39,7 @@ export class Mounted {
     this.root.unmount();
   }
 
-  /** In to a thousandth, along, and out again, so that every density is met. */
+  /** Zooms in to a thousandth, pans, and zooms out again, to cover every density. */
   turn(frame: number): void {
     const phase = frame % (4 * STEPS);
     const inwards = phase < STEPS;
@@ -70,7 +70,7 @@ export class Mounted {
 
 const nothing = (): void => {};
 
-/** Nothing selected, no questions asked: only the view changes. */
+/** Fixed props with no selection or highlights. Only the view changes. */
 const STILL: Omit<TimelineProps, keyof MountedRun | 'view' | 'onView'> = {
   playhead: 0,
   selection: null,

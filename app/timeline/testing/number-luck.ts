@@ -1,6 +1,6 @@
-/** Numbers that look random and are always the same: for drawings that only have to be large. */
+/** Deterministic pseudo-random numbers, for large test traces. */
 
-/** Each call gives a whole number from 0 up to and without `below` (xorshift, Marsaglia 2003). */
+/** Each call returns an integer from 0 to `below`, exclusive (xorshift, Marsaglia 2003). */
 export function numberLuck(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {

@@ -1,6 +1,4 @@
-/**
- * A trace written down by hand, event by event: for tests whose picture should be read beside it.
- */
+/** Builds a trace from a literal list of events, so that a test shows the run that it draws. */
 import type { Instant } from '../../../sim-core/base/time.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
@@ -10,8 +8,8 @@ import { openTrace, type Trace } from '../../../sim-core/trace/trace.ts';
 import { surveyOf, type Survey } from '../../survey/survey.ts';
 
 /**
- * When in milliseconds, and what differs from nothing. `state` is that of the part's chart after
- * it, `context` what the part then remembers.
+ * An event's time in milliseconds and its non-default fields. `state` and `context` are those of
+ * the part's state machine after the event.
  */
 export type WrittenEvent = Partial<Omit<TraceEvent, 'at' | 'index'>> &
   Pick<TraceEvent, 'kind'> & {
@@ -21,8 +19,8 @@ export type WrittenEvent = Partial<Omit<TraceEvent, 'at' | 'index'>> &
   };
 
 /**
- * Clients are those whose names are one letter.
- * @param parts of every node
+ * Nodes with one-letter names are clients.
+ * @param parts the parts of every node
  */
 export function recorded(
   nodes: readonly string[],
@@ -66,7 +64,7 @@ const NOTHING = {
 
 type PartReading = ReturnType<typeof partReading>;
 
-/** What a step leaves as it was stays so. */
+/** Keeps the state of the parts that a step does not change. */
 class Readings {
   private readonly nodes = new Map<string, Map<string, PartReading>>();
 

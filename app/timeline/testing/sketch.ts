@@ -1,4 +1,4 @@
-/** A scene as text, a mark a line: so that a change of layout is a diff that can be read. */
+/** Formats a scene as text, one mark per line, so that a layout change gives a readable diff. */
 import type { Box, Point, Label } from '../../canvas/geometry.ts';
 import type { GhostMark } from '../marks/ghost.ts';
 import type { OrderMark } from '../marks/order.ts';
@@ -31,7 +31,7 @@ export function sketch(scene: Scene): string {
     ...scene.outages.map((one) => `veil ${one.kind} ${box(one)}${said(one.label)}`),
     ...scene.faults.map((fault) => `fault ${box(fault)}${said(fault.label)}`),
     ...scene.cones.map(({ side, outline }) => `${side} ${outline.map(point).join(' ')}`),
-    ...scene.walls.map((wall) => `wall ${wall.blocks} ${box(wall)}${said(wall.label)}`),
+    ...scene.walls.map((wall) => `partition ${wall.blocks} ${box(wall)}${said(wall.label)}`),
     ...scene.bars.map((bar) => `bar ${bar.outcome} ${bar.weight} ${box(bar)}${said(bar.label)}`),
     ...(scene.order ? route(scene.order) : []),
     ...scene.arrows.map((arrow) => {
@@ -39,7 +39,7 @@ export function sketch(scene: Scene): string {
         arrow.copy && 'copy',
         arrow.idle && 'idle',
         arrow.aside && 'aside',
-        arrow.byViewer && 'by hand',
+        arrow.byViewer && 'edited',
       ];
       const kind = [arrow.shape, ...extra, arrow.weight, arrow.end];
       const path = arrow.points.map(point).join(' -> ');
@@ -55,7 +55,7 @@ export function sketch(scene: Scene): string {
     ),
     ...raceLines(scene),
     ...(scene.divergence
-      ? [`parting ${point(scene.divergence)}${said(scene.divergence.label)}`]
+      ? [`divergence ${point(scene.divergence)}${said(scene.divergence.label)}`]
       : []),
     ...scene.dots.map((dot) => {
       const kind = [
@@ -100,9 +100,9 @@ function heldLines(scene: Scene): string[] {
 
 function ghostLines({ arrows, bars, dots }: GhostMark): string[] {
   return [
-    ...arrows.map(({ points, end }) => `ghost arrow ${end} ${points.map(point).join(' -> ')}`),
-    ...bars.map((bar) => `ghost bar ${box(bar)}`),
-    ...dots.map((dot) => `ghost dot ${point(dot)}`),
+    ...arrows.map(({ points, end }) => `previous arrow ${end} ${points.map(point).join(' -> ')}`),
+    ...bars.map((bar) => `previous bar ${box(bar)}`),
+    ...dots.map((dot) => `previous dot ${point(dot)}`),
   ];
 }
 

@@ -1,4 +1,4 @@
-/** What lies on a lane: states, terms, work, what waits meanwhile, operations, density. */
+/** Fixtures for marks on a lane: states, terms, busy intervals, queues, operations and density. */
 import { readArrangement } from '../../run/arrangement.ts';
 import type { Fixture } from './fixtures.ts';
 import { numberLuck } from './number-luck.ts';
@@ -6,7 +6,7 @@ import { recorded, type WrittenEvent } from './recorded.ts';
 
 type Told = readonly [node: string, ms: number, state: string, fact: string, term: number];
 
-/** Each is a step, and what it states. */
+/** Each row is a step and the fact that it reports. */
 const ELECTIONS: readonly Told[] = [
   ['S1', 0, 'follower', '', 2],
   ['S2', 0, 'follower', '', 2],
@@ -71,7 +71,7 @@ function terms(): WrittenEvent[] {
   return [...caused, end(42, 'S1')];
 }
 
-/** So many messages come while the server awaits something else. */
+/** `count` messages arrive while the server is blocked. */
 function blocked(count: number): WrittenEvent[] {
   const there = { node: 'A', peer: 'S1', type: 'ask' } as const;
   const here = { node: 'S1', peer: 'A', type: 'ask' } as const;
@@ -137,7 +137,7 @@ function parts(): WrittenEvent[] {
   ];
 }
 
-/** A car is another one, and then its server is down. */
+/** The stored value changes, and then the server crashes. */
 function car(): WrittenEvent[] {
   const keeps = (ms: number, name: string): WrittenEvent => {
     return { ms, kind: 'step', node: 'S1', state: 'serving', context: { car: name } };
@@ -151,7 +151,7 @@ function car(): WrittenEvent[] {
   ];
 }
 
-/** A lock: a writer has it alone, two readers share it, and others wait. */
+/** A writer holds a lock exclusively, then two readers share it, while others wait. */
 function lock(): WrittenEvent[] {
   const says = (ms: number, type: string, by: string, mode = 'exclusive'): WrittenEvent => {
     return { ms, kind: 'fact', node: 'S1', type, data: { resource: 'lock', by, mode } };
@@ -168,7 +168,7 @@ function lock(): WrittenEvent[] {
   ];
 }
 
-/** S1 does not know that S2 leads, and that its own lease is over for all others. */
+/** S1 does not know that S2 is leader and that the others consider its lease expired. */
 function leases(): WrittenEvent[] {
   const has = (ms: number, node: string, term: number): WrittenEvent[] => [
     step(node, ms, 'leader', term),
@@ -181,7 +181,7 @@ function leases(): WrittenEvent[] {
   return [...caused, { ms: 27, kind: 'fact', node: 'S1', type: 'releases', data }, end(40, 'S1')];
 }
 
-/** A majority answers S1's first round, and none its second. */
+/** A majority acknowledges S1's first round, but not its second. */
 function readRounds(): WrittenEvent[] {
   const waits = (ms: number, round: number, waiting: readonly { round: number }[]) => {
     const context = { currentTerm: 1, reading: { round, waiting } };
@@ -191,7 +191,7 @@ function readRounds(): WrittenEvent[] {
   return [...first, waits(14, 2, [{ round: 2 }]), waits(24, 0, []), end(40, 'S1')];
 }
 
-/** More events than there are places for dots, the more the later; and not the same everywhere. */
+/** Too many events for dots. The density grows over time and differs between lanes. */
 function crowded(): WrittenEvent[] {
   const luck = numberLuck(3);
   return Array.from({ length: 3000 }, (_none, n): WrittenEvent => {
@@ -200,7 +200,7 @@ function crowded(): WrittenEvent[] {
   }).sort((a, b) => a.ms - b.ms);
 }
 
-/** By time; causes are numbers in the order as written, so they move along. */
+/** Sorts events by time and renumbers their causes to match. */
 function inOrder(events: readonly WrittenEvent[]): WrittenEvent[] {
   const places = events.map((_one, at) => at);
   places.sort((a, b) => (events[a]?.ms ?? 0) - (events[b]?.ms ?? 0) || a - b);

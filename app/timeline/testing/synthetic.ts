@@ -1,7 +1,7 @@
 /**
- * A run that never was, as large as wanted: clients call a leader, which asks its followers and
- * beats its heart; messages are lost, a wall stands for a while, processes crash and pause. For
- * measuring how drawing grows: it has of everything as much as a run of that length would.
+ * Synthetic traces of any size, for measuring how drawing scales. Clients call a leader, which
+ * replicates to its followers and sends heartbeats. Messages are lost, the network partitions, and
+ * processes crash and pause, in the proportions of a real run of that length.
  */
 import { numberLuck } from './number-luck.ts';
 import type { Instant } from '../../../sim-core/base/time.ts';
@@ -11,11 +11,11 @@ import type { EventKind, TraceEvent } from '../../../sim-core/trace/event.ts';
 
 export interface SyntheticOptions {
   readonly events: number;
-  /** Three of them are clients. */
+  /** Number of nodes, three of which are clients. */
   readonly nodes: number;
 }
 
-/** About so many events on so many nodes: the same ones every time. */
+/** Generates a deterministic trace with about this many events. */
 export function syntheticTrace({ events, nodes }: SyntheticOptions): TraceData {
   const names = Array.from({ length: nodes }, (_, i) => (i < CLIENTS ? 'ABC'[i] : `S${i - 2}`));
   const run = new Run(names.map((name) => name ?? ''));
@@ -25,7 +25,7 @@ export function syntheticTrace({ events, nodes }: SyntheticOptions): TraceData {
 
 const CLIENTS = 3;
 const MILLI = 1000;
-/** A client gives up, a leader beats its heart, a follower fears it is dead. */
+/** Client timeout, heartbeat interval and election timeout. */
 const PATIENCE = 60 * MILLI;
 const HEARTBEAT = 15 * MILLI;
 const ELECTION = 150 * MILLI;
@@ -37,10 +37,10 @@ interface Plan {
 
 type Said = Partial<Omit<TraceEvent, 'at' | 'index' | 'kind' | 'node'>>;
 
-/** What a message brings about where it arrives, given the events of its delivery and its step. */
+/** Delivery callback. It receives the indices of the delivery and step events. */
 type Arrival = (delivery: number, step: number) => void;
 
-/** What a node knows of entries. */
+/** A node's log progress. */
 type Context = { readonly [field: string]: number };
 
 interface Message {
@@ -132,7 +132,7 @@ class Run {
   }
 
   /**
-   * All followers are told; the second that has it makes a majority.
+   * Sends an entry to all followers. The second acknowledgement makes a majority.
    * @param entry 0 for a heartbeat, which changes nothing
    */
   private replicate(cause: number, entry: number, done: () => void): void {
@@ -159,7 +159,7 @@ class Run {
     });
   }
 
-  /** A follower's timer is set anew; where nothing came for long it fires. */
+  /** Resets a follower's election timer, which fires if no message arrives in time. */
   private calm(follower: string, cause: number): void {
     const before = this.timers.get(follower);
     const said = { type: 'election' };
@@ -173,16 +173,16 @@ class Run {
     });
   }
 
-  /** Now a wall, now a crash, now a pause, each for a while. */
+  /** Repeatedly injects a temporary partition, crash or pause. */
   private trouble(): void {
     this.later(200 * MILLI + this.luck(300 * MILLI), () => {
       const node = this.followers[this.luck(this.followers.length)] ?? '';
-      const kind = (['wall', 'crash', 'pause'] as const)[this.luck(3)] ?? 'wall';
+      const kind = (['partition', 'crash', 'pause'] as const)[this.luck(3)] ?? 'partition';
       if (this.away.has(node) || this.isolated !== '') return this.trouble();
-      if (kind === 'wall') this.raise(node);
+      if (kind === 'partition') this.raise(node);
       else this.takeAway(node, kind);
       this.later(80 * MILLI, () => {
-        if (kind === 'wall') this.raise('');
+        if (kind === 'partition') this.raise('');
         else this.bringBack(node, kind);
         this.trouble();
       });
@@ -261,7 +261,7 @@ class Run {
   }
 }
 
-/** A run that does all of it again and again: a million events in no time. */
+/** Repeats a trace, which produces a million events quickly. */
 export function repeated(data: TraceData, times: number): TraceData {
   const { length, ends, states } = data;
   const again = <T extends Column>(column: T, by = 0): T => {

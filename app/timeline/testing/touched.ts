@@ -1,17 +1,17 @@
 /**
- * An element that is touched, where there is no browser: it sends what browsers send, in their
- * order, and says what became of it.
+ * A fake element for gesture tests without a browser. It dispatches events in the order that
+ * browsers do, and reports whether each was cancelled.
  */
 import type { Point } from '../../canvas/geometry.ts';
 
-/** Whether the page was kept from doing what it does of itself. */
+/** `held` means that the event's default action was prevented. */
 export type TouchAnswer = 'held' | 'left to the page';
 
 const PAGE = { documentElement: { onselectstart: null } };
 
 export class Touched {
   private readonly window = Object.assign(new EventTarget(), { document: PAGE });
-  /** All that the gestures and D3 ask of an element. */
+  /** The members of an element that the gestures and D3 use. */
   readonly element = Object.assign(new EventTarget(), {
     style: { setProperty: () => {} },
     getBoundingClientRect: () => ({ left: 0, top: 0 }),
@@ -30,7 +30,7 @@ export class Touched {
     const event = new Event(type, { cancelable: true });
     const where = { clientX: x, clientY: y, button: 0, buttons: 1, view: this.window };
     Object.assign(event, where, more);
-    // Node forgets it after the first listener.
+    // Node clears `currentTarget` after the first listener.
     Object.defineProperty(event, 'currentTarget', { value: to });
     return to.dispatchEvent(event) ? 'left to the page' : 'held';
   }
@@ -41,7 +41,7 @@ export class Touched {
     this.send(`mouse${type}`, point, {}, does === 'down' ? this.element : this.window);
   }
 
-  /** @param all that are on the screen then, in the order in which they came */
+  /** @param all the fingers on the screen afterwards, in the order that they touched it */
   fingers(does: 'down' | 'move' | 'up', all: readonly Point[]): TouchAnswer {
     const before = this.down;
     const now = all.map(({ x, y }, identifier) => ({ identifier, clientX: x, clientY: y }));
@@ -60,7 +60,7 @@ export class Touched {
     return this.send('wheel', point, { ...still, buttons: 0, ...turned });
   }
 
-  /** As Safari tells of a pinch on a trackpad. */
+  /** Sends Safari's trackpad pinch event. */
   safari(does: 'start' | 'change', point: Point, scale: number): void {
     this.send(`gesture${does}`, point, { scale });
   }

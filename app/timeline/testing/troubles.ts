@@ -1,7 +1,7 @@
 /**
- * A run in which everything befalls the nodes and their network: what a picture of faults shows.
+ * A test run with every kind of node and network fault.
  *
- *     ▐ clogged ▌    ▐ weather ▌
+ *     ▐ clogged ▌    ▐ network ▌
  *     S1  ───✕      ↻────────────
  *     S2  ──────────╎paused╎─────
  *     S3  ────×─────────○────◆───

@@ -1,6 +1,6 @@
 /**
- * The lease of a server that leads, under its lane. Two leaders that have one at the same time are
- * seen by two of them, one above the other:
+ * Leader leases, drawn below the lane. Two leaders that hold a lease at the same time show as
+ * overlapping strips:
  *
  *     S1 ──▐ leader · term 1           ▌──
  *          ▭▭▭▭▭▭▭▭▭▭ lease
@@ -44,7 +44,7 @@ export const leases = {
   legend: [
     {
       kind: 'lease',
-      words: 'has a lease',
+      words: 'holds a lease',
       swatch: [{ path: boxPath(1, 4, [24, 6], 2), color: 'accent', fill: 'accentSoft' }],
       isIn: ({ leases: marks }) => marks.length > 0,
       eventsIn: (survey) => leasesOf(survey).leases.map(({ event }) => event),

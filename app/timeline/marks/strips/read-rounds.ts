@@ -1,6 +1,6 @@
 /**
- * Reads that wait at a leader for a round of heartbeats, under its lane. One that no majority
- * answered is dashed:
+ * Read rounds, drawn below the leader's lane while reads wait for a round of heartbeats. A round
+ * that no majority acknowledged is dashed:
  *
  *     S1 ──▐ leader · term 1                 ▌──
  *            ▮ round 1    ┌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌╌┐ round 2: no majority
@@ -21,7 +21,7 @@ interface ReadRounds {
   readonly readRounds: readonly ReadRoundMark[];
 }
 
-/** So many of the longest are drawn. */
+/** Maximum number of rounds. The longest are kept. */
 const MOST = 200;
 
 export const readRounds = {
@@ -58,7 +58,7 @@ function entry(isAnswered: boolean): LegendEntry<ReadRounds> {
   const isSuch = (round: { readonly isAnswered: boolean }) => round.isAnswered === isAnswered;
   return {
     kind: isAnswered ? 'round' : 'unanswered',
-    words: `a read’s round: ${isAnswered ? 'a' : 'no'} majority answers`,
+    words: `read round: ${isAnswered ? 'a' : 'no'} majority replies`,
     swatch: [{ path: boxPath(1, 4, [24, 6], 2), color: 'accent', ...look }],
     isIn: (scene) => scene.readRounds.some(isSuch),
     eventsIn: (survey) =>

@@ -1,4 +1,4 @@
-/** A thin strip under a leader's lane, with a word beside it: a lease, or a round of reads. */
+/** A thin labelled strip below a leader's lane, for a lease or a read round. */
 import { write, type Brush } from '../../../canvas/brush.ts';
 import { contains, type Box, type Label, type Point } from '../../../canvas/geometry.ts';
 import type { Palette } from '../../../canvas/palette.ts';
@@ -24,8 +24,8 @@ const TALL = 6;
 const NARROWEST = 4;
 
 /**
- * Null where its lane is folded or hidden.
- * @param names from the longest to the shortest: the first that has room is written
+ * Lays out a strip. Returns null if its lane is folded or hidden.
+ * @param names labels from longest to shortest, of which the first that fits is used
  */
 export function stripUnder(
   drawing: Drawing,
@@ -53,7 +53,7 @@ export function stripAt(strips: readonly Strip[], point: Point): number | null {
   return strips.find((strip) => contains(strip, point))?.event ?? null;
 }
 
-/** Behind its end; of one that goes on, before its beginning. */
+/** Places the label after the strip or, if that does not fit, before it. */
 function labelOf({ room, furniture }: Drawing, box: Box, name: string): Label | null {
   if (furniture !== 'whole') return null;
   const y = (box.top + box.bottom) / 2;
