@@ -50,19 +50,19 @@ test('the table of operations matches the models', () => {
 
 test('the table of states matches the models, and its examples are valid', () => {
   const states = MODELS.map((model) => {
-    const row = tableUnder('holds at first').split('\n');
+    const row = tableUnder('initial value').split('\n');
     const [, , example = ''] =
       row.find((one) => one.startsWith(code(model.name)))?.split(' | ') ?? [];
     const state = JSON.parse(example.replaceAll('`', '')) as Json;
     expect([model.name, model.holds(state)]).toEqual([model.name, true]);
     return [code(model.name), code(canonical(model.initial)), example, model.source].join(' | ');
   });
-  expect(tableUnder('holds at first')).toBe(states.join('\n'));
+  expect(tableUnder('initial value')).toBe(states.join('\n'));
 });
 
 test('the documented limits match the code', () => {
   expect(page).toContain(`nested deeper than ${DEEPEST}`);
-  expect(page).toContain(`more than ${MOST_EVENTS / 1000} 000 events`);
+  expect(page).toContain(`more than ${MOST_EVENTS / 1000},000 events`);
   expect(page).toContain(`files of more than ${LONGEST_HISTORY / 1024 / 1024} MiB`);
 });
 

@@ -1,6 +1,6 @@
 /** Field validation for JSON objects from external input. */
 import type { Json } from './json.ts';
-import { nearest } from './nearest.ts';
+import { nearest, suggest } from './nearest.ts';
 import { quoted } from './quoted.ts';
 
 export type Fields = { readonly [field: string]: Json };
@@ -56,7 +56,7 @@ export function strangeField(has: string, fields: Fields, known: readonly string
   return strange === undefined ? null : strangeWords(has, strange, known);
 }
 
+/** Returns an error message for an unknown field, with the three nearest known names. */
 export function strangeWords(has: string, strange: string, known: readonly string[]): string {
-  const near = nearest(strange, known);
-  return `${has} ${quoted(strange)}${near === null ? '.' : `; did you mean “${near}”?`}`;
+  return `${has} ${quoted(strange)}. ${suggest(strange, known)}`.trimEnd();
 }

@@ -1,6 +1,6 @@
 /**
- * Histories of which brute force would try millions of orders: much at once, equal values, calls
- * without an answer. Each is to be decided with a quarter of the usual steps.
+ * Hard histories, for which brute force would try millions of orders: high concurrency, equal
+ * values and calls without a response. Each must be decided within a quarter of the default budget.
  */
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../base/json.ts';
@@ -14,37 +14,37 @@ type Values = readonly Json[];
 const YES = 'linearizable';
 const NO = 'not linearizable';
 
-describe('a text', () => {
+describe('a string', () => {
   const letters = [...'abcdefghijklmn'];
   const append = calling('append', 'value');
   const got = answered('get');
   test.each([
-    ['the order that was got', ['nmlkjihgfedcba'], YES],
-    ['a letter that was not appended', ['abcdzefghijklmn'], NO],
-    ['a letter that is missing', ['abcdefghijklm'], NO],
-    ['two orders', ['abcdefghijklmn', 'bacdefghijklmn'], NO],
-  ])('of letters appended at once: %s', (_, texts, answer) => {
+    ['a possible order', ['nmlkjihgfedcba'], YES],
+    ['a letter that was never appended', ['abcdzefghijklmn'], NO],
+    ['a missing letter', ['abcdefghijklm'], NO],
+    ['two different orders', ['abcdefghijklmn', 'bacdefghijklmn'], NO],
+  ])('with concurrent appends: %s', (_, texts, answer) => {
     expect(judged('key-value', [...atOnce(append, letters), ...texts.flatMap(got)])).toBe(answer);
   });
 
   test.each([
-    ['as often as they were appended', 'aabbaabb', YES],
-    ['one of them too often', 'aabbaaab', NO],
-  ])('of letters appended again and again: %s', (_, text, answer) => {
+    ['each letter as often as it was appended', 'aabbaabb', YES],
+    ['one letter too often', 'aabbaaab', NO],
+  ])('with repeated appends: %s', (_, text, answer) => {
     expect(judged('key-value', [...atOnce(append, [...'abababab']), ...got(text)])).toBe(answer);
   });
 
-  test('of which some were lost, and it tells which', () => {
+  test('with some appends that never completed', () => {
     const some = letters.flatMap((one, place) =>
       place % 3 ? atOnce(append, [one]) : [append(one, place)],
     );
-    // g may have come late, but not before it was asked for; k was answered.
+    // g may take effect late, but not before it was invoked. k was acknowledged.
     expect(judged('key-value', [...some, ...got('bcdefhiklgn')])).toBe(YES);
     expect(judged('key-value', [...some, ...got('bcgdefhikln')])).toBe(NO);
     expect(judged('key-value', [...some, ...got('bcdefhiln')])).toBe(NO);
   });
 
-  test('that was put while others appended', () => {
+  test('with a put that is concurrent with appends', () => {
     const put = { process: 'p', type: 'invoke', operation: 'put', args: { value: 'z' } };
     const all = [put, ...atOnce(append, letters.slice(0, 10)), { process: 'p', type: 'ok' }];
     expect(judged('key-value', [...all, ...got('zgfedcba')])).toBe(YES);
@@ -57,14 +57,14 @@ describe('a queue', () => {
   const taken = answered('dequeue');
   const twice = [0, 1, 2, 3, 4, 5, 6, 0, 1, 2, 3, 4, 5, 6];
   test.each([
-    ['in an order that can be', [6, 0, 3, 0, 1, 2, 6, 5, 4, 1, 2, 3, 4, 5], YES],
-    ['one of them three times', [6, 0, 3, 0, 1, 2, 6, 5, 4, 1, 2, 3, 4, 0], NO],
-    ['one that is not in it', [6, 0, 3, 0, 1, 2, 6, 5, 4, 1, 2, 3, 4, 7], NO],
-  ])('of equal values enqueued at once, taken out %s', (_, order, answer) => {
+    ['in a possible order', [6, 0, 3, 0, 1, 2, 6, 5, 4, 1, 2, 3, 4, 5], YES],
+    ['with one value three times', [6, 0, 3, 0, 1, 2, 6, 5, 4, 1, 2, 3, 4, 0], NO],
+    ['with a value that was never enqueued', [6, 0, 3, 0, 1, 2, 6, 5, 4, 1, 2, 3, 4, 7], NO],
+  ])('with equal values enqueued concurrently, dequeued %s', (_, order, answer) => {
     expect(judged('queue', [...atOnce(enqueue, twice), ...order.flatMap(taken)])).toBe(answer);
   });
 
-  test('from which somebody took something without an answer', () => {
+  test('with dequeues that never completed', () => {
     const lost = twice.slice(0, 9).map((_, place) => call(`lost ${place}`, 'dequeue'));
     const one = twice.flatMap((_, place) => atOnce(enqueue, [place]));
     expect(judged('queue', [...one, ...lost, ...[3, 7, 8].flatMap(taken)])).toBe(YES);
@@ -78,14 +78,14 @@ describe('a set', () => {
   const read = answered('read');
   const elements = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13];
 
-  test('to which much was added without an answer', () => {
+  test('with many adds that never completed', () => {
     const lost = elements.map((one) => add(one + 50, one));
     const known = elements.flatMap((one) => atOnce(add, [one]));
     expect(judged('set', [...lost, ...known, ...read([...elements, 50])])).toBe(YES);
     expect(judged('set', [...lost, ...known, ...read(elements.slice(1))])).toBe(NO);
   });
 
-  test('from which some may have been removed, but not come back', () => {
+  test('with removals that may take effect but cannot be undone', () => {
     const all = [...atOnce(add, elements), ...elements.map((one) => remove(one, one + 20))];
     const [fewer, fewest] = [elements.slice(2), elements.slice(5)];
     expect(judged('set', [...all, ...read(fewer), ...read(fewest)])).toBe(YES);
@@ -93,11 +93,11 @@ describe('a set', () => {
   });
 });
 
-describe('one value', () => {
+describe('a single value', () => {
   const read = answered('read');
   const pairs = Array.from({ length: 30 }, (_, place) => [place % 6, (5 * place + 1) % 6] as const);
 
-  test('that many may have swapped', () => {
+  test('in a register with many unfinished compare-and-swaps', () => {
     const [first, second] = [1, 2].map((value) => atOnce(calling('write', 'value'), [value]));
     const swaps = pairs.map(([from, to], place) => {
       return { ...call(`lost ${place}`, 'cas'), args: { from: from + 2, to: to + 2 } };
@@ -107,7 +107,7 @@ describe('one value', () => {
     expect(judged('cas-register', [...all, ...read(1)])).toBe(NO);
   });
 
-  test('of a lock that many may have had', () => {
+  test('in a mutex with many possible owners', () => {
     const lost = pairs.flatMap((_, owner) => [
       { ...call(`a ${owner}`, 'acquire'), args: { owner } },
       { ...call(`r ${owner}`, 'release'), args: { owner } },
@@ -117,7 +117,7 @@ describe('one value', () => {
     expect(judged('mutex', [...lost, ...mine('A'), ...mine('B')])).toBe(NO);
   });
 
-  test('of a counter to which much may have been added', () => {
+  test('in a counter with many unfinished adds', () => {
     const lost = pairs.map((_, place) => calling('add', 'by')(4 + 6 * (place % 5), place));
     const all = [...lost, ...atOnce(calling('add', 'by'), [2])];
     expect(judged('counter', [...all, ...read(26)])).toBe(YES);
@@ -125,7 +125,7 @@ describe('one value', () => {
   });
 });
 
-test('steps that one key does not need are for the others', () => {
+test('budget that one key does not need goes to the other keys', () => {
   const letters = [...'abcdefghi'];
   const others = Array.from({ length: 400 }, (_, key) => [
     { ...call('other', 'get'), key: `other ${key}` },
@@ -135,7 +135,7 @@ test('steps that one key does not need are for the others', () => {
   expect(judged('key-value', [...all, ...others])).toBe(YES);
 });
 
-test('a key that takes all steps there are leaves the others what they need', () => {
+test('a key that exhausts the budget does not starve the other keys', () => {
   const pieces = Array.from({ length: 40 }, (_, n) => 'ab'.repeat(1 + (n % 9)) + 'a'.repeat(n % 2));
   const hard = [...atOnce(calling('append', 'value'), pieces)];
   const all = [...hard, ...answered('get')(`${pieces.join('')}abababa`)];
@@ -168,7 +168,7 @@ function calling(operation: string, field: string): Calling {
   });
 }
 
-/** All begin before the first ends. */
+/** Returns concurrent calls: all begin before the first one ends. */
 function atOnce(calling: Calling, values: Values): Event[] {
   const begun = values.map((value, place) => calling(value, place));
   return [...begun, ...begun.map(({ process = '' }) => ({ process, type: 'ok' }))];

@@ -1,6 +1,6 @@
 /**
- * The file layouts that histories and recordings share: one object with a list of `events`, JSON
- * Lines, or a bare list. The last two may start with a header that has the object's other fields.
+ * File layouts shared by histories and recordings: one object with a list of `events`, JSON Lines,
+ * or a bare list. The last two may start with a header that has the object's other fields.
  */
 import { isObject, type Fields } from '../base/fields.ts';
 import { readJsonLog, type JsonText, type LogSyntax } from '../base/json-text.ts';
@@ -8,7 +8,7 @@ import type { Json } from '../base/json.ts';
 import { ok, wrong, type Result } from '../base/result.ts';
 
 export interface FileLayout extends LogSyntax {
-  /** The fields that a header may omit. */
+  /** Defaults for the fields that a header may omit. */
   readonly defaults: Fields;
   readonly headerFields: readonly string[];
   /** Fields that every event has and a header lacks. */

@@ -1,4 +1,4 @@
-/** Histories as test harnesses write them. */
+/** Histories in the forms that test harnesses write. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { anyModel } from '../checkers/models/all.ts';
@@ -49,11 +49,11 @@ describe('times', () => {
 });
 
 describe('fields', () => {
-  it('an integer key is its digits', () => {
+  it('an integer key is read as a string', () => {
     expect(read(asObject(LINES).replaceAll('"3"', '3')).operations).toEqual(EXPECTED);
   });
 
-  it('keys and processes of 64 bits stay distinct', () => {
+  it('64-bit keys and process ids stay distinct', () => {
     const ids = ['9007199254740992', '9007199254740993'];
     const lines = ids.map(
       (id) => `{"process":${id},"type":"invoke","operation":"read","key":${id}}`,
@@ -63,7 +63,7 @@ describe('fields', () => {
     );
   });
 
-  it('a value of 64 bits is neither rounded nor turned into text', () => {
+  it('a 64-bit value is neither rounded nor converted to a string', () => {
     const text = asObject(LINES).replace('"value":1', '"value":9007199254740993');
     expect(findError(text)).toMatch(/put it in quotes\.$/);
   });
@@ -79,12 +79,12 @@ describe('fields', () => {
     expect(read(text).operations).toEqual(EXPECTED);
   });
 
-  it('an error code is text', () => {
+  it('an integer error code is read as a string', () => {
     const lines = [LINES[0] ?? '', '{"process":0,"type":"fail","error":11}'];
     expect(read(asObject(lines)).operations).toMatchObject([{ error: '11' }]);
   });
 
-  it('a quoted initial number is a number only where the model cannot hold text', () => {
+  it('a quoted initial number is converted only if the model has no strings', () => {
     const initial = (model: string) => read(`[{"model":"${model}","initial":{"x":"5"}}]`).initial;
     expect([initial('counter')['x'], initial('register')['x']]).toEqual([5, '5']);
   });

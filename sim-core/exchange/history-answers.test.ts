@@ -1,4 +1,7 @@
-/** Answers at the edge: what a model can say passes, and what would mean nothing does not. */
+/**
+ * Validation of results in a history. Every result that a model can return is accepted, and
+ * meaningless results are rejected.
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../base/json.ts';
@@ -16,7 +19,7 @@ const DEQUEUE = { operation: 'dequeue' };
 const MISSING = 'alias_not_found';
 const UNMATCHED = 'unmatched_content';
 
-describe('a failure that brings something has to, and no other may:', () => {
+describe('a failure has a value only if its error returns one:', () => {
   it.each<readonly [string, Event, Event, string | null]>([
     ['entry-store', GET, { error: MISSING }, null],
     ['entry-store', GET, { error: MISSING, value: null }, null],
@@ -27,14 +30,14 @@ describe('a failure that brings something has to, and no other may:', () => {
       '“alias_not_found” returns nothing, not “a”.',
     ],
     ['entry-store', SWAP, { error: UNMATCHED, value: 'c' }, null],
-    ['entry-store', SWAP, { error: UNMATCHED }, ' should have a “value”: what it returned.'],
-    ['entry-store', SWAP, { error: UNMATCHED, value: null }, ' should return a text, not nothing.'],
-    ['entry-store', SWAP, { error: UNMATCHED, value: 1 }, ' should return a text, not 1.'],
+    ['entry-store', SWAP, { error: UNMATCHED }, ' must have a “value” with its result.'],
+    ['entry-store', SWAP, { error: UNMATCHED, value: null }, ' must return a string, not nothing.'],
+    ['entry-store', SWAP, { error: UNMATCHED, value: 1 }, ' must return a string, not 1.'],
     ['entry-store', SWAP, { error: MISSING, value: 'a' }, ' returns nothing, not “a”.'],
     ['entry-store', SWAP, { error: 'unreachable' }, null],
     ['queue', DEQUEUE, {}, null],
     ['queue', DEQUEUE, { value: 1 }, 'dequeue that fails returns nothing, not 1.'],
-    // What was asked may be said again.
+    // A completion may echo an argument.
     ['register', WRITE, { value: 1 }, null],
     ['register', WRITE, { value: 2 }, 'write returns nothing, not 2.'],
   ])('%s: %j, %j', (model, invocation, failure, problem) => {
@@ -48,7 +51,7 @@ describe('a failure that brings something has to, and no other may:', () => {
   });
 });
 
-describe('whatever an object answers is taken, and nothing of it is lost:', () => {
+describe('every result of a model is accepted and preserved:', () => {
   it.each(MODELS.map((model) => [model.name, model] as const))('%s', (name, model) => {
     const honest = { ...SMALL, operations: { least: 1, most: 20 }, lies: 0 };
     fc.assert(
@@ -65,7 +68,7 @@ function parsed(model: string, events: readonly Json[]) {
   return parseHistory(JSON.stringify({ format: 'lightcone-history', version: 1, model, events }));
 }
 
-/** Every life of a client is a process of its own here. */
+/** Converts operations to events. Each incarnation of a client becomes a separate process. */
 function eventsOf(history: readonly HistoryOperation[]): Event[] {
   const events = history.flatMap((one) => {
     const { name: operation, key, args, outcome: type, value, begun, ended } = one;

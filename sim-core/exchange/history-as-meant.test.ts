@@ -1,4 +1,7 @@
-/** Histories as people write and save them: what was meant is read, what was ignored is said. */
+/**
+ * Lenient parsing of handwritten histories. Harmless variations are accepted, and ignored fields
+ * are reported.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../base/json.ts';
 import { parseHistory } from './history-file.ts';
@@ -9,7 +12,7 @@ const read = { type: 'invoke', operation: 'read' };
 const done = { type: 'ok' };
 const returned = (value: Json) => ({ type: 'ok', value });
 
-describe('a history is read as it is meant', () => {
+describe('a history is accepted', () => {
   const events = [
     { ...A, ...write(1), time: 3 },
     { ...A, ...done, time: 4 },
@@ -19,11 +22,11 @@ describe('a history is read as it is meant', () => {
   const meant = operationsOf(events);
 
   it.each([
-    ['types in capitals and with blanks', (text: string) => text.replaceAll('"ok"', '" OK "')],
-    ['operations in capitals', (text: string) => text.replaceAll('"read"', '"Read"')],
-    ['times in quotes', (text: string) => text.replace(/"time":(\d)/g, '"time":"$1"')],
-    ['a version in quotes', (text: string) => text.replace('"version":1', '"version":"1"')],
-    ['a comma too many', (text: string) => text.replace(/\]\s*\}\s*$/, ',]}')],
+    ['types in upper case and with spaces', (text: string) => text.replaceAll('"ok"', '" OK "')],
+    ['capitalised operations', (text: string) => text.replaceAll('"read"', '"Read"')],
+    ['quoted times', (text: string) => text.replace(/"time":(\d)/g, '"time":"$1"')],
+    ['a quoted version', (text: string) => text.replace('"version":1', '"version":"1"')],
+    ['a trailing comma', (text: string) => text.replace(/\]\s*\}\s*$/, ',]}')],
   ])('with %s', (_, change) => {
     const changed = change(head({ events }));
     expect(changed).not.toBe(head({ events }));
@@ -32,7 +35,7 @@ describe('a history is read as it is meant', () => {
     expect(found.ok && found.value.operations).toEqual(meant);
   });
 
-  it('with an error that says something in capitals', () => {
+  it('with a capitalised error name', () => {
     const swap = { type: 'invoke', operation: 'cas', args: { from: 2, to: 3 } };
     const refused = { ...A, type: 'fail', error: 'Mismatch' };
     const found = parseHistory(
@@ -41,7 +44,7 @@ describe('a history is read as it is meant', () => {
     expect(found.ok && found.value.operations[0]?.error).toBe('mismatch');
   });
 
-  it('with numbers in quotes only where nothing else can be meant', () => {
+  it('with quoted numbers, converted only where a number is required', () => {
     const add = { ...A, type: 'invoke', operation: 'add', args: { by: '2' } };
     const found = parseHistory(
       head({ model: 'counter', events: [add, { ...A, ...returned('2') }] }),
@@ -50,7 +53,7 @@ describe('a history is read as it is meant', () => {
     expect(operationsOf([{ ...A, ...write('1') }])).toMatchObject([{ args: { value: '1' } }]);
   });
 
-  it('with fields of its author, which are ignored, and that is said once', () => {
+  it('with custom fields, which are ignored and reported once', () => {
     const noted = events.map((event) => ({ ...event, note: 'late' }));
     const found = parseHistory(head({ events: noted, author: 'me' }));
     expect(found.ok && found.value.operations).toEqual(meant);

@@ -1,10 +1,10 @@
 /**
- * The events of a history file, one after the other, become operations. As in Jepsen a process has
- * one operation in flight; one whose outcome is unknown (`info`) stays open for ever, and the
- * process goes on with the next as a new one.
+ * Conversion of a history file's events to operations. As in Jepsen, a process has at most one
+ * operation in flight. An operation with an unknown outcome (`info`) stays open forever, and its
+ * client continues as a new process.
  */
 import { canonical, type Json } from '../base/json.ts';
-import { nearest } from '../base/nearest.ts';
+import { suggest } from '../base/nearest.ts';
 import { count } from '../base/numbers-in-words.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, wrong, type Result } from '../base/result.ts';
@@ -25,8 +25,8 @@ import type { Notices } from './recording/notices.ts';
 import { parseTimestamp, TIMESTAMP_WORDS } from './timestamp.ts';
 
 /**
- * @param lineOf the line of the text on which an event is, for the sentences
- * @param notices what was ignored is told to them
+ * @param lineOf returns an event's line number, for error messages
+ * @param notices collects ignored fields and events
  */
 export function gatherEvents(
   events: readonly Json[],
@@ -51,7 +51,7 @@ export function gatherEvents(
   return ok(gathering.operations);
 }
 
-/** The end of a sentence that begins with the event's place, or null if all is well. */
+/** An error message without the event's position, or null if the event is valid. */
 type Problem = string | null;
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
@@ -66,11 +66,11 @@ class Gathering {
   readonly operations: HistoryOperation[] = [];
   private readonly model: AnyModel;
   /**
-   * The operation in flight, by process; null between two. Taking a key out of a large map and
-   * putting it in again would make it grow and be built anew each time.
+   * The operation in flight by process, or null between operations. Deleting and reinserting keys
+   * would make a large map grow and be rebuilt repeatedly.
    */
   private readonly open = new Map<string, HistoryOperation | null>();
-  /** How many operations of a process have an unknown outcome. */
+  /** Number of operations with an unknown outcome, by process. */
   private readonly unknown = new Map<string, number>();
   private latest: { readonly ticks: bigint; readonly written: Json } | null = null;
 
@@ -92,7 +92,7 @@ class Gathering {
   }
 
   see(written: Json, index: number): Problem {
-    if (!isObject(written)) return `an event is an object, not ${quoted(written)}.`;
+    if (!isObject(written)) return `an event must be an object, not ${quoted(written)}.`;
     const event = normalizeEvent(written);
     const said = asWord(event['type'], TYPES);
     const type = TYPES.find((one) => one === said);
@@ -112,8 +112,7 @@ class Gathering {
   private tick(written: Json | undefined): Problem {
     if (written === undefined) return null;
     const ticks = parseTimestamp(written)?.ticks;
-    if (ticks === undefined)
-      return `a “time” should be ${TIMESTAMP_WORDS}, not ${quoted(written)}.`;
+    if (ticks === undefined) return `“time” must be ${TIMESTAMP_WORDS}, not ${quoted(written)}.`;
     if (this.latest && ticks < this.latest.ticks) {
       return `time runs backwards, from ${String(this.latest.written)} to ${String(written)}.`;
     }
@@ -128,12 +127,12 @@ class Gathering {
     }
     const { key = '', args = NOTHING } = event;
     const name = asWord(event['operation'], Object.keys(this.model.operations));
-    if (typeof name !== 'string') return `an “operation” should be a name, not ${quoted(name)}.`;
+    if (name === undefined) return '“operation” is missing.';
+    if (typeof name !== 'string') return `“operation” must be a string, not ${quoted(name)}.`;
     const operation = Object.hasOwn(this.model.operations, name) && this.model.operations[name];
     if (!operation) return notAnOperation(name, this.model);
-    if (typeof key !== 'string')
-      return `a “key” should be a text or a whole number, not ${quoted(key)}.`;
-    if (!isObject(args)) return `“args” should be an object, not ${quoted(args)}.`;
+    if (typeof key !== 'string') return `“key” must be a string or an integer, not ${quoted(key)}.`;
+    if (!isObject(args)) return `“args” must be an object, not ${quoted(args)}.`;
     const read = asTaken(operation, omitNullArguments(operation, args));
     const problem = problemWithArguments(name, operation, read);
     if (problem !== null) return problem;
@@ -146,7 +145,8 @@ class Gathering {
 
   private end(process: string, type: Ended, { event: written, index }: Placed): Problem {
     const begun = this.open.get(process);
-    if (!begun) return `${quoted(process)} has no operation in flight that could be ${type}.`;
+    if (!begun)
+      return `${quoted(process)} has no operation in flight for this “${type}” to complete.`;
     const operation = this.model.operations[begun.name];
     const event = asReturned(operation, written);
     const problem =
@@ -203,7 +203,7 @@ function omitNullArguments({ takes }: OperationModel, args: Fields): Fields {
   return Object.fromEntries(Object.entries(args).filter(isPresent));
 }
 
-/** Arguments as the operation takes them: "1" is 1 where only a number can be meant. */
+/** Coerces arguments to the operation's types: "1" becomes 1 where a number is required. */
 function asTaken({ takes }: OperationModel, args: Fields): Fields {
   const written = Object.entries(takes).flatMap(([field, kind]) => {
     const plain = field.replace(/\?$/, '');
@@ -214,7 +214,7 @@ function asTaken({ takes }: OperationModel, args: Fields): Fields {
   return written.length === 0 ? args : { ...args, ...Object.fromEntries(written) };
 }
 
-/** What an operation answered, in the words of its model. */
+/** Coerces a completion's value and error to the model's types and spelling. */
 function asReturned(operation: OperationModel | undefined, event: Fields): Fields {
   const { returns, refusals = [] } = operation ?? {};
   const { value, error } = event;
@@ -246,7 +246,7 @@ type Invocation = Pick<HistoryOperation, 'node' | 'name' | 'key' | 'args' | 'beg
 
 function invoked(invocation: Invocation, process: number): HistoryOperation {
   const { node, name, key, args, begun } = invocation;
-  // Field by field: of hundreds of thousands, a spread is what takes the time.
+  // Fields are copied one by one, because a spread is slow for hundreds of thousands of operations.
   return {
     node,
     process,
@@ -263,24 +263,25 @@ function invoked(invocation: Invocation, process: number): HistoryOperation {
   };
 }
 
-/** A process may be named by a number: then 0 and "0" are the same. */
+/** Returns the process name, or null if it is invalid. 0 and "0" name the same process. */
 function nameOf(process: Json | undefined): string | null {
   const name = integerToText(process ?? null);
   return typeof name === 'string' && name !== '' ? name : null;
 }
 
 function notAType(type: Json | undefined): string {
-  return `the “type” of an event should be invoke, ok, fail or info, not ${quoted(type)}.`;
+  if (type === undefined) return '“type” is missing.';
+  return `“type” must be invoke, ok, fail or info, not ${quoted(type)}.`;
 }
 
 function notAProcess(process: Json | undefined): string {
-  return `a “process” should be a name or a whole number, not ${quoted(process)}.`;
+  if (process === undefined) return '“process” is missing.';
+  return `“process” must be a name or an integer, not ${quoted(process)}.`;
 }
 
 function notAnOperation(name: string, model: AnyModel): string {
   const names = Object.keys(model.operations);
-  const near = nearest(name, names);
-  const hint = near === null ? `It has ${names.join(', ')}.` : `Did you mean ${near}?`;
+  const hint = suggest(name, names);
   return `the model ${model.name} has no operation ${quoted(name)}. ${hint}`;
 }
 
@@ -289,15 +290,13 @@ function problemWithArguments(name: string, { takes }: OperationModel, args: Fie
   for (const [field, kind] of Object.entries(takes)) {
     const plain = field.replace(/\?$/, '');
     const value = Object.hasOwn(args, plain) ? args[plain] : undefined;
-    if (value === undefined && plain === field)
-      return `${name} should have a “${field}” in “args”.`;
+    if (value === undefined && plain === field) return `${name} needs “${field}” in “args”.`;
     if (value === undefined || isA(kind, value)) continue;
-    return `the “${plain}” of ${name} should be ${KINDS[kind]}, not ${quoted(value)}.`;
+    return `the “${plain}” of ${name} must be ${KINDS[kind]}, not ${quoted(value)}.`;
   }
-  return strangeField(`${name} takes no`, args, names);
+  return strangeField(`${name} has no argument`, args, names);
 }
 
-/** What a completion repeats of its invocation is as it was. */
 /** A harness with one struct for all events repeats the arguments, or leaves them empty. */
 function problemWithRepeatedArguments(
   begun: HistoryOperation,
@@ -305,10 +304,10 @@ function problemWithRepeatedArguments(
   operation: OperationModel | undefined,
 ): Problem {
   if (args === undefined || operation === undefined) return null;
-  if (!isObject(args)) return `“args” should be an object, not ${quoted(args)}.`;
+  if (!isObject(args)) return `“args” must be an object, not ${quoted(args)}.`;
   const repeated = Object.entries(asTaken(operation, omitNullArguments(operation, args)));
   if (repeated.every(([name, value]) => same(value, begun.args[name] ?? null))) return null;
-  return `it completes event ${begun.begun}, which has other “args”.`;
+  return `it completes event ${begun.begun}, which has different “args”.`;
 }
 
 function disagreement({ name, key, begun }: HistoryOperation, event: Fields): Problem {
@@ -322,8 +321,8 @@ function disagreement({ name, key, begun }: HistoryOperation, event: Fields): Pr
 
 function problemWithError(type: Ended, error: Json): Problem {
   if (error === null) return null;
-  if (type === 'ok') return 'what is ok has no “error”.';
-  return typeof error === 'string' ? null : `an “error” should be a text, not ${quoted(error)}.`;
+  if (type === 'ok') return 'an “ok” event must not have an “error”.';
+  return typeof error === 'string' ? null : `“error” must be a string, not ${quoted(error)}.`;
 }
 
 function problemWithValue(
@@ -333,7 +332,7 @@ function problemWithValue(
   { returns, brings = [] }: Partial<OperationModel> = {},
 ): Problem {
   const nothing = (value ?? null) === null;
-  if (type === 'info') return nothing ? null : 'what is info has no “value”.';
+  if (type === 'info') return nothing ? null : 'an “info” event must not have a “value”.';
   if (returns === undefined) return problemWithEcho(begun, value ?? null);
   const what = type === 'ok' ? begun.name : `${begun.name} ${failingWords(error)}`;
   if (type === 'ok' || brings.some((one) => one === error)) {
@@ -346,7 +345,7 @@ function failingWords(error: Json): string {
   return error === null ? 'that fails' : `that fails with ${quoted(error)}`;
 }
 
-/** Some systems repeat what was written: that is accepted if it is the same. */
+/** Some systems echo the written value. The echo is accepted if it equals an argument. */
 function problemWithEcho({ name, args }: HistoryOperation, value: Json): Problem {
   const isEcho = Object.values(args).some((arg) => same(arg, value));
   return isEcho || value === null ? null : `${name} returns nothing, not ${quoted(value)}.`;
@@ -355,18 +354,18 @@ function problemWithEcho({ name, args }: HistoryOperation, value: Json): Problem
 function problemWithResult(what: string, value: Json | undefined, kind: ValueKind): Problem {
   if (value === undefined) {
     const mayBeLeftOut = kind !== 'anything' && isA(kind, null);
-    return mayBeLeftOut ? null : `${what} should have a “value”: what it returned.`;
+    return mayBeLeftOut ? null : `${what} must have a “value” with its result.`;
   }
-  return isA(kind, value) ? null : `${what} should return ${KINDS[kind]}, not ${quoted(value)}.`;
+  return isA(kind, value) ? null : `${what} must return ${KINDS[kind]}, not ${quoted(value)}.`;
 }
 
-/** Null is JSON's nothing. */
+/** Descriptions of value kinds for error messages. */
 const KINDS: Readonly<Record<ValueKind, string>> = {
   anything: 'anything',
-  text: 'a text',
-  'text or nothing': 'a text or null',
-  integer: 'a whole number below 2⁵³',
-  'integer or nothing': 'a whole number or null',
+  text: 'a string',
+  'text or nothing': 'a string or null',
+  integer: 'an integer below 2⁵³',
+  'integer or nothing': 'an integer or null',
   boolean: 'true or false',
   list: 'a list',
 };

@@ -15,7 +15,7 @@ const returned = (value: Json) => ({ type: 'ok', value });
 const lost = { type: 'info' };
 
 describe('a history', () => {
-  it('is its operations, from event to event', () => {
+  it('pairs invocations and completions into operations', () => {
     const events = [
       { ...A, ...write(1), time: 10 },
       { process: 7, ...read, key: '', time: 10 },
@@ -39,7 +39,7 @@ describe('a history', () => {
     });
   });
 
-  it('leaves operations of unknown outcome open, and the process goes on as another', () => {
+  it('leaves an `info` operation open and continues as a new process', () => {
     const events = [
       { ...A, ...write(1) },
       { ...A, ...lost, error: 'timeout' },
@@ -55,7 +55,7 @@ describe('a history', () => {
     ]);
   });
 
-  it('keeps what a failure says', () => {
+  it('keeps the error of a failure', () => {
     const cas = { type: 'invoke', operation: 'cas', args: { from: 1, to: 2 } };
     const events = [
       { ...A, ...cas },
@@ -70,20 +70,20 @@ describe('a history', () => {
     expect(operationsOf([])).toEqual([]);
   });
 
-  it('is of the model that was asked for, before its own', () => {
+  it("prefers the caller's model to its own", () => {
     const queue = findModel('queue');
     const found = parseHistory(file([]), queue.ok ? { model: queue.value } : {});
     expect(found.ok && found.value.model.name).toBe('queue');
   });
 
-  it('begins with what was asked for, before its own', () => {
+  it("prefers the caller's initial values to its own", () => {
     const text = file([], { initial: { x: 1, y: 2 } });
     const [own, other] = [parseHistory(text), parseHistory(text, { initial: { x: 3 } })];
     expect(own.ok && { ...own.value.initial }).toEqual({ x: 1, y: 2 });
     expect(other.ok && { ...other.value.initial }).toEqual({ x: 3, y: 2 });
   });
 
-  it('may call its keys like anything that an object has', () => {
+  it('may use the names of Object.prototype as keys', () => {
     const events = ['__proto__', 'constructor', 'toString'].flatMap((key) => [
       { ...A, ...read, key },
       { ...A, ...returned(null) },
@@ -99,7 +99,7 @@ describe('a history', () => {
     expect(found.ok && Object.entries(found.value.initial)).toEqual([['__proto__', 5]]);
   });
 
-  it('may hold half a surrogate pair', () => {
+  it('may contain a lone surrogate', () => {
     const events = [
       { ...A, ...write('\ud800') },
       { ...A, ...done },
@@ -108,38 +108,48 @@ describe('a history', () => {
   });
 });
 
-describe('what is wrong with a history is said, with its place:', () => {
+describe('an invalid history is rejected:', () => {
   it.each<readonly [string, RegExp | string]>([
-    ['nothing', /^Line 1, column 1: a value was expected, and here the text ends\.$/],
-    ['[]', 'A history is an object, not this list.'],
-    ['{}', 'The “format” of a history should be “lightcone-history”, not nothing.'],
-    ['{"format": "jepsen"}', /should be “lightcone-history”, not “jepsen”\.$/],
-    [head({ version: 2 }), 'Histories of version 1 can be read, and not 2.'],
-    [head({ modle: 'set' }), 'A history has no field “modle”; did you mean “model”?'],
-    [head({ model: 'regster' }), 'There is no model “regster”. Did you mean register?'],
-    [head({ model: 'bank' }), /^There is no model “bank”\. There are register, cas-register, /],
-    [head({ model: 3 }), 'The “model” of a history should be a name, not 3.'],
-    [head({ model: undefined }), /^The history names no model, and none was given: register/],
-    [head({ events: {} }), 'The “events” of a history should be a list, not this object.'],
-    [head({ events: undefined }), 'A history has a list of “events”, and this one has none.'],
+    ['nothing', /^Line 1, column 1: a value was expected, but the input ends here\.$/],
+    ['[]', 'A history must be an object, not this list.'],
+    ['{}', '“format” is missing. It must be “lightcone-history”.'],
+    ['{"format": "jepsen"}', /must be “lightcone-history”, not “jepsen”\.$/],
+    [head({ version: undefined }), '“version” is missing. It must be 1.'],
+    [head({ version: 2 }), 'The “version” of a history must be 1, not 2.'],
+    [
+      head({ modle: 'set' }),
+      'A history has no field “modle”. Did you mean model, format or events?',
+    ],
+    [
+      head({ model: 'regster' }),
+      'Unknown model “regster”. Did you mean register, counter or cas-register?',
+    ],
+    [head({ model: 'bank' }), /^Unknown model “bank”\. Did you mean \S+, \S+ or \S+\?$/],
+    [head({ model: 3 }), 'The “model” of a history must be a name, not 3.'],
+    [head({ model: undefined }), /^The history names no model\. The models are register/],
+    [head({ events: {} }), 'The “events” of a history must be a list, not this object.'],
+    [head({ events: undefined }), 'The history has no “events”.'],
     [
       head({ initial: [1] }),
-      'The “initial” should be an object of what each key holds at first, not this list.',
+      '“initial” must be an object that maps keys to initial values, not this list.',
     ],
     [
       head({ model: 'counter', initial: { hits: 'none' } }),
-      'In the “initial” of “hits”: no object of counter holds “none”.',
+      'The “initial” value of “hits” is invalid: the model counter cannot hold “none”.',
     ],
     [
       head({ events: Array.from({ length: MOST_EVENTS + 1 }, () => 0) }),
-      'There are 200001 events; a history has at most 200000.',
+      'This history has 200001 events. The limit is 200000.',
     ],
     [
       head({}).padEnd(LONGEST_HISTORY + 1),
-      'A history has at most 16777216 bytes, and this has more.',
+      'This history is larger than the limit of 16777216 bytes.',
     ],
-    [file([{ ...A, ...write(1) }]).replace('1}', '1e999}'), /^Line 3, column .*“1e999” is more/],
-    [head({ events: nested(100_000) }), /lists and objects should be within at most 64 others\.$/],
+    [
+      file([{ ...A, ...write(1) }]).replace('1}', '1e999}'),
+      /^Line 3, column .*“1e999” is too large/,
+    ],
+    [head({ events: nested(100_000) }), /lists and objects can be nested at most 64 deep\.$/],
   ])('%.60s', (text, sentence) => {
     expect(parseHistory(text === 'nothing' ? '' : text)).toEqual({
       ok: false,
@@ -148,41 +158,48 @@ describe('what is wrong with a history is said, with its place:', () => {
   });
 });
 
-/** The last of the events is the one that is wrong. */
-describe('what is wrong with an event is said, with its place:', () => {
+/** In each case, the last event is the invalid one. */
+describe('an invalid event is rejected with its position:', () => {
   it.each<readonly [readonly Json[], string]>([
-    [[3], 'an event is an object, not 3.'],
-    [
-      [{ ...A, type: 'start' }],
-      'the “type” of an event should be invoke, ok, fail or info, not “start”.',
-    ],
-    [[{ ...read }], 'a “process” should be a name or a whole number, not nothing.'],
-    [[{ ...read, process: '' }], 'a “process” should be a name or a whole number, not “”.'],
-    [[{ ...read, process: 1.5 }], 'a “process” should be a name or a whole number, not 1.5.'],
-    [[{ ...A, type: 'invoke' }], 'an “operation” should be a name, not nothing.'],
+    [[3], 'an event must be an object, not 3.'],
+    [[{ ...A, type: 'start' }], '“type” must be invoke, ok, fail or info, not “start”.'],
+    [[A], '“type” is missing.'],
+    [[{ ...read }], '“process” is missing.'],
+    [[{ ...read, process: '' }], '“process” must be a name or an integer, not “”.'],
+    [[{ ...read, process: 1.5 }], '“process” must be a name or an integer, not 1.5.'],
+    [[{ ...A, type: 'invoke' }], '“operation” is missing.'],
     [
       [{ ...A, ...read, operation: 'raed' }],
-      'the model register has no operation “raed”. Did you mean read?',
+      'the model register has no operation “raed”. Did you mean read or write?',
     ],
     [
       [{ ...A, ...read, operation: 'toString' }],
-      'the model register has no operation “toString”. It has write, read.',
+      'the model register has no operation “toString”. Did you mean write or read?',
     ],
-    [[{ ...A, ...read, key: 1.5 }], 'a “key” should be a text or a whole number, not 1.5.'],
-    [[{ ...A, ...read, args: [] }], '“args” should be an object, not this list.'],
-    [[{ ...A, ...read, valeu: 1 }], 'an invocation has no field “valeu”.'],
-    [[{ ...read, proces: 'A' }], 'an invocation has no field “proces”; did you mean “process”?'],
-    [[{ ...A, ...read, args: { value: 1 } }], 'read takes no “value”.'],
-    [[{ ...A, ...write(1), args: {} }], 'write should have a “value” in “args”.'],
-    [[{ ...A, ...write(1), args: { val: 1 } }], 'write should have a “value” in “args”.'],
-    [[{ ...A, ...write(1), args: { value: 1, by: 2 } }], 'write takes no “by”.'],
-    [[{ ...A, ...done }], '“A” has no operation in flight that could be ok.'],
+    [[{ ...A, ...read, key: 1.5 }], '“key” must be a string or an integer, not 1.5.'],
+    [[{ ...A, ...read, args: [] }], '“args” must be an object, not this list.'],
+    [
+      [{ ...A, ...read, valeu: 1 }],
+      'an invocation has no field “valeu”. Did you mean args, key or time?',
+    ],
+    [
+      [{ ...read, proces: 'A' }],
+      'an invocation has no field “proces”. Did you mean process, args or key?',
+    ],
+    [[{ ...A, ...read, args: { value: 1 } }], 'read has no argument “value”.'],
+    [[{ ...A, ...write(1), args: {} }], 'write needs “value” in “args”.'],
+    [[{ ...A, ...write(1), args: { val: 1 } }], 'write needs “value” in “args”.'],
+    [
+      [{ ...A, ...write(1), args: { value: 1, by: 2 } }],
+      'write has no argument “by”. Did you mean value?',
+    ],
+    [[{ ...A, ...done }], '“A” has no operation in flight for this “ok” to complete.'],
     [
       [
         { ...A, ...read },
         { ...B, ...done },
       ],
-      '“B” has no operation in flight that could be ok.',
+      '“B” has no operation in flight for this “ok” to complete.',
     ],
     [
       [
@@ -190,7 +207,7 @@ describe('what is wrong with an event is said, with its place:', () => {
         { ...A, ...lost },
         { ...A, ...returned(1) },
       ],
-      '“A” has no operation in flight that could be ok.',
+      '“A” has no operation in flight for this “ok” to complete.',
     ],
     [
       [
@@ -218,14 +235,14 @@ describe('what is wrong with an event is said, with its place:', () => {
         { ...A, ...read },
         { ...A, ...returned(1), args: { value: 2 } },
       ],
-      'it completes event 0, which has other “args”.',
+      'it completes event 0, which has different “args”.',
     ],
     [
       [
         { ...A, ...read },
         { ...A, ...done },
       ],
-      'read should have a “value”: what it returned.',
+      'read must have a “value” with its result.',
     ],
     [
       [
@@ -239,21 +256,21 @@ describe('what is wrong with an event is said, with its place:', () => {
         { ...A, ...read },
         { ...A, ...lost, value: 1 },
       ],
-      'what is info has no “value”.',
+      'an “info” event must not have a “value”.',
     ],
     [
       [
         { ...A, ...read },
         { ...A, ...returned(1), error: 'late' },
       ],
-      'what is ok has no “error”.',
+      'an “ok” event must not have an “error”.',
     ],
     [
       [
         { ...A, ...read },
         { ...A, type: 'fail', error: true },
       ],
-      'an “error” should be a text, not this boolean.',
+      '“error” must be a string, not this boolean.',
     ],
     [
       [
@@ -265,7 +282,7 @@ describe('what is wrong with an event is said, with its place:', () => {
     ],
     [
       [{ ...A, ...read, time: 'noon' }],
-      'a “time” should be a number or an ISO 8601 date and time, not “noon”.',
+      '“time” must be a number or an ISO 8601 date and time, not “noon”.',
     ],
   ])('%j', (events, problem) => {
     const last = events.length - 1;
@@ -278,38 +295,38 @@ describe('what is wrong with an event is said, with its place:', () => {
       'counter',
       { operation: 'add', args: { by: 1.5 } },
       {},
-      'the “by” of add should be a whole number below 2⁵³, not 1.5.',
+      'the “by” of add must be an integer below 2⁵³, not 1.5.',
     ],
     [
       'counter',
       { operation: 'add', args: { by: 1 } },
       { value: 'x' },
-      'add should return a whole number or null, not “x”.',
+      'add must return an integer or null, not “x”.',
     ],
     [
       'entry-store',
       { operation: 'put', args: { content: 1 } },
       {},
-      'the “content” of put should be a text, not 1.',
+      'the “content” of put must be a string, not 1.',
     ],
     [
       'entry-store',
       { operation: 'get' },
       { value: null },
-      'get should return a text, not nothing.',
+      'get must return a string, not nothing.',
     ],
     [
       'set',
       { operation: 'contains', args: { element: 1 } },
       { value: 1 },
-      'contains should return true or false, not 1.',
+      'contains must return true or false, not 1.',
     ],
-    ['set', { operation: 'read' }, { value: 1 }, 'read should return a list, not 1.'],
+    ['set', { operation: 'read' }, { value: 1 }, 'read must return a list, not 1.'],
     [
       'mutex',
       { operation: 'acquire', args: { owner: 'A', lock: 1 } },
       {},
-      'acquire takes no “lock”.',
+      'acquire has no argument “lock”. Did you mean owner?',
     ],
   ])('%s: %j, %j', (model, invocation, completion, problem) => {
     const events = [
@@ -321,7 +338,7 @@ describe('what is wrong with an event is said, with its place:', () => {
   });
 });
 
-describe('what a model allows to be left out, or said twice', () => {
+describe('optional and repeated fields are accepted', () => {
   it.each<readonly [string, Event, Event]>([
     ['counter', { operation: 'add', args: { by: 1 } }, {}],
     ['register', { operation: 'write', args: { value: [1] } }, { value: [1] }],
@@ -338,7 +355,7 @@ describe('what a model allows to be left out, or said twice', () => {
   });
 });
 
-it('never throws, and never takes what is no history', () => {
+it('never throws, and rejects invalid events with a message', () => {
   const junk = fc.jsonValue({ maxDepth: 3 }) as fc.Arbitrary<Json>;
   const field = fc.constantFrom('process', 'type', 'operation', 'key', 'args', 'value', 'x');
   const some = fc.oneof(fc.constantFrom<Json>('A', 'invoke', 'ok', 'read', 'write', 0, {}), junk);
@@ -354,7 +371,7 @@ it('never throws, and never takes what is no history', () => {
   );
 });
 
-/** An event a line, the first of them on line 3. */
+/** Returns a history with one event per line, starting on line 3. */
 function file(events: readonly Json[], more: Event = {}): string {
   const { events: _none, ...others } = JSON.parse(head(more));
   const lines = events.map((event) => JSON.stringify(event));

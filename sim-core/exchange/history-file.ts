@@ -1,10 +1,10 @@
 /**
- * A history as a file: our own format, in JSON or JSON Lines, described in
- * `docs/history-format.md`. An invalid file is rejected whole, with the place of its first error.
+ * History files: Lightcone's format in JSON or JSON Lines, described in `docs/history-format.md`.
+ * An invalid file is rejected as a whole, with the position of its first error.
  */
 import type { Json } from '../base/json.ts';
 import { readJson } from '../base/json-text.ts';
-import { nearest } from '../base/nearest.ts';
+import { suggest } from '../base/nearest.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, wrong, type Result } from '../base/result.ts';
 import type { HistoryOperation } from '../checkers/history.ts';
@@ -25,28 +25,28 @@ import { Notices } from './recording/notices.ts';
 export const FORMAT = 'lightcone-history';
 export const VERSION = 1;
 
-/** Bytes of a file, and letters of its text. */
+/** Maximum size, both in bytes of the file and in characters of its text. */
 export const LONGEST_HISTORY = 16_777_216;
-export const TOO_LONG = `A history has at most ${LONGEST_HISTORY} bytes, and this has more.`;
+export const TOO_LONG = `This history is larger than the limit of ${LONGEST_HISTORY} bytes.`;
 
 export const MOST_EVENTS = 200_000;
 
 export interface HistoryFile {
   readonly model: AnyModel;
-  /** What objects hold before the first event, by key. */
+  /** Initial state of each object, by key. */
   readonly initial: Initial;
-  /** In the order in which they began. Begun and ended are numbers of events in the file. */
+  /** Operations in order of invocation. `begun` and `ended` are event indices in the file. */
   readonly operations: readonly HistoryOperation[];
-  /** What was ignored in the file, in sentences for its author: each thing once. */
+  /** Messages about ignored input, without duplicates. */
   readonly notices: readonly string[];
 }
 
 export type Initial = { readonly [key: string]: Json };
 
-/** What the caller says of a history: it comes before what the file says itself. */
+/** Overrides for the file's own settings. */
 export interface HistoryOptions {
   readonly model?: AnyModel;
-  /** Not yet checked against the model. Other keys hold what the file says. */
+  /** Not yet validated against the model. Other keys keep the file's values. */
   readonly initial?: Initial;
 }
 
@@ -78,12 +78,11 @@ export function findModel(written: string): Result<AnyModel> {
   const name = asWord(written, names);
   const model = MODELS.find((one) => one.name === name);
   if (model) return ok(model);
-  const near = nearest(name, names);
-  const hint = near === null ? `There are ${names.join(', ')}.` : `Did you mean ${near}?`;
-  return wrong(`There is no model ${quoted(name)}. ${hint}`);
+  const hint = suggest(name, names);
+  return wrong(`Unknown model ${quoted(name)}. ${hint}`);
 }
 
-/** The text of what objects hold at first: `{"car": "free"}`. */
+/** Parses initial states by key, such as `{"car": "free"}`. */
 export function parseInitial(text: string): Result<Initial> {
   const read = readJson(text);
   if (!read.ok) return read;
@@ -102,13 +101,15 @@ const LAYOUT: FileLayout = {
 };
 
 function headOf(value: Json, notices: Notices): Result<Fields> {
-  if (!isObject(value)) return wrong(`A history is an object, not ${quoted(value)}.`);
+  if (!isObject(value)) return wrong(`A history must be an object, not ${quoted(value)}.`);
   const { format, version } = value;
+  if (format === undefined) return wrong(`“format” is missing. It must be “${FORMAT}”.`);
   if (asWord(format, [FORMAT]) !== FORMAT) {
-    return wrong(`The “format” of a history should be “${FORMAT}”, not ${quoted(format)}.`);
+    return wrong(`The “format” of a history must be “${FORMAT}”, not ${quoted(format)}.`);
   }
+  if (version === undefined) return wrong(`“version” is missing. It must be ${VERSION}.`);
   if (asWhole(version) !== VERSION) {
-    return wrong(`Histories of version ${VERSION} can be read, and not ${quoted(version)}.`);
+    return wrong(`The “version” of a history must be ${VERSION}, not ${quoted(version)}.`);
   }
   const strange = wrongField(value, HEAD, HEAD, (field) => {
     notices.ignore('The history', `a history has no field ${quoted(field)}`);
@@ -121,24 +122,27 @@ function headOf(value: Json, notices: Notices): Result<Fields> {
 function namedBy({ model }: Fields): Result<AnyModel> {
   if (model === undefined || model === null) {
     const names = MODELS.map(({ name }) => name);
-    const fix = 'Name one with --model, or in the field “model”.';
-    return wrong(`The history names no model, and none was given: ${names.join(', ')}. ${fix}`);
+    const fix = 'Pass --model, or set the field “model”.';
+    return wrong(`The history names no model. The models are ${names.join(', ')}. ${fix}`);
   }
   return typeof model === 'string'
     ? findModel(model)
-    : wrong(`The “model” of a history should be a name, not ${quoted(model)}.`);
+    : wrong(`The “model” of a history must be a name, not ${quoted(model)}.`);
 }
 
-/** Without a prototype, so that no key finds what is not in the file. */
+/** The result has no prototype, so a key such as `toString` finds nothing inherited. */
 function initialOf(given: Json, besides: Initial, model: AnyModel): Result<Initial> {
   if (!isObject(given)) return wrong(notInitial(given));
   const initial: Record<string, Json> = Object.create(null);
   for (const [key, written] of [...Object.entries(given), ...Object.entries(besides)]) {
-    // A counter's "5" is 5. A register can hold the text, so there it stays text.
+    // A counter's "5" is 5. A register can hold a string, so there it stays a string.
     const state = model.holds(written) ? written : asWhole(written);
     if (!model.holds(state)) {
       const what = quoted(written);
-      return wrong(`In the “initial” of ${quoted(key)}: no object of ${model.name} holds ${what}.`);
+      return wrong(
+        `The “initial” value of ${quoted(key)} is invalid: the model ${model.name} cannot ` +
+          `hold ${what}.`,
+      );
     }
     initial[key] = state;
   }
@@ -146,16 +150,16 @@ function initialOf(given: Json, besides: Initial, model: AnyModel): Result<Initi
 }
 
 function notInitial(value: Json): string {
-  return `The “initial” should be an object of what each key holds at first, not ${quoted(value)}.`;
+  return `“initial” must be an object that maps keys to initial values, not ${quoted(value)}.`;
 }
 
 function eventsOf(value: Json | undefined): Result<readonly Json[]> {
-  if (value === undefined) return wrong('A history has a list of “events”, and this one has none.');
+  if (value === undefined) return wrong('The history has no “events”.');
   if (!isList(value)) {
-    return wrong(`The “events” of a history should be a list, not ${quoted(value)}.`);
+    return wrong(`The “events” of a history must be a list, not ${quoted(value)}.`);
   }
   if (value.length > MOST_EVENTS) {
-    return wrong(`There are ${value.length} events; a history has at most ${MOST_EVENTS}.`);
+    return wrong(`This history has ${value.length} events. The limit is ${MOST_EVENTS}.`);
   }
   return ok(value);
 }

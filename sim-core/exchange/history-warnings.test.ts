@@ -26,7 +26,7 @@ describe('an error name', () => {
     expect(warning).toMatch(new RegExp(`^Event 1: .*“${error}”.* Did you mean “${meant}”\\?$`));
   });
 
-  it('that the modelled system has for a call without effect needs no warning', () => {
+  it('that the model lists as a failure without effect needs no warning', () => {
     const get = { operation: 'get' };
     const calls: Call[] = [
       [get, fail('wrong_peer')],
@@ -35,7 +35,7 @@ describe('an error name', () => {
     expect(review('entry-store', calls).warnings).toEqual([]);
   });
 
-  it('that is unknown is reported once, with the names of the model', () => {
+  it("that is unknown is reported once, with the model's error names", () => {
     const call: Call = [CAS, fail('precondition-failed')];
     expect(review('cas-register', [call, call, [READ, returns(null)]]).warnings).toEqual([
       expect.stringMatching(/^Event 1 \(and 1 similar event\): .* write “mismatch”; otherwise/),
@@ -80,7 +80,7 @@ describe('a history is exercised', () => {
     ['unknown outcomes', 'register', [[WRITE, { type: 'info' }]]],
     ['failures without effect', 'register', [[READ, fail('unavailable')]]],
     [
-      'writes that nobody read',
+      'writes that are never read',
       'register',
       [
         [WRITE, OK],
@@ -126,7 +126,7 @@ describe('a violation', () => {
   });
 });
 
-/** The calls follow each other, each by its own process. */
+/** Reviews sequential calls, each from its own process. */
 function review(model: string, calls: readonly Call[]): HistoryReview {
   const events = calls.flatMap(([invocation, completion], process) => [
     { process, type: 'invoke', ...invocation },

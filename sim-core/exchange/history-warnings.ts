@@ -57,7 +57,7 @@ function explainUnexercised(operations: readonly HistoryOperation[]): string {
 
 const MOST_ERROR_WARNINGS = 8;
 
-/** One warning for each pair of operation name and error, at its first occurrence. */
+/** Returns one warning for each pair of operation name and error, at its first occurrence. */
 function warnOfUnknownErrors(model: AnyModel, dropped: readonly HistoryOperation[]): string[] {
   const groups = new Map<string, { readonly first: HistoryOperation; times: number }>();
   for (const operation of dropped) {

@@ -1,23 +1,23 @@
-/** Histories of the maximum size are read and judged. `npm run bench -- checkers` times them. */
+/** Reading and checking histories of the maximum size. `npm run bench -- checkers` times them. */
 import { describe, expect, it } from 'vitest';
 import { JUDGE_LARGE } from '../testing/large-histories.ts';
 import { MOST_EVENTS } from './history-file.ts';
 
-describe('a history with as many events as there may be', () => {
-  it('of calls of unknown outcome, which exercise nothing', () => {
+describe('a history with the maximum number of events', () => {
+  it('is not exercised if all outcomes are unknown', () => {
     expect(JUDGE_LARGE.unknownOutcomes()).toMatchObject({
       outcome: 'holds',
       premises: 0,
     });
   });
 
-  it('of writes that are all open at once, of the same few values: unknown', () => {
+  it('is unknown if all writes are concurrent and share a few values', () => {
     const { outcome, sentence } = JUDGE_LARGE.allOpenAtOnce();
     expect(outcome).toBe('unknown');
     expect(sentence).toContain(' with up to 100000 open at once.');
   });
 
-  it('of writes that may have happened, and a read of what none of them wrote', () => {
+  it('is violated by a read of a value that no unfinished write wrote', () => {
     const { outcome, sentence, witness } = JUDGE_LARGE.readOfNothingWritten();
     expect({ outcome, last: witness.at(-1) }).toEqual({
       outcome: 'violated',
@@ -26,18 +26,16 @@ describe('a history with as many events as there may be', () => {
     expect(sentence).toMatch(/^R read 7; no order of these operations allows it\./);
   });
 
-  it('of one call after the other, and the last one wrong', () => {
+  it('is violated if the last of its sequential calls is wrong', () => {
     const { outcome, sentence, witness } = JUDGE_LARGE.lastCallWrong();
     expect({ outcome, last: witness.at(-1) }).toEqual({
       outcome: 'violated',
       last: MOST_EVENTS - 1,
     });
-    expect(sentence).toMatch(
-      /^B read 1.*; no order of these operations allows it\..* it holds 0\.$/,
-    );
+    expect(sentence).toMatch(/^B read 1, but the register holds 0 in every valid order/);
   });
 
-  it('of clients that come and never go, and as many calls of another', () => {
+  it('holds with many unfinished calls and as many by one other client', () => {
     const clients = Math.floor(MOST_EVENTS / 3);
     const found = JUDGE_LARGE.clientsThatNeverReturn();
     expect(found).toMatchObject({ outcome: 'holds', premises: 2 * clients });

@@ -1,4 +1,4 @@
-/** The operations of a run, as a file that can be judged or read elsewhere. */
+/** History writer. Exports the operations of a run for `judge` or for other tools. */
 import type { Json } from '../base/json.ts';
 import { address } from '../base/names.ts';
 import type { HistoryModel } from '../checkers/claim.ts';
@@ -7,10 +7,10 @@ import type { Fields } from '../base/fields.ts';
 import { FORMAT, VERSION } from './history-file.ts';
 
 /**
- * An event a line.
+ * Returns the history with one event per line.
  *
  * @param run all events of a run, or those that begin and end operations
- * @param historyModel what its objects are, where a claim of the run says so
+ * @param historyModel the model of its objects, if a claim of the run declares one
  */
 export function writeHistory(
   run: readonly TraceEvent[],
@@ -37,7 +37,10 @@ function headOf(historyModel: HistoryModel | null): string[] {
   return [`  "model": ${JSON.stringify(model)},`, ...first];
 }
 
-/** A node is a process; where several of its parts are clients, each of them is one. */
+/**
+ * Names processes. A node is one process, unless several of its parts are clients: then each part
+ * is a process.
+ */
 function processNames(events: readonly TraceEvent[]): (event: TraceEvent) => string {
   const parts = new Map<string, Set<string>>();
   for (const { node, part } of events) {
@@ -46,7 +49,7 @@ function processNames(events: readonly TraceEvent[]): (event: TraceEvent) => str
   return ({ node, part }) => ((parts.get(node)?.size ?? 0) > 1 ? address(node, part) : node);
 }
 
-/** What an event of the trace says of an operation: at its begin, or at its end. */
+/** The data of a `begin` or `end` event. */
 interface Said {
   readonly key?: string;
   readonly args?: Fields;
@@ -55,7 +58,7 @@ interface Said {
 }
 
 function written({ kind, type, why, data, at }: TraceEvent, process: string): Fields {
-  const said = data as Said; // The kernel's own, as `history.ts` reads it.
+  const said = data as Said; // The kernel writes this shape, and `history.ts` reads it.
   if (kind === 'begin') {
     const { key = '', args = {} } = said;
     return { process, type: 'invoke', operation: type, key, args: besidesKey(args, key), time: at };
@@ -65,7 +68,7 @@ function written({ kind, type, why, data, at }: TraceEvent, process: string): Fi
   return { process, type: why, operation: type, ...value, ...error, time: at };
 }
 
-/** A store's requests name their entry themselves, as `alias`: here that is the key. */
+/** Omits `alias` if it equals the key. A store's requests name their entry as `alias`. */
 function besidesKey({ alias, ...args }: Fields, key: string): Fields {
   return alias === undefined || alias === key ? args : { alias, ...args };
 }

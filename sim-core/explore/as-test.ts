@@ -1,4 +1,7 @@
-/** A failing run as a test that another project can keep: see `follow` in `package/index.ts`. */
+/**
+ * Test generation. Turns a failing run into a regression test for another project. See `follow` in
+ * `package/index.ts`.
+ */
 import type { Json } from '../base/json.ts';
 import { writeLink } from '../run/link.ts';
 import { run } from '../run/run.ts';
@@ -8,14 +11,14 @@ import { stepsTold, toldTrace } from '../run/step-words.ts';
 import { stepsOf } from '../run/steps.ts';
 import { sparedVariants } from './shrink/spared.ts';
 
-/** More steps than these are not read one by one: they stand in the test as a link. */
+/** A run with more steps than this is written as a link instead of one step per line. */
 const MOST_LINES = 50;
 
 /**
- * The text of a test file, in JavaScript that is TypeScript too. It passes as long as the run
+ * Returns a test file that is valid JavaScript and TypeScript. The test passes while the run
  * violates the claim and all its steps apply. A comment says how to invert it after a fix.
- * @param spec of a run that violates the claim; best one that goes by steps
- * @param family the module with the `SCENARIOS` of a family that is not built in, as it is imported
+ * @param spec a run that violates the claim, preferably a step-driven run
+ * @param family import path of the module that exports an external family's `SCENARIOS`
  */
 export function testText(
   scenario: Scenario,
@@ -64,7 +67,7 @@ function specLines(scenario: Scenario, spec: RunSpec, own: Steps): string[] {
   ];
 }
 
-/** Plain data as one would type it. */
+/** Formats plain data as JavaScript source. */
 function source(value: Json | object): string {
   if (typeof value === 'string') {
     return /^[ -&(-[\]-~]*$/.test(value) ? `'${value}'` : JSON.stringify(value);
@@ -79,7 +82,7 @@ function fieldsSource(fields: object): string {
     .join(', ');
 }
 
-/** A text that somebody typed may be in a sentence, and is not to end its comment. */
+/** Removes line breaks, so that user input in a step description cannot end its comment. */
 function oneLine(sentence: string): string {
   return sentence.replace(/[\p{Cc}\u2028\u2029]/gu, ' ');
 }

@@ -1,20 +1,20 @@
 /**
- * The table of a lesson that has one: how often its claim is violated with each choice of a
- * parameter. The usual choice is what a check runs in any case, and the others are further runs.
+ * Outcome table of a lesson: how often its claim is violated for each choice of a parameter. A
+ * check always runs the default choice. The other choices need extra runs.
  */
 import type { ChoiceRow } from '../run/check-row.ts';
 import type { Lesson, NumberParameter } from '../run/lesson.ts';
 import type { Settings } from '../run/spec.ts';
 import { NEVER, type Tally } from './tally.ts';
 
-/** What a variant is run with for its rows: first all as usual, then each other choice. */
+/** Returns the parameter settings to run: the defaults first, then each other choice. */
 export function settingsToCheck(lesson: Lesson): readonly Settings[] {
   const parameter = chosenIn(lesson);
   const others = parameter ? valuesOf(parameter).filter((one) => one !== parameter.usual) : [];
   return [{}, ...others.map((value) => ({ [parameter?.name ?? '']: value }))];
 }
 
-/** @param tallies of one variant, one for each of `settingsToCheck` */
+/** @param tallies one variant's tallies, one for each of `settingsToCheck` */
 export function choiceRows(lesson: Lesson, tallies: readonly Tally[]): readonly ChoiceRow[] {
   const parameter = chosenIn(lesson);
   if (!parameter || !lesson.outcomes) return [];

@@ -9,15 +9,15 @@ import { finished } from './stepwise.ts';
 
 describe.each([
   ['store/put-versus-update', 'silent-conflict', 1, 30_000],
-  // Its violated runs are cut short.
+  // Violating runs of this lesson are cut short.
   ['raft/forgotten-vote', 'two-leaders-in-a-term', 1, 0],
-])('the chance in %s', (id, claim, seed, most) => {
+])('the violation probability in %s', (id, claim, seed, most) => {
   const isViolated = (other: number): boolean => {
     const { scenario, spec } = lesson(id, other);
     return run(scenario, spec).verdicts.find((one) => one.claim === claim)?.outcome === 'violated';
   };
 
-  it('is the share over other seeds at the start, and the run’s own outcome at the end', () => {
+  it('starts at the rate over other seeds and ends at the run’s outcome', () => {
     const { runs, points } = chancesOf(id, claim, seed, most);
     const others = Array.from({ length: runs }, (_, place) => place + 2);
     expect(points[0]).toMatchObject({ event: -1, chance: others.filter(isViolated).length / runs });
@@ -25,7 +25,7 @@ describe.each([
   });
 });
 
-it('jumps where a command’s answer is lost, and nowhere else', () => {
+it('jumps only where the reply to a command is lost', () => {
   const { scenario, spec } = lesson('raft/duplicate-command');
   const { jumps } = chancesOf(spec.scenario, 'refused-by-own-lock', spec.seed, 0);
   const trace = openTrace(run(scenario, spec, { record: true }).trace!);
@@ -33,7 +33,7 @@ it('jumps where a command’s answer is lost, and nowhere else', () => {
   expect(trace.event(jumps[0]!.event)).toMatchObject({ kind: 'lose', type: 'ClientReply' });
 });
 
-it('refuses a claim that the variant does not have', () => {
+it('rejects a claim that the variant does not have', () => {
   const { scenario, spec } = lesson('store/aba');
   expect(chanceAlong(scenario, spec, 'no-such')).toMatchObject({ ok: false });
 });
@@ -49,19 +49,19 @@ it.each([
   expect(isBeyondNoise(rose, fell, runs)).toBe(is);
 });
 
-describe('luck that is kept up to an event', () => {
+describe('keeping the draws up to an event', () => {
   const { scenario, spec } = lesson('raft/forgotten-vote');
   const { draws, judged } = drawsOf((recorder) => run(scenario, spec, { recorder, record: true }));
   const own = openTrace(judged.trace!);
   const keeping = (moment: number) =>
     run(scenario, spec, { luck: draws.keeping(moment, keyedLuck(99)), record: true });
 
-  it('gives the run itself with all of it, and the other seed’s with none', () => {
+  it('gives the same run with all draws, and the other seed’s with none', () => {
     expect(keeping(draws.events.length).fingerprint).toBe(judged.fingerprint);
     expect(keeping(0).fingerprint).toBe(run(scenario, { ...spec, seed: 99 }).fingerprint);
   });
 
-  it('keeps the run up to that event, and the travel time of what was sent with it', () => {
+  it('preserves the run up to that event, and the latency of its send', () => {
     const moment = draws.events.findIndex((event) => own.kind(event) === 'send') + 1;
     const sent = draws.events[moment - 1]!;
     const arrival = (kept: number): number => {

@@ -1,19 +1,19 @@
 /**
- * The chance from here on. At an event of a run: keep all luck that has been drawn up to it, draw
- * the rest anew, many times; in what share of these runs is the claim violated?
+ * Violation probability along a run. For a given event, keep all random draws up to that event and
+ * redraw the rest many times. The probability is the fraction of these runs that violate the claim.
  *
- *     100 %                     ┌────────      at the start: its share over seeds
- *                     ┌─────────┘              at the end: 0 or 1, as this run has it
- *       0   ──────────┘                        a jump: luck that mattered
+ *     100%                      ┌────────      at the start: the rate over all seeds
+ *                     ┌─────────┘              at the end: 0 or 1, this run's outcome
+ *       0   ──────────┘                        a jump: a draw that mattered
  *
- * Luck is drawn early: how long a message travels when it is sent, how long a timer runs when it is
- * set. So what is underway at an event stays as it is, and the curve jumps where something is
- * settled, which may be well before any node knows of it.
+ * Draws happen early: a message's latency is drawn when it is sent, and a timer's duration when it
+ * is set. Messages and timers that are pending at an event therefore stay unchanged. The curve
+ * jumps where the outcome is determined, which may be well before any node knows it.
  *
- * At every event the same seeds give the rest of the luck (common random numbers), so two points
- * differ only by the runs that end otherwise. A stretch is halved where more of these go one way
- * than chance explains (McNemar's test, Psychometrika 12, 1947), down to one event. A rise and a
- * fall that cancel within one stretch can be missed.
+ * Every event uses the same seeds for the remaining draws (common random numbers), so two points
+ * differ only in the runs whose outcome changes. An interval is bisected, down to one event, if
+ * significantly more runs change in one direction (McNemar's test, Psychometrika 12, 1947). A rise
+ * and a fall that cancel out within one interval can be missed.
  */
 import type { Choices } from '../base/choices.ts';
 import { keyedLuck } from '../base/luck.ts';
@@ -25,41 +25,41 @@ import { judgeOf, type Judge } from './judging.ts';
 import type { Spent, Stepwise } from './stepwise.ts';
 
 interface ChancePoint {
-  /** The last event whose luck is kept; -1: none is. */
+  /** The last event whose draws are kept, or -1 if none are. */
   readonly event: number;
-  /** The next event that has luck of its own: until then the chance is the same. Null: none. */
+  /** The next event with draws of its own, or null. The probability is constant until then. */
   readonly until: number | null;
   /** From 0 to 1. */
   readonly chance: number;
 }
 
-/** What the luck of one event did to the chance: more than sampling explains. */
+/** A statistically significant change in probability, caused by the draws of one event. */
 export interface Jump {
   readonly event: number;
-  /** What was drawn for it: `latency`, `loss`, `timer`. */
+  /** Domains of the event's draws, such as `latency`, `loss` or `timer`. */
   readonly drawn: readonly string[];
   readonly from: number;
   readonly to: number;
 }
 
 export interface Chances extends Spent {
-  /** Runs behind each point; 0 before the first points are there. */
+  /** Number of runs per point, or 0 before the first points are available. */
   readonly runs: number;
-  /** No budget would give more of them. */
+  /** True if a larger budget would not add runs. */
   readonly isFinest: boolean;
   /** False while no run has met the claim's premise. */
   readonly isExercised: boolean;
-  /** In the order of their events, from the start to the last event with luck. */
+  /** Points in event order, from the start to the last event with a draw. */
   readonly points: readonly ChancePoint[];
   readonly jumps: readonly Jump[];
 }
 
-/** Runs behind each point: a rough curve first, then twice as many each time. */
+/** Runs per point. A rough curve comes first, and each refinement doubles the number. */
 const RUNS = { first: 25, most: 1600 } as const;
 
 /**
- * Refused with a sentence where the spec's variant has no such claim.
- * @param most events of all runs: no finer curve is begun that would need many more
+ * Returns an error if the spec's variant has no such claim.
+ * @param most event budget for all runs; a refinement that would far exceed it is not started
  */
 export function chanceAlong(
   scenario: Scenario,
@@ -85,32 +85,32 @@ export function chanceAlong(
 }
 
 /**
- * Whether two points differ by more than sampling explains.
+ * True if two points differ by more than sampling noise.
  * @param rose runs that hold at the first point, and are violated at the second
- * @param fell the other way round
+ * @param fell runs that are violated at the first point, and hold at the second
  */
 export function isBeyondNoise(rose: number, fell: number, runs: number): boolean {
   const net = Math.abs(rose - fell);
   return net >= LEAST_JUMP * runs && net * net >= CHI_SQUARED * (rose + fell) && net > 0;
 }
 
-/** Exceeded by chance once in a thousand times, with one degree of freedom. */
+/** Critical value for p = 0.001 with one degree of freedom. */
 const CHI_SQUARED = 10.83;
-/** A smaller change is not worth a sentence. */
+/** Smaller changes are not reported. */
 const LEAST_JUMP = 0.05;
-/** So many stretches are looked at in any case. */
+/** Number of intervals that are always sampled. */
 const STRETCHES = 4;
 
-/** A *moment* counts the events with luck that are kept: from 0 to all of them. */
+/** A *moment* is the number of events whose draws are kept, from 0 to all of them. */
 class Curve {
   events = 0;
   isExercised: boolean;
   known: Pick<Chances, 'runs' | 'points' | 'jumps'> = { runs: 0, points: [], jumps: [] };
   private readonly draws: Draws;
-  /** By moment: whether each of its runs was violated. */
+  /** For each moment, whether each sampled run violated the claim. */
   private readonly samples = new Map<number, boolean[]>();
   private readonly last: number;
-  /** Where the run itself is violated, the number of events within which that is seen. */
+  /** If the original run violates the claim, the number of events needed to see the violation. */
   private readonly seenWithin: number | null;
   private readonly ownEvents: number;
 
@@ -125,7 +125,7 @@ class Curve {
     this.last = draws.events.length;
     this.ownEvents = judged.events;
     this.seenWithin = isViolated && judged.shownBy >= 0 ? judged.shownBy + 1 : null;
-    // With all of its luck every run is the run itself.
+    // With all draws kept, every run equals the original.
     this.samples.set(this.last, new Array<boolean>(RUNS.most).fill(isViolated));
   }
 
@@ -144,7 +144,7 @@ class Curve {
           yield* this.sample(middle, runs);
           moments.splice(place, 0, middle);
         } else place++;
-        // The first curve is shown as it grows; a finer one when it is whole.
+        // The first curve is published as it grows. Finer curves are published when complete.
         if (runs === RUNS.first) this.tell(moments, runs);
       }
       this.tell(moments, runs);
@@ -156,7 +156,7 @@ class Curve {
     const sampled = this.samples.get(moment) ?? [];
     this.samples.set(moment, sampled);
     while (sampled.length < runs) {
-      // The seeds from 1 on, without the run's own.
+      // Seeds count from 1, skipping the original run's seed.
       const seed = sampled.length + (this.seed > 0 && sampled.length + 1 >= this.seed ? 2 : 1);
       const lately = sampled.slice(-RUNS.first);
       const isLikely = 3 * lately.filter(Boolean).length >= lately.length;
@@ -165,7 +165,7 @@ class Curve {
     }
   }
 
-  /** A run that is violated early and for good need not go on: its beginning is tried first. */
+  /** An early, irreversible violation does not need the full run, so a prefix is tried first. */
   private isViolated(luck: Choices, isLikely: boolean): boolean {
     const beginning = Math.ceil(1.5 * (this.seenWithin ?? Infinity));
     const isWorth = isLikely && this.judge.isFinal && 3 * beginning <= this.ownEvents;

@@ -8,10 +8,10 @@ import { judgeRow } from './expectations.ts';
 import { NO_RUNS, addTallies, tallyOf, tallyRuns, type Tally } from './tally.ts';
 
 const [scenario] = SCENARIOS;
-if (!scenario) throw new Error('there is a scenario');
+if (!scenario) throw new Error('there must be a scenario');
 const { lesson } = scenario;
 
-/** As many violated runs as said, then as many unknown ones; the rest holds. */
+/** Checks a tally with the given numbers of violated and unknown runs. The remaining runs hold. */
 function judged(expectation: Expectation, runs: number, violated: number, unknown = 0) {
   let tally = NO_RUNS;
   for (let seed = 1; seed <= runs; seed++) {
@@ -36,20 +36,20 @@ const always: Expectation = { is: 'holds' };
 const breaks: Expectation = { is: 'breaks' };
 const judgements: readonly (readonly [Expectation, readonly number[], boolean, RegExp])[] = [
   [always, [200, 0], true, /^Held in all 200 runs\.$/],
-  [always, [200, 1], false, /^Violated in 1 of 200 runs, first with seed 1;/],
+  [always, [200, 1], false, /^Violated in 1 of 200 runs, first with seed 1 \(/],
   [always, [200, 0, 2], false, /^Unknown in 2 of 200 runs/],
-  [breaks, [1, 1], true, /^Violated in the one run, as scripted\.$/],
-  [breaks, [200, 199], false, /in 199 of 200 runs, not with seed 200;/],
+  [breaks, [1, 1], true, /^Violated in the only run, as scripted\.$/],
+  [breaks, [200, 199], false, /in 199 of 200 runs, but not with seed 200 \(/],
   [breaks, [200, 199, 1], false, /not with seed 200/],
-  [share(5, 100), [99, 0], true, /too few runs to expect it/],
-  [share(5, 100), [100, 0], false, /^Did not strike in 100 runs;/],
-  [share(5, 100), [1, 1], true, /^Struck in 1 of 1 run \(100%\)/],
-  [share(5, 100), [399, 399], true, /^Struck in 399/],
-  [share(5, 100), [400, 40], true, /\(10%\), first with seed 1;/],
-  [share(5, 100), [400, 41], false, /over twice as often/],
-  [share(5, 100), [400, 10], true, /stated share is 5%/],
-  [share(5, 100), [400, 9], false, /less than half as often/],
-  [share(1, 4000), [200, 0], true, /stated share is 1 in 4000/],
+  [share(5, 100), [99, 0], true, /too few runs to tell/],
+  [share(5, 100), [100, 0], false, /^Not violated in 100 runs \(expected about 5%\)\.$/],
+  [share(5, 100), [1, 1], true, /^Violated in 1 of 1 run \(expected about 5%\)/],
+  [share(5, 100), [399, 399], true, /^Violated in 399/],
+  [share(5, 100), [400, 40], true, /40 of 400 runs .*, first with seed 1\./],
+  [share(5, 100), [400, 41], false, /more than twice the expected rate/],
+  [share(5, 100), [400, 10], true, /expected about 5%/],
+  [share(5, 100), [400, 9], false, /less than half the expected rate/],
+  [share(1, 4000), [200, 0], true, /expected about 1 in 4000/],
   [always, [0, 0], false, /no runs/],
 ];
 
@@ -62,11 +62,11 @@ test.each(judgements)(
   },
 );
 
-test('of a race whose premise was never met, it says so', () => {
+test('a race whose premise was never met is reported as not exercised', () => {
   const tally = addTallies(tallyOf(1, [verdict('a', 'holds', 0)]), NO_RUNS);
   const judgementOf = (expectation: Expectation, runs: number) =>
     judgeRow(expectation, { ...tally.claims['a'], holds: { times: runs, first: 1 } }, runs);
-  const sentence = expect.stringMatching(/^Not exercised: .* Its stated share is 10%\.$/);
+  const sentence = expect.stringMatching(/^Not exercised: .* The expected rate is 10%\.$/);
   expect(judgementOf(share(10, 100), 100)).toEqual({ ok: false, sentence });
   expect(judgementOf(share(10, 100), 20)).toEqual({ ok: true, sentence });
 });
@@ -79,7 +79,7 @@ describe('the sum of tallies', () => {
     .map((runs) => runs.map(({ a, b }, i) => tallyOf(i + 1, [verdict('a', a), verdict('b', b)])));
   const sum = (tallies: readonly Tally[]) => tallies.reduce(addTallies, NO_RUNS);
 
-  test('is the same however the seeds were divided, and in whatever order they were done', () => {
+  test('does not depend on how the seeds are split or ordered', () => {
     fc.assert(
       fc.property(runs, fc.nat(), (tallies, cut) => {
         const place = cut % tallies.length;
@@ -95,7 +95,7 @@ describe('a claim whose premise was never met', () => {
   const [listed = '', other = ''] = Object.entries(lesson.variants[0]?.expect ?? {})
     .filter(([, { is }]) => is === 'holds')
     .map(([claim]) => claim);
-  /** Two runs: how often each claim's premise was met in them. */
+  /** Returns the rows of two runs, given how often each claim's premise was met in each run. */
   const rowsFor = (first: readonly [number, number], second: readonly [number, number]) => {
     const tallies = [first, second].map(([a, b], i) =>
       tallyOf(i + 1, [verdict(listed, 'holds', a), verdict(other, 'holds', b)]),
@@ -103,22 +103,22 @@ describe('a claim whose premise was never met', () => {
     return checkRows(lesson, variant, tallies.reduce(addTallies, NO_RUNS));
   };
 
-  test('is said to be not exercised', () => {
+  test('is reported as not exercised', () => {
     const row = rowsFor([0, 1], [0, 3]).find(({ claim }) => claim === listed);
     expect(row).toMatchObject({ ok: true, tested: 0 });
     expect(row?.sentence).toBe('Not exercised: its premise did not occur in any of 2 runs.');
   });
 
-  test('is said to be tested in those runs in which it was', () => {
+  test('reports the number of runs that exercised it', () => {
     const row = rowsFor([0, 1], [2, 1]).find(({ claim }) => claim === listed);
     expect(row).toMatchObject({
       ok: true,
       tested: 1,
-      sentence: 'Held in all 2 runs; 1 tested it.',
+      sentence: 'Held in all 2 runs (exercised in 1).',
     });
   });
 
-  test('fails a variant of which no other claim was tested either', () => {
+  test('fails a variant in which no other claim was exercised either', () => {
     const rows = rowsFor([0, 0], [0, 0]);
     expect(rows.length).toBeGreaterThan(1);
     expect(rows.map(({ ok }) => ok)).not.toContain(true);
@@ -143,7 +143,7 @@ describe('a check of a scenario', () => {
     }
   });
 
-  test('has a row that fails when a run was cut off', () => {
+  test('has a failing row if a run hit its bound', () => {
     const variant = lesson.variants[0]?.id ?? '';
     const cut = tallyOf(5, [verdict('run-is-bounded', 'violated')]);
     const rows = checkRows(lesson, variant, cut);

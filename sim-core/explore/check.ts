@@ -1,7 +1,6 @@
 /**
- * Expectations over seeds: what a scenario says of its claims, compared with the tally of many
- * runs. `tallyRuns` over ranges of seeds, in pieces or on many cores, `addTallies`, and then
- * `checkRows`.
+ * Checks a scenario's expectations against the tally of many seeds. Call `tallyRuns` on ranges of
+ * seeds (in batches or on several cores), then `addTallies`, then `checkRows`.
  */
 import { unreachable } from '../base/assert.ts';
 import type { Expectation, Lesson } from '../run/lesson.ts';
@@ -10,13 +9,13 @@ import { judgeRow } from './expectations.ts';
 import { NEVER, type Outcomes, type Tally } from './tally.ts';
 
 /**
- * What the tally of a variant says of its expectations, in the lesson's order. A variant of which
- * not one claim was tested fails: what it should show did not happen.
+ * Compares a variant's tally with its expectations, in the lesson's order. The variant fails if
+ * none of its claims was exercised, because it did not show what it is meant to show.
  */
 export function checkRows(lesson: Lesson, variant: string, tally: Tally): CheckRow[] {
   const expect = lesson.variants.find(({ id }) => id === variant)?.expect ?? {};
   const asked = lesson.claims.map(({ name }) => name).filter((name) => expect[name]);
-  // A run that is cut off is judged by a claim that no lesson lists, and that always should hold.
+  // A run that hits its bound violates a claim that no lesson lists and that must always hold.
   const unlisted = Object.keys(tally.claims).filter((name) => !asked.includes(name));
   const rows = [...asked, ...unlisted].map((claim) => {
     const expectation = expect[claim] ?? { is: 'holds' };
@@ -27,7 +26,7 @@ export function checkRows(lesson: Lesson, variant: string, tally: Tally): CheckR
   return isTested ? rows : rows.map((row) => ({ ...row, ok: false }));
 }
 
-/** An expectation compared with the outcomes of so many runs. */
+/** Compares one expectation with the outcomes of `runs` runs. */
 export function rowOf(
   whose: Pick<CheckRow, 'scenario' | 'variant' | 'claim'>,
   expectation: Expectation,

@@ -1,29 +1,31 @@
-/** The luck of one run, event by event; and luck that is this run's up to an event only. */
+/** Random draws of a run, grouped by event, and an RNG that replays them up to a given event. */
 import type { Choices } from '../base/choices.ts';
 import type { Recorder } from '../kernel/recorder.ts';
 
 export interface Draws {
-  /** The events for which something was drawn, in order. */
+  /** Indices of the events that have a draw, in order. */
   readonly events: readonly number[];
-  /** For each of them, the kinds of its luck: `latency`, `loss`, `timer`. */
+  /** The domains of each such event's draws, such as `latency`, `loss` or `timer`. */
   readonly domains: readonly ReadonlySet<string>[];
-  /** What was drawn for the first `moment` of these events; for all else, `other`. */
+  /**
+   * Returns an RNG that replays the draws of the first `moment` events and otherwise uses `other`.
+   */
   keeping(moment: number, other: Choices): Choices;
 }
 
 interface Draw {
   readonly value: number;
-  /** The place of its event in `Draws.events`. */
+  /** Index of the draw's event in `Draws.events`. */
   readonly place: number;
 }
 
-/** @param run makes the run, and shows it to the recorder */
+/** @param run executes the run with the given recorder */
 export function drawsOf<Judged extends { readonly events: number }>(
   run: (recorder: Recorder) => Judged,
 ): { readonly draws: Draws; readonly judged: Judged } {
   const events: number[] = [];
   const domains: Set<string>[] = [];
-  /** By domain, key and counter: no name is put together for a draw. */
+  /** Nested by domain, key and counter, which avoids building a string for each draw. */
   const drawn = new Map<string, Map<string, Map<number, Draw>>>();
   let next = 0;
   const judged = run({
@@ -43,14 +45,14 @@ export function drawsOf<Judged extends { readonly events: number }>(
       return own && own.place < moment ? own.value : other.u32(domain, key, counter);
     },
   });
-  // What is drawn after the last event belongs to that.
+  // Draws after the last event are assigned to the last event.
   const known = events.map((event) => Math.min(event, judged.events - 1));
   return { draws: { events: known, domains, keeping }, judged };
 }
 
 /**
- * How long these take is drawn once they are recorded as begun: a message, a write, a new
- * connection. All other luck is drawn before the event that shows it.
+ * Durations that are drawn after their start is recorded: those of a message, a write or a new
+ * connection. All other draws come before the event that shows them.
  */
 const AFTER_ITS_EVENT: ReadonlySet<string> = new Set([
   'offset',

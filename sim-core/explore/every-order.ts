@@ -1,6 +1,10 @@
 /**
- * Every order of a variant's smallest configuration, judged. A *never* over seeds says that nothing
- * was found; over all orders it says that there is nothing.
+ * Exhaustive check of every interleaving of a variant's minimal model. Sampling seeds shows only
+ * that no violation was found. Trying all interleavings shows that none exists.
+ *
+ * This is also the oracle for the model checker. The state space must have as many paths as there
+ * are interleavings, and as many of them must be violated. `scenarios/orders.slow.test.ts` compares
+ * them for every variant with at most 20,000 interleavings.
  */
 import { assert } from '../base/assert.ts';
 import type { ClaimWords } from '../checkers/claim.ts';
@@ -14,24 +18,27 @@ import { limitsOf } from './limits.ts';
 
 export interface OrdersTried {
   readonly orders: number;
-  /** Whether these were all. */
+  /** True if every interleaving was tried. */
   readonly complete: boolean;
-  /** In how many of them some claim did not hold. */
+  /** Number of interleavings in which some claim did not hold. */
   readonly wrong: number;
-  /** By claim: in how many orders it was violated, or its outcome unknown. */
+  /** Number of interleavings in which each claim was violated, or had an unknown outcome. */
   readonly violated: { readonly [claim: string]: number };
   readonly unknown: { readonly [claim: string]: number };
 }
 
 /**
- * Runs the smallest configuration in every order of deliveries, thinking and faults. In an
- * order-driven run there is no time to be out of: the configuration says which time-outs never
- * happen, and which only when nothing else can.
- * @param most orders after which it gives up, and says so
+ * Runs the minimal model in every interleaving of deliveries, think times and faults. No time
+ * passes in such a run, so the model declares which timeouts never fire and which fire only when
+ * nothing else can happen.
+ * @param most maximum number of interleavings; the result is incomplete if there are more
  */
 export function tryEveryOrder(scenario: Scenario, variant: string, most: number): OrdersTried {
   const built = scenario.smallest?.(variant) ?? null;
-  assert(built !== null && !built.onlyStates, 'a configuration whose orders come to an end');
+  assert(
+    built !== null && !built.onlyStates,
+    'the minimal model must have finitely many interleavings',
+  );
   const stepper = remembered(standardStepper());
   const violated: Record<string, number> = {};
   const unknown: Record<string, number> = {};
@@ -57,13 +64,13 @@ export function tryEveryOrder(scenario: Scenario, variant: string, most: number)
   return { ...tried, wrong, violated, unknown };
 }
 
-/** Whether a variant has a smallest configuration of which every order can be tried. */
+/** True if the variant has a minimal model whose interleavings can all be tried. */
 export function hasFewOrders(scenario: Scenario, variant: string): boolean {
   const built = scenario.smallest?.(variant) ?? null;
   return built !== null && !built.onlyStates;
 }
 
-/** Whether nothing that should never happen does in this variant. */
+/** True if the variant is expected to satisfy all its safety claims. */
 export function isSafe({ claims, variants }: Lesson, variant: string): boolean {
   const expect = variants.find(({ id }) => id === variant)?.expect ?? {};
   const hopes = claims.filter(({ kind }) => kind === 'eventually').map(({ name }) => name);
@@ -71,18 +78,18 @@ export function isSafe({ claims, variants }: Lesson, variant: string): boolean {
 }
 
 /**
- * What a lesson says of a variant, compared with all its orders: what holds does in each, and what
- * strikes sometimes is there to be found. A sentence for each difference; none if all is well.
+ * Compares a variant's expectations with all its interleavings. A claim that holds must hold in
+ * each, and an occasional violation must be found. Returns one message per mismatch.
  */
 export function problemsIn(lesson: Lesson, variant: string, tried: OrdersTried): string[] {
   const { orders, complete } = tried;
   const expect = lesson.variants.find(({ id }) => id === variant)?.expect ?? {};
-  // What only happens because time passes is not asked where none does.
+  // Claims that depend on elapsed time are skipped, because no time passes here.
   const needsTime = ({ name, kind }: ClaimWords) =>
     kind === 'eventually' && !(name in tried.violated);
   const asked = lesson.claims.filter((claim) => expect[claim.name] && !needsTime(claim));
   return [
-    ...(complete ? [] : [`There are more than ${orders} orders.`]),
+    ...(complete ? [] : [`There are more than ${orders} interleavings.`]),
     ...asked.flatMap(({ name }) => {
       const violated = tried.violated[name] ?? -1;
       const isSo = {
@@ -92,7 +99,7 @@ export function problemsIn(lesson: Lesson, variant: string, tried: OrdersTried):
       };
       const is = expect[name]?.is ?? 'holds';
       if (isSo[is] && tried.unknown[name] === 0) return [];
-      return [`${name}, expected as “${is}”: violated in ${violated} of ${orders} orders.`];
+      return [`${name} (expected “${is}”) is violated in ${violated} of ${orders} interleavings.`];
     }),
   ];
 }

@@ -1,10 +1,10 @@
 /**
- * When an expectation over seeds is met. *Holds*: violated in none, and known in all; where no run
- * had what the claim is about, it says so. *Breaks*: violated in all. *Sometimes* is a share, and a
- * few runs say little about a share, so:
+ * Rules for checking an expectation over seeds. *Holds* requires no violated or unknown run, and
+ * reports if no run exercised the claim. *Breaks* requires a violation in every run. *Sometimes*
+ * has an expected rate. A few runs say little about a rate, so the rule depends on their number:
  *
- *   runs      0 ........ 5 / share ........ 20 / share ........
- *             may strike  must have struck  and at a rate within a factor of 2 of the share
+ *   runs      0 ......... 5 / rate ........... 20 / rate .........
+ *             may occur   must have occurred  and within a factor of 2 of the expected rate
  */
 import { unreachable } from '../base/assert.ts';
 import type { Ratio } from '../base/integers.ts';
@@ -16,13 +16,13 @@ export interface RowJudgement {
   readonly sentence: string;
 }
 
-/** Strikes that the stated share lets one expect, before a missing one is a failure. */
+/** Once this many violations are expected, finding none is a failure. */
 const EXPECTED_TO_STRIKE = 5;
-/** And before a rate is compared with the share. */
+/** Once this many violations are expected, the observed rate is compared with the expected rate. */
 const EXPECTED_FOR_A_RATE = 20;
 
 export function judgeRow(expectation: Expectation, outcomes: Outcomes, runs: number): RowJudgement {
-  if (runs === 0) return bad('There were no runs to tell by.');
+  if (runs === 0) return bad('There were no runs to check.');
   switch (expectation.is) {
     case 'holds':
       return judgeHolds(outcomes, runs);
@@ -38,56 +38,57 @@ export function judgeRow(expectation: Expectation, outcomes: Outcomes, runs: num
 function judgeHolds({ violated, unknown, tested }: Outcomes, runs: number): RowJudgement {
   if (violated.times > 0) {
     const where = `${violated.times} of ${inRuns(runs)}, first with seed ${violated.first}`;
-    return bad(`Violated in ${where}; it should hold in all.`);
+    return bad(`Violated in ${where} (expected to hold in all).`);
   }
   if (unknown.times > 0) {
     const where = `${unknown.times} of ${inRuns(runs)}, first with seed ${unknown.first}`;
-    return bad(`Unknown in ${where}; it should hold in all.`);
+    return bad(`Unknown in ${where} (expected to hold in all).`);
   }
   if (tested === 0) {
     return good(neverTested(runs));
   }
-  return good(`Held in ${allOf(runs)}${tested < runs ? `; ${tested} tested it` : ''}.`);
+  return good(`Held in ${allOf(runs)}${tested < runs ? ` (exercised in ${tested})` : ''}.`);
 }
 
 function judgeBreaks({ holds, violated, unknown }: Outcomes, runs: number): RowJudgement {
   if (violated.times === runs) return good(`Violated in ${allOf(runs)}, as scripted.`);
   const spared = holds.first ?? unknown.first;
-  const instead = spared === null ? '' : `, not with seed ${spared}`;
+  const instead = spared === null ? '' : `, but not with seed ${spared}`;
   const where = `${violated.times} of ${inRuns(runs)}${instead}`;
-  return bad(`Violated in ${where}; it should break in all.`);
+  return bad(`Violated in ${where} (expected in all).`);
 }
 
 function judgeSometimes(share: Ratio, outcomes: Outcomes, runs: number): RowJudgement {
   const { violated, tested } = outcomes;
   const strikes = violated.times;
-  const stated = `the stated share is ${percent(share.num, share.of)}`;
+  const stated = `expected about ${percent(share.num, share.of)}`;
   if (tested === 0) {
     const few = runs * share.num < EXPECTED_TO_STRIKE * share.of;
     return {
       ok: few,
-      sentence: `${neverTested(runs)} Its stated share is ${percent(share.num, share.of)}.`,
+      sentence: `${neverTested(runs)} The expected rate is ${percent(share.num, share.of)}.`,
     };
   }
   if (strikes === 0) {
-    const silence = `Did not strike in ${inRuns(runs)}`;
+    const silence = `Not violated in ${inRuns(runs)}`;
     return runs * share.num < EXPECTED_TO_STRIKE * share.of
-      ? good(`${silence}: too few runs to expect it (${stated}).`)
-      : bad(`${silence}; ${stated}.`);
+      ? good(`${silence} (${stated}), but that is too few runs to tell.`)
+      : bad(`${silence} (${stated}).`);
   }
-  const struck = `Struck in ${strikes} of ${inRuns(runs)} (${percent(strikes, runs)})`;
+  const struck = `Violated in ${strikes} of ${inRuns(runs)}`;
   if (runs * share.num >= EXPECTED_FOR_A_RATE * share.of) {
     const expected = share.num * runs;
     const seen = strikes * share.of;
     if (seen * 2 < expected)
-      return bad(`${struck}, less than half as often as it should: ${stated}.`);
-    if (seen > expected * 2) return bad(`${struck}, over twice as often as it should: ${stated}.`);
+      return bad(`${struck} (${stated}). That is less than half the expected rate.`);
+    if (seen > expected * 2)
+      return bad(`${struck} (${stated}). That is more than twice the expected rate.`);
   }
-  return good(`${struck}, first with seed ${violated.first}; ${stated}.`);
+  return good(`${struck} (${stated}), first with seed ${violated.first}.`);
 }
 
 function neverTested(runs: number): string {
-  const where = runs === 1 ? 'in the one run' : `in any of ${runs} runs`;
+  const where = runs === 1 ? 'in the only run' : `in any of ${runs} runs`;
   return `Not exercised: its premise did not occur ${where}.`;
 }
 
@@ -104,10 +105,10 @@ function inRuns(runs: number): string {
 }
 
 function allOf(runs: number): string {
-  return runs === 1 ? 'the one run' : `all ${runs} runs`;
+  return runs === 1 ? 'the only run' : `all ${runs} runs`;
 }
 
-/** "78.5%", and "1 in 4000" where that says more. */
+/** Formats a rate as "78.5%", or as "1 in 4000" if it is very small. */
 export function percent(num: number, of: number): string {
   return num * 200 < of ? `1 in ${Math.round(of / num)}` : `${Math.round((num * 1000) / of) / 10}%`;
 }

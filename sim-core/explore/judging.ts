@@ -1,6 +1,6 @@
 /**
- * Thousands of runs of one spec, for the outcome of one claim. Nothing else is worked out: no
- * fingerprint, no measure, no other claim, no text of a message. Charts are built once.
+ * Fast evaluation of one claim over thousands of runs of one spec. The fingerprint, measures, other
+ * claims and payload texts are skipped, and the state machines are built once.
  */
 import { ok, wrong, type Result } from '../base/result.ts';
 import { isExercised, type Claim, type Verdict } from '../checkers/claim.ts';
@@ -10,24 +10,24 @@ import { builtOf, runBuilt, type RunOptions } from '../run/run.ts';
 import type { Built, Scenario } from '../run/scenario.ts';
 import type { RunSpec } from '../run/spec.ts';
 
-/** *Untested*: it holds, and its premise was never met. */
+/** `untested` means that the claim holds but its premise was never met. */
 export type Ending = Verdict['outcome'] | 'untested';
 
 interface Judged {
   readonly ending: Ending;
-  /** The last event that shows it; -1 for none. */
+  /** Index of the last witness event, or -1. */
   readonly shownBy: number;
   readonly events: number;
 }
 
 export interface Judge {
-  /** Whether what violates the claim in the beginning of a run violates it in all of the run. */
+  /** True if a violation in a prefix of a run is also a violation of the whole run. */
   readonly isFinal: boolean;
-  /** @param most events after which the run is cut off; left out: it goes to its end */
+  /** @param most event limit; if omitted, the run continues to its end */
   run(seed: number, options?: RunOptions, most?: number): Judged;
 }
 
-/** Refused with a sentence where the spec's variant has no such claim. */
+/** Returns an error if the spec's variant has no such claim. */
 export function judgeOf(scenario: Scenario, spec: RunSpec, name: string): Result<Judge> {
   const { measures: _, ...whole } = builtOf(scenario, spec);
   const claim = whole.claims.find((one) => one.name === name);

@@ -1,4 +1,4 @@
-/** What a check of a whole lesson runs, and the rows that come of it. */
+/** Batches and result rows of a whole-lesson check. */
 import { expect, it } from 'vitest';
 import { scenario as counter } from '../../scenarios/store/counter/scenario.ts';
 import { withChoices } from '../../scenarios/testing/with-choices.ts';
@@ -17,7 +17,7 @@ function rowsOf(scenario: Scenario) {
   return lessonRows(scenario.lesson, lots);
 }
 
-it('runs each variant as usual, and once more for each other choice of the lesson’s table', () => {
+it('runs each variant with defaults and with each other choice of the table', () => {
   expect(lotsOf(counter.lesson, variants)).toEqual(
     variants.map((variant) => ({ variant, parameters: {} })),
   );
@@ -30,7 +30,7 @@ it('runs each variant as usual, and once more for each other choice of the lesso
   );
 });
 
-it('counts the runs that violate the table’s claim, choice by choice', () => {
+it('counts the runs that violate the table’s claim for each choice', () => {
   const rows = rowsOf(withChoices);
   const told = rows.filter(({ choices }) => choices);
   expect(told.map(({ claim, variant }) => [claim, variant])).toEqual(
@@ -51,7 +51,7 @@ it('counts the runs that violate the table’s claim, choice by choice', () => {
   expect(told[0]?.choices?.[0]?.violated).toBeGreaterThan(told[0]?.choices?.[2]?.violated ?? 0);
 });
 
-it('gives a lesson without a table the rows that it had', () => {
+it('adds choices to the rows only if the lesson has a table', () => {
   const plain = rowsOf(counter);
   expect(plain.filter((row) => 'choices' in row)).toEqual([]);
   expect(rowsOf(withChoices).map(({ choices: _, ...row }) => row)).toEqual(plain);

@@ -1,4 +1,6 @@
-/** A check of a whole lesson: which runs it needs, and the rows that their tallies give. */
+/**
+ * Check of a whole lesson: the runs that it needs, and the result rows computed from their tallies.
+ */
 import type { CheckRow } from '../run/check-row.ts';
 import type { Lesson } from '../run/lesson.ts';
 import type { Settings } from '../run/spec.ts';
@@ -7,7 +9,7 @@ import { checkRows } from './check.ts';
 import { pairRows } from './pairs.ts';
 import { NO_RUNS, type Tally } from './tally.ts';
 
-/** Runs that differ in nothing but their seeds. */
+/** A batch of runs that differ only in their seeds. */
 export interface Lot {
   readonly variant: string;
   readonly parameters: Settings;
@@ -17,13 +19,15 @@ export interface TalliedLot extends Lot {
   readonly tally: Tally;
 }
 
-/** Each variant as usual, and after it with each other choice of the lesson's table. */
+/**
+ * Lists each variant with default parameters, then with each other choice of the lesson's table.
+ */
 export function lotsOf(lesson: Lesson, variants: readonly string[]): readonly Lot[] {
   const settings = settingsToCheck(lesson);
   return variants.flatMap((variant) => settings.map((parameters) => ({ variant, parameters })));
 }
 
-/** Each variant's claims, and after the last those about two of them. */
+/** Returns the rows for each variant's claims, followed by the rows for paired claims. */
 export function lessonRows(lesson: Lesson, lots: readonly TalliedLot[]): readonly CheckRow[] {
   const variants = [...new Set(lots.map(({ variant }) => variant))];
   const talliesOf = (variant: string): readonly Tally[] =>

@@ -1,4 +1,6 @@
-/** What a smallest configuration says of turns: what never happens, at once, or last. */
+/**
+ * Scheduling limits of a minimal model: which steps are disabled, eager, or taken only when idle.
+ */
 import { isNamedIn, type NameTest } from '../kernel/orders.ts';
 import type { Smallest } from '../run/scenario.ts';
 

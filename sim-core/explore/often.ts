@@ -1,4 +1,4 @@
-/** How many seeds end in which way: a lesson's question, answered by run after run. */
+/** Outcome rates. Evaluates a lesson's question for many seeds. */
 import { recordPlayed, type Played } from '../run/played.ts';
 import { poseQuestion, type PosedQuestion } from '../run/question.ts';
 import { builtOf, parametersOf, runBuilt } from '../run/run.ts';
@@ -7,28 +7,28 @@ import type { RunSpec } from '../run/spec.ts';
 import { standardStepper } from '../kernel/stepper.ts';
 import type { SeedRange } from './tally.ts';
 
-/** How one run ended, in the words of the question. */
+/** The outcome of one run, in terms of the question. */
 export interface SeedOutcome {
   readonly seed: number;
-  /** The choice that came true; null: this run has no moment to ask about. */
+  /** Index of the correct choice, or null if the question does not apply to this run. */
   readonly right: number | null;
-  /** What `HowOften.by` names; null where there is none. */
+  /** The value of the measure that `HowOften.by` names, or null. */
   readonly measure: number | null;
 }
 
-/** Runs a spec and reads it as a question does; null for a run that is too long for that. */
+/** Runs a spec and records what a question needs. Returns null if the run is too long. */
 function playRun(scenario: Scenario, spec: RunSpec): Played | null {
   return seedPlayer(scenario, spec)(spec.seed);
 }
 
-/** The question of a run; null where it has none. */
+/** Returns the run's question, or null if it has none. */
 export function questionOf(scenario: Scenario, spec: RunSpec): PosedQuestion | null {
   const { question } = scenario;
   const run = question ? playRun(scenario, spec) : null;
   return question && run ? poseQuestion(question, run) : null;
 }
 
-/** Every seed of the range, all else as the spec says. */
+/** Returns the outcome for each seed in the range, with the rest of the spec unchanged. */
 export function outcomesOf(
   scenario: Scenario,
   spec: RunSpec,
@@ -45,7 +45,7 @@ export function outcomesOf(
   });
 }
 
-/** The same variant under many seeds: its charts are built once. */
+/** Returns a function that runs the spec with any seed. The state machines are built once. */
 export function seedPlayer(scenario: Scenario, spec: RunSpec): (seed: number) => Played | null {
   const built = builtOf(scenario, spec);
   const stepper = standardStepper();

@@ -19,7 +19,7 @@ const lesson: Lesson = {
   ],
 };
 
-/** Runs with these values, from seed 1 on. */
+/** Returns a tally of runs with these values, starting at seed 1. */
 function tally(...values: readonly number[]): Tally {
   const bySeed = new Map(values.map((value, place) => [place + 1, value]));
   return { ...NO_RUNS, runs: values.length, measured: { sent: bySeed } };
@@ -30,21 +30,21 @@ function row(event: Tally | null, watches: Tally | null) {
 }
 
 describe('a paired claim', () => {
-  it('compares seed by seed, and tells both medians', () => {
+  it('compares seed by seed, and reports both medians', () => {
     expect(row(tally(3, 9, 4), tally(7, 10, 5))).toMatchObject({
       ok: true,
       runs: 3,
-      sentence: 'Held in all 3 runs. The median is 4 messages; watches: 7 messages.',
+      sentence: 'Held in all 3 runs. The median is 4 messages, against 7 messages for watches.',
     });
   });
 
-  it('is violated where the one has no less than the other', () => {
+  it('is violated if the first variant’s value is not lower', () => {
     const { ok, violated, sentence } = row(tally(3, 9, 4), tally(7, 9, 5))!;
     expect([ok, violated]).toEqual([false, 1]);
     expect(sentence).toMatch(/^Violated in 1 of 3 runs, first with seed 2/);
   });
 
-  it('is not judged where one variant was not run, nor by runs with nothing to measure', () => {
+  it('is not checked if a variant was not run or has no measurements', () => {
     expect(row(tally(3), null)).toBeUndefined();
     expect(row(tally(3), tally())).toMatchObject({ ok: false, runs: 0 });
   });

@@ -1,7 +1,4 @@
-/**
- * What a lesson says of two variants under the same luck, checked over many seeds: one has less of
- * a measure than the other, seed by seed.
- */
+/** Paired claims. Checks, seed by seed, that a measure is lower in one variant than in another. */
 import { measuredWords } from '../checkers/measure.ts';
 import type { CheckRow } from '../run/check-row.ts';
 import type { Lesson, PairedClaim } from '../run/lesson.ts';
@@ -9,8 +6,8 @@ import { rowOf } from './check.ts';
 import { NEVER, type OutcomeCount, type Tally } from './tally.ts';
 
 /**
- * One row for each paired claim whose variants were both run.
- * @param tallyOf a variant's tally; null if it was not run
+ * Returns one row for each paired claim whose variants were both run.
+ * @param tallyOf returns a variant's tally, or null if it was not run
  */
 export function pairRows(
   lesson: Lesson,
@@ -44,14 +41,17 @@ function pairRow(lesson: Lesson, pair: PairedClaim, less: Values, more: Values):
   const [usual, beside] = [less, more].map((values) =>
     measuredWords({ value: medianOf(values), unit }),
   );
-  return { ...row, sentence: `${row.sentence} The median is ${usual}; ${pair.than}: ${beside}.` };
+  return {
+    ...row,
+    sentence: `${row.sentence} The median is ${usual}, against ${beside} for ${pair.than}.`,
+  };
 }
 
 function met(runs: readonly (readonly [seed: number, value: number])[]): OutcomeCount {
   return { times: runs.length, first: runs[0]?.[0] ?? null };
 }
 
-/** The lower one of two in the middle: a number that was measured. */
+/** Returns the lower median, so that the result is a measured value. */
 function medianOf(values: Values): number | null {
   const sorted = [...values.values()].sort((a, b) => a - b);
   return sorted[Math.floor((sorted.length - 1) / 2)] ?? null;

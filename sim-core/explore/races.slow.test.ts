@@ -11,7 +11,7 @@ import { racesIn, turnRaces, type Race } from './races.ts';
 import { finished } from './stepwise.ts';
 import { turnedByDelay } from './turn-round.ts';
 
-describe('known answers', () => {
+describe('known results', () => {
   it('store/aba: each of five pairs decides whether A is fooled', () => {
     const { scenario, spec } = lesson('store/aba');
     const found = finished(turnRaces(scenario, spec));
@@ -22,7 +22,7 @@ describe('known answers', () => {
     expect(found.decisive.map(({ between }) => between)).toEqual([0, 0, 0, 1, 1]);
   });
 
-  it('raft/forgotten-vote: four of some hundred decide, and a few cannot be turned round', () => {
+  it('raft/forgotten-vote: four races decide, and a few cannot be reordered', () => {
     const { scenario, spec } = lesson('raft/forgotten-vote');
     const { races, decisive, unturned } = finished(turnRaces(scenario, spec));
     expect(races).toBeGreaterThan(100);
@@ -31,14 +31,14 @@ describe('known answers', () => {
     expect(unturned).toBeLessThan(races / 10);
   });
 
-  it('raft/election: none does', () => {
+  it('raft/election: no race changes a verdict', () => {
     const { scenario, spec } = lesson('raft/election');
     const { races, decisive } = finished(turnRaces(scenario, spec));
     expect(races).toBeGreaterThan(100);
     expect(decisive).toEqual([]);
   });
 
-  it('finds the order that would break a run that holds', () => {
+  it('finds the order that would violate a claim in a passing run', () => {
     const { scenario, spec } = lesson('store/put-versus-update');
     const [spared] = finished(turnRaces(scenario, spec)).decisive;
     const holding = { ...spec, interventions: spared!.interventions };
@@ -54,7 +54,7 @@ describe.each(['store/aba', 'store/split-ring', 'raft/forgotten-vote'])('in %s',
   const built = builtOf(scenario, spec);
   const trace = traceOf(id, spec);
 
-  it('the races are all pairs whose second was sent outside the future of the first', () => {
+  it('races are all pairs whose second send is not in the first’s future', () => {
     const { all, races, inLine } = racesIn(trace, built);
     const slow = slowPairs(trace);
     const free = slow.filter(({ first, second }) => {
@@ -64,7 +64,7 @@ describe.each(['store/aba', 'store/split-ring', 'raft/forgotten-vote'])('in %s',
     expect([races, inLine]).toEqual([free.length, slow.length - free.length]);
   });
 
-  it('no node can tell a turned run from the run itself before the first delivery', () => {
+  it('a reordered run is identical up to the first delivery', () => {
     for (const race of [...racesIn(trace, built).all].filter((_, place) => place % 90 === 0)) {
       const turned = traceOf(id, { ...spec, interventions: turnedByDelay(spec, trace, race) });
       const before = seenIn(trace, race.first);
@@ -85,8 +85,8 @@ describe.each([
         stepsIn(traceOf('store/aba', spec)).map(({ step }) => step),
       ),
   ],
-])('a run that goes %s', (_, going) => {
-  it('has, for each pair that decides, a spec that turns it round and ends as is said', () => {
+])('a run that is driven %s', (_, going) => {
+  it('gives each decisive race a spec that swaps it, with the reported verdicts', () => {
     const { scenario, spec: own } = lesson('store/aba');
     const spec = going(own);
     const trace = traceOf('store/aba', spec);
@@ -105,7 +105,7 @@ describe.each([
   });
 });
 
-it('turns a message round that is doubled by hand, and never a copy with its original', () => {
+it('reorders a duplicated message, but never a copy with its original', () => {
   const { scenario, spec } = lesson('store/aba');
   const [race] = finished(turnRaces(scenario, spec)).decisive;
   const { peer: from, node: to, type, n } = traceOf('store/aba', spec).event(race!.first);
@@ -115,7 +115,7 @@ it('turns a message round that is doubled by hand, and never a copy with its ori
   expect(unturned).toBe(0);
 });
 
-it('stops when its events are spent, and says how far it came', () => {
+it('stops when its event budget is spent, and reports its progress', () => {
   const { scenario, spec } = lesson('store/aba');
   expect(finished(turnRaces(scenario, spec, 100))).toMatchObject({ races: 5, tried: 2 });
 });
@@ -131,7 +131,7 @@ function traceOf(id: string, spec: RunSpec): Trace {
   return openTrace(run(lesson(id).scenario, spec, { record: true }).trace!);
 }
 
-/** What happens to nodes among the first events; not to messages underway. */
+/** Returns what nodes observe in the first events. Events of messages in flight are omitted. */
 function seenIn(trace: Trace, events: number): string[] {
   return Array.from({ length: Math.min(events, trace.length) }, (_, index) => trace.event(index))
     .filter(({ kind }) => !isInTransit(kind))
@@ -153,7 +153,7 @@ function nameOf(trace: Trace, event: number): string {
   return `${peer}>${node}:${type}#${n}`;
 }
 
-/** By the definition, with a light cone for each delivery. */
+/** Finds races by their definition, with one light cone per delivery. */
 function slowPairs(trace: Trace): Race[] {
   const arrivals = arrivalsOf(trace);
   return arrivals.flatMap((first) => {

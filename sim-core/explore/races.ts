@@ -1,7 +1,8 @@
 /**
- * What does one message change? Two deliveries at one node *race* if the second was sent by a node
- * that knew nothing of the first (Netzer and Miller, "Optimal Tracing and Replay for Debugging
- * Message-Passing Parallel Programs", 1992). Each race is turned round in a run of its own:
+ * Race detection. Two deliveries at one node *race* if the second was sent by a node that knew
+ * nothing of the first (Netzer and Miller, "Optimal Tracing and Replay for Debugging
+ * Message-Passing Parallel Programs", 1992). Each race is reordered in an ordinary run with one
+ * added delay:
  *
  *     A  ──●───────────────        A  ──●───────────────
  *           ╲                            ╲______
@@ -9,9 +10,9 @@
  *                ╱                            ╱
  *     B  ───────●─────────         B  ───────●─────────
  *
- * Luck is keyed, so all else stays as it was until the first delivery is missed. The first also
- * falls behind whatever came between the two: only for neighbours is it a pure swap. The cost is a
- * run for each race, and their number can grow with the square of a run's length.
+ * Randomness is keyed, so the run is unchanged up to the first delivery. The first delivery also
+ * moves behind everything between the two, so only adjacent deliveries give a pure swap. Each race
+ * costs one run, and the number of races can be quadratic in the length of the run.
  */
 import { assert } from '../base/assert.ts';
 import type { Verdict } from '../checkers/claim.ts';
@@ -25,41 +26,43 @@ import { openTrace, type Trace } from '../trace/trace.ts';
 import type { Spent, Stepwise } from './stepwise.ts';
 import { turnedByDelay, turnedInSteps } from './turn-round.ts';
 
-/** Two deliveries at one node, by their numbers among the run's events. */
+/** Two deliveries at one node, as event indices. */
 export interface Race {
   readonly first: number;
   readonly second: number;
 }
 
-/** A race that changes a verdict when it is turned round. */
+/** A race that changes a verdict when it is reordered. */
 export interface DecisiveRace extends Race {
-  /** Deliveries and timers of that node between the two. With none it is a pure swap. */
+  /** Number of deliveries and timers on that node between the two. 0 means a pure swap. */
   readonly between: number;
-  /** Those of the run in which it is turned round: the spec's own and a delay, or other steps. */
+  /** Interventions of the reordered run: the spec's own plus a delay, or reordered steps. */
   readonly interventions: readonly Intervention[];
-  /** That run's verdicts, of the claims whose outcome is another there. */
+  /** The reordered run's verdicts for the claims whose outcome changed. */
   readonly changed: readonly Pick<Verdict, 'claim' | 'outcome' | 'sentence' | 'premises'>[];
 }
 
 export interface Races extends Spent {
-  /** All that the run has. */
+  /** Total number of races in the run. */
   readonly races: number;
-  /** Pairs that would race, were they not on one ordered link. They are not among `races`. */
+  /**
+   * Pairs that would race if they did not share an ordered link. They are not counted in `races`.
+   */
   readonly inLine: number;
-  /** Races for which a run was made: the nearest neighbours first. */
+  /** Number of races that were run, starting with the closest pairs. */
   readonly tried: number;
-  /** Tried, and not turned round: while the first waited, it was lost or the second never came. */
+  /** Races that could not be reordered, because the first was lost or the second never arrived. */
   readonly unturned: number;
-  /** In the order in which they were tried. */
+  /** Decisive races, in the order in which they were tried. */
   readonly decisive: readonly DecisiveRace[];
 }
 
-/** @param most events of all runs, after which no further race is tried */
+/** @param most event budget for all runs; no further race is tried once it is spent */
 export function turnRaces(scenario: Scenario, spec: RunSpec, most = Infinity): Stepwise<Races> {
   const built = builtOf(scenario, spec);
   const stepper = standardStepper();
   const own = runBuilt(built, spec, { stepper, record: true });
-  assert(own.trace !== null, 'a recorded run has a trace');
+  assert(own.trace !== null, 'a recorded run must have a trace');
   const trace = openTrace(own.trace);
   const { all, ...counts } = racesIn(trace, built);
   const found = { events: 0, tried: 0, unturned: 0, decisive: [] as DecisiveRace[] };
@@ -96,11 +99,11 @@ export function turnRaces(scenario: Scenario, spec: RunSpec, most = Infinity): S
 }
 
 export interface RacesIn extends Pick<Races, 'races' | 'inLine'> {
-  /** Neighbours first, then those with one delivery between them, and so on. */
+  /** Adjacent pairs first, then pairs with one delivery between them, and so on. */
   readonly all: Generator<Race, undefined>;
 }
 
-/** The races of a run, counted and one by one. O(events × lanes + pairs). */
+/** Counts and enumerates the races of a run in O(events × lanes + pairs). */
 export function racesIn(trace: Trace, { network }: Pick<Built, 'network'>): RacesIn {
   const isInLine = ({ first, second }: Race): boolean =>
     network.links === 'ordered' && trace.peerLane(first) === trace.peerLane(second);
@@ -113,13 +116,13 @@ export function racesIn(trace: Trace, { network }: Pick<Built, 'network'>): Race
   return { ...counts, all: all() };
 }
 
-/** A message that came over the network. */
+/** A delivery from the network. */
 interface Arrival {
   readonly event: number;
-  /** The arrivals at its node, and its place among them. */
+  /** All arrivals at the same node, and this arrival's index among them. */
   readonly line: readonly number[];
   readonly place: number;
-  /** The last event of that node of which its sender knew. */
+  /** The receiver's latest event in the causal past of the send. */
   readonly known: number;
 }
 
@@ -143,13 +146,13 @@ function* pairsOf(trace: Trace, arrivals: readonly Arrival[]): Generator<Race> {
     left = left.filter(({ line, place, known }) => (line[place - back] ?? -1) > known);
     for (const { event: second, line, place } of left) {
       const first = line[place - back] ?? -1;
-      // A copy is made when its original arrives.
+      // A duplicate is created when its original arrives, so the two do not race.
       if (trace.cause(first) !== trace.cause(second)) yield { first, second };
     }
   }
 }
 
-/** A recorder that knows afterwards whether both messages came, and the second one first. */
+/** Returns a recorder that detects whether both messages arrived, in swapped order. */
 function watchOrder(trace: Trace, race: Race) {
   const awaited = [trace.event(race.second), trace.event(race.first)];
   let came = 0;

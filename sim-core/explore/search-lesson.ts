@@ -1,7 +1,8 @@
 /**
- * Searches the smallest configurations of a lesson, for what its *nevers* stand on. That a claim is
- * violated in no state says something only if it could have been: its premise has to occur, and if
- * another variant is meant to violate it, the search of that variant has to find the violation.
+ * Model checking of a lesson's minimal models, which gives the coverage of its safety claims. A
+ * claim that holds in every state is meaningful only if it could have been violated. Its premise
+ * must occur. If another variant is meant to violate the claim, the search of that variant must
+ * find the violation.
  */
 import { neversHeld } from '../run/footings.ts';
 import type { Lesson } from '../run/lesson.ts';
@@ -14,26 +15,26 @@ import { tallyRuns } from './tally.ts';
 
 export interface SearchedLesson {
   readonly searched: SearchedVariants;
-  /** Where a search and the lesson disagree about a *never* or about symmetry, as sentences. */
+  /** Messages for each disagreement between a search and the lesson, on safety or on symmetry. */
   readonly differences: readonly string[];
 }
 
-/** The runs of the lesson itself in which a premise is looked for, if no state has it. */
+/** Seeds of the lesson's own runs, which are tried if no state meets a premise. */
 const SEEDS = { first: 1, last: 20 };
 
-/** The search of one variant. */
+/** The search result of one variant. */
 interface Found {
   readonly variant: string;
   readonly report: SearchReport;
-  /** The claims that it can judge. */
+  /** Claims that the search can check. */
   readonly judged: readonly string[];
-  /** The claims that should hold, and that no state exercised. */
+  /** Claims that should hold, but that no state exercised. */
   readonly vacuous: readonly string[];
-  /** Those whose premise was not met with seeds either. */
+  /** Vacuous claims that the sampled runs did not exercise either. */
   readonly idle: readonly string[];
 }
 
-/** Takes as long as the searches do: seconds. */
+/** Searches every variant that has a minimal model. This takes seconds. */
 export function searchLesson(scenario: Scenario): SearchedLesson {
   const { lesson } = scenario;
   const all = lesson.variants.flatMap(({ id: variant }): Found[] => {
@@ -89,7 +90,9 @@ function differencesOf(lesson: Lesson, found: Found): string[] {
     if (!nevers.includes(name) || !found.judged.includes(name)) return [];
     const [is, outcome] = [expect[name]?.is ?? 'holds', outcomeOf(found, name)];
     if (outcome === (is === 'holds' ? 'holds' : 'violated')) return [];
-    return [`${found.variant}: ${name} is expected as “${is}”, and its search says “${outcome}”.`];
+    return [
+      `${found.variant}: ${name} is expected as “${is}”, but model checking reports “${outcome}”.`,
+    ];
   });
 }
 
@@ -97,7 +100,7 @@ function outcomeOf({ report }: Found, claim: string) {
   return report.findings.find((one) => one.claim === claim)?.outcome ?? 'not judged';
 }
 
-/** Whether some variant is expected to violate it. */
+/** True if some variant is expected to violate the claim. */
 export function isToFail({ variants }: Lesson, claim: string): boolean {
   return variants.some(({ expect }) => (expect[claim]?.is ?? 'holds') !== 'holds');
 }

@@ -21,7 +21,7 @@ it.each(SCENARIOS.map((one) => [one.lesson.id, one] as const))(
 it.each([
   ['store/put-versus-update', 'silent-conflict'],
   ['raft/forgotten-vote', 'two-leaders-in-a-term'],
-])('%s ends, seed by seed, as its whole runs do', (id, claim) => {
+])('%s has the same outcome per seed as its full runs', (id, claim) => {
   const scenario = SCENARIOS.find(({ lesson }) => lesson.id === id)!;
   const spec = specOf(scenario);
   const seeds = { first: 3, last: 14 };

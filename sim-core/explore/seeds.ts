@@ -1,4 +1,6 @@
-/** How one claim ends under seed after seed, and what the lesson's question measures of each. */
+/**
+ * Seed sampling: the outcome of one claim for each seed, with the measure of the lesson's question.
+ */
 import { ok, type Result } from '../base/result.ts';
 import { poseQuestion, type HowOften } from '../run/question.ts';
 import type { Scenario } from '../run/scenario.ts';
@@ -10,19 +12,19 @@ import type { SeedRange } from './tally.ts';
 export interface SeedEnding {
   readonly seed: number;
   readonly ending: Ending;
-  /** The number that `Endings.by` names; null where this run has none. */
+  /** The value of the measure that `SeedSamples.by` names, or null if this run has none. */
   readonly measure: number | null;
 }
 
 export interface Endings {
-  /** What parts the runs, as the lesson's question says; null where it names nothing. */
+  /** The measure by which the lesson's question groups the runs, or null. */
   readonly by: NonNullable<HowOften['by']> | null;
   readonly runs: readonly SeedEnding[];
 }
 
 /**
- * For any range of seeds the outcomes that `run` would give, all else as the spec says. Refused
- * with a sentence where its variant has no such claim.
+ * Returns a function that gives, for a range of seeds, the same outcomes as `run`. The rest of the
+ * spec is unchanged. Returns an error if the variant has no such claim.
  */
 export function endingsOf(
   scenario: Scenario,
@@ -35,7 +37,7 @@ export function endingsOf(
   const by = measuredIn(scenario, spec.variant);
   const play = by && seedPlayer(scenario, spec);
   const endOf = (seed: number): SeedEnding => {
-    // A question may read every event and every verdict.
+    // A question may read any event or verdict, so it needs the full run.
     const run = play?.(seed);
     if (!run || !question) return { seed, ending: judge.value.run(seed).ending, measure: null };
     const ending = endingOf(run.verdicts.find((verdict) => verdict.claim === claim));

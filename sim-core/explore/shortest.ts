@@ -1,6 +1,6 @@
 /**
- * The shortest form of a failing run. Shrinking finds a short one; a search through states to one
- * step less then says that there is no shorter one within its budgets, finds one, or is given up.
+ * Minimal counterexample of a failing run. Shrinking first finds a short run. A state search to one
+ * step less then proves that no shorter run exists within its budgets, finds one, or gives up.
  */
 import { count, grouped } from '../base/numbers-in-words.ts';
 import { ok, type Result } from '../base/result.ts';
@@ -15,36 +15,38 @@ import type { Search, SearchReport } from './states/report.ts';
 import { beyondBudgets, searchShorter } from './states/shorter.ts';
 
 export interface ShortestOptions extends ShrinkOptions {
-  /** After about so many the search is given up: `USUAL_STATES`. With 0 there is none. */
+  /**
+   * Approximate state limit of the search. Defaults to `DEFAULT_STATES`, and 0 skips the search.
+   */
   readonly states?: number;
-  /** Of memory, for the search. */
+  /** Memory limit of the search. */
   readonly mostBytes?: number;
 }
 
 export const USUAL_STATES = 200_000;
 
-/** Plain data: a worker can post it. */
+/** Plain data, so a worker can post it. */
 export interface Shortest extends Shrunk {
   readonly stage: 'shrinking' | 'searching' | 'done';
-  /** Null while it shrinks, and where no search is made. */
+  /** Null during shrinking, and if the search is skipped. */
   readonly search: SearchReport | null;
-  /** Whether no shorter run violates the claim, within the budgets of the search. */
+  /** True if no shorter run violates the claim within the search's budgets. */
   readonly isProven: boolean;
-  /** Whether the search was given up: with more states, or more memory, it would say more. */
+  /** True if the search stopped at its state limit or its memory limit. */
   readonly isGivenUp: boolean;
-  /** What is known of shorter runs, in sentences; empty until it is done. */
+  /** A description of what is known about shorter runs. Empty until the work is done. */
   readonly shorter: string;
 }
 
 export interface Shortening {
-  /** Works for some milliseconds. False once it has come to its end. */
+  /** Works for a few milliseconds. Returns false when done. */
   advance(): boolean;
   report(): Shortest;
 }
 
 const STATES_AT_A_TIME = 500;
 
-/** Refuses in a sentence what `shrinking` refuses. */
+/** Returns the same errors as `startShrinking`. */
 export function shortening(
   scenario: Scenario,
   spec: RunSpec,
@@ -76,7 +78,8 @@ class Shortener implements Shortening {
     } else if (!shrinking.advance()) {
       const { spec, claim, limit } = shrinking.report();
       if (limit !== null) this.conclusion = { shorter: limit };
-      else if (states === 0) this.conclusion = { shorter: 'No shorter run was searched for.' };
+      else if (states === 0)
+        this.conclusion = { shorter: 'The search for a shorter run was skipped.' };
       else this.search = searchShorter(scenario, spec, claim, options);
     }
     return this.conclusion === null;
@@ -100,18 +103,23 @@ function concluded(scenario: Scenario, shrunk: Shrunk, search: SearchReport): Co
   const { reach, depth, states, budgets, hasReadings } = search;
   const finding = search.findings.find(({ claim }) => claim === shrunk.claim);
   if (finding?.outcome === 'not judged')
-    return { shorter: `${MAY_BE} No search can tell: ${lower(finding.why)}` };
+    return { shorter: `${MAY_BE} Model checking does not apply: ${lower(finding.why)}` };
   const tried = `${grouped(states)} states`;
-  const readings = hasReadings ? ' Of clocks and luck that charts read, one value was tried.' : '';
+  const readings = hasReadings
+    ? ' Only one value was tried for each clock reading and random choice.'
+    : '';
   const faults = shrunk.steps.flatMap((step) => ('fault' in step ? [step.fault] : []));
-  const besides = beyondBudgets(faults).length > 0 ? '; besides the other faults of this run' : '';
+  const besides = beyondBudgets(faults).length > 0 ? ', plus the other faults of this run' : '';
   const within = `within these budgets: ${budgetWords(budgets)}${besides}.${readings}`;
   if (finding?.outcome === 'violated') return withShorter(scenario, shrunk, finding.steps, within);
   if (reach === 'all' || reach === 'depth') {
-    return { isProven: true, shorter: `No shorter run exists ${within} The search saw ${tried}.` };
+    return {
+      isProven: true,
+      shorter: `No shorter run exists ${within} The search covered ${tried}.`,
+    };
   }
-  const none = `None has ${count(depth, 'step')} or fewer ${within}`;
-  const stop = reach === 'memory' ? 'ran out of memory' : 'was given up';
+  const none = `No counterexample has ${count(depth, 'step')} or fewer ${within}`;
+  const stop = reach === 'memory' ? 'ran out of memory' : 'gave up';
   return { isGivenUp: true, shorter: `${MAY_BE} The search ${stop} after ${tried}. ${none}` };
 }
 
@@ -121,7 +129,7 @@ function lower(sentence: string): string {
   return sentence.charAt(0).toLowerCase() + sentence.slice(1);
 }
 
-/** What a search has found knows no time: it is taken if it is as good a failure with time. */
+/** Accepts the search's untimed counterexample only if it shows the same failure in a timed run. */
 function withShorter(
   scenario: Scenario,
   { spec: long, claim }: Shrunk,
@@ -130,17 +138,17 @@ function withShorter(
 ): Conclusion {
   const spec = stepsRun(long, steps, stepsOf(long)?.smallest ? { smallest: true } : {});
   const { verdicts, events, notApplied } = run(scenario, spec);
-  const found = `The search found an order of ${count(steps.length, 'step')}`;
+  const found = `The search found a sequence of ${count(steps.length, 'step')}`;
   const isViolated = verdicts.some((one) => one.claim === claim && one.outcome === 'violated');
   if (!isViolated || notApplied.some((one) => one.do === 'steps')) {
-    return { shorter: `${MAY_BE} ${found}, which does not violate it where time passes.` };
+    return { shorter: `${MAY_BE} ${found}, but it does not violate the claim in a timed run.` };
   }
   const alike = sparedVariants(scenario, long, claim).find(({ spares }) => {
     return spares(long) && !spares(spec);
   });
   if (alike) {
-    const another = `it violates the claim in the variant ${alike.variant} too`;
-    return { shorter: `${found}, but that is another failure: ${another}.` };
+    const another = `it also violates the claim in the variant ${alike.variant}`;
+    return { shorter: `${found}, but that is a different failure: ${another}.` };
   }
   const shorter = `The search found this run, and no shorter one exists ${within}`;
   return { spec, steps, events, keptEvents: [], isProven: true, shorter };

@@ -1,12 +1,13 @@
 /**
- * Shrinking: from a run that violates a claim to a few steps that do. Where it ends depends on the
- * run that it begins with, so the same spec is also shrunk under other seeds that fail, and the
- * best is kept. Work is counted in events and never by the clock: every machine finds the same.
+ * Shrinking. Reduces a run that violates a claim to a few steps that still do, by trying ordinary
+ * runs with fewer steps. The result depends on the starting run, so the same spec is also shrunk
+ * with other failing seeds, and the best result is kept. Work is measured in events and not in
+ * time, so every machine finds the same result.
  *
- * What a claim is about decides what may be left out: any step (`shrink/fewer-steps.ts`), or only
- * what goes wrong (`shrink/fewer-faults.ts`).
+ * The claim determines what may be removed: any step (`shrink/fewer-steps.ts`), or only faults
+ * (`shrink/fewer-faults.ts`).
  */
-import { nearest } from '../base/nearest.ts';
+import { suggest } from '../base/nearest.ts';
 import { allOf } from '../base/numbers-in-words.ts';
 import { quoted } from '../base/quoted.ts';
 import { ok, wrong, type Result } from '../base/result.ts';
@@ -25,50 +26,56 @@ import { sparedVariants } from './shrink/spared.ts';
 import { stepOf, traceOf, Trials, type Failure, type Work } from './shrink/trials.ts';
 
 export interface ShrinkOptions {
-  /** Left out: the first that is violated, and an *eventually* only if no other is. */
+  /**
+   * Defaults to the first violated claim. An *eventually* claim is chosen only if no other is
+   * violated.
+   */
   readonly claim?: string;
-  /** How many failing seeds are shrunk at most, the run's own among them: `USUAL_SEEDS`. */
+  /**
+   * Maximum number of failing seeds to shrink, including the run's own. Defaults to
+   * `DEFAULT_SEEDS`.
+   */
   readonly seeds?: number;
 }
 
 export const USUAL_SEEDS = 10;
 
-/** Plain data: a worker can post it. */
+/** Plain data, so a worker can post it. */
 export interface Shrunk {
   readonly claim: string;
-  /** The best so far. It goes by steps, and violates the claim. */
+  /** The best run so far. It is step-driven and violates the claim. */
   readonly spec: RunSpec;
   readonly steps: readonly Step[];
   readonly events: number;
-  /** Of the run that it began with. */
+  /** Size of the original run. */
   readonly before: { readonly events: number; readonly steps: number };
   readonly seed: number;
-  /** Failing seeds that were shrunk. */
+  /** Number of failing seeds that were shrunk. */
   readonly seedsTried: number;
-  /** The events of the first run that its steps come from; none, if it is of another seed. */
+  /** Events of the original run that the steps come from. Empty if the result has another seed. */
   readonly keptEvents: readonly number[];
-  /** Where only faults could be left out: why, as a sentence. */
+  /** The reason why only faults could be removed, or null. */
   readonly limit: string | null;
-  /** How much of the work that it may do is done, from 0 to 1. */
+  /** Fraction of the work budget that has been spent, from 0 to 1. */
   readonly progress: number;
 }
 
 export interface Shrinking {
-  /** Works for some milliseconds. False once it has come to its end. */
+  /** Works for a few milliseconds. Returns false when done. */
   advance(): boolean;
   report(): Shrunk;
 }
 
-/** In events, whatever the number of seeds: for the first, and for putting the best in order. */
+/** Event budgets for the first seed and for the final polish, whatever the number of seeds. */
 const FOR_THE_FIRST = 200_000;
 const FOR_POLISH = 50_000;
-/** For each further seed: finding it, and shrinking it. */
+/** Event budget for finding and shrinking each further seed. */
 const FOR_A_SEED = 27_000;
 const AT_A_TIME = 5000;
 
 /**
- * Begins to shrink the run of a spec that has been checked against its scenario. Refuses in a
- * sentence where the run violates nothing, or not this claim, or not when it goes by steps.
+ * Starts shrinking the run of a validated spec. Returns an error if the run violates no claim, does
+ * not violate the given claim, or no longer violates it as a step-driven run.
  */
 export function shrinking(
   scenario: Scenario,
@@ -88,11 +95,11 @@ export function shrinking(
   const first =
     long && ((trials.needsTime ? null : fewerSteps(trials, long)) ?? fewerFaults(trials, long));
   if (!long || !first) return wrong(notBySteps(claim.value.name));
-  // Steps have the same order under every seed.
+  // A step-driven run has the same order with every seed.
   return ok(new Shrinker(trials, long, first, stepsOf(spec) ? 1 : seeds));
 }
 
-/** The same, to its end. */
+/** Runs the work to completion. */
 export function shrink(scenario: Scenario, spec: RunSpec, options?: ShrinkOptions): Result<Shrunk> {
   const begun = shrinking(scenario, spec, options);
   if (!begun.ok) return begun;
@@ -106,7 +113,7 @@ class Shrinker implements Shrinking {
   private readonly work = this.shrinkAll();
   private readonly before: Shrunk['before'];
   private best: Failure;
-  /** What has found the best. */
+  /** The shrinker that found the best failure. */
   private leader: OneSeed;
   private seedsTried = 1;
   private isDone = false;
@@ -155,7 +162,7 @@ class Shrinker implements Shrinking {
     trials.needsTime ||= isLate;
     const ended = isTrue && !isLate ? null : toItsEnd(trials, long);
     if (ended) {
-      // The claim is about the end or about time after all.
+      // The claim turns out to depend on the end of the run or on time.
       this.leader = new FewerFaults(trials, long, ended);
       this.best = ended;
       yield* this.upTo(trials.spent + FOR_POLISH, this.leader, 'shrink');
@@ -171,7 +178,7 @@ class Shrinker implements Shrinking {
     yield* this.upTo(trials.spent + FOR_POLISH, this.leader, 'polish');
   }
 
-  /** Null where it does not fail, or not in the same way. */
+  /** Returns null if the run with this seed does not fail in the same way. */
   private otherSeed(spec: RunSpec): OneSeed | null {
     const { trials, leader } = this;
     const long = trials.run(spec) && trials.run(spec, { record: true });
@@ -180,8 +187,9 @@ class Shrinker implements Shrinking {
   }
 
   /**
-   * Works until so much is spent in all, and keeps what is better; of equals the earlier, which is
-   * of the run's own seed. False if it has come to steps that fail only by being stopped.
+   * Works until `spent` events have been spent in total, keeping any better failure. Ties go to the
+   * earlier failure, which has the run's own seed. Returns false if the steps fail only because the
+   * run was stopped.
    */
   private *upTo(spent: number, one: OneSeed, task: 'shrink' | 'polish'): Work<boolean> {
     const work = one[task]();
@@ -197,17 +205,19 @@ class Shrinker implements Shrinking {
   }
 }
 
-/** Null where the run's steps do not violate the claim. */
+/** Returns null if the run's steps do not violate the claim. */
 function fewerFaults(trials: Trials, long: RunResult): FewerFaults | null {
   const failure = toItsEnd(trials, long);
   return failure && new FewerFaults(trials, long, failure);
 }
 
-/** Likewise, and where only its end does. */
+/**
+ * Returns null if the run's steps do not violate the claim, or do so only at the end of the run.
+ */
 function fewerSteps(trials: Trials, long: RunResult): FewerSteps | null {
   const trace = traceOf(long);
   const pieces = stepsIn(trace).map(({ step, event }) => ({ step, origin: event }));
-  // A swarm's slow links and a hand that delivers through a wall leave no event of their own.
+  // A swarm's slow links and a manual delivery across a partition leave no event of their own.
   const toTheLetter = pieces.map(({ step, origin }) => {
     const isPassed = 'take' in step && trace.kind(origin) === 'deliver';
     const fate = isPassed ? ({ fate: 'deliver' } as const) : {};
@@ -232,8 +242,7 @@ function violatedClaim(
   if (claim) return ok(claim);
   const names = claims.map(({ name }) => name);
   if (asked !== undefined && !names.includes(asked)) {
-    const near = nearest(asked, names);
-    const hint = near === null ? `There are ${allOf(names)}.` : `Did you mean ${near}?`;
+    const hint = suggest(asked, names);
     return wrong(`This run has no claim ${quoted(asked)}. ${hint}`);
   }
   if (broken.length === 0) return wrong(NOTHING_FAILS);
@@ -241,17 +250,22 @@ function violatedClaim(
   return wrong(`This run does not violate ${asked}. It violates ${others}.`);
 }
 
-export const NOTHING_FAILS = 'No claim is violated in this run: there is nothing to shrink.';
+export const NOTHING_FAILS = 'This run violates no claim, so there is nothing to shrink.';
 
 function notBySteps(claim: string): string {
-  const why = 'there no timer runs out early, and no message is faster than its latency';
-  return `This run cannot be shrunk: as steps it does not violate ${claim}, since ${why}.`;
+  const why = 'timers never fire early and messages never beat their latency';
+  return (
+    `This run cannot be shrunk. It does not violate ${claim} when replayed as steps, where ` +
+    `${why}.`
+  );
 }
 
 function limitOf({ needsTime }: Trials, { spec }: Failure): string {
   const why = needsTime
-    ? 'This claim is about time, and any run is slow whose messages are kept back'
-    : 'This claim is about how the run ends, and any run fails it that is stopped early';
-  const then = stepsOf(spec)?.goesOn ? ' After the last step it goes on by itself to its end.' : '';
-  return `${why}. So only faults were left out, and all else happens on time.${then}`;
+    ? 'This claim depends on elapsed time, and delaying messages makes any run slow'
+    : 'This claim depends on how the run ends, and any run that is stopped early violates it';
+  const then = stepsOf(spec)?.goesOn
+    ? ' After the last step, the run continues normally to its end.'
+    : '';
+  return `${why}. So only faults were removed, and everything else happens on time.${then}`;
 }

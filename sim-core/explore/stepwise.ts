@@ -1,20 +1,26 @@
-/** Long work, a run at a time: its caller decides when to go on, and when to look. */
+/**
+ * Incremental work, one run at a time. The caller decides when to continue and when to read the
+ * result, so a worker can be stopped.
+ */
 
 export interface Stepwise<Report> {
-  /** Makes one more run. False when there is nothing more to do. */
+  /** Executes one more run. Returns false when there is nothing left to do. */
   advance(): boolean;
-  /** What is known so far: plain data. */
+  /** Returns the results so far as plain data. */
   report(): Report;
 }
 
-/** Of work that is bounded by a number of events, so that it comes as far on every machine. */
+/**
+ * Progress of work that is bounded by a number of events, so that every machine finds the same
+ * result.
+ */
 export interface Spent {
-  /** Events of all runs that were made for it. */
+  /** Total number of events in all runs so far. */
   readonly events: number;
   readonly isOver: boolean;
 }
 
-/** All of the work at once. */
+/** Runs the work to completion and returns its report. */
 export function finished<Report>(work: Stepwise<Report>): Report {
   while (work.advance());
   return work.report();

@@ -1,13 +1,13 @@
 /**
- * Outcomes of many runs, counted. The work can be cut into ranges of seeds and done anywhere in any
- * order: a range gives a tally and tallies add up, so the sum does not know how it was divided.
+ * Tallies of the outcomes of many runs. Seeds can be split into ranges and run anywhere, in any
+ * order. Each range gives a tally, and the sum of the tallies does not depend on the split.
  */
 import { isExercised, type Verdict } from '../checkers/claim.ts';
 import { runner } from '../run/run.ts';
 import type { Scenario } from '../run/scenario.ts';
 import type { RunSpec } from '../run/spec.ts';
 
-/** Both seeds belong to it. */
+/** An inclusive range of seeds. */
 export interface SeedRange {
   readonly first: number;
   readonly last: number;
@@ -17,19 +17,19 @@ export interface SeedRange {
 export interface Tally {
   readonly runs: number;
   readonly claims: { readonly [claim: string]: Outcomes };
-  /** By measure: what it came to, by seed. Runs with nothing to measure are left out. */
+  /** Measured values by measure and seed. Runs with nothing to measure are omitted. */
   readonly measured: { readonly [measure: string]: ReadonlyMap<number, number> };
 }
 
-/** How often each outcome was met, and with which seed first. */
+/** The count and the first seed of each outcome. */
 export type Outcomes = { readonly [outcome in Verdict['outcome']]: OutcomeCount } & {
-  /** Runs in which the claim's premise was met. The others say nothing about it. */
+  /** Number of runs that met the claim's premise. The other runs say nothing about the claim. */
   readonly tested: number;
 };
 
 export interface OutcomeCount {
   readonly times: number;
-  /** `null` if it never was. */
+  /** The first seed with this outcome, or `null`. */
   readonly first: number | null;
 }
 
@@ -38,7 +38,7 @@ const NOT_MET: OutcomeCount = { times: 0, first: null };
 export const NEVER: Outcomes = { holds: NOT_MET, violated: NOT_MET, unknown: NOT_MET, tested: 0 };
 export const NO_RUNS: Tally = { runs: 0, claims: {}, measured: {} };
 
-/** Runs a variant with every seed of a range. What is not set is as usual. */
+/** Runs a variant with every seed in a range. Omitted parameters take their defaults. */
 export function tallyRuns(
   scenario: Scenario,
   { variant, parameters }: Pick<RunSpec, 'variant' | 'parameters'>,
@@ -60,7 +60,7 @@ export function tallyRuns(
   return { ...tally, measured };
 }
 
-/** The tally of one run. */
+/** Returns the tally of one run. */
 export function tallyOf(seed: number, verdicts: readonly Verdict[]): Tally {
   const claims = verdicts.map((verdict) => {
     const { claim, outcome } = verdict;

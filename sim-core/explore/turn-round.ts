@@ -1,4 +1,4 @@
-/** The change to a run that lets the second of two deliveries at one node come first. */
+/** Swapping two deliveries at one node, so that the second arrives first. */
 import type { Followed, TakenStep } from '../kernel/world.ts';
 import { runBuilt } from '../run/run.ts';
 import type { Built } from '../run/scenario.ts';
@@ -7,12 +7,15 @@ import { lightCone } from '../trace/causality.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { Race } from './races.ts';
 
-/** The spec's interventions, and a delay of the first message until 1 µs after the second. */
+/**
+ * Returns the spec's interventions plus a delay of the first message until 1 µs after the second.
+ */
 export function turnedByDelay(spec: RunSpec, trace: Trace, race: Race): readonly Intervention[] {
   const { peer: from, node: to, type, n, copy } = trace.event(race.first);
   const message = { from, to, type, n, copy };
   const by = trace.at(race.second) + 1 - trace.at(heldSince(trace, race.first));
-  // Those on one message act in their order, and with a duplication it has arrived.
+  // Interventions on one message apply in order, and a duplication delivers it, so the delay goes
+  // first.
   const doubled = spec.interventions.findIndex((one) => {
     if (one.do !== 'duplicate' || one.from !== from || one.to !== to) return false;
     return one.type === type && one.n === n && one.copy === copy;
@@ -28,9 +31,9 @@ export interface BySteps {
 }
 
 /**
- * The same in a run that goes by steps, where no delay acts: the second delivery goes just before
- * the first, and with it the steps that its sending needs. Later steps take the next of their kind
- * where numbers have shifted, and are left out where there is none.
+ * Swaps deliveries in a step-driven run, where delays have no effect. The second delivery moves
+ * just before the first, together with the steps that its send depends on. If sequence numbers have
+ * shifted, each later step takes the next action of its kind, or is omitted if there is none.
  */
 export function turnedInSteps(
   { built, spec, followed }: BySteps,
@@ -53,7 +56,10 @@ export function turnedInSteps(
   return going(run.followed?.taken ?? []);
 }
 
-/** A delay begins when a message would arrive: before a wall or a clog can hold it. */
+/**
+ * Returns the event at which the message would have arrived, before a partition or a clog held it.
+ * A delay counts from there.
+ */
 function heldSince(trace: Trace, delivery: number): number {
   const sent = trace.cause(delivery);
   for (let event = sent; event < delivery; event++) {

@@ -1,4 +1,4 @@
-/** A tally as JSON has it, so that it can come from another machine. */
+/** JSON form of a tally, for transfer between machines. */
 import { addTallies, NO_RUNS, type Tally } from './tally.ts';
 
 export interface WrittenTally extends Omit<Tally, 'measured'> {
@@ -9,7 +9,7 @@ export function writtenTally(tally: Tally): WrittenTally {
   return { ...tally, measured: mapValues(tally.measured, (bySeed) => [...bySeed]) };
 }
 
-/** The tally of all their runs, as if these had been made in the order of their seeds. */
+/** Sums tallies as if all their runs had been executed in seed order. */
 export function sumOf(tallies: readonly WrittenTally[]): Tally {
   const sum = tallies
     .map((one) => ({ ...one, measured: mapValues(one.measured, (bySeed) => new Map(bySeed)) }))

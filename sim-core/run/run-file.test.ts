@@ -174,7 +174,7 @@ test.each<readonly [object | string, RegExp]>([
   [{ ...WHOLE, format: 'lightcone-history' }, /should be lightcone-run, not “lightcone-history”/],
   [{ ...WHOLE, version: 2 }, /newer version of Lightcone \(file version 2\)/],
   [{ ...WHOLE, version: 'one' }, /version of this file should be 1/],
-  [{ ...WHOLE, vesion: 1 }, /no field “vesion”; did you mean “version”/],
+  [{ ...WHOLE, vesion: 1 }, /no field “vesion”\. Did you mean version, \w+ or \w+\?/],
   [{ ...WHOLE, title: 7 }, /title should be a string/],
   [{ ...WHOLE, fingerprint: 'abc' }, /fingerprint should be 16 hexadecimal digits/],
   [{ ...WHOLE, engine: 1.5 }, /engine should be a whole number/],

@@ -1,22 +1,23 @@
-/** Holds an object from elsewhere against its shape. */
+/** Validation of an external object against a shape. */
 import type { Json } from '../../base/json.ts';
-import { nearest } from '../../base/nearest.ts';
+import { nearest, suggest } from '../../base/nearest.ts';
 import { quoted } from '../../base/quoted.ts';
 import { isObject, type Fields } from '../../base/fields.ts';
+import { COUNT } from './kinds.ts';
 import type { Shape } from './shapes.ts';
 
-/** The end of a sentence that begins with the object's place, or null if all is well. */
+/** An error message without the object's position, or null if the object is valid. */
 export type Problem = string | null;
 
-/** Told of every field that a shape does not have, with a similar name that it has. */
+/** Callback for each field that the shape lacks. The message suggests similar names, if any. */
 export type OnUnknownField = (sentence: string) => void;
 
 /**
- * An unknown field is no problem, since a later Lightcone may have it. But it may be a slip of the
- * pen, so it is reported.
+ * Validates an object. An unknown field is not an error, because a later version of Lightcone may
+ * have added it. It is still reported, because it may be a typo.
  */
 export function problemWith(shape: Shape, value: Json, onUnknownField: OnUnknownField): Problem {
-  if (!isObject(value)) return `${shape.what} is an object, not ${quoted(value)}.`;
+  if (!isObject(value)) return `${shape.what} must be an object, not ${quoted(value)}.`;
   let found = 0;
   for (const field in value) {
     const kind = Object.hasOwn(shape.fields, field) ? shape.fields[field] : undefined;
@@ -28,17 +29,21 @@ export function problemWith(shape: Shape, value: Json, onUnknownField: OnUnknown
 }
 
 export function wrongKind(field: string, words: string, value: Json | undefined): string {
-  return `“${field}” should be ${words}, not ${quoted(value)}.`;
+  if (words === COUNT.words && typeof value === 'number' && value < 0) {
+    return `“${field}” must not be negative.`;
+  }
+  return `“${field}” must be ${words}, not ${quoted(value)}.`;
 }
 
 function unknownField({ what, fields }: Shape, field: string): string {
-  const near = nearest(field, Object.keys(fields));
-  return `${what} has no field ${quoted(field)}${near === null ? '' : `; did you mean “${near}”?`}`;
+  const names = Object.keys(fields);
+  const hint = nearest(field, names) === null ? '' : `. ${suggest(field, names)}`;
+  return `${what} has no field ${quoted(field)}${hint}`;
 }
 
 function missing({ needs, fields }: Shape, value: Fields): string {
   const field = needs.find((one) => !Object.hasOwn(value, one)) ?? '';
   const strangers = Object.keys(value).filter((one) => !Object.hasOwn(fields, one));
   const near = nearest(field, strangers);
-  return `“${field}” is missing${near === null ? '.' : `; is it ${quoted(near)}?`}`;
+  return `“${field}” is missing${near === null ? '.' : `. Is ${quoted(near)} a typo?`}`;
 }

@@ -1,15 +1,15 @@
 /**
- * Clocks that disagree. In the logs of several machines messages may arrive before they were sent;
- * then the clocks of some nodes are set forward, each by one length of time for the whole log, and
- * by the least with which every event comes after its cause.
+ * Clock skew correction. In logs from several machines, a message may appear to arrive before it
+ * was sent. The clocks of some nodes are then set forward, each by one offset for the whole log.
+ * The offsets are the smallest that put every event after its cause.
  *
  *     A  ──●───────────●──     A  ──●───────────●──
  *         ╱             ╲           │            ╲        B was 3 ms behind A.
  *     B  ●───────●───────●     B  ──●───────●──────●
  *
- * That is a system of difference constraints, solved as by Bellman and Ford: B's clock is set
- * forward until the quickest message from A takes no time. If this sets A's clock forward in turn,
- * and that B's, there is no end: clocks that drift have no such length of time, and stay.
+ * The offsets form a system of difference constraints, which is solved with Bellman-Ford: B's clock
+ * is set forward until the fastest message from A takes no time. If the adjustments never converge,
+ * the clocks drift and no constant offsets exist. The times then stay unchanged.
  */
 import { timeWords, type Micros } from '../../base/time.ts';
 import { formatPlace } from '../../trace/places.ts';
@@ -41,7 +41,7 @@ const MOST_TOLD = 3;
 interface Link {
   readonly from: string;
   readonly to: string;
-  /** The least time from a cause on the one to its effect on the other; below 0, it cannot be. */
+  /** Minimum time from a cause on `from` to its effect on `to`. A negative value means skew. */
   quickest: Micros;
 }
 
@@ -59,7 +59,7 @@ function quickestLinks({ causes, times }: Pick<Log, 'causes' | 'times'>, nodes: 
   return [...links.values()];
 }
 
-/** By node; null if there is no answer. */
+/** Returns each node's clock offset, or null if there is no solution. */
 function howFarBehind(links: readonly Link[]): ReadonlyMap<string, Micros> | null {
   const behind = new Map<string, Micros>();
   const of = (node: string) => behind.get(node) ?? 0;

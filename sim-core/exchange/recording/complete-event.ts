@@ -1,17 +1,17 @@
-/** One event of a recording's file, with everything that the file leaves to be understood. */
+/** Conversion of a recording's event to a trace event, with omitted fields filled in. */
 import { canonical, type Json } from '../../base/json.ts';
 import type { Instant } from '../../base/time.ts';
 import type { EventKind, TraceEvent } from '../../trace/event.ts';
 import type { Fields } from '../../base/fields.ts';
 import type { Defaults, Inherited } from './defaults.ts';
 
-/** Where it is in the order of events. */
+/** An event's position in the ordered trace. */
 export interface Placed {
   readonly index: number;
   readonly at: Instant;
-  /** The number of the event that caused it, or -1. */
+  /** Index of the event that caused this one, or -1. */
   readonly cause: number;
-  /** That event, if it is a sending or a call. */
+  /** The causing event, if it is a `send` or a `begin`. */
   readonly source: TraceEvent | undefined;
 }
 

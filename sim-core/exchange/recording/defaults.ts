@@ -1,11 +1,11 @@
 /**
- * The values of fields that an event of a recording leaves out. Writer and reader both ask here,
- * event by event, so that what the one leaves out the other fills in.
+ * Defaults for the fields that an event of a recording omits. The writer and the reader both use
+ * this module, event by event, so the reader fills in exactly what the writer omits.
  */
 import { isInTransit, type EventKind, type TraceEvent } from '../../trace/event.ts';
 import { formatPlace } from '../../trace/places.ts';
 
-/** What the end of a message takes from its sending, and that of an operation from its call. */
+/** Fields that a message event inherits from its `send`, and an `end` from its `begin`. */
 export type Inherited = Pick<
   TraceEvent,
   'part' | 'peer' | 'peerPart' | 'type' | 'request' | 'data' | 'text'
@@ -21,21 +21,21 @@ const NOTHING: Inherited = {
   text: '',
 };
 
-/** Kinds of what happens to a message after it was sent. */
+/** True for the kinds of event that happen to a message after it is sent. */
 export function isCarried(kind: EventKind): boolean {
   return kind === 'deliver' || isInTransit(kind);
 }
 
 export class Defaults {
-  /** By node and part: its operations up to the last that has not ended. */
+  /** `begin` events by node and part, up to the last operation that has not ended. */
   private readonly begun = new Map<string, TraceEvent[]>();
   private readonly ended = new Set<number>();
-  /** How many there were of what is counted, by what it is. */
+  /** Next sequence number, by counter key. */
   private readonly counts = new Map<string, number>();
-  /** By node: operations that ended without a known outcome. */
+  /** Number of operations that ended with an unknown outcome, by node. */
   private readonly unknown = new Map<string, number>();
 
-  /** The event that this one ends: the sending of its message, the call of its operation. */
+  /** Returns the `send` of a message event, or the `begin` of an `end`. */
   sourceOf(
     { kind, node, part }: Pick<TraceEvent, 'kind' | 'node' | 'part'>,
     cause: TraceEvent | undefined,
@@ -57,12 +57,12 @@ export class Defaults {
     return { part, peer, peerPart, type, request, data: said.data, text: said.text };
   }
 
-  /** Its number among those of its kind, from 0. */
+  /** Returns the event's sequence number among events with the same counter key, from 0. */
   numberOf(event: Counted, source: TraceEvent | null): number {
     return source?.n ?? this.counts.get(countedAs(event)) ?? 0;
   }
 
-  /** A client goes on as a new process after an operation without a known outcome. */
+  /** Returns the process number, which increases after each operation with an unknown outcome. */
   processOf(node: string): number {
     return this.unknown.get(node) ?? 0;
   }
@@ -73,7 +73,7 @@ export class Defaults {
     return begun.filter(({ index }) => !this.ended.has(index)).sort((a, b) => a.index - b.index);
   }
 
-  /** Takes an event in, once it is complete. */
+  /** Records a completed event. */
   see(event: TraceEvent, source: TraceEvent | null): void {
     const { kind, node, why, n } = event;
     const counted = countedAs(event);
@@ -94,7 +94,7 @@ export class Defaults {
 
 type Counted = Pick<TraceEvent, 'kind' | 'node' | 'part' | 'peer' | 'peerPart' | 'type'>;
 
-/** Events with the same key are numbered one by one; '' for those that are not numbered. */
+/** Returns the key of the counter that numbers this event, or '' if the event is not numbered. */
 function countedAs({ kind, node, part, peer, peerPart, type }: Counted): string {
   switch (kind) {
     case 'send':

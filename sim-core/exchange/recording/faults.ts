@@ -1,6 +1,6 @@
 /**
- * Faults of the network and of nodes, as data: checked by the schema of faults, since what draws a
- * wall relies on its being one.
+ * Validation of the fault data in a recording. The fault schema checks it, because the code that
+ * draws a partition assumes valid data.
  */
 import type { Json } from '../../base/json.ts';
 import { fault } from '../../run/fault-schema.ts';
@@ -9,16 +9,17 @@ import { asWhole, isObject, type Fields } from '../../base/fields.ts';
 import { integerToText } from '../event-file.ts';
 import { wrongKind, type Problem } from './check.ts';
 
-/** The sentence that refuses the data of an event, or null if there is nothing wrong with it. */
+/** Returns an error message if the event's fault data is invalid, or null. */
 export function problemWithFault(kind: EventKind, data: Json, node: string): Problem {
   const told = FAULTS[kind];
   if (!told || (kind === 'heal' && data === null)) return null;
   if (!isObject(data)) return wrongKind('data', 'an object', data);
-  if (data['type'] === 'drawn') return 'a wall that stands is no longer to be drawn by luck.';
+  if (data['type'] === 'drawn')
+    return 'a recorded partition must name its nodes, so its type cannot be “drawn”.';
   const aliases = new Map<string, string>();
   const alias = (name: Json): Json => findAlias(name, aliases);
   const found = fault.safeParse(told(mapNodes(data, alias), String(alias(node))));
-  return found.success ? null : (found.error.issues[0]?.message ?? 'this is no such fault.');
+  return found.success ? null : (found.error.issues[0]?.message ?? 'the fault is invalid.');
 }
 
 /** Omits null fields, and converts quoted numbers and integer node names, in a fault's data. */
@@ -42,14 +43,17 @@ function mapNodes(data: Fields, rename: (name: Json) => Json): Fields {
   return Object.fromEntries(fields);
 }
 
-/** The fault schema is that of links, whose node names are short and have no slash. */
+/**
+ * Returns a stand-in for a node name. The fault schema is shared with links, so it requires short
+ * names without slashes.
+ */
 function findAlias(name: Json, aliases: Map<string, string>): Json {
   if (typeof name !== 'string' || name === '') return name;
   if (!aliases.has(name)) aliases.set(name, `node ${aliases.size}`);
   return aliases.get(name) ?? name;
 }
 
-/** The fault that an event tells of, by its kind. */
+/** Converts an event's data to a fault, by event kind. */
 const FAULTS: { readonly [Kind in EventKind]?: (data: Fields, node: string) => object } = {
   partition: (wall) => ({ type: 'partition', wall }),
   heal: (wall) => ({ type: 'partition', wall }),

@@ -1,4 +1,4 @@
-/** What a recording keeps of a lesson is enough to tell its verdicts as the lesson would. */
+/** Recorded verdicts keep enough lesson data to be shown as the lesson would show them. */
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
 import { conflictOf } from '../../checkers/claim.ts';

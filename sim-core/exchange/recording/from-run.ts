@@ -1,4 +1,4 @@
-/** A run of a lesson as a recording: what is left of the lesson is what a viewer needs of it. */
+/** Conversion of a lesson's run to a recording. Only the lesson data needed for display is kept. */
 import type { Verdict } from '../../checkers/claim.ts';
 import type { Measured } from '../../checkers/measure.ts';
 import type { Lesson } from '../../run/lesson.ts';
@@ -7,7 +7,7 @@ import type { LinkKind } from '../../run/spec.ts';
 import type { TraceData } from '../../trace/columns.ts';
 import type { RecordedVerdict, Recording } from './recording.ts';
 
-/** A run that was recorded, with its lesson. */
+/** A recorded run, with its lesson. */
 export interface LessonRun {
   readonly lesson: Pick<Lesson, 'title' | 'claims' | 'variants'>;
   readonly spec: { readonly variant: string };

@@ -1,4 +1,4 @@
-/** Recordings as test harnesses write them. */
+/** Recordings in the forms that test harnesses write. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { fileOf, opened, type Written } from '../../testing/recording-file.ts';
@@ -19,7 +19,7 @@ const EVENTS: readonly Written[] = [
 const PLAIN = fileOf(EVENTS, { nodes: ['1', '2'] });
 const LINES = EVENTS.map((event) => JSON.stringify(event));
 
-describe('a recording is the same', () => {
+describe('a recording is read identically', () => {
   const nulls = Object.fromEntries(
     'node peer id cause type data state disk variables key value error'
       .split(' ')
@@ -134,7 +134,7 @@ it('names may contain slashes', () => {
   expect(rewrite(rewrite(text))).toBe(rewrite(text));
 });
 
-it('a truncated last line is named', () => {
+it('the error for a truncated last line names the line', () => {
   expect(readRecording(LINES.join('\n').slice(0, -9))).toEqual({
     ok: false,
     error: expect.stringMatching(/^Line 7 is incomplete: /),

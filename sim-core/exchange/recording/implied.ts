@@ -1,8 +1,8 @@
 /**
- * What a log leaves to be understood. Who logs what is sent and received seldom logs what is not:
+ * Implied events. Logs record sends and receipts, but rarely losses or duplicates.
  *
- *     m1 is sent, and nothing more is said of it      it was lost, when it would have been due
- *     m1 is received twice                            the network made a copy
+ *     m1 is sent and never mentioned again            it was lost, at the time it was due
+ *     m1 is received twice                            the network duplicated it
  */
 import { count } from '../../base/numbers-in-words.ts';
 import type { Micros } from '../../base/time.ts';
@@ -10,7 +10,7 @@ import type { Fields } from '../../base/fields.ts';
 import { compareEvents, type Log } from './log.ts';
 import type { Notices } from './notices.ts';
 
-/** @param ends when the log does: what was sent shortly before may still be underway */
+/** @param ends end time of the log; messages sent shortly before may still be in flight */
 export function addImplied(log: Log, ends: Micros, notices: Notices): void {
   const { times } = log;
   const receipts = receiptsOf(log);
@@ -24,19 +24,19 @@ export function addImplied(log: Log, ends: Micros, notices: Notices): void {
   for (const [sent, received] of receipts.again) addCopies(log, sent, received);
   if (lost === 0) return;
   const messages = `${count(lost, 'message')} ${lost === 1 ? 'was' : 'were'}`;
-  notices.add(`${messages} sent and never received: shown as lost.`);
+  notices.add(`${messages} sent but never received, and shown as lost.`);
 }
 
-/** By sending, the events at which the message arrived or was lost. */
+/** Delivery and loss events, indexed by `send` event. */
 interface Receipts {
-  /** `NONE`, or the first in the file; `NO_MESSAGE` for other events. */
+  /** The first receipt in the file, or `NONE`. `NO_MESSAGE` for events other than sends. */
   readonly first: Int32Array;
-  /** All, where there are several. */
+  /** All receipts of the messages that have more than one. */
   readonly again: ReadonlyMap<number, readonly number[]>;
 }
 
 const NONE = -1;
-/** Or one of which the log tells by itself that it has no end. */
+/** Also marks a message that the log declares to be still in flight. */
 const NO_MESSAGE = -2;
 
 function receiptsOf({ events, causes }: Log): Receipts {
@@ -56,7 +56,7 @@ function receiptsOf({ events, causes }: Log): Receipts {
   return { first, again };
 }
 
-/** Half of the messages that arrived took no longer. */
+/** Returns the median latency of the messages that arrived. */
 function usualLatency(times: readonly Micros[], { first }: Receipts): Micros {
   const took = new Float64Array(first.length);
   let arrived = 0;
@@ -77,7 +77,7 @@ function addCopies(log: Log, sent: number, received: readonly number[]): void {
   });
 }
 
-/** An event at the receiver's. */
+/** Appends an event on the receiving node. */
 function add(log: Log, event: Fields & { readonly at: Micros }, sent: number): number {
   log.causes.push(sent);
   log.times.push(event.at);

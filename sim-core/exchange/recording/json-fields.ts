@@ -1,4 +1,4 @@
-/** Objects written as text, field by field, in the order that their writer chose. */
+/** JSON serialisation of objects that preserves the caller's field order. */
 
 /** A name, and the JSON text of its value. */
 export type Field = readonly [name: string, text: string];

@@ -1,6 +1,6 @@
 /**
- * What a value in a recording may be: in words for a refusal, as a test for the reader, and as JSON
- * Schema for other programs. `docs/recording.schema.json` is made of these.
+ * Value types in a recording. Each has a description for error messages, a predicate for the reader
+ * and a JSON Schema for other programs. `docs/recording.schema.json` is generated from them.
  */
 import type { Json } from '../../base/json.ts';
 import { isObject } from '../../base/fields.ts';
@@ -8,14 +8,14 @@ import { integerToText } from '../event-file.ts';
 import { parseTimestamp, TIMESTAMP_WORDS } from '../timestamp.ts';
 
 export interface Kind {
-  /** "a whole number", as in “n” should be a whole number. */
+  /** Description for error messages: "an integer", as in “n” must be an integer. */
   readonly words: string;
   readonly schema: { readonly [keyword: string]: Json };
   readonly alternative?: Alternative;
   is(value: Json): boolean;
 }
 
-/** Another way to write a value of a kind, such as "7" for 7. */
+/** An alternative spelling of a value, such as "7" for 7. */
 interface Alternative {
   readonly schema: Kind['schema'];
   /** Converts a value that is written this way. Other values stay unchanged. */
@@ -41,17 +41,17 @@ export const MOMENT: Kind = {
   is: (value) => typeof value === 'number' || parseTimestamp(value) !== null,
 };
 
-export const COUNT = wholeUpTo(GREATEST, `a whole number from 0 to ${GREATEST}`);
+export const COUNT = wholeUpTo(GREATEST, `an integer from 0 to ${GREATEST}`);
 
 export const TEXT: Kind = {
-  words: 'a text',
+  words: 'a string',
   schema: { type: 'string' },
   alternative: INTEGER_AS_NAME,
   is: isText,
 };
 
 export const NAME: Kind = {
-  words: `a text of at most ${LONGEST_NAME} characters`,
+  words: `a string of at most ${LONGEST_NAME} characters`,
   schema: { type: 'string', maxLength: LONGEST_NAME },
   alternative: INTEGER_AS_NAME,
   is: (value) => isText(value) && value.length <= LONGEST_NAME,
@@ -67,12 +67,12 @@ export const NODE: Kind = {
 export const PART = matching(
   /^[^\n\r]*$/,
   LONGEST_NAME,
-  `a name on one line, of at most ${LONGEST_NAME} characters`,
+  `a single-line name of at most ${LONGEST_NAME} characters`,
 );
 
-/** A whole number is the same as its digits: 7 is "7". */
+/** An integer id equals its decimal string: 7 is "7". */
 export const ID: Kind = {
-  words: `a whole number, or a text of at most ${LONGEST_NAME} characters`,
+  words: `an integer, or a string of at most ${LONGEST_NAME} characters`,
   schema: { anyOf: [{ type: 'integer' }, { type: 'string', maxLength: LONGEST_NAME }] },
   is: (value) => Number.isInteger(value) || NAME.is(value),
 };
@@ -102,9 +102,9 @@ export const NUMBER_OR_NOTHING: Kind = {
   is: (value) => value === null || typeof value === 'number',
 };
 
-/** What a part is: a word, or of a chart within which others run an object of words. */
+/** A part's state: a string, or an object of strings for nested state machines. */
 export const STATE: Kind = {
-  words: 'a word',
+  words: 'a state name',
   schema: { type: ['string', 'object', 'null'] },
   alternative: INTEGER_AS_NAME,
   is: (value) => value === null || isText(value) || isObject(value),
@@ -125,7 +125,7 @@ function listed(words: readonly string[]): string {
 export function listOf(kind: Kind, words: string, most: number | null = null): Kind {
   return {
     ...(kind.alternative ? { alternative: listAlternative(kind, kind.alternative) } : {}),
-    words: most === null ? words : `${words}, at most ${most}`,
+    words: most === null ? words : `${words} (at most ${most})`,
     schema: { type: 'array', items: kind.schema, ...(most === null ? {} : { maxItems: most }) },
     is: (value) => isList(value) && (most === null || value.length <= most) && value.every(kind.is),
   };

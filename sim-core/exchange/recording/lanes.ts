@@ -1,5 +1,5 @@
-/** The nodes of a recording: those that its file lists, or those that its events name. */
-import { nearest } from '../../base/nearest.ts';
+/** Nodes of a recording, taken from the file's `nodes` list or else from its events. */
+import { suggest } from '../../base/nearest.ts';
 import { quoted } from '../../base/quoted.ts';
 import { ok, wrong, type Result } from '../../base/result.ts';
 import type { Json } from '../../base/json.ts';
@@ -23,31 +23,31 @@ export function lanesOf(
     const where = `Node ${place}`;
     const lane = laneOf(node, (field) => notices.ignore(where, field));
     if (typeof lane === 'string') return wrong(`${where}: ${lane}`);
-    if (lanes.has(lane.name)) return wrong(`${where}: ${quoted(lane.name)} is there twice.`);
+    if (lanes.has(lane.name)) return wrong(`${where}: ${quoted(lane.name)} is listed twice.`);
     lanes.set(lane.name, lane);
   }
   const unlisted = nameLanes(lanes, events, listed === undefined);
   if (unlisted) return wrong(`${placeOf(unlisted.event)}: ${notListed(unlisted.name, lanes)}`);
   if (lanes.size > MOST_NODES) {
-    return wrong(`There are ${lanes.size} nodes; a recording has at most ${MOST_NODES}.`);
+    return wrong(`This recording has ${lanes.size} nodes. The limit is ${MOST_NODES}.`);
   }
   return ok([...lanes.values()].map(({ partsSeen, ...lane }) => withParts(lane, partsSeen)));
 }
 
 interface Lane extends NodeInfo {
-  /** What its events name; null where the file lists its parts. */
+  /** Parts named by the node's events, or null if the file lists its parts. */
   readonly partsSeen: Set<string> | null;
 }
 
-/** A lane, or what is wrong with it. */
+/** Returns a lane, or an error message. */
 function laneOf(node: Json, onUnknownField: OnUnknownField): Lane | string {
   const fields = normalize(LANE, typeof node === 'object' ? node : { name: node });
   const problem = problemWith(LANE, fields, onUnknownField);
   if (problem !== null) return problem;
-  // Each is of its kind now.
+  // The fields have been validated.
   const { name, group = '', parts, threads } = fields as unknown as Partial<NodeInfo>;
   if (threads && threads.length !== (parts ?? []).length) {
-    return wrongKind('threads', 'a thread for each of the “parts”', threads as Json);
+    return wrongKind('threads', 'a list with one thread for each of the “parts”', threads as Json);
   }
   const own = { name: name ?? '', group, parts: parts ?? [] };
   return {
@@ -62,7 +62,9 @@ interface Named {
   readonly name: string;
 }
 
-/** Adds the nodes that events name, or returns the first that is not listed. */
+/**
+ * Adds the nodes that events name. If `mayAdd` is false, returns the first unlisted node instead.
+ */
 function nameLanes(
   lanes: Map<string, Lane>,
   events: readonly Fields[],
@@ -74,7 +76,7 @@ function nameLanes(
       if (!mayAdd) return { event, name };
       lanes.set(name, { name, group: '', parts: [], threads: [], partsSeen: new Set() });
     }
-    // Instances are called `part#key`.
+    // Instances are named `part#key`.
     const [known = ''] = typeof part === 'string' ? part.split('#') : [];
     if (known !== '') lanes.get(node as string)?.partsSeen?.add(known);
   }
@@ -86,7 +88,5 @@ function withParts(lane: NodeInfo, seen: ReadonlySet<string> | null): NodeInfo {
 }
 
 function notListed(name: string, lanes: ReadonlyMap<string, unknown>): string {
-  const near = nearest(name, [...lanes.keys()]);
-  const hint = near === null ? '' : `; did you mean “${near}”?`;
-  return `the “nodes” of the recording have no ${quoted(name)}${hint || '.'}`;
+  return `${quoted(name)} is not listed in “nodes”. ${suggest(name, [...lanes.keys()])}`.trimEnd();
 }

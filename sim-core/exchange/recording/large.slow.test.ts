@@ -5,14 +5,14 @@ import { written } from '../../testing/written.ts';
 import { LARGEST_RECORDING } from './recording.ts';
 import { writeRecording } from './write.ts';
 
-it('a file of fifty million bytes is read whole', () => {
+it('a file of fifty million bytes is read completely', () => {
   const text = largeRecording();
   expect(LARGEST_RECORDING / text.length).toBeCloseTo(1, 1);
   const { trace, notices } = opened(text);
   expect([trace.length, notices]).toEqual([464_000, []]);
 });
 
-it('a run that would take a larger one is not written down', () => {
+it('a run that would exceed the size limit is not written', () => {
   const data = 'x'.repeat(1_000_000);
   const { data: trace } = written(
     ['A'],
@@ -21,6 +21,6 @@ it('a run that would take a larger one is not written down', () => {
   const empty = { title: '', begins: 0, verdicts: [], measured: [], notices: [] };
   expect(writeRecording({ ...empty, links: 'ordered', trace })).toEqual({
     ok: false,
-    error: expect.stringMatching(/^This run is too long to be written down: a recording has at /),
+    error: expect.stringMatching(/^This run is too long to save as a recording: the limit is /),
   });
 });

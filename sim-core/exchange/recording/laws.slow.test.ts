@@ -1,4 +1,4 @@
-/** A run that was written to a file and read again looks the same in every way. */
+/** Round-trip property: a run that is written to a file and read back looks exactly the same. */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
@@ -17,7 +17,7 @@ import type { Recording } from './recording.ts';
 import { writeRecording } from './write.ts';
 
 it.each(SCENARIOS.map((scenario) => [scenario.lesson.id, scenario] as const))(
-  'a recording of %s is the same when it is read, and written again',
+  'a recording of %s survives a round trip unchanged',
   (_, scenario) => {
     const spec = fc.nat().map((seed) => randomSpec(scenario, pickWith(seed, 'recording')));
     fc.assert(
@@ -33,7 +33,7 @@ it.each(SCENARIOS.map((scenario) => [scenario.lesson.id, scenario] as const))(
   },
 );
 
-/** A client without a server asks a million times. */
+/** Event limit. Without one, a client with no server retries a million times. */
 const LONGEST = 6000;
 
 function recorded(scenario: Scenario, spec: RunSpec): Recording {
@@ -63,7 +63,10 @@ function read(text: string): Recording {
   return found.value;
 }
 
-/** All that a viewer can see of it. Of thousands of events, one comparison of texts is quick. */
+/**
+ * Returns everything that a user can see. Events are joined into one string, which is faster to
+ * compare than thousands of objects.
+ */
 function seenOf({ trace: data, ...others }: Recording, choice: number) {
   const trace = openTrace(data);
   const numbers = Array.from({ length: trace.length }, (_, index) => index);
@@ -73,7 +76,7 @@ function seenOf({ trace: data, ...others }: Recording, choice: number) {
     nodes: data.nodes,
     ends: trace.ends,
     events: numbers.map((index) => JSON.stringify(trace.event(index))).join('\n'),
-    // With what every step changed.
+    // Includes the state changes of every step.
     transcript: transcript(trace, { all: true }),
     states: trace.nodes.map((_, lane) => statesOf(trace, lane).join('\n')),
     spans: JSON.stringify(spansOf(trace)),
@@ -82,8 +85,8 @@ function seenOf({ trace: data, ...others }: Recording, choice: number) {
 }
 
 /**
- * What a node was at the end of each instant. Within one, a step that changes something and changes
- * it back leaves nothing in a recording.
+ * Returns a node's state at the end of each instant. A change that is reverted within one instant
+ * does not appear in a recording.
  */
 function statesOf(trace: Trace, lane: number): string[] {
   const found: string[] = [];

@@ -1,6 +1,6 @@
 /**
- * A log: the events of a file in any order, each with the event that caused it, found by its id.
- * What the file leaves to be understood is added at its end.
+ * Event log: a file's events in any order, each linked to its cause by id. Implied events are
+ * appended at the end.
  */
 import { count } from '../../base/numbers-in-words.ts';
 import { quoted } from '../../base/quoted.ts';
@@ -12,21 +12,21 @@ import type { Notices } from './notices.ts';
 import type { PlaceOf } from './read-events.ts';
 
 export interface Log {
-  /** Those of the file first: so many. */
+  /** Number of events that came from the file. They come first. */
   readonly written: number;
   readonly events: Fields[];
-  /** By event: the one that caused it, or -1. */
+  /** Index of each event's cause, or -1. */
   readonly causes: number[];
-  /** By event: the one that it has to come after, if it is not its cause. */
+  /** The event that an event must follow, where that is not its cause. */
   readonly after: Map<number, number>;
-  /** By event: microseconds, by the clock of its node. */
+  /** Time of each event in microseconds, on its node's clock. */
   readonly times: number[];
-  /** By event: what rounding to microseconds took from its time. Absent means 0. */
+  /** Rounding remainder of each event's time. An absent entry means 0. */
   readonly remainders: readonly number[];
   readonly ids: ReadonlyMap<string, number>;
 }
 
-/** Orders two events by their exact times, and by their place in the file if those are equal. */
+/** Orders two events by their exact times, and by their position in the file if those are equal. */
 export function compareEvents({ times, remainders }: Log, a: number, b: number): number {
   return times[a]! - times[b]! || (remainders[a] ?? 0) - (remainders[b] ?? 0) || a - b;
 }
@@ -64,7 +64,7 @@ function idsOf(events: readonly Fields[], placeOf: PlaceOf): Result<ReadonlyMap<
     const name = String(id);
     const other = ids.get(name);
     if (other !== undefined) {
-      return wrong(`${placeOf(event)}: event ${other} has the “id” ${quoted(name)} already.`);
+      return wrong(`${placeOf(event)}: event ${other} already has the “id” ${quoted(name)}.`);
     }
     ids.set(name, event);
   }
@@ -79,19 +79,21 @@ function problemWithMessage({ events, causes }: Log, event: number): string | nu
   if (sent?.['kind'] === 'send') {
     const { peer } = sent;
     if (peer === node) return null;
-    const hint = 'A message to several nodes is a “send” for each.';
-    return `${quoted(cause)} was sent to ${quoted(peer)}, and not to ${quoted(node)}. ${hint}`;
+    const hint = 'A message to several nodes needs one “send” for each.';
+    return `${quoted(cause)} was sent to ${quoted(peer)}, not to ${quoted(node)}. ${hint}`;
   }
   if (type !== undefined) return null;
   return cause === undefined
-    ? `“${kind}” should have a “cause”: the “id” of its “send”. Where there is none, a “type”.`
-    : `no “send” has the “id” ${quoted(cause)}; then “${kind}” should have a “type”.`;
+    ? `“${kind}” needs a “cause” (the “id” of its “send”), or a “type” if the send was not logged.`
+    : `no “send” has the “id” ${quoted(cause)}, so this “${kind}” needs a “type”.`;
 }
 
-/** A log may begin in the middle: what came before it is not known. */
+/** Reports causes that are missing, which happens when a log starts in the middle of a run. */
 function tellLostCauses({ events, causes }: Log, notices: Notices): void {
   const lost = events.filter(({ cause }, event) => cause !== undefined && causes[event] === -1);
   if (lost.length === 0) return;
   const first = quoted(lost[0]?.['cause']);
-  notices.add(`Of ${count(lost.length, 'event')} the cause is not in the recording: ${first}.`);
+  notices.add(
+    `The cause of ${count(lost.length, 'event')} is not in the recording (first: ${first}).`,
+  );
 }

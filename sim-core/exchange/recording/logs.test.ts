@@ -1,4 +1,4 @@
-/** Logs of real systems: unsorted, cut off at both ends, written by clocks that disagree. */
+/** Logs of real systems: unsorted, truncated at both ends, and written with skewed clocks. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../base/json.ts';
@@ -10,20 +10,20 @@ import { transcript } from '../../trace/transcript.ts';
 import { writeRecording } from './write.ts';
 
 describe('a message', () => {
-  it('takes what it says from its sending', () => {
+  it('inherits its payload from its send', () => {
     const told = tellingOf([send(1000, 'A', 'B', 'm1'), deliver(1850, 'B', 'm1')]);
     expect(told.lines).toEqual(['0.000  A -> B  put {"x":1}', '0.850  B <- A  put {"x":1}']);
     expect(told.notices).toEqual([]);
   });
 
-  it('whose sending is not in the log arrives all the same', () => {
+  it('is delivered even if its send is not in the log', () => {
     const event = { ...deliver(5, 'B', 'm0'), type: 'put', peer: 'A' };
     const { lines, notices } = tellingOf([event, send(9, 'B', 'A', 'm1'), deliver(12, 'A', 'm1')]);
     expect(lines[0]).toBe('0.000  B <- A  put');
-    expect(notices).toEqual(['Of 1 event the cause is not in the recording: “m0”.']);
+    expect(notices).toEqual(['The cause of 1 event is not in the recording (first: “m0”).']);
   });
 
-  it('that never arrives is lost when it would have been due, unless the log ends there', () => {
+  it('that never arrives is lost when due, unless the log ends first', () => {
     const { lines, notices, spans } = tellingOf([
       send(0, 'A', 'B', 'm1'),
       deliver(400, 'B', 'm1'),
@@ -33,10 +33,10 @@ describe('a message', () => {
     ]);
     expect(lines).toContain('1.400  B <- A  ✕ put {"x":1} lost:');
     expect(spans.journeys.map(({ fate }) => fate)).toEqual(['delivered', 'lost', 'underway']);
-    expect(notices).toEqual(['1 message was sent and never received: shown as lost.']);
+    expect(notices).toEqual(['1 message was sent but never received, and shown as lost.']);
   });
 
-  it('that arrives twice was doubled on its way', () => {
+  it('that arrives twice was duplicated', () => {
     const { spans } = tellingOf([
       send(0, 'A', 'B', 'm1'),
       deliver(400, 'B', 'm1'),
@@ -61,7 +61,7 @@ describe('the order of events', () => {
     note(2000, 'A', 'done'),
   ];
 
-  it('does not depend on that of the lines', () => {
+  it('does not depend on the order of the lines', () => {
     const lines = tellingOf(calm).lines;
     fc.assert(
       fc.property(fc.shuffledSubarray(calm, { minLength: calm.length }), (shuffled) => {
@@ -70,7 +70,7 @@ describe('the order of events', () => {
     );
   });
 
-  it('is right although a clock is wrong: it is set forward, and its node’s pace stays', () => {
+  it('survives clock skew: the clock is set forward and keeps its rate', () => {
     const late = calm
       .map((event) => (event['node'] === 'B' ? earlier(event, 5000) : event))
       .map(sinceLong);
@@ -88,7 +88,7 @@ describe('the order of events', () => {
     ]);
   });
 
-  it('is right although clocks drift: what comes before its cause is moved behind it', () => {
+  it('survives clock drift: an event is moved after its cause', () => {
     const drifting = [
       send(0, 'A', 'B', 'm1'),
       deliver(-1000, 'B', 'm1'),
@@ -105,11 +105,11 @@ describe('the order of events', () => {
       '6.000  A       # done',
     ]);
     expect(notices).toEqual([
-      'By the clocks, 3 events would come before what caused them: moved behind it.',
+      'The clocks put 3 events before the cause, so the times were moved forward.',
     ]);
   });
 
-  it('is one that could have been, whatever the clocks say', () => {
+  it('respects causality for any clock offsets', () => {
     fc.assert(
       fc.property(fc.array(talk, { maxLength: 30 }), offsets, (messages, clocks) => {
         const events = messages.flatMap(({ from, to, at, took }, number) => [
@@ -137,7 +137,7 @@ describe('the order of events', () => {
 });
 
 describe('a node', () => {
-  it('is in the state that it was said to be in, until it crashes', () => {
+  it('keeps its last reported state until it crashes', () => {
     const { trace, spans } = tellingOf([
       {
         ...note(0, 'A', 'up'),
@@ -160,7 +160,7 @@ describe('a node', () => {
     expect(spans.stretches).toMatchObject([{ kind: 'down', from: 2, until: 3 }]);
   });
 
-  it('ends its calls: by name, else the last one first; the end of the log ends the rest', () => {
+  it('ends calls by id, else latest first, and the rest when the log ends', () => {
     const call = (at: number, id: string) => ({ at, kind: 'begin', node: 'A', id, type: id });
     const end = { kind: 'end', node: 'A', outcome: 'ok' };
     const { spans } = tellingOf([
@@ -180,7 +180,7 @@ describe('a node', () => {
   });
 });
 
-it('whatever is said survives: numbers, nested objects, names of any kind', () => {
+it('payloads survive a round trip: numbers, nested objects and any key', () => {
   const odd = { '10': 1, '9': -0.5, __proto__: null, constructor: [1e300, '\ud800', '\u2028'] };
   const values = fc.oneof(
     fc.jsonValue({ maxDepth: 4 }).map((value) => value as Json),
@@ -201,13 +201,13 @@ it('whatever is said survives: numbers, nested objects, names of any kind', () =
   );
 });
 
-it('what an event has to have is written down, even if it is empty', () => {
+it('required fields are written even if they are empty', () => {
   const call = { at: 0, kind: 'begin', node: 'A', type: '' };
   const text = writeRecording(opened(fileOf([call, { at: 1, kind: 'bound', why: '' }])));
   expect(text.ok && writeRecording(opened(text.value))).toEqual(text);
 });
 
-it('what is mended is written down mended', () => {
+it('a repaired recording is written in its repaired form', () => {
   const events = [
     deliver(0, 'B', 'm1'),
     send(500, 'A', 'B', 'm1'),

@@ -1,11 +1,11 @@
-/** What nodes are, put together from what the events of a recording say of it. */
+/** Node states, reconstructed from the state changes in a recording's events. */
 import type { Json } from '../../base/json.ts';
 import { quoted } from '../../base/quoted.ts';
 import type { TraceRecorder } from '../../trace/record.ts';
 import type { Fields } from '../../base/fields.ts';
 import { MOST_PARTS, MOST_VARIABLES } from './recording.ts';
 
-/** Of a node, as recorders of runs take it. */
+/** A node's state in the form that a trace recorder accepts. */
 type Reading = Parameters<NonNullable<TraceRecorder['settled']>>[1];
 type PartReading = Reading['parts'][number];
 
@@ -18,8 +18,8 @@ export class NodeStates {
   private readonly nodes = new Map<string, Node>();
 
   /**
-   * The node as this event leaves it; null if the event says nothing of that, and a sentence if a
-   * node is so large that it would take too long to go through it at every event.
+   * Returns the node's state after this event, or null if the event has no state fields. Returns an
+   * error message if the node is too large to traverse at every event.
    */
   after(event: Fields, name: string, part: string): Reading | string | null {
     const { kind, states, timers } = event;
@@ -37,7 +37,7 @@ export class NodeStates {
     if (timers !== undefined) node.timers = timers as readonly string[];
     this.nodes.set(name, node);
     if (parts.size > MOST_PARTS) return `${quoted(name)} has more than ${MOST_PARTS} parts.`;
-    if (isLarge(parts.get(part))) return `a part has at most ${MOST_VARIABLES} “variables”.`;
+    if (isLarge(parts.get(part))) return `a part may have at most ${MOST_VARIABLES} “variables”.`;
     return { name, parts: [...parts.values()], timers: () => node.timers };
   }
 }
@@ -46,7 +46,7 @@ function isLarge(part: PartReading | undefined): boolean {
   return part !== undefined && Object.keys(part.context).length > MOST_VARIABLES;
 }
 
-/** What an event can say of its own part. */
+/** Fields with which an event updates the state of its own part. */
 const SAID = ['state', 'variables', 'gone', 'disk'] as const;
 
 function partAfter(before: PartReading | undefined, name: string, said: Fields): PartReading {

@@ -45,8 +45,9 @@ function findShape(event: Json): Shape | undefined {
 }
 
 /**
- * Null has a meaning in `data`, `state` and `disk`: it clears them. But a program that writes null
- * where it has no meaning writes it for every absent field, and so for these three too.
+ * True if the event has null in a field where null has no meaning. In `data`, `state` and `disk`,
+ * null normally clears the value. But a program that pads absent fields with null does so for these
+ * three too.
  */
 function hasNullPadding(event: Json): boolean {
   const kinds = findShape(event)?.fields;
@@ -79,7 +80,7 @@ function normalizeData({ kind, type }: Fields, data: Fields): Json {
   if (kind !== 'fact') return normalizeFault(kind as EventKind, data);
   const fields = FACT_FIELDS.get(String(type));
   if (!fields) return data;
-  // A fact may have fields of its own, and they are shown as they are.
+  // A fact may have custom fields, which are shown unchanged.
   const own = Object.entries(data).filter(([field]) => !Object.hasOwn(fields, field));
   const normal = normalize({ fields }, data);
   return normal === data ? data : { ...(normal as Fields), ...Object.fromEntries(own) };

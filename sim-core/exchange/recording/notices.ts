@@ -1,7 +1,4 @@
-/**
- * What was ignored in a file, and what was mended, in sentences for its author. Each thing is said
- * once, however often it occurs.
- */
+/** Notices about input that was ignored or repaired. Repeated notices are reported once. */
 import { count } from '../../base/numbers-in-words.ts';
 
 export class Notices {
@@ -28,5 +25,5 @@ export class Notices {
   }
 }
 
-/** Enough to see what is wrong. */
+/** Maximum number of distinct ignored fields to report. */
 const MOST = 8;

@@ -1,15 +1,15 @@
 /**
- * The one order in which the events of a log happened: by their times, on each node as its clock
- * has them, and every event after its cause. What still comes before its cause by the clocks is
- * moved behind it, and what follows on its node with it (Lamport, "Time, Clocks, and the Ordering
- * of Events in a Distributed System", 1978, the rules for physical clocks).
+ * Total ordering of a log's events. Events are sorted by time, each node's events keep the order of
+ * its clock, and every event follows its cause. An event that the clocks still put before its cause
+ * is moved after it, along with the later events on its node (Lamport, "Time, Clocks, and the
+ * Ordering of Events in a Distributed System", 1978, the rules for physical clocks).
  */
 import { Heap } from '../../base/heap.ts';
 import { count } from '../../base/numbers-in-words.ts';
 import { compareEvents, type Log } from './log.ts';
 import type { Notices } from './notices.ts';
 
-/** The events in order; of a log that has none, an event that would have to be before its cause. */
+/** The ordered events or, if no order exists, an event on a causal cycle. */
 export type Order = { readonly order: ArrayLike<number> } | { readonly circular: number };
 
 export function orderOf(log: Log, notices: Notices): Order {
@@ -19,12 +19,12 @@ export function orderOf(log: Log, notices: Notices): Order {
   if (order.length < log.times.length) return { circular: merge.stuck() };
   if (merge.moved > 0) {
     const events = count(merge.moved, 'event');
-    notices.add(`By the clocks, ${events} would come before what caused them: moved behind it.`);
+    notices.add(`The clocks put ${events} before the cause, so the times were moved forward.`);
   }
   return { order };
 }
 
-/** Most logs that a program has put together are, and all that Lightcone writes. */
+/** True for most generated logs, and for every log that Lightcone writes. */
 function isInOrder(log: Log): boolean {
   return log.times.every((_, event) => {
     return (
@@ -37,20 +37,20 @@ function awaitedBy({ causes, after }: Log, event: number): number {
   return after.get(event) ?? causes[event] ?? -1;
 }
 
-/** The events of one node, and how many of them are in the order. */
+/** The events of one node, and the index of the next one to merge. */
 interface Lane {
   readonly events: readonly number[];
   next: number;
 }
 
 class Merge {
-  /** Events that had to wait for their causes. */
+  /** Number of events that were moved after their causes. */
   moved = 0;
   private readonly lanes: readonly Lane[];
-  /** The next event of each lane, unless its cause is not there yet. */
+  /** The next event of each lane, once its cause has been merged. */
   private readonly ready: Heap<number>;
   private readonly laneOf = new Map<number, Lane>();
-  /** By event: those that cannot come before it. */
+  /** Lanes whose next event waits for a given event. */
   private readonly waiting = new Map<number, Lane[]>();
   private readonly isDone: Uint8Array;
 
@@ -82,7 +82,7 @@ class Merge {
     return order.subarray(0, length);
   }
 
-  /** An event that waits, by whatever way, for itself. */
+  /** Returns an event that waits for itself, directly or indirectly. */
   stuck(): number {
     const nextOn = new Map<number, number>();
     for (const { events, next } of this.lanes) {
@@ -97,7 +97,7 @@ class Merge {
     return event;
   }
 
-  /** The next event of a lane is ready, or waits. */
+  /** Marks the lane's next event as ready, or as waiting for its cause. */
   private offer(lane: Lane): void {
     const event = lane.events[lane.next];
     if (event === undefined) return;
@@ -115,8 +115,8 @@ class Merge {
 }
 
 /**
- * By node, each in the order of its clock. What happens at one instant is as the file has it. What
- * was added to the file comes when it can.
+ * Groups events by node, in clock order. Simultaneous events keep the order of the file. Each
+ * implied event gets its own lane, so that it is merged as early as possible.
  */
 function lanesOf(log: Log): readonly Lane[] {
   const { events, written } = log;

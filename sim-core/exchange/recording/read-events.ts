@@ -1,6 +1,6 @@
-/** The events of a recording's file, each held against the shape that its kind has. */
+/** Validation of a recording's events against the shape of their kind. */
 import type { Json } from '../../base/json.ts';
-import { nearest } from '../../base/nearest.ts';
+import { nearest, suggest } from '../../base/nearest.ts';
 import { quoted } from '../../base/quoted.ts';
 import { ok, wrong, type Result } from '../../base/result.ts';
 import { EVENT_KINDS, type EventKind } from '../../trace/event.ts';
@@ -12,7 +12,7 @@ import { normalizeEvents } from './normalize.ts';
 import type { Notices } from './notices.ts';
 import { EVENTS, FACTS, PART_STATE } from './shapes.ts';
 
-/** Where an event is: "Event 3, on line 7". */
+/** Describes an event's position: "Event 3, on line 7". */
 export type PlaceOf = (event: number) => string;
 
 export function checkEvents(
@@ -31,7 +31,7 @@ export function checkEvents(
 }
 
 function problemWithEvent(event: Json, onUnknownField: OnUnknownField): Problem {
-  if (!isObject(event)) return `an event is an object, not ${quoted(event)}.`;
+  if (!isObject(event)) return `an event must be an object, not ${quoted(event)}.`;
   const kind = event['kind'] as EventKind;
   const shape = EVENTS.get(kind);
   if (!shape) return notAKind(event['kind']);
@@ -44,15 +44,16 @@ function problemWithEvent(event: Json, onUnknownField: OnUnknownField): Problem 
 }
 
 function notAKind(kind: Json | undefined): string {
-  if (kind === undefined) return 'an event should have a “kind”, such as “send” or “note”.';
-  const near = nearest(typeof kind === 'string' ? kind : '', EVENT_KINDS);
-  const hint = near === null ? USUAL_KINDS : `Did you mean “${near}”?`;
-  return `there is no kind of event ${quoted(kind)}. ${hint}`;
+  if (kind === undefined) return '“kind” is missing. Use a kind such as “send” or “note”.';
+  const name = typeof kind === 'string' ? kind : '';
+  const suggestion = suggest(name, EVENT_KINDS);
+  const hint = nearest(name, EVENT_KINDS) === null ? `${suggestion} ${USUAL_KINDS}` : suggestion;
+  return `unknown event kind ${quoted(kind)}. ${hint}`;
 }
 
-const USUAL_KINDS = 'Most logs have send, deliver, lose, begin, end and note.';
+const USUAL_KINDS = 'Most logs use send, deliver, lose, begin, end and note.';
 
-/** Readers of these facts rely on their fields. Other facts are shown as they are. */
+/** Validates known facts, whose consumers rely on their fields. Other facts are shown unchanged. */
 function problemWithFact(name: string, data: Json): Problem {
   if (!isObject(data)) return wrongKind('data', 'an object', data);
   const fields = Object.hasOwn(FACTS, name) ? FACTS[name as keyof typeof FACTS] : {};
@@ -60,7 +61,7 @@ function problemWithFact(name: string, data: Json): Problem {
     const plain = field.replace(/\?$/, '');
     const value = Object.hasOwn(data, plain) ? data[plain] : undefined;
     if (value === undefined && plain === field) {
-      return `the “data” of the fact “${name}” should have a “${field}”.`;
+      return `“${field}” is missing from the “data” of the fact “${name}”.`;
     }
     if (value !== undefined && !kind.is(value)) return wrongKind(plain, kind.words, value);
   }
@@ -70,7 +71,7 @@ function problemWithFact(name: string, data: Json): Problem {
 function problemWithState(event: Fields, onUnknownField: OnUnknownField): Problem {
   const { node, states, variables } = event;
   if (node === undefined && [...STATED].some((field) => event[field] !== undefined)) {
-    return 'a state belongs to a node, and “node” is missing.';
+    return '“node” is missing. An event that sets state needs one.';
   }
   if (variables !== undefined) {
     const problem = problemWithVariables(variables);
@@ -78,7 +79,7 @@ function problemWithState(event: Fields, onUnknownField: OnUnknownField): Proble
   }
   if (states === undefined) return null;
   for (const [part, state] of Object.entries(states as Fields)) {
-    if (/[\n\r]/.test(part)) return `a part has its name on one line, unlike ${quoted(part)}.`;
+    if (/[\n\r]/.test(part)) return `the part name ${quoted(part)} must not contain a line break.`;
     if (state === null) continue;
     const problem =
       problemWith(PART_STATE, state, onUnknownField) ??
@@ -90,8 +91,8 @@ function problemWithState(event: Fields, onUnknownField: OnUnknownField): Proble
 
 const STATED = [...Object.keys(PART_STATE.fields), 'states', 'timers'];
 
-/** States are kept by the names of their variables, and this one is taken. */
+/** Variables are stored as object properties, so `__proto__` is reserved. */
 function problemWithVariables(variables: Json): Problem {
   const isTaken = Object.hasOwn(variables as Fields, '__proto__');
-  return isTaken ? 'no variable can be called “__proto__”.' : null;
+  return isTaken ? 'a variable must not be named “__proto__”.' : null;
 }

@@ -1,4 +1,4 @@
-/** The verdicts of a recording's file, with the events that show them, found by their ids. */
+/** Parsing of a recording's verdicts. Witness ids are resolved to event indices. */
 import type { Json } from '../../base/json.ts';
 import { quoted } from '../../base/quoted.ts';
 import { ok, wrong, type Result } from '../../base/result.ts';
@@ -10,7 +10,7 @@ import type { Notices } from './notices.ts';
 import type { RecordedVerdict } from './recording.ts';
 import { EVIDENCE, ORDER, ORDER_STEP, STUCK, VERDICT, type Shape } from './shapes.ts';
 
-/** The number of the event that has an id; undefined for none. */
+/** Returns the index of the event with this id, or undefined. */
 export type EventOf = (id: string) => number | undefined;
 
 export function readVerdicts(
@@ -28,7 +28,9 @@ export function readVerdicts(
   return ok(read);
 }
 
-/** Reads on where something is wrong: only the first problem counts, and nothing of the rest. */
+/**
+ * Continues after an error, but keeps only the first problem. The caller then discards the result.
+ */
 class Reader {
   problem: string | null = null;
 
@@ -43,7 +45,7 @@ class Reader {
     const { kind = 'always', premises = 1, witness = [], evidence, hoped, ...others } = fields;
     const known = Object.entries(others).filter(([field]) => Object.hasOwn(VERDICT.fields, field));
     return {
-      // Each is of its kind now.
+      // The fields have been validated.
       ...(Object.fromEntries(known) as unknown as Omit<RecordedVerdict, 'kind' | 'premises'>),
       kind: kind as RecordedVerdict['kind'],
       premises: Number(premises),
@@ -79,7 +81,7 @@ class Reader {
     return { begun: this.event(begun), words: String(words), because: String(because) };
   }
 
-  /** The fields of an object; none of one that is not as it should be. */
+  /** Returns the fields of a valid object, and no fields for an invalid one. */
   private fields(shape: Shape, written: Json): Fields {
     const value = normalize(shape, written);
     const problem = problemWith(shape, value, (field) => this.notices.ignore(this.where, field));

@@ -1,9 +1,8 @@
 /**
- * Reads a recording's file, wherever it comes from. What is wrong is said in a sentence with its
- * place. What logs of real systems are like is mended and told: unsorted, cut off at both ends,
- * written by clocks that disagree.
+ * Recording parser. Invalid input gives an error message with its position. Common defects of real
+ * logs are repaired and reported: unsorted events, truncation at either end, and clock skew.
  *
- *     text ─▶ events, checked ─▶ log: causes, clocks, what is implied ─▶ one order ─▶ trace
+ *     text ─▶ validated events ─▶ log: causes, clocks, implied events ─▶ total order ─▶ trace
  */
 import type { Json } from '../../base/json.ts';
 import { quoted } from '../../base/quoted.ts';
@@ -45,7 +44,7 @@ export function readRecording(text: string): Result<Recording> {
   const notices = new Notices();
   const problem = problemWithHead(value, notices);
   if (problem !== null) return wrong(problem);
-  const head = value as unknown as Head; // Each field is of its kind now.
+  const head = value as unknown as Head; // The header has been validated.
   const placeOf: PlaceOf = (event) => `Event ${event}, on line ${lineOf(event)}`;
   const events = checkEvents(head.events, placeOf, notices);
   if (!events.ok) return events;
@@ -77,11 +76,13 @@ interface Head extends TimeFields {
 
 function problemWithHead(value: Json, notices: Notices): string | null {
   const { format, version } = isObject(value) ? value : {};
+  if (format === undefined) return 'This file is not a recording: “format” is missing.';
   if (format !== FORMAT) {
-    return `This is no recording: its “format” should be “${FORMAT}”, and is ${quoted(format)}.`;
+    return `This file is not a recording: its “format” must be “${FORMAT}”, not ${quoted(format)}.`;
   }
+  if (version === undefined) return `“version” is missing. It must be ${VERSION}.`;
   if (version !== VERSION) {
-    return `Recordings of version ${VERSION} can be read, and not ${quoted(version)}.`;
+    return `The “version” of a recording must be ${VERSION}, not ${quoted(version)}.`;
   }
   const problem = problemWith(HEAD, value, (field) => notices.ignore('The recording', field));
   return problem === null ? null : `In the recording, ${problem}`;
@@ -108,7 +109,7 @@ function inOrder({ head, span, nodes, log, placeOf, notices }: Opened): Result<R
   const found = orderOf(log, notices);
   if ('circular' in found) {
     const cause = log.causes[found.circular];
-    const problem = `its cause, event ${cause}, can only have happened after it.`;
+    const problem = `its cause, event ${cause}, can only happen after it. The events form a cycle.`;
     return wrong(`${placeOf(found.circular)}: ${problem}`);
   }
   const traced = traceOf({ nodes, log, order: found.order, ends });
@@ -130,9 +131,9 @@ function inOrder({ head, span, nodes, log, placeOf, notices }: Opened): Result<R
 }
 
 function tooFar(after: Micros): string {
-  if (after < 0) return 'it comes before the time at which the recording “begins”.';
-  const longest = `a recording is at most ${timeWords(LONGEST)} long`;
-  return `that is ${timeWords(after)} after the beginning; ${longest}. ${UNIT_HINT}`;
+  if (after < 0) return '“at” must not be earlier than the recording’s “begins”.';
+  const longest = `a recording may last at most ${timeWords(LONGEST)}`;
+  return `the time is ${timeWords(after)} after the start, but ${longest}. ${UNIT_HINT}`;
 }
 
 const UNIT_HINT = 'If the times are not microseconds, set “unit”, as in "unit": "ns".';

@@ -1,4 +1,4 @@
-/** What is wrong with a recording is said with its place, and with what was perhaps meant. */
+/** Error messages for invalid recordings, with positions and spelling suggestions. */
 import { describe, expect, it } from 'vitest';
 import { fileOf, opened, type Written } from '../../testing/recording-file.ts';
 import { readRecording } from './read.ts';
@@ -8,82 +8,89 @@ const SEND = { at: 0, kind: 'send', node: 'A', id: 'm1', peer: 'B', type: 'put' 
 const DELIVER = { at: 5, kind: 'deliver', node: 'B', cause: 'm1' };
 const NOTE = { at: 5, kind: 'note', node: 'B', data: 'it is so' };
 
-describe('a file is refused that is', () => {
-  const format = 'its “format” should be “lightcone-recording”, and is';
+describe('a file is rejected if it', () => {
+  const format = 'its “format” must be “lightcone-recording”, not';
   it.each([
-    ['no object', '[]', `This is no recording: ${format} nothing.`],
+    ['is not an object', '[]', 'This file is not a recording: “format” is missing.'],
     [
-      'a history',
+      'is a history',
       '{"format":"lightcone-history"}',
-      `This is no recording: ${format} “lightcone-history”.`,
+      `This file is not a recording: ${format} “lightcone-history”.`,
     ],
-    ['cut off', '{"a":', 'Line 1, column 6: a value was expected, and here the text ends.'],
+    ['is truncated', '{"a":', 'Line 1, column 6: a value was expected, but the input ends here.'],
     [
-      'of a later version',
+      'has a later version',
       '{"format":"lightcone-recording","version":2}',
-      'Recordings of version 1 can be read, and not 2.',
+      'The “version” of a recording must be 1, not 2.',
     ],
     [
-      'without events',
+      'has no events',
       '{"format":"lightcone-recording","version":1}',
       'In the recording, “events” is missing.',
     ],
     [
-      'of other links',
+      'has an unknown link type',
       fileOf([], { links: 'tcp' }),
-      'In the recording, “links” should be “ordered” or “unordered”, not “tcp”.',
+      'In the recording, “links” must be “ordered” or “unordered”, not “tcp”.',
     ],
-    ['of one node twice', fileOf([], { nodes: ['A', 'A'] }), 'Node 1: “A” is there twice.'],
+    ['lists a node twice', fileOf([], { nodes: ['A', 'A'] }), 'Node 1: “A” is listed twice.'],
     [
-      'of a node without a name',
+      'has a node without a name',
       fileOf([], { nodes: [{ nme: 'A' }] }),
-      'Node 0: “name” is missing; is it “nme”?',
+      'Node 0: “name” is missing. Is “nme” a typo?',
     ],
     [
-      'of nodes that it does not list',
+      'uses an unlisted node',
       fileOf([SEND, DELIVER], { nodes: ['A', 'b1'] }),
-      'Event 0, on line 5: the “nodes” of the recording have no “B”; did you mean “A”?',
+      'Event 0, on line 5: “B” is not listed in “nodes”. Did you mean b1 or A?',
     ],
   ])('%s', (_, text, sentence) => refuse(text, sentence));
 
-  it('too large', () => {
-    refuse(' '.repeat(LARGEST_RECORDING + 1), /^A recording has at most 50000000 bytes, and /);
+  it('is too large', () => {
+    refuse(
+      ' '.repeat(LARGEST_RECORDING + 1),
+      /^This recording has 50000001 bytes\. The limit is 50000000\.$/,
+    );
   });
 });
 
-describe('an event is refused, by its number and its line,', () => {
+describe('an event is rejected with its index and line', () => {
   it.each<readonly [Written, string]>([
-    [{ at: 1 }, 'an event should have a “kind”, such as “send” or “note”.'],
-    [{ ...SEND, kind: 'sent' }, 'there is no kind of event “sent”. Did you mean “send”?'],
+    [{ at: 1 }, '“kind” is missing. Use a kind such as “send” or “note”.'],
+    [{ ...SEND, kind: 'sent' }, 'unknown event kind “sent”. Did you mean send, end or fact?'],
     [
       { ...SEND, kind: 'receive' },
-      'there is no kind of event “receive”. Most logs have send, deliver, lose, begin, end and ',
+      'unknown event kind “receive”. Did you mean deliver, resume or begin? Most logs use send, ',
     ],
-    [{ ...NOTE, at: 'noon' }, '“at” should be a number or an ISO 8601 date and time, not “noon”.'],
-    [{ ...NOTE, at: 5e9 }, 'that is 5000 s after the beginning; a recording is at most '],
-    [{ at: 1, kind: 'note', nod: 'A', data: '' }, '“node” is missing; is it “nod”?'],
-    [{ ...NOTE, node: '' }, '“node” should be a name of 1 to 200 characters, not “”.'],
-    [SEND, 'event 0 has the “id” “m1” already.'],
+    [{ ...NOTE, at: 'noon' }, '“at” must be a number or an ISO 8601 date and time, not “noon”.'],
+    [{ ...NOTE, at: 5e9 }, 'the time is 5000 s after the start, but a recording may last at most '],
+    [{ at: 1, kind: 'note', nod: 'A', data: '' }, '“node” is missing. Is “nod” a typo?'],
+    [{ ...NOTE, n: -1 }, '“n” must not be negative.'],
+    [{ ...NOTE, node: '' }, '“node” must be a name of 1 to 200 characters, not “”.'],
+    [SEND, 'event 0 already has the “id” “m1”.'],
+    [{ ...DELIVER, node: 'C' }, '“m1” was sent to “B”, not to “C”. A message to several nodes '],
+    [{ ...DELIVER, cause: 'm2' }, 'no “send” has the “id” “m2”, so this “deliver” needs a “type”.'],
+    [{ at: 5, kind: 'deliver', node: 'B' }, '“deliver” needs a “cause” (the “id” of its '],
     [
-      { ...DELIVER, node: 'C' },
-      '“m1” was sent to “B”, and not to “C”. A message to several nodes ',
+      { ...NOTE, id: 7, cause: '7' },
+      'its cause, event 1, can only happen after it. The events form a cycle.',
     ],
     [
-      { ...DELIVER, cause: 'm2' },
-      'no “send” has the “id” “m2”; then “deliver” should have a “type”.',
+      { at: 5, kind: 'end', node: 'A', outcome: 'ok' },
+      '“type” is missing, and A has no open operation to end.',
     ],
-    [{ at: 5, kind: 'deliver', node: 'B' }, '“deliver” should have a “cause”: the “id” of its '],
-    [{ ...NOTE, id: 7, cause: '7' }, 'its cause, event 1, can only have happened after it.'],
-    [{ at: 5, kind: 'end', node: 'A', outcome: 'ok' }, '“type” is missing: A has called nothing.'],
     [
       { at: 5, kind: 'partition', data: { type: 'goups' } },
-      'There is no wall “goups”. Did you mean ',
+      'Unknown partition “goups”. Did you mean ',
     ],
-    [{ at: 5, kind: 'heal', state: 'well' }, 'a state belongs to a node, and “node” is missing.'],
-    [{ ...NOTE, states: { 'a\nb': {} } }, 'a part has its name on one line, unlike “a'],
+    [
+      { at: 5, kind: 'heal', state: 'well' },
+      '“node” is missing. An event that sets state needs one.',
+    ],
+    [{ ...NOTE, states: { 'a\nb': {} } }, 'the part name “a'],
     [
       { at: 5, kind: 'fact', node: 'A', type: 'leads', data: {} },
-      'the “data” of the fact “leads” should have a “term”.',
+      '“term” is missing from the “data” of the fact “leads”.',
     ],
   ])('%j', (event, sentence) => {
     const place = 'Event 1, on line 6: ';
@@ -98,16 +105,16 @@ describe('an event is refused, by its number and its line,', () => {
     const early = { at: 0, kind: 'deliver', node: 'A', cause: 'm2' };
     refuse(
       fileOf([early, SEND, DELIVER, back]),
-      'Event 0, on line 5: its cause, event 3, can only have happened after it.',
+      'Event 0, on line 5: its cause, event 3, can only happen after it. The events form a cycle.',
     );
   });
 });
 
 it.each<readonly [Written, string]>([
-  [{ outcome: 'fails' }, '“outcome” should be “holds”, “violated” or “unknown”, not “fails”.'],
+  [{ outcome: 'fails' }, '“outcome” must be “holds”, “violated” or “unknown”, not “fails”.'],
   [{ witness: ['m7'] }, 'no event has the “id” “m7”.'],
   [{ evidence: { orders: [{ steps: [{ begun: 1 }] }] } }, '“words” is missing.'],
-])('a verdict is refused: %j', (fields, sentence) => {
+])('a verdict is rejected: %j', (fields, sentence) => {
   const verdict = { claim: 'all-is-well', outcome: 'holds', sentence: 'It is.', ...fields };
   refuse(fileOf([SEND], { verdicts: [verdict] }), `Verdict 0: ${sentence}`);
 });
@@ -116,7 +123,8 @@ it('an unknown field is ignored, and reported once', () => {
   const events = [{ ...SEND, caues: 1 }, DELIVER, { ...NOTE, thread: 7 }, { ...NOTE, thread: 8 }];
   expect(opened(fileOf(events, { exporter: 'me' })).notices).toEqual([
     'The recording: a recording has no field “exporter”. It is ignored.',
-    'Event 0, on line 5: “send” has no field “caues”; did you mean “cause”? It is ignored.',
+    'Event 0, on line 5: “send” has no field “caues”. Did you mean cause, states or at? It is ' +
+      'ignored.',
     'Event 2, on line 7: “note” has no field “thread”. It is ignored, here and in 1 other place.',
   ]);
 });

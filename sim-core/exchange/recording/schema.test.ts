@@ -1,7 +1,7 @@
 /**
- * `docs/recording-format.md` and `docs/recording.schema.json` say what the reader does. The schema
- * is its own expectation: `vitest -u` writes it anew, out of the reader's shapes and of what the
- * page says of each field.
+ * Checks `docs/recording-format.md` and `docs/recording.schema.json` against the reader. The schema
+ * is a file snapshot: `vitest -u` regenerates it from the reader's shapes and the field
+ * descriptions in the manual.
  */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -35,8 +35,8 @@ const page = readFileSync(docs('recording-format.md'), 'utf8');
 const [inFile = [], inNode = [], inEvent = [], ofCall = [], ofState = [], inVerdict = []] =
   tablesUnder('field');
 
-describe('the page', () => {
-  it('begins with a recording that opens', () => {
+describe('the manual', () => {
+  it('starts with a valid recording', () => {
     const example = /```json\n([\s\S]*?)```/.exec(page)?.[1] ?? '';
     const { trace, notices } = opened(example);
     expect(notices).toEqual([]);
@@ -48,11 +48,11 @@ describe('the page', () => {
     ['a node', inNode, LANE.fields],
     ['an event', [...inEvent, ...ofCall, ...ofState], eventFields()],
     ['a verdict', inVerdict, VERDICT.fields],
-  ])('has every field of %s', (_, rows, fields) => {
+  ])('lists every field of %s', (_, rows, fields) => {
     expect(rows.map(([field]) => field).sort()).toEqual(Object.keys(fields).map(code).sort());
   });
 
-  it('says what events of each kind need', () => {
+  it('lists the required fields of each event kind', () => {
     const rows = tablesUnder('kind').flat();
     expect(rows.map(([kind]) => kind).sort()).toEqual([...EVENTS.keys()].map(code).sort());
     for (const [kind, { needs }] of EVENTS) {
@@ -67,7 +67,7 @@ describe('the page', () => {
     }
   });
 
-  it('has the facts that are known', () => {
+  it('lists the known facts', () => {
     const rows = tablesUnder('type').flat();
     const known = Object.entries(FACTS).map(([name, fields]) => {
       const said = Object.entries<Kind>(fields).map(
@@ -78,26 +78,26 @@ describe('the page', () => {
     expect(rows.map((row) => row.slice(0, 2))).toEqual(known);
   });
 
-  it('has the limits that hold', () => {
+  it('states the current limits', () => {
     const limits = new Map(
-      tablesUnder('of')
+      tablesUnder('quantity')
         .flat()
         .map(([of = '', limit = '']) => [of, limit]),
     );
-    const grouped = (number: number) => String(number).replace(/\B(?=(\d{3})+$)/g, ' ');
-    expect(limits.get('a file')).toBe(`${grouped(LARGEST_RECORDING)} bytes`);
+    const grouped = (number: number) => String(number).replace(/\B(?=(\d{3})+$)/g, ',');
+    expect(limits.get('file size')).toBe(`${grouped(LARGEST_RECORDING)} bytes`);
     expect(limits.get('events')).toBe(grouped(MOST_EVENTS));
     expect(limits.get('nodes')).toContain(`${MOST_NODES}, `);
-    expect(limits.get('parts of a node')).toBe(
+    expect(limits.get('parts per node')).toBe(
       `${grouped(MOST_PARTS)} at a time, each with up to ${MOST_VARIABLES} ${code('variables')}`,
     );
     expect(timeWords(LONGEST)).toBe('4294.967295 s');
-    expect(limits.get('time from beginning to end')).toBe('4294 s, or 1 h 11 min');
-    expect(limits.get('lists and objects within each other')).toBe(String(DEEPEST));
+    expect(limits.get('duration')).toBe('4294 s, or 1 h 11 min');
+    expect(limits.get('nesting depth of lists and objects')).toBe(String(DEEPEST));
   });
 });
 
-test('the schema is that of the reader', async () => {
+test('the schema matches the reader', async () => {
   const written = JSON.stringify(wholeSchema());
   const { code } = await format('schema.json', written, { printWidth: 100 });
   await expect(code).toMatchFileSnapshot(fileURLToPath(docs('recording.schema.json')));
@@ -108,12 +108,12 @@ describe('the schema accepts', () => {
   const accepts = (text: string) => schema.safeParse(JSON.parse(text)).success;
   const example = readFileSync(docs('recording-etcd.json'), 'utf8');
 
-  it('the example, and what is written of it', () => {
+  it('the example, before and after a round trip', () => {
     const text = writeRecording(opened(example));
     expect([accepts(example), text.ok && accepts(text.value)]).toEqual([true, true]);
   });
 
-  it('all that the reader does, a value changed or left out', () => {
+  it('everything that the reader accepts when a value is changed or omitted', () => {
     const whole = JSON.parse(example) as { readonly events: readonly object[] };
     const values = fc.constantFrom<Json | undefined>(
       undefined,
@@ -144,13 +144,13 @@ describe('the schema accepts', () => {
     expect(refused).toBeGreaterThan(50);
   });
 
-  it('no event without its time, or of a kind that there is not', () => {
+  it('no event without a time or with an unknown kind', () => {
     const bad = [{ kind: 'heal' }, { at: 1, kind: 'heel' }, { at: 1, kind: 'note' }, 7];
     expect(bad.map((event) => accepts(fileOf([event])))).toEqual(bad.map(() => false));
   });
 });
 
-// The schema, out of shapes and tables.
+// Generates the schema from the shapes and the manual's tables.
 
 function wholeSchema(): Schema {
   const { nodes, verdicts, measured, events, ...head } = propertiesOf(HEAD, inFile);
@@ -187,7 +187,7 @@ function eventSchema(): Schema {
     anyOf: [...kindsByNeed()].map(([need, kinds]) => {
       const required = need.split(' ').slice(2);
       const data = WALLED[kinds[0] ?? 'note'];
-      // Some validators ask only for those that are properties, too.
+      // Some validators enforce `required` only for fields that are also listed in `properties`.
       const needed = Object.fromEntries(required.map((field) => [field, true]));
       return {
         type: 'object',
@@ -198,11 +198,11 @@ function eventSchema(): Schema {
   };
 }
 
-/** Kinds that need the same stand together. */
+/** Groups the event kinds that have the same required fields. */
 function kindsByNeed(): ReadonlyMap<string, readonly EventKind[]> {
   const groups = new Map<string, readonly EventKind[]>();
   for (const [kind, { needs }] of EVENTS) {
-    // Those with data of their own stand alone.
+    // A kind with its own data schema forms its own group.
     const need = `${kind in WALLED ? kind : 'any'} ${needs.slice(1).join(' ')}`;
     groups.set(need, [...(groups.get(need) ?? []), kind]);
   }
@@ -237,7 +237,9 @@ function objectOf({ fields, needs }: Shape, rows: readonly Row[]): Schema {
   return { type: 'object', ...required, properties: propertiesOf({ fields, needs }, rows) };
 }
 
-/** The schema of a kind, with its alternative spelling, and with null if the field is optional. */
+/**
+ * Returns the schema of a kind, plus its alternative spelling, plus null if the field is optional.
+ */
 function widen({ schema, alternative, is }: Kind, isNeeded: boolean): Schema {
   const others = [
     ...(alternative ? [alternative.schema] : []),
@@ -261,16 +263,16 @@ function propertiesOf(
   return Object.fromEntries(entries) as Record<string, Schema>;
 }
 
-/** Of all kinds together. */
+/** Returns the fields of all event kinds. */
 function eventFields(): Shape['fields'] {
   return Object.assign({}, ...[...EVENTS.values()].map(({ fields }) => fields)) as Shape['fields'];
 }
 
-// The page.
+// A row of a table in the manual.
 
 type Row = readonly string[];
 
-/** The rows of the tables whose first column is headed so. */
+/** Returns the rows of each table whose first column has this heading. */
 function tablesUnder(heading: string): readonly (readonly Row[])[] {
   const tables = page.split('\n\n').filter((paragraph) => paragraph.startsWith('|'));
   const cells = (row: string) =>

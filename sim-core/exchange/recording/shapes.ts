@@ -1,4 +1,4 @@
-/** What the objects of a recording consist of: their fields, and which of them have to be there. */
+/** Shapes of the objects in a recording: their fields, and which fields are required. */
 import type { Stated } from '../../checkers/stated.ts';
 import { EVENT_KINDS, type EventKind, type FactName } from '../../trace/event.ts';
 import {
@@ -22,14 +22,14 @@ import {
 import { FORMAT, MOST_EVENTS, MOST_NODES, TIME_UNITS, VERSION } from './recording.ts';
 
 export interface Shape {
-  /** "a node", as in “a node has no field …”. */
+  /** Name for error messages: "a node", as in “a node has no field …”. */
   readonly what: string;
   readonly fields: { readonly [field: string]: Kind };
   readonly needs: readonly string[];
 }
 
-const TEXTS = listOf(TEXT, 'a list of texts');
-const IDS = listOf(ID, 'a list of the ids of events');
+const TEXTS = listOf(TEXT, 'a list of strings');
+const IDS = listOf(ID, 'a list of event ids');
 const OBJECTS = listOf(OBJECT, 'a list of objects');
 
 export const HEAD: Shape = {
@@ -55,7 +55,7 @@ export const HEAD: Shape = {
   needs: ['format', 'version', 'events'],
 };
 
-/** One that has nothing but a name may be just that. */
+/** A node that has only a name may also be written as that name. */
 export const LANE: Shape = {
   what: 'a node',
   fields: { name: NODE, group: NAME, parts: TEXTS, threads: TEXTS },
@@ -80,7 +80,7 @@ export const VERDICT: Shape = {
   needs: ['claim', 'outcome', 'sentence'],
 };
 
-/** What a picture can draw of a verdict: orders of operations, each named by its `begin`. */
+/** Evidence that the diagram can draw: orders of operations, each identified by its `begin`. */
 export const EVIDENCE: Shape = {
   what: 'the “evidence”',
   fields: { kind: oneOf(['orders']), key: TEXT, orders: OBJECTS },
@@ -99,9 +99,9 @@ export const ORDER_STEP: Shape = {
   needs: ['begun', 'words', 'leaves'],
 };
 
-/** What cannot come next. */
+/** The operation that cannot come next in an order. */
 export const STUCK: Shape = {
-  what: 'what an order is “stuck” at',
+  what: 'the “stuck” of an order',
   fields: { begun: ID, words: TEXT, because: TEXT },
   needs: ['begun', 'words', 'because'],
 };
@@ -112,7 +112,7 @@ export const MEASURED: Shape = {
   needs: ['name', 'title', 'unit', 'value'],
 };
 
-/** What can be said of a part of a node. */
+/** State fields of one part of a node. */
 export const PART_STATE: Shape = {
   what: 'the state of a part',
   fields: { state: STATE, variables: OBJECT, gone: TEXTS, disk: ANYTHING },
@@ -141,7 +141,7 @@ const SAID = { data: ANYTHING, why: NAME };
 const CALLED = { key: TEXT, args: OBJECT, process: COUNT };
 const RETURNED = { outcome: oneOf(['ok', 'fail', 'info']), value: ANYTHING, error: TEXT };
 
-/** Beside `at` and `kind`. */
+/** Required fields besides `at` and `kind`. */
 const NEEDS: { readonly [Kind in EventKind]: readonly string[] } = {
   start: ['node'],
   crash: ['node'],
@@ -207,7 +207,7 @@ const SHARE = {
 const DROPS = ['full', 'no peer', 'no subscriber', 'peer left', 'no condition', 'no call'] as const;
 const ENTRY = { index: COUNT, term: COUNT, command: ANYTHING, 'configuration?': OBJECT };
 
-/** The data of known facts. A field whose name ends in a question mark may be left out. */
+/** Data fields of known facts. A field whose name ends in a question mark is optional. */
 export const FACTS: FactFields = {
   committed: { store: TEXT, key: TEXT, version: COUNT, value: ANYTHING },
   read: { key: TEXT, version: COUNT, 'store?': TEXT },

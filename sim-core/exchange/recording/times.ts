@@ -1,6 +1,6 @@
 /**
- * The times of a recording, converted to the whole microseconds of a trace. The remainder of each
- * rounding orders events within one microsecond, so rounding never changes their order.
+ * Conversion of a recording's times to the whole microseconds of a trace. The rounding remainder
+ * orders events within one microsecond, so rounding never changes their order.
  */
 import type { Fields } from '../../base/fields.ts';
 import type { Json } from '../../base/json.ts';
@@ -20,9 +20,9 @@ export interface TimeFields {
 }
 
 export interface Times {
-  /** By event. */
+  /** Time of each event. */
   readonly times: Micros[];
-  /** By event: the exact time minus the rounded one. Empty if nothing was rounded. */
+  /** The exact time minus the rounded time, by event. Empty if nothing was rounded. */
   readonly remainders: readonly number[];
   readonly begins: Micros | undefined;
   readonly ends: Micros | undefined;
@@ -83,7 +83,7 @@ function roundToMicros({ ticks, isDate }: Timestamp, unit: TimeUnit): [Micros, n
   return [Number((shifted - rest) / MICROSECOND), Number(rest - MICROSECOND / 2n)];
 }
 
-/** Seconds since 1970 of the years 2001 to 2096. */
+/** The years 2001 to 2096, in seconds since 1970. */
 const [EARLIEST, LATEST] = [1e9, 4e9];
 
 const EPOCH_UNITS = [
@@ -92,8 +92,8 @@ const EPOCH_UNITS = [
 ] as const;
 
 /**
- * Safe integers are always microseconds, the format's default. Other numbers show their unit by
- * their size. Every inference and every doubt is reported.
+ * Infers the time unit. Safe integers are always microseconds, the format's default. The unit of
+ * other numbers follows from their magnitude. Every inferred or doubtful unit is reported.
  */
 function inferUnit(written: readonly (Json | undefined)[], notices: Notices): TimeUnit {
   let [least, greatest, hasFraction] = [Infinity, -Infinity, false];

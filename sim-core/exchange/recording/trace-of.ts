@@ -1,4 +1,4 @@
-/** The trace of a log: recorded event by event, as that of a run is. */
+/** Conversion of an ordered log to a trace, with the same recorder that a run uses. */
 import type { Instant, Micros } from '../../base/time.ts';
 import type { NodeInfo, TraceData } from '../../trace/columns.ts';
 import type { TraceEvent } from '../../trace/event.ts';
@@ -13,7 +13,7 @@ import { Defaults } from './defaults.ts';
 export interface Ordered {
   readonly nodes: readonly NodeInfo[];
   readonly log: Log;
-  /** The events of the log, one after the other. */
+  /** Indices of the log's events, in order. */
   readonly order: ArrayLike<number>;
   readonly ends: Micros;
 }
@@ -23,7 +23,7 @@ export interface Traced {
   readonly eventOf: EventOf;
 }
 
-/** What is wrong with an event, where only its place among the others shows it. */
+/** An error in an event that only becomes apparent once the events are ordered. */
 export interface Untraceable {
   readonly event: number;
   readonly problem: string;
@@ -33,7 +33,7 @@ export function traceOf({ nodes, log, order, ends }: Ordered): Traced | Untracea
   const { events, causes, times, ids } = log;
   const writer = new Writer(nodes);
   const places = new Int32Array(events.length);
-  /** Sendings and calls, from which later events inherit. */
+  /** `send` and `begin` events, from which later events inherit fields. */
   const sources = new Map<number, TraceEvent>();
   for (let index = 0; index < order.length; index++) {
     const number = order[index] ?? 0;
@@ -62,11 +62,12 @@ class Writer {
     this.recorder = recordTrace(nodes);
   }
 
-  /** The event as it was recorded, or what is wrong with it. */
+  /** Records an event and returns it, or returns an error message. */
   add(fields: Fields, placed: Placed): TraceEvent | string {
     const event = completeEvent(fields, placed, this.defaults);
     const { index, kind, type, node, part } = event;
-    if (kind === 'end' && type === '') return `“type” is missing: ${node} has called nothing.`;
+    if (kind === 'end' && type === '')
+      return `“type” is missing, and ${node} has no open operation to end.`;
     this.recorder.event(event);
     const state = this.states.after(fields, node, part);
     if (typeof state === 'string') return state;
@@ -74,7 +75,7 @@ class Writer {
     return event;
   }
 
-  /** Operations that are still open end without a known outcome, as at the end of a run. */
+  /** Ends all open operations with an unknown outcome, as at the end of a run. */
   finish(length: number, ends: Instant): TraceData {
     this.defaults.unfinished.forEach((source, number) => {
       const { node, part, index: cause } = source;

@@ -1,4 +1,4 @@
-/** What the events of a trace changed of their nodes, as the fields of a recording's file. */
+/** Serialisation of each event's state changes as fields of a recording. */
 import { canonical, type Json } from '../../base/json.ts';
 import type { TraceEvent } from '../../trace/event.ts';
 import { nameOf, type FieldName } from '../../trace/states.ts';
@@ -9,9 +9,9 @@ import { objectText, type Field } from './json-fields.ts';
 
 export class StateWriter {
   private readonly names: readonly FieldName[];
-  /** By event: the rows of the table that it wrote. */
+  /** Rows of the state table that each event wrote. */
   private readonly rows = new Map<number, number[]>();
-  /** By slot: what is in it by now. */
+  /** Current value of each slot. */
   private readonly held: Uint32Array;
   private readonly valueOf: (ref: number) => Json;
 
@@ -28,7 +28,7 @@ export class StateWriter {
     });
   }
 
-  /** Events are asked about in their order. */
+  /** Returns an event's state fields. Must be called for events in order. */
   fieldsOf(event: TraceEvent): readonly Field[] {
     const slots = this.changedBy(event.index);
     if (event.kind === 'crash') return this.leftBy(event, slots);
@@ -50,8 +50,9 @@ export class StateWriter {
   }
 
   /**
-   * The event of its own node that a change belongs to. Where threads of several nodes go on at
-   * once, as when links have room again, the trace has a change of one at an event of another.
+   * Returns the event that a change belongs to, on the changed node. When threads of several nodes
+   * resume at once, as when links have room again, the trace records one node's change at another
+   * node's event.
    */
   private eventOf(row: number): number {
     const { step, slot, node } = this.trace.data.states;
@@ -61,7 +62,7 @@ export class StateWriter {
     return event;
   }
 
-  /** A crash takes everything; what is left is said again. */
+  /** A crash clears all state, so the surviving state is written again in full. */
   private leftBy({ node, index }: TraceEvent, slots: readonly Change[]): readonly Field[] {
     const lane = this.trace.nodes.findIndex(({ name }) => name === node);
     const { parts = [], timers = [] } = this.trace.stateAt(lane, index) ?? {};
@@ -73,7 +74,7 @@ export class StateWriter {
     ];
   }
 
-  /** The slots that an event left otherwise than they were, in the order in which they came up. */
+  /** Returns the slots that an event changed, in the order in which the slots were created. */
   private changedBy(event: number): readonly Change[] {
     const { slot: slots, value } = this.trace.data.states;
     const after = new Map<number, number>();
@@ -92,7 +93,7 @@ export class StateWriter {
   }
 }
 
-/** A slot with the references of what was and what is in it; 0 for nothing. */
+/** A slot with references to its old and new values. 0 means no value. */
 interface Change {
   readonly slot: number;
   readonly was: number;
@@ -107,7 +108,7 @@ class PartChange {
   private readonly variables: Field[] = [];
   private readonly gone: string[] = [];
 
-  /** @param text null: it is no more */
+  /** @param text the new value, or null if it was removed */
   see({ what, field }: FieldName, was: number, text: string | null): void {
     if (what === 'context') {
       if (text === null) this.gone.push(field);
@@ -119,7 +120,7 @@ class PartChange {
     } else if (!(this.isNew && text === 'null')) this.disk = text;
   }
 
-  /** Null: the part is no more. */
+  /** The changed fields, or null if the part was removed. */
   get fields(): readonly Field[] | null {
     if (this.isOver) return null;
     const { state, variables, gone, disk } = this;
@@ -132,7 +133,7 @@ class PartChange {
   }
 }
 
-/** Of its own part an event says so itself, where that is all there is to say. */
+/** Uses the event's own state fields if only its part changed, and `states` otherwise. */
 function partFields(
   { part }: TraceEvent,
   parts: ReadonlyMap<string, PartChange>,

@@ -1,6 +1,6 @@
 /**
- * Writes a recording, one event a line. What the reader fills in by itself is left out, which keeps
- * the file short and readable. Read and written again it is the same, byte for byte.
+ * Recording writer, with one event per line. Fields that the reader can infer are omitted, which
+ * keeps the file short and readable. Reading and rewriting a file gives identical bytes.
  */
 import { canonical, type Json } from '../../base/json.ts';
 import { ok, wrong, type Result } from '../../base/result.ts';
@@ -16,7 +16,7 @@ import { EVENTS, MEASURED, VERDICT, type Shape } from './shapes.ts';
 import { Defaults } from './defaults.ts';
 import { StateWriter } from './write-states.ts';
 
-/** The text of a file, or why there is none: it would be too large to be read again. */
+/** Returns the file's text, or an error if the file would be too large to read back. */
 export function writeRecording(recording: Recording): Result<string> {
   const { title, links, begins, trace: data, verdicts, measured } = recording;
   const trace = openTrace(data);
@@ -41,11 +41,11 @@ export function writeRecording(recording: Recording): Result<string> {
   const events = eventTexts(trace, begins);
   const text = `{\n${lines}  "events": ${listText(events)}\n}`;
   if (events.length === trace.length && isSmall(text)) return ok(text);
-  const most = `a recording has at most ${LARGEST_RECORDING} bytes`;
-  return wrong(`This run is too long to be written down: ${most}, and its events take more.`);
+  const most = `the limit is ${LARGEST_RECORDING} bytes`;
+  return wrong(`This run is too long to save as a recording: ${most}.`);
 }
 
-/** A letter takes three bytes at most, and a pair of surrogates four. */
+/** In UTF-8, a character takes at most three bytes, and a surrogate pair takes four. */
 function isSmall(text: string): boolean {
   return 3 * text.length <= LARGEST_RECORDING || utf8Length(text) <= LARGEST_RECORDING;
 }
@@ -69,7 +69,7 @@ function nodeText({ name, group, parts, threads }: NodeInfo): string {
   return fields.length === 1 ? JSON.stringify(name) : objectText(fields);
 }
 
-/** An object with the fields of its shape, in the order of the shape. */
+/** Serialises the fields of a shape, in the shape's order. */
 function shapeText({ fields }: Shape, value: object): string {
   const given = Object.keys(fields).flatMap((field): Field[] => {
     const one: Json | undefined = Reflect.get(value, field);
@@ -78,7 +78,7 @@ function shapeText({ fields }: Shape, value: object): string {
   return objectText(given);
 }
 
-/** As many as a file can have. */
+/** Serialises events until the size limit is reached. */
 function eventTexts(trace: Trace, begins: number): readonly string[] {
   const defaults = new Defaults();
   const states = new StateWriter(trace);
@@ -102,7 +102,7 @@ function eventTexts(trace: Trace, begins: number): readonly string[] {
   return texts;
 }
 
-/** Everything of an event but its number and its time that its reader would not guess. */
+/** Returns the event's fields that the reader cannot infer, except for its id and time. */
 function fieldsOf(
   event: TraceEvent,
   cause: TraceEvent | undefined,

@@ -1,11 +1,11 @@
 /**
- * Shrinks a run whose claim is about its end, or about how long something takes. Leaving out steps
- * would prove nothing here: in any protocol an answer that is never delivered does not come, and
- * one that is kept back is slow. So the run keeps to the clock and comes to its own end, and only
- * what went wrong in it is left out, one fault, loss or delay after the other.
+ * Fault removal, for claims about the end of a run or about elapsed time. Removing steps would
+ * prove nothing here, because in any protocol an undelivered reply never arrives and a delayed one
+ * is slow. The run therefore follows the clock to its natural end, and only its faults, losses and
+ * delays are removed, one by one.
  *
- * What the long run mends is mended in the short one too: that nothing goes on behind a wall which
- * never falls is not the failure that was found.
+ * A fault that the original run repairs is also repaired in the short run. A lack of progress
+ * behind a partition that never heals would be a different failure.
  */
 import { calmed } from '../../kernel/by-steps.ts';
 import type { RunResult } from '../../run/run.ts';
@@ -17,12 +17,12 @@ import { isTrouble } from './reading.ts';
 import { traceOf, type Failure, type Piece, type Trials, type Work } from './trials.ts';
 
 export class FewerFaults {
-  /** Nothing is late, so no other variant is asked. */
+  /** Empty: no step is late, so there is no need to compare with other variants. */
   readonly spared: readonly string[] = [];
 
   /**
-   * @param long the run that `best` was made of, recorded
-   * @param best at every moment the shortest so far
+   * @param long the recorded run that `best` was derived from
+   * @param best the shortest failure so far
    */
   constructor(
     private readonly trials: Trials,
@@ -37,7 +37,7 @@ export class FewerFaults {
     for (let before = Infinity; troubles.length < before;) {
       before = troubles.length;
       for (let size = before; size >= 1; size = size > 2 ? Math.max(2, size >> 1) : size - 1) {
-        // What is small may begin anywhere: a fault and its end stand side by side.
+        // Small ranges may start anywhere, because a fault and its repair are often adjacent.
         const stride = size > 2 ? size : 1;
         for (
           let end = troubles.length;
@@ -52,7 +52,7 @@ export class FewerFaults {
     }
   }
 
-  /** Nothing of such a run can be moved. */
+  /** Does nothing, because the steps of a timed run cannot be moved. */
   *polish(): Work {}
 
   private attempt(troubles: readonly Intervention[], broken: ReadonlySet<string>): boolean {
@@ -70,9 +70,10 @@ export class FewerFaults {
 }
 
 /**
- * The run's steps as far as they are needed: to its witness if that settles it, else to a quiet
- * end, else past its witness and all that goes wrong, from where it goes on by itself.
- * @param known steps that have their origins
+ * Returns the prefix of the run's steps that the failure needs. The prefix ends at the witness if
+ * that settles the claim, or else where the run is quiescent. Failing both, it ends after the
+ * witness and all faults, and the run continues normally from there.
+ * @param known steps whose origins are known
  */
 export function toItsEnd(trials: Trials, run: RunResult, known?: readonly Piece[]): Failure | null {
   const trace = traceOf(run);
@@ -84,7 +85,8 @@ export function toItsEnd(trials: Trials, run: RunResult, known?: readonly Piece[
   });
   const shown = found.filter(({ event }) => event <= last).length;
   const troubled = pieces.findLastIndex(({ step }) => isTrouble(step)) + 1;
-  // What has not happened is seen at the very end: that is no reason to list all before it.
+  // A missing event is witnessed at the very end, which does not require listing every step before
+  // it.
   const needed = Math.max(troubled, shown < pieces.length ? shown : 0);
   const stopped = trials.needsTime ? trials.follow(run.spec, pieces.slice(0, shown)) : null;
   if (stopped && trials.follow(run.spec, stopped.pieces, 'goes on')) return stopped;
@@ -98,14 +100,17 @@ function textOf(step: Piece['step']): string {
   return 'take' in step ? step.take : `${step.fault.type} ${step.at}`;
 }
 
-/** All that went wrong in a run, by script, chance or hand, each as an intervention. */
+/**
+ * Returns every fault, loss, duplicate and delay of a run (scripted, random or manual) as an
+ * intervention.
+ */
 function troublesIn(trace: Trace): Intervention[] {
   const faults = new Map(stepsIn(trace).map(({ step, event }) => [event, step]));
   return Array.from({ length: trace.length }, (_, index): Intervention[] => {
     const event = trace.event(index);
     const step = faults.get(index);
     if (!step || !('fault' in step)) return onMessage(event);
-    // Of one instant the faults come first, and this one answers to something of its instant.
+    // Faults come first within an instant, but this fault reacts to an event of its own instant.
     const isAnswer = event.cause >= 0 && trace.at(event.cause) === event.at;
     return [{ do: 'fault', at: event.at + (isAnswer ? 1 : 0), fault: step.fault }];
   }).flat();
@@ -115,12 +120,12 @@ function onMessage({ kind, why, peer, node, type, n, copy, data }: TraceEvent): 
   const message = { from: peer, to: node, type, n, copy };
   if (kind === 'lose' && (why === 'loss' || why === 'you')) return [{ do: 'drop', ...message }];
   if (kind === 'duplicate') return [{ do: 'duplicate', ...message, copy: copy - 1 }];
-  // The kernel tells of a delay with its length, or with null.
+  // The kernel reports a delay with its length, or with null.
   const by = kind === 'delay' ? (data as { readonly by: number | null }).by : null;
   return by === null ? [] : [{ do: 'delay', by, ...message }];
 }
 
-/** What is not as it should be when the run is over: `S1 down`, `wall`. */
+/** Returns the faults that are still in effect at the end of the run, such as `S1 down`. */
 function leftBroken(trace: Trace): ReadonlySet<string> {
   const broken = new Set<string>();
   const set = (what: string, is: boolean) => (is ? broken.add(what) : broken.delete(what));
@@ -136,7 +141,7 @@ function leftBroken(trace: Trace): ReadonlySet<string> {
     if (kind === 'heal') forget(broken, 'partition ');
     if (kind === 'unclog' && text === '{}') forget(broken, 'clog ');
     if (kind !== 'weather' && kind !== 'slowSync' && !text.includes('"ppm"')) continue;
-    // The last change counts.
+    // Only the last change counts.
     forget(broken, `${kind} ${node} `);
     set(`${kind} ${node} ${text}`, true);
   }

@@ -1,28 +1,28 @@
 /**
- * Shrinks a run in which something happens that never should. Whatever is left out is merely late,
- * so any steps that still violate the claim are a true run that does.
+ * Step removal, for safety violations. An omitted step is merely late, so any subset of the steps
+ * that still violates the claim is a valid counterexample.
  *
- *     cut off behind the witness
- *     leave out    all of one node, all of one kind, halves, quarters ... single steps, pairs
- *     do without   times and fates
- *     and again, until nothing goes any more; then put each node's steps together
+ *     truncate after the witness
+ *     remove       all of one node, all of one kind, halves, quarters ... single steps, pairs
+ *     drop         explicit times and delivery outcomes
+ *     repeat until nothing more can be removed, then group each node's steps
  *
- * Leaving out ever smaller stretches is delta debugging (Zeller and Hildebrandt, 2002); following
- * the rest by kind is as in DEMi (Scott et al., NSDI 2016).
+ * Removing ever smaller ranges is delta debugging (Zeller and Hildebrandt, 2002). The remaining
+ * steps are matched by kind, as in DEMi (Scott et al., NSDI 2016).
  */
 import { kindOf } from '../../kernel/by-steps.ts';
 import type { Step } from '../../kernel/interventions.ts';
 import { changesOfNode, nodeOf } from './reading.ts';
 import type { Failure, Piece, Trials, Work } from './trials.ts';
 
-/** Pairs are as many as the square of the steps: they are tried in runs no longer than this. */
+/** The number of pairs is quadratic, so pairs are tried only in runs of at most this many steps. */
 const LONGEST_FOR_PAIRS = 24;
 
 export class FewerSteps {
-  /** The mended variants that bear the best steps: fewer steps have to spare them too. */
+  /** Fixed variants that pass the best steps. They must also pass any shorter candidate. */
   spared: readonly string[];
 
-  /** @param best at every moment the shortest so far */
+  /** @param best the shortest failure so far */
   constructor(
     private readonly trials: Trials,
     public best: Failure,
@@ -42,7 +42,7 @@ export class FewerSteps {
     }
   }
 
-  /** What costs more, and is worth it only for the best of several. */
+  /** Runs the expensive passes, which are worthwhile only for the best of several seeds. */
   *polish(): Work {
     while (this.pieces.length <= LONGEST_FOR_PAIRS && (yield* this.leaveOutPair())) {
       yield* this.shrink();
@@ -54,7 +54,7 @@ export class FewerSteps {
     return this.best.pieces;
   }
 
-  /** Whether these fail in the same way: then they are the best. */
+  /** Returns true, and keeps these steps as the best, if they fail in the same way. */
   private *attempt(pieces: readonly Piece[]): Work<boolean> {
     const failure = this.trials.follow(this.best.spec, pieces);
     const spared = failure ? this.trials.sparedBy(failure) : [];
@@ -78,7 +78,7 @@ export class FewerSteps {
     }
   }
 
-  /** From the end: what comes late depends on more, and less depends on it. */
+  /** Works backwards, because late steps have more dependencies and fewer dependants. */
   private *leaveOutStretches(): Work {
     for (let size = this.pieces.length >> 1; size >= 1; size >>= 1) {
       for (let end = this.pieces.length; end > 0; end = Math.min(end - size, this.pieces.length)) {
@@ -88,7 +88,10 @@ export class FewerSteps {
     }
   }
 
-  /** A crash and its restart, a time-out and what makes up for it: neither can go alone. */
+  /**
+   * Some steps can only be removed together, such as a crash and its restart, or a timeout and its
+   * recovery.
+   */
   private *leaveOutPair(): Work<boolean> {
     for (let second = this.pieces.length - 1; second > 0; second--) {
       for (let first = second - 1; first >= 0; first--) {
@@ -109,7 +112,10 @@ export class FewerSteps {
     }
   }
 
-  /** Moves one step to where the reader's eye changes lanes less often. False if none can be. */
+  /**
+   * Moves one step so that the run switches between nodes less often. Returns false if no move
+   * helps.
+   */
   private *gather(): Work<boolean> {
     const { pieces } = this;
     const changes = changesOfNode(pieces);
@@ -124,7 +130,7 @@ export class FewerSteps {
   }
 }
 
-/** Just after the node's step before this place, and just before its next one. */
+/** Returns the positions just after the node's previous step and just before its next step. */
 function placesBeside(pieces: readonly Piece[], place: number, node: string): number[] {
   const before = pieces.findLastIndex(({ step }, at) => at < place && nodeOf(step) === node);
   const after = pieces.findIndex(({ step }, at) => at >= place && nodeOf(step) === node);

@@ -1,7 +1,7 @@
 /**
- * The variants in which a lesson says that a claim holds. They are the control: steps that violate
- * it there too do so by being late, where the lesson's network never is, and not by the mistake
- * that this variant has.
+ * Safe variants: the variants in which the lesson expects a claim to hold. They serve as a control.
+ * Steps that also violate the claim there rely on delays that the lesson's network never has, and
+ * not on the bug in the variant being shrunk.
  */
 import { remembered } from '../../kernel/remembered.ts';
 import { standardStepper } from '../../kernel/stepper.ts';
@@ -13,11 +13,11 @@ import { isSafe } from '../every-order.ts';
 
 export interface Spared {
   readonly variant: string;
-  /** Whether the claim is not violated where this variant follows the spec's steps loosely. */
+  /** True if the claim is not violated when this variant follows the spec's steps loosely. */
   readonly spares: (spec: RunSpec) => boolean;
 }
 
-/** Those first that suffer no other harm. */
+/** Variants that are expected to satisfy all their safety claims come first. */
 export function sparedVariants(scenario: Scenario, spec: RunSpec, claim: string): Spared[] {
   const others = scenario.lesson.variants.filter(({ id, expect }) => {
     const isThere = !stepsOf(spec)?.smallest || scenario.smallest?.(id);

@@ -1,4 +1,7 @@
-/** The runs that shrinking makes: each asks whether one claim is still violated, and is counted. */
+/**
+ * Trial runs for shrinking. Each checks whether one claim is still violated, and counts against the
+ * budget.
+ */
 import { assert } from '../../base/assert.ts';
 import type { Claim, Verdict } from '../../checkers/claim.ts';
 import { isSettledOnTheWay, NEEDS_TIME } from '../../checkers/memory.ts';
@@ -13,13 +16,13 @@ import { stepsOf, stepsRun } from '../../run/steps.ts';
 import { openTrace, type Trace } from '../../trace/trace.ts';
 import type { Spared } from './spared.ts';
 
-/** A step, and the event of the long run that it comes from; -1: none. */
+/** A step, and the index of the original run's event that it comes from, or -1. */
 export interface Piece {
   readonly step: Step;
   readonly origin: number;
 }
 
-/** Steps that violate the claim. Each of them finds what it names. */
+/** Steps that violate the claim. Every step applies. */
 export interface Failure {
   readonly spec: RunSpec;
   readonly pieces: readonly Piece[];
@@ -28,28 +31,28 @@ export interface Failure {
   readonly verdict: Verdict;
 }
 
-/** Work that stops after every run, so that it can be done piece by piece, and given up. */
+/** Work that yields after every run, so that it can be done incrementally and cancelled. */
 export type Work<Result = void> = Generator<void, Result>;
 
-/** Setting a world up costs about as much as so many events. */
+/** The approximate cost of setting up a world, in events. */
 const EVENTS_OF_A_RUN = 30;
 
-/** A smallest configuration that goes on by itself need not come to an end. */
+/** A minimal model that continues after its steps may never terminate. */
 const SHORT = { events: 5000 };
 
 export class Trials {
-  /** In events: the same on every machine. */
+  /** Work done so far. It is counted in events, so it is the same on every machine. */
   spent = 0;
-  /** Runs that are tried have long beginnings in common. */
+  /** Memoized, because trial runs share long prefixes. */
   private readonly stepper = remembered(standardStepper());
-  /** Judged by the claim alone. */
+  /** The cluster with only the claim being shrunk. */
   readonly whole: Built;
-  /** Likewise, as if the run could go on: what is violated then is so whatever follows. */
+  /** Like `whole`, but checked as if the run could continue, so a violation is irreversible. */
   private readonly soFar: Built;
 
-  /** Whether the claim says so, or has shown it. */
+  /** True if the claim declares that it depends on time, or has turned out to. */
   needsTime: boolean;
-  /** Whether the claim says that what violates it does so however the run goes on. */
+  /** True if the claim declares that a violation is irreversible. */
   private readonly isSettled: boolean;
 
   constructor(
@@ -69,7 +72,7 @@ export class Trials {
     this.soFar = { ...rest, claims: [withoutEnd(claim)] };
   }
 
-  /** Null where the claim is not violated. */
+  /** Returns null if the claim is not violated. */
   run(spec: RunSpec, options: RunOptions = {}, built = this.whole): RunResult | null {
     const result = runBuilt(built, spec, { isAnonymous: true, ...options });
     this.spent += result.events + EVENTS_OF_A_RUN;
@@ -77,8 +80,8 @@ export class Trials {
   }
 
   /**
-   * Whether steps that are stopped violate the claim for good: also where all that they have broken
-   * is mended and the run goes on. A call that is merely open does not wait for ever.
+   * True if the violation persists when the run continues, even with all faults repaired. A call
+   * that is merely still open does not count as waiting forever.
    */
   isForGood({ spec, pieces }: Failure): boolean {
     if (this.isSettled) return true;
@@ -88,26 +91,26 @@ export class Trials {
       { type: 'resume', node },
     ]);
     const faults: Fault[] = [...mends, { type: 'heal' }, { type: 'unclog' }];
-    const mended = faults.map((fault) => ({ step: { fault }, origin: -1 }));
-    return [pieces, [...pieces, ...mended]].every((all) => this.follow(spec, all, 'goes on'));
+    const repairSteps = faults.map((fault) => ({ step: { fault }, origin: -1 }));
+    return [pieces, [...pieces, ...repairSteps]].every((all) => this.follow(spec, all, 'goes on'));
   }
 
-  /** Whether nothing goes wrong in them but time, and no mended variant bears them. */
+  /** True if the steps contain only delays, and violate the claim in every fixed variant too. */
   isMerelyLate(failure: Failure): boolean {
     const isCalm = failure.pieces.every(({ step }) => !('fault' in step || 'fate' in step));
     return isCalm && this.mended.length > 0 && this.sparedBy(failure).length === 0;
   }
 
-  /** The mended variants in which the same steps do not violate it. */
+  /** Returns the fixed variants in which the same steps do not violate the claim. */
   sparedBy({ spec, events }: Failure): string[] {
     this.spent += this.mended.length * (events + EVENTS_OF_A_RUN);
     return this.mended.filter(({ spares }) => spares(spec)).map(({ variant }) => variant);
   }
 
   /**
-   * Follows steps loosely, and keeps those that found something, by the names that they found.
-   * @param spec whose seed, configuration and crashes in the middle of a step they have
-   * @param end *stopped*: it has to be violated whatever follows; *goes on*, *quiet*: at that end
+   * Follows steps loosely. Keeps the steps that applied, under the names that they matched.
+   * @param spec supplies the seed, the configuration and any mid-step crashes
+   * @param end `stopped` needs an irreversible violation; the others check the claim at that end
    */
   follow(spec: RunSpec, pieces: readonly Piece[], end: End = 'stopped'): Failure | null {
     const how: Pick<Steps, 'smallest' | 'goesOn'> = {
@@ -138,7 +141,7 @@ export function stepOf({ step }: Piece): Step {
 }
 
 export function traceOf({ trace }: RunResult): Trace {
-  assert(trace !== null, 'a run that is to be taken apart was recorded');
+  assert(trace !== null, 'a run must be recorded before it is split into steps');
   return openTrace(trace);
 }
 

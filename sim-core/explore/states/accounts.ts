@@ -1,14 +1,16 @@
-/** How much of its budgets a run has spent: one more piece of a state. */
+/** Budget accounting. The amount of each budget that a run has spent is one piece of its state. */
 import type { Budgets } from '../../run/budgets.ts';
 import { ByValue, type Values } from './values.ts';
 
-/** Of a move that costs nothing; and in the place of what is spent, where a budget is used up. */
+/** `FREE` is the account of a move that costs nothing. `USED_UP` marks an exhausted budget. */
 export const FREE = -1;
 export const USED_UP = -1;
 
 type Counts = { readonly [what: string]: number };
 
-/** What moves of one kind do to the counts; null: they cannot be made. */
+/**
+ * A budget for one kind of move. `pay` returns the new counts, or null if the move is not allowed.
+ */
 interface Account {
   readonly name: string;
   readonly pay: (counts: Counts) => Counts | null;
@@ -16,7 +18,7 @@ interface Account {
 
 interface Spending {
   readonly counts: Counts;
-  /** By account: what is spent after one more. */
+  /** The value of the spending after one more move, by account. */
   readonly after: number[];
 }
 
@@ -32,7 +34,7 @@ export class Accounts {
     this.nothing = this.valueOf({});
   }
 
-  /** The account that a fault of this kind is paid from. */
+  /** Returns the account for this kind of fault. */
   of(faults: 'losses' | 'duplicates'): number {
     return this.account(faults, (counts) => oneMore(counts, faults, this.budgets[faults]));
   }
@@ -43,7 +45,7 @@ export class Accounts {
     });
   }
 
-  /** Only what a budget has killed starts again by it: the script's dead may stay so. */
+  /** Only a node that the crash budget crashed is restarted. A scripted crash may be permanent. */
   ofRestart(node: string): number {
     return this.account(`restart ${node}`, ({ [`down ${node}`]: isDown, ...others }) => {
       return isDown ? others : null;
@@ -62,7 +64,7 @@ export class Accounts {
     return this.accounts[account]?.name ?? 'free';
   }
 
-  /** What is spent after one more from this account, or `USED_UP`. */
+  /** Returns the spending after one more move from this account, or `USED_UP`. */
   after(spent: number, account: number): number {
     const { counts, after } = this.known.get(spent);
     const known = after[account];
@@ -83,7 +85,7 @@ export class Accounts {
   }
 }
 
-/** How often a timer, `part/timer`, may run out on a node. */
+/** Returns how often a timer (`part/timer`) may fire on a node. */
 export function mostTimeouts({ timeouts }: Budgets, node: string, timer: string): number {
   return timeouts[`${node}/${timer}`] ?? timeouts[timer] ?? timeouts['*'] ?? Infinity;
 }

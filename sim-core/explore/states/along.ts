@@ -1,6 +1,8 @@
 /**
- * A path through states, as a run. States do not know the numbers of messages and timers, and the
- * steps of a run are called by them: so a fresh world goes along the path, and is asked.
+ * Replay of a path through the state space as a real run. States omit the sequence numbers of
+ * messages and timers, but a run's steps are named by them. A fresh world therefore follows the
+ * path and supplies the names. A violation is shown as this step-driven run, with the claim's own
+ * verdict.
  */
 import { assert } from '../../base/assert.ts';
 import { judge, type Claim, type Verdict } from '../../checkers/claim.ts';
@@ -16,7 +18,7 @@ import { asEntry, happen, timelessWorld } from './timeless-world.ts';
 
 export interface RunAlong {
   readonly steps: readonly ScheduledChoice[];
-  /** After the last of them. */
+  /** The world after the last step. */
   readonly world: World;
   /** Ends the run there. `cut`: the run could have continued. */
   verdicts(cut?: boolean): readonly Verdict[];
@@ -38,12 +40,12 @@ export function runAlong(config: Smallest, path: readonly Move[], how: Along): R
   };
   const world = timelessWorld(config, { seed, stepper, recorder: { event } });
   const steps = path.flatMap((move, place) => {
-    // Where messages are kept, one that is to arrive again leaves a copy.
+    // If the model keeps messages, a message that arrives again later must leave a copy.
     const comesAgain = () => path.slice(place + 1).some(({ text }) => text === move.text);
     const isKept = config.messages === 'kept' && 'fate' in move.does && comesAgain();
     const { events } = world;
     const step = make(world, isKept ? { ...move, does: { fate: 'duplicate' } } : move);
-    // A fault of the script that finds nothing to do is no step, nor is the work of the dead.
+    // A scripted fault that does not apply is not a step. Neither is work for a crashed node.
     return world.events > events ? [step] : [];
   });
   const verdicts = (cut = false) => {
@@ -53,7 +55,7 @@ export function runAlong(config: Smallest, path: readonly Move[], how: Along): R
   return { steps, world, verdicts };
 }
 
-/** Of equal messages the one that was sent first. */
+/** Executes a move. Among equal messages, it takes the one that was sent first. */
 function make(world: World, { does, text }: Move): ScheduledChoice {
   if ('fault' in does) {
     happen(world, asEntry(does.fault));
@@ -61,7 +63,7 @@ function make(world: World, { does, text }: Move): ScheduledChoice {
   }
   const pending = world.agenda.pending().sort((a, b) => a.seq - b.seq || a.copy - b.copy);
   const entry = pending.find(({ what }) => textOf(what) === text);
-  assert(entry !== undefined, 'a path through states is a run');
+  assert(entry !== undefined, 'every move on a path must be possible in a real run');
   const { what } = entry;
   const fate = 'fate' in does ? does.fate : 'deliver';
   const take = nameOf(what);

@@ -1,4 +1,4 @@
-/** The sentence with which a search reports that a declared symmetry does not hold. */
+/** Messages that report a declared symmetry that does not hold. */
 import type { Json } from '../../base/json.ts';
 import { allOf } from '../../base/numbers-in-words.ts';
 import type { Fault } from '../../run/spec.ts';
@@ -7,13 +7,13 @@ import type { Move } from './moves.ts';
 import type { Renaming } from './symmetry.ts';
 
 /**
- * @param renaming the one that shows the difference; null if the check could not be made
+ * @param renaming the renaming that shows the difference, or null if no check was possible
  * @param difference a clause
  */
 export function describeAsymmetry(renaming: Renaming | null, difference: string): string {
   const moved = [...(renaming?.names ?? [])].filter(([name, other]) => name !== other);
   const nodes = renaming ? allOf(moved.map(([name]) => name)) : 'Some nodes';
-  return `${nodes} are declared alike, but ${difference}. The search ran without symmetry.`;
+  return `${nodes} are declared symmetric, but ${difference}. The search ran without symmetry.`;
 }
 
 const FATES = { deliver: 'delivery', lose: 'loss', duplicate: 'duplication' } as const;
@@ -21,7 +21,7 @@ const FATES = { deliver: 'delivery', lose: 'loss', duplicate: 'duplication' } as
 /** A noun phrase: "the delivery of RequestVote from S1/raft to S3/raft". */
 export function describeMove({ does, text }: Move): string {
   if ('fault' in does) return `the fault “${describeFault(does.fault)}”`;
-  // `textOf` wrote this text, from `describeMessage`, `describeEntry` or `describePlanned`.
+  // `identifyAction` wrote this text, from `describeMessage`, `describeEntry` or `describePlanned`.
   const subject = JSON.parse(text) as Json;
   if ('fate' in does) {
     const [from, to, type] = subject as readonly string[];

@@ -1,4 +1,4 @@
-/** A search is green only for a claim that it exercised, with a memory that hides nothing. */
+/** A search passes a claim only if it exercised the claim and the claim's memory hides nothing. */
 import { describe, expect, it } from 'vitest';
 import { holds, violated } from '../../checkers/claim.ts';
 import { firstBreach } from '../../checkers/first-breach.ts';
@@ -11,7 +11,7 @@ import { searchAll, searchStates } from './search.ts';
 const chart = chartOf()();
 const WORDS = { name: 'in-order', kind: 'always', sentence: '', source: '' };
 
-/** A sender sends 0, 1, 2 … as datagrams. The receiver states two facts about each. */
+/** A sender sends 0, 1, 2 … as datagrams. The receiver emits two facts for each. */
 function model(claim, count = 3) {
   const sends = Array.from({ length: count }, (_, n) =>
     send(() => ({ to: 'R/part', type: 'n', payload: { n } })),
@@ -33,7 +33,7 @@ function model(claim, count = 3) {
   };
 }
 
-/** Numbers are applied in ascending order, which datagrams do not promise. */
+/** Claims that numbers are applied in ascending order, which datagrams do not guarantee. */
 function inOrder({ looksAt = ['applied'], reads = 'applied', premise = reads } = {}) {
   return firstBreach(WORDS, 'In order', () => {
     let last = -1;
@@ -59,8 +59,13 @@ it('a correct claim is violated by the search itself', () => {
 
 describe('a claim is not exercised', () => {
   it.each([
-    ['its looksAt is misspelt', { looksAt: ['aplied'] }, 'no event', 'Did you mean “applied”?'],
-    ['its looksAt names another fact', { looksAt: ['received'] }, 'no premise', 'Add “applied”'],
+    [
+      'its eventKinds has a misspelt name',
+      { looksAt: ['aplied'] },
+      'no event',
+      'Did you mean “applied”?',
+    ],
+    ['its eventKinds names another fact', { looksAt: ['received'] }, 'no premise', 'Add “applied”'],
     [
       'one of two names is misspelt',
       { looksAt: ['received', 'applie'], premise: 'received' },
@@ -96,7 +101,7 @@ describe('a claim is not exercised', () => {
   });
 });
 
-it('a walk finds the violation that a forgetful kept() hides', () => {
+it('a walk finds the violation that an incomplete state() hides', () => {
   const forgetful = firstBreach(WORDS, 'In order', () => {
     const applied = [];
     const see = ({ type, data }) => {
@@ -111,7 +116,7 @@ it('a walk finds the violation that a forgetful kept() hides', () => {
 });
 
 it('the second search finds a violation that an omitted fact hides, and walks miss', () => {
-  // Only one order of seven datagrams violates it, and it does so after four of them.
+  // Only one order of the seven datagrams violates the claim, after four of them.
   const rare = firstBreach(WORDS, 'In order', () => {
     const applied = [];
     const see = ({ type, data }) => {
@@ -127,13 +132,13 @@ it('the second search finds a violation that an omitted fact hides, and walks mi
   expect(finding.steps).toHaveLength(4);
 });
 
-describe('a model that no compiler has checked is rejected', () => {
+describe('an invalid model from untyped code is rejected', () => {
   const returnsFalse = firstBreach(WORDS, '', () => ({ looksAt: ['applied'], see: () => false }));
   it.each([
     [{ budgets: { crash: 1 } }, 'there is no budget "crash"'],
     [{ budgets: { mortal: ['Receiver'] } }, 'mortal names "Receiver"'],
-    [{ alike: [['R', 'T']] }, 'alike names "T"'],
-    [{ claims: [inOrder({ looksAt: 'applied' })] }, 'should be a list of names'],
+    [{ alike: [['R', 'T']] }, 'symmetric names "T"'],
+    [{ claims: [inOrder({ looksAt: 'applied' })] }, 'must be a list of names'],
     [{ claims: [returnsFalse] }, "in-order should return 'fine'"],
   ])('for %j', (mistake, message) => {
     expect(() => searchAll({ ...model(inOrder()), ...mistake })).toThrow(message);

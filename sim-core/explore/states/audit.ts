@@ -1,8 +1,9 @@
 /**
- * A cross-check of a search by random walks through the same states. The search shows a claim only
- * the events that its `looksAt` names, and merges runs by its `kept()`. A walk shows the claim
- * every event, so it can expose a mistake in either. Walks are keyed, so every machine takes the
- * same ones. Walks go deep, and `second-search.ts` goes wide. A deep, rare mistake can pass both.
+ * Cross-check of a search by random walks through the same states. The search shows a claim only
+ * the events that its `eventKinds` names, and merges runs by its `state()`. A walk shows the claim
+ * every event, so it can expose a mistake in either declaration. Walks use a keyed RNG, so every
+ * machine takes the same ones. Walks go deep, and `second-search.ts` goes wide. A deep, rare
+ * mistake can pass both.
  */
 import { below } from '../../base/integers.ts';
 import { canonical } from '../../base/json.ts';
@@ -30,7 +31,7 @@ const LONGEST_WALK = 300;
 interface Walk {
   readonly steps: readonly ScheduledChoice[];
   readonly events: readonly TraceEvent[];
-  /** The names of the claims that it violates, however it would continue. */
+  /** Names of the claims that the walk violates irreversibly. */
   readonly violated: readonly string[];
 }
 
@@ -67,8 +68,8 @@ function correctFinding(
 }
 
 /**
- * Finds a name in `looksAt` that never occurs, while a similar one occurs and changes the claim's
- * state. For a vacuous claim it also finds any omitted name that would exercise it.
+ * Finds a name in `eventKinds` that never occurs, while a similar one occurs and changes the
+ * claim's state. For a vacuous claim it also finds any omitted name that would exercise it.
  */
 function findLooksAtMistake(
   claim: Claim,
@@ -90,16 +91,16 @@ function findLooksAtMistake(
     const meant = nearest(name, omitted);
     if (meant === null) continue;
     if (walks.some((walk) => describe(replay(walk, meant)) !== describe(replay(walk, null)))) {
-      return `Its looksAt names ${quoted(name)}. Did you mean ${quoted(meant)}?`;
+      return `Its eventKinds names ${quoted(name)}. Did you mean ${quoted(meant)}?`;
     }
   }
   const meeting =
     isVacuous && walks.find((one) => recall(claim, memory, one.events, true).premises > 0);
   const needed = meeting && omitted.find((name) => replay(meeting, name).premises > 0);
-  return needed ? `Add ${quoted(needed)} to its looksAt.` : null;
+  return needed ? `Add ${quoted(needed)} to its eventKinds.` : null;
 }
 
-/** The name by which `looksAt` selects an event. */
+/** Returns the name by which `eventKinds` selects an event. */
 function nameEvent({ kind, type }: TraceEvent): string {
   return kind === 'fact' ? type : kind;
 }
@@ -126,7 +127,10 @@ function takeWalks(config: Smallest, result: SearchAnswer, claims: readonly Clai
   });
 }
 
-/** `isOver`: the path ends in a state where the search would judge the run as ended. */
+/**
+ * Draws a random path. `isOver` is true if the search would treat its last state as the end of the
+ * run.
+ */
 function drawPath(space: Space, key: number, longest: number): { path: Move[]; isOver: boolean } {
   const random = keyedLuck(key);
   const possible = newPossible();
@@ -141,7 +145,7 @@ function drawPath(space: Space, key: number, longest: number): { path: Move[]; i
     if (!move) break;
     space.take(row, move, possible.places[chosen] ?? 0, next);
     if (next.length < 0) break;
-    // A move that the model's state constraint takes back is no step of a run.
+    // A move that the model's state constraint rejects is not a step of a run.
     if (areEqual(row, next)) continue;
     path.push(move);
     [row, next] = [next, row];

@@ -1,17 +1,17 @@
-/** What is searched of a lesson. */
+/** Selection of the configuration to search for a lesson. */
 import { builtOf } from '../../run/run.ts';
 import type { Scenario, Smallest } from '../../run/scenario.ts';
 import type { RunSpec } from '../../run/spec.ts';
 
 export interface Configuration {
   readonly config: Smallest;
-  /** False: the variant has no smallest configuration, and its states hardly come to an end. */
+  /** False if the variant has no minimal model. Its state space is then unlikely to be finite. */
   readonly isSmallest: boolean;
 }
 
 /**
- * The variant's smallest configuration, or else the lesson as it is. A fault of its script may then
- * strike at any moment after what it waits for.
+ * Returns the variant's minimal model, or else the lesson's own cluster. A scripted fault may then
+ * occur at any time after its trigger.
  */
 export function configurationOf(
   scenario: Scenario,

@@ -1,7 +1,7 @@
 /**
- * How much have runs with seeds seen? The states that they go through are counted, as a search
- * would count them, but for what claims remember. When a thousand further runs find nothing new,
- * more seeds will not help: and where all states are known, it shows how many luck never reaches.
+ * State coverage of sampled runs. Counts the states that runs visit as a search would, but without
+ * the claims' memory. If another thousand runs find no new state, more seeds will not help. If all
+ * states are known, the count also shows how many are never reached by random runs.
  */
 import { canonical } from '../../base/json.ts';
 import { everyLink, underwayOn, type Flight } from '../../kernel/links.ts';
@@ -22,10 +22,14 @@ import { Hashes } from './rows.ts';
 import { searchStates } from './search.ts';
 import { hashOf, hashOfAll, type Hash } from './values.ts';
 
-/** For the search that tells whether all states are known, and for those that seeds find. */
+/**
+ * Memory limit, both for the search that enumerates all states and for the states that seeds visit.
+ */
 const MOST_BYTES = 64 * MEGABYTE;
 
-/** Of the variant's smallest configuration; where it has none, of the lesson as the spec has it. */
+/**
+ * Measures the variant's minimal model or, if it has none, the lesson as the spec configures it.
+ */
 export function coverageOf(scenario: Scenario, spec: Pick<RunSpec, 'variant' | 'parameters'>) {
   const smallest = scenario.smallest?.(spec.variant);
   return smallest ? coverageOfSmallest(smallest) : seeing(builtOf(scenario, spec), null);
@@ -52,7 +56,8 @@ function seeing(built: Built, known: Known | null): Coverage {
   let seeds = 0;
   let isFull = false;
   const see = (hash: Hash): boolean => {
-    // A run that has used up a budget is left. One that is ahead of what is prompt comes back.
+    // A run that exceeds a budget is abandoned. A run that is only ahead of its eager steps returns
+    // to known states.
     if (known && !known.states.has(hash)) return known.config.keepsPrompt === true;
     isFull ||= !seen.add(hash, MOST_BYTES);
     return !isFull;
@@ -80,7 +85,10 @@ function seeing(built: Built, known: Known | null): Coverage {
   };
 }
 
-/** Without crashes and losses, which no seed brings; null if they are too many, or read luck. */
+/**
+ * Enumerates the states without crashes or losses, which no seed produces. Returns null if there
+ * are too many, or if they depend on random choices.
+ */
 function allStatesOf(config: Smallest): Hashes | null {
   const budgets = { crashes: 0, losses: 0, duplicates: 0 };
   const search = searchStates(config, { claims: [], budgets, mostBytes: MOST_BYTES });
@@ -97,7 +105,7 @@ function allStatesOf(config: Smallest): Hashes | null {
   return states;
 }
 
-/** Reads the world after each step: of its nodes only those to which something has happened. */
+/** Hashes the world after each step. Only the nodes that had an event are hashed again. */
 function watcher(limits: Limits | null, see: (hash: Hash) => boolean) {
   const nodes = new Map<string, { readonly hash: Hash; readonly entries: number }>();
   const messages = new Map<Flight, Hash>();
@@ -113,7 +121,7 @@ function watcher(limits: Limits | null, see: (hash: Hash) => boolean) {
     const pieces = world.nodes.map((node) => {
       const own = pending.filter(({ what }) => ownerOf(what) === node);
       const known = nodes.get(node.name);
-      // What an earlier life had planned goes without an event.
+      // Entries from before a restart disappear without an event.
       if (known?.entries === own.length) return known.hash;
       const hash = hashOf(canonical(describeNode(world, node, own)));
       nodes.set(node.name, { hash, entries: own.length });

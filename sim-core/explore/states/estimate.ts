@@ -1,19 +1,19 @@
 /**
- * How many states there are in all, guessed from the depths that are done. Their widths make a
- * bell: each is so many times the one before, and that factor falls about evenly until the states
- * give out. It is a guess, and a search without an end has one as well.
+ * Estimate of the total number of states, from the completed depths. The number of states per depth
+ * forms a bell curve: the growth factor between depths falls roughly evenly until no states are
+ * left. This is only an extrapolation, and even an infinite search gets an estimate.
  */
 
-/** Depths over which the factor is taken: single ones go up and down. */
+/** Number of depths over which the growth factor is averaged, because single depths fluctuate. */
 const SPAN = 3;
 
-/** Depths that are guessed at, beyond which there is no end in sight. */
+/** Maximum number of depths to extrapolate. */
 const FARTHEST = 200;
 
-/** A guess of more than so many times the states so far has seldom been near. */
+/** An estimate above this multiple of the states found so far has rarely been accurate. */
 const BOLDEST = 30;
 
-/** Null while the growth does not slow down. */
+/** Returns null while the growth is not slowing down. */
 export function expectedStates(widths: readonly number[]): number | null {
   const last = widths.length - 1;
   if (last < 2 * SPAN) return null;
@@ -21,7 +21,7 @@ export function expectedStates(widths: readonly number[]): number | null {
   const factorAt = (depth: number) => sumTo(depth) / sumTo(depth - 1);
   const fall = (factorAt(last - SPAN) - factorAt(last)) / SPAN;
   let factor = factorAt(last) - Math.max(0, fall);
-  // Towards the end the factor falls by ever less.
+  // The factor falls more slowly towards the end.
   const share = Math.max(0, fall) / factorAt(last - SPAN);
   let width = widths[last] ?? 0;
   let states = sum(widths);

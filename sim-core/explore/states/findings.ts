@@ -1,4 +1,4 @@
-/** What a search has found of its claims: each new state is judged as it is met. */
+/** Findings of a search. Each new state is checked against the claims when it is discovered. */
 import type { Claim, Judgement } from '../../checkers/claim.ts';
 import { NEEDS_TIME } from '../../checkers/memory.ts';
 import type { ScheduledChoice } from '../../kernel/order.ts';
@@ -7,27 +7,33 @@ import type { Finding, Vacuity } from './report.ts';
 import type { Row } from './rows.ts';
 import { newPossible, type Space } from './space.ts';
 
-/** What is known of one claim. Parts of a search are put together from these. */
+/** The search's status for one claim. Shards are merged from these. */
 export interface Known extends Exercise {
   readonly claim: string;
   readonly needsTime: boolean;
-  /** Whether it can only be judged where a run is over; the steps of the shortest that is. */
+  /**
+   * `needsRest` is true if only a finished run can decide the claim. `restsAfter` is the length of
+   * the shortest finished run.
+   */
   readonly needsRest: boolean;
   readonly restsAfter: number | null;
-  /** Whether its checker has given up on a run. */
+  /** True if the claim's checker gave up on some run. */
   readonly isUnknown: boolean;
-  /** `moves`: which move of each state. Of two runs as long, the lesser moves come first. */
+  /**
+   * `moves` has the index of the move taken in each state. It breaks ties between runs of equal
+   * length.
+   */
   readonly violation: {
     readonly moves: readonly number[];
     readonly steps: readonly ScheduledChoice[];
   } | null;
 }
 
-/** How a search gets from a state to a real run. */
+/** Conversion from a state to a real run. */
 export interface Paths {
   depthOf(state: number): number;
   violationAt(state: number): NonNullable<Known['violation']>;
-  /** The outcome of a claim in the run that ends in this state. */
+  /** Returns the outcome of a claim in the run that ends in this state. */
   outcomeAt(state: number, claim: Claim): Pick<Judgement, 'outcome' | 'premises'>;
 }
 
@@ -37,10 +43,10 @@ export function isJudged({ memory }: Claim): boolean {
 
 export class Findings {
   private readonly judged: readonly Claim[];
-  /** By the place of a claim among those that are judged. */
+  /** Keyed by the claim's index in `judged`. */
   private readonly violations = new Map<number, Known['violation']>();
   private readonly unknown = new Set<number>();
-  /** The claims without a memory whose premise a complete run has met. */
+  /** Claims without a memory whose premise a complete run has met. */
   private readonly exercised = new Set<number>();
   private readonly scratch = newPossible();
   private restsAfter: number | null = null;
@@ -53,12 +59,12 @@ export class Findings {
     this.judged = claims.filter(isJudged);
   }
 
-  /** Whether there is a claim to judge, and none that is not violated. */
+  /** True if there are claims to check and all of them are violated. */
   get areAllViolated(): boolean {
     return this.judged.length > 0 && this.violations.size === this.judged.length;
   }
 
-  /** States come by their depth, so the first that violates a claim has a shortest run. */
+  /** States arrive in order of depth, so the first violating state has a shortest run. */
   see(state: number, row: Row): void {
     const { space, violations } = this;
     if (violations.size === this.judged.length) return;
@@ -115,12 +121,13 @@ export function findingOf(known: Known): Finding {
       ...(needsRest && { atRest: true }),
     };
   }
-  if (needsTime) return notJudged('The claim is about time, and among states none passes.');
-  if (isUnknown) return notJudged('Of some runs its checker could not say.');
+  if (needsTime)
+    return notJudged('This claim depends on elapsed time, which model checking ignores.');
+  if (isUnknown) return notJudged('The claim’s checker could not decide some runs.');
   const holds = { claim, outcome: 'holds', ...findVacuity(known) } as const;
   if (!needsRest) return holds;
   if (restsAfter !== null) return { ...holds, atRest: true };
-  return notJudged('The claim is about how a run ends, and no run has come to rest.');
+  return notJudged('This claim depends on how a run ends, and no run finished.');
 }
 
 function findVacuity({ hasSeenEvent, hasMetPremise }: Exercise): { vacuity?: Vacuity } {

@@ -1,29 +1,32 @@
 /**
- * What the claims remember, as one more piece of a state (`checkers/memory.ts`). Monitors change in
- * place and cannot be copied: a memory keeps the events by which it was first reached, and a fresh
- * monitor is shown those. That is done once for each memory and each step's events.
+ * Claim memories, which form one piece of a state (`checkers/memory.ts`). Monitors are mutable and
+ * cannot be copied. A memory therefore stores the events that first reached it, and these are
+ * replayed to a fresh monitor, once for each pair of memory and step events.
+ *
+ * The search also records whether each claim saw an event and met its premise, so that a claim that
+ * was never exercised is not reported as a pass.
  */
 import type { Claim, Judgement } from '../../checkers/claim.ts';
 import { isLookedAt, recall, timeless, type Memory, type Recalled } from '../../checkers/memory.ts';
 import { EVENT_KINDS, type TraceEvent } from '../../trace/event.ts';
 import { ByValue, ENTRY_BYTES, type Values } from './values.ts';
 
-/** What one claim remembers. */
+/** The memory of one claim. */
 interface Remembered {
   readonly value: number;
   readonly isViolated: boolean;
   readonly before: Remembered | null;
-  /** Those that it was shown since. */
+  /** The events that the claim has seen since `before`. */
   readonly events: readonly TraceEvent[];
-  /** By the events of a step. */
+  /** Successors, keyed by the value of a step's events. */
   after: Map<number, Remembered> | null;
   atRest: Judgement['outcome'] | null;
 }
 
-/** What all of them do. */
+/** The combined memory of all claims. */
 interface Together {
   readonly each: readonly Remembered[];
-  /** The claims, by place, that are violated. */
+  /** Indices of the violated claims. */
   readonly violated: readonly number[];
   readonly after: Map<number, number>;
 }
@@ -33,30 +36,30 @@ export type Exercise = Readonly<Pick<Remembering, 'hasSeenEvent' | 'hasMetPremis
 interface Remembering {
   readonly claim: Claim;
   readonly memory: Memory;
-  /** Whether its monitor says what it keeps. */
+  /** True if the claim's monitor has a `state()`. */
   readonly keeps: boolean;
   readonly known: Map<number, Remembered>;
-  /** Whether any step had an event that the claim looks at. */
+  /** True if any step had an event that the claim observes. */
   hasSeenEvent: boolean;
   hasMetPremise: boolean;
 }
 
-/** Of a step that no claim looks at. */
+/** The value for a step whose events no claim observes. */
 const NOTHING_TOLD = -1;
 
-/** Of a claim that does not say what it remembers: no two runs are one to it. */
+/** The memory of a claim that declares none. No two runs are merged for such a claim. */
 const EVERYTHING: Memory = { looksAt: EVENT_KINDS, isAboutTheEnd: true };
 
 export class Memories {
-  /** Before anything has happened. */
+  /** The initial memory. */
   readonly first: number;
   bytes = 0;
   private readonly claims: readonly Remembering[];
   private readonly together = new ByValue<Together>();
-  /** The events of a step, for each claim those that it looks at. */
+  /** A step's events, filtered for each claim to those that it observes. */
   private readonly told = new ByValue<readonly (readonly TraceEvent[])[]>();
 
-  /** @param claims none of which needs time */
+  /** @param claims claims that do not depend on time */
   constructor(
     claims: readonly Claim[],
     private readonly values: Values,
@@ -69,7 +72,7 @@ export class Memories {
     this.first = this.valueOf(this.claims.map((one) => this.remember(one, null, [])));
   }
 
-  /** The number of a step's events, as far as claims look at them. */
+  /** Returns the value number of a step's observed events. */
   tell(events: readonly TraceEvent[]): number {
     const seen = events.filter((event) => this.claims.some((one) => isLookedAt(one.memory, event)));
     if (seen.length === 0) return NOTHING_TOLD;
@@ -92,12 +95,12 @@ export class Memories {
     return next;
   }
 
-  /** The claims, by place, that are violated however the run goes on. */
+  /** Returns the indices of the claims that are violated irreversibly. */
   violatedIn(memory: number): readonly number[] {
     return this.together.get(memory).violated;
   }
 
-  /** The outcome of a claim if the run is over; null for one that only a real run can judge. */
+  /** Returns a claim's outcome if the run ends here, or null if only a real run can decide it. */
   atRest(memory: number, place: number): Judgement['outcome'] | null {
     const [one, last] = [this.claims[place], this.together.get(memory).each[place]];
     if (!one || !last || one.memory === EVERYTHING) return null;
@@ -105,13 +108,13 @@ export class Memories {
     return (last.atRest ??= replay(one, eventsOf(last), false).outcome);
   }
 
-  /** How far the states so far have exercised a claim. */
+  /** Returns how far the states so far have exercised a claim. */
   exerciseOf(place: number): Exercise {
     const one = this.claims[place];
     return { hasSeenEvent: one?.hasSeenEvent ?? false, hasMetPremise: one?.hasMetPremise ?? false };
   }
 
-  /** By claim: how many memories it has had. */
+  /** Number of distinct memories, by claim. */
   get counts(): { readonly claim: string; readonly memories: number }[] {
     return this.claims.map(({ claim, known }) => ({ claim: claim.name, memories: known.size }));
   }
@@ -158,8 +161,8 @@ export class Memories {
 }
 
 /**
- * Premise counts are not part of a state. Each step from each memory is replayed once, though,
- * so a premise that any run meets is noted here.
+ * Replays events to a fresh monitor. Premise counts are not part of a state, but every step from
+ * every memory is replayed once, so a premise that any run meets is recorded here.
  */
 function replay(one: Remembering, events: readonly TraceEvent[], cut: boolean): Recalled {
   const recalled = recall(one.claim, one.memory, events, cut);

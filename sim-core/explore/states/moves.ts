@@ -1,4 +1,6 @@
-/** What can happen next to a piece of a state: to a node, to a message, to their surroundings. */
+/**
+ * Moves: the possible next steps for each piece of a state (a node, a message or the environment).
+ */
 import { canonical } from '../../base/json.ts';
 import { compareNames } from '../../base/names.ts';
 import type { Flight } from '../../kernel/links.ts';
@@ -15,40 +17,40 @@ import type { Limits } from '../limits.ts';
 import { FREE, type Accounts } from './accounts.ts';
 
 /**
- * When a move may be made. A *prompt* one is the only one, a *patient* one waits until no ordinary
- * one is left, and *bad luck* need never come: a run can be over without it.
+ * Move priorities. An *eager* move excludes all others. A *whenIdle* move waits until no ordinary
+ * move is left. A *fault* is optional, so a run can end without it.
  */
-export const TURN = { prompt: 0, ordinary: 1, patient: 2, badLuck: 3 } as const;
+export const TURN = { eager: 0, ordinary: 1, whenIdle: 2, fault: 3 } as const;
 
 export interface Move {
   readonly does:
     | { readonly fate: ChosenFate }
-    /** By its place among the piece's entries. */
+    /** Index among the piece's entries. */
     | { readonly entry: number }
     | { readonly fault: Fault };
-  /** `textOf` the message or entry. */
+  /** The result of `identifyAction` for the message or entry. */
   readonly text: string;
-  /** The place of the node that it happens to; -1 for none. */
+  /** Index of the node that the move happens on, or -1. */
   readonly node: number;
   readonly turn: number;
-  /** What it is paid from (`accounts.ts`). */
+  /** The budget that pays for the move (`accounts.ts`). */
   readonly account: number;
-  /** What came of it before, by the node's state and its surroundings. */
+  /** Memoized results, keyed by the node's state and the environment. */
   readonly steps: Map<number, LocalStep>;
 }
 
-/** A step that looks at one node and changes no other. */
+/** A step that reads one node and changes no other. */
 export interface LocalStep {
   readonly isLocal: true;
   readonly isTakenBack: boolean;
   readonly node: number;
   readonly surroundings: number;
   readonly sent: readonly number[];
-  /** The events that claims look at (`memories.ts`). */
+  /** Value number of the events that claims observe (`memories.ts`). */
   readonly told: number;
 }
 
-/** What something that is to happen is known by, in any run. */
+/** Returns a text that identifies a pending action in any run. */
 export function textOf(what: PendingAction): string {
   if (what.happens === 'deliver') return canonical(describeMessage(what));
   return canonical(ownerOf(what) ? describeEntry(what) : describePlanned(what));
@@ -68,7 +70,7 @@ export class Moves {
     const [text, node] = [textOf(flight), flight.link.to.place];
     const unlucky = (fate: ChosenFate, faults: 'losses' | 'duplicates'): Move => {
       const account = this.accounts.of(faults);
-      return { does: { fate }, text, node, turn: TURN.badLuck, account, steps: new Map() };
+      return { does: { fate }, text, node, turn: TURN.fault, account, steps: new Map() };
     };
     const mayDouble = duplicates > 0 && !flight.link.behaviour.ordered;
     return [
@@ -83,12 +85,12 @@ export class Moves {
     const { crashes, mortal } = this.budgets;
     if (crashes === 0 || mortal?.includes(name) === false) return moves;
     const fault: Fault = { type: running ? 'crash' : 'restart', node: name };
-    const turn = running ? TURN.badLuck : TURN.ordinary;
+    const turn = running ? TURN.fault : TURN.ordinary;
     const account = running ? this.accounts.ofCrash(name) : this.accounts.ofRestart(name);
     return [...moves, { does: { fault }, text: '', node: place, turn, account, steps: new Map() }];
   }
 
-  /** In an order that does not depend on how they came about. */
+  /** The order of the result does not depend on how the entries arose. */
   ofEntries(entries: readonly Entry[], node: number): Move[] {
     const [firstCall] = callsIn(entries);
     const moves = entries.flatMap(({ what }, entry): Move[] => {
@@ -105,12 +107,12 @@ export class Moves {
     return this.accounts.ofTimer(what.part.node.name, `${what.part.spec.name}/${what.name}`);
   }
 
-  /** Null: never. */
+  /** Returns null if the action is disabled. */
   private turnOf(what: PendingAction): number | null {
     const { never, prompt, patient } = this.limits;
     const entry = { name: nameOf(what) };
-    if (prompt(entry)) return TURN.prompt;
+    if (prompt(entry)) return TURN.eager;
     if (never(entry)) return null;
-    return patient(entry) ? TURN.patient : TURN.ordinary;
+    return patient(entry) ? TURN.whenIdle : TURN.ordinary;
   }
 }

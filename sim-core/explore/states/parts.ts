@@ -1,8 +1,8 @@
 /**
- * A search to a depth, on many machines. Each goes through the first depths, and then on from its
- * share of the states there. Runs from two shares can meet, so a part names each of its states by
- * 64 bits, and together they are counted once. Only this count rests on hashes: of ten million
- * states two have one name in 3 of a million searches.
+ * Sharded, depth-bounded search. Every machine searches the first depths, and then continues from
+ * its own subset of the states there. Runs from two shards can reach the same state, so each shard
+ * reports a 64-bit hash per state, and the merge counts each hash once. Only this count relies on
+ * hashes. With ten million states, a collision occurs in 3 of a million searches.
  */
 import { assert } from '../../base/assert.ts';
 import { findingOf, type Known } from './findings.ts';
@@ -11,19 +11,19 @@ import { Hashes } from './rows.ts';
 import type { StateSearch } from './search.ts';
 import { hashOfAll } from './values.ts';
 
-/** What one machine has found, as plain data. */
+/** The result of one shard, as plain data. */
 export interface SearchPart extends Pick<SearchAnswer, Shared> {
-  /** By depth, as far as complete: 16 hexadecimal digits for each state first met there. */
+  /** For each completed depth, 16 hexadecimal digits per state that was first reached there. */
   readonly names: readonly string[];
   readonly claims: readonly Known[];
 }
 
 type Shared = 'reach' | 'budgets' | 'seed' | 'hasReadings' | 'hasPrompt';
 
-/** @param search one that has come to its end */
+/** @param search a finished search */
 export function partOf(search: StateSearch): SearchPart {
   const { reach, budgets, seed, hasReadings, hasPrompt, widths } = search.report();
-  assert(reach !== 'under way', 'a part is done');
+  assert(reach !== 'under way', "the shard's search must have finished");
   const { rows, space } = search;
   const all: string[] = [];
   rows.forEach(({ values, length }) => {
@@ -35,13 +35,13 @@ export function partOf(search: StateSearch): SearchPart {
 }
 
 /**
- * What one machine answers that has the memory for all of it. Where a part had not, the answer goes
- * as deep as all parts have come.
- * @param parts all parts of one search
+ * Merges shards into the result that one machine with enough memory would give. If a shard ran out
+ * of memory, the result covers the depths that all shards completed.
+ * @param parts all shards of one search
  */
 export function mergedReport(parts: readonly SearchPart[]): SearchAnswer {
   const [first] = parts;
-  assert(first !== undefined, 'there is a part');
+  assert(first !== undefined, 'there must be at least one shard');
   const full = parts.filter(({ reach }) => reach === 'memory').map(({ names }) => names.length);
   const depths = Math.min(Math.max(...parts.map(({ names }) => names.length)), ...full);
   const widths = widthsOf(parts, depths);
@@ -79,7 +79,7 @@ function widthsOf(parts: readonly SearchPart[], depths: number): number[] {
   });
 }
 
-/** @param depths those that all parts have done: of longer runs nothing is said */
+/** @param depths number of depths that all shards completed; longer runs are ignored */
 function together(one: Known, other: Known, depths: number): Known {
   const [a, b] = [one.violation, other.violation];
   const rests = Math.min(one.restsAfter ?? Infinity, other.restsAfter ?? Infinity);
@@ -94,7 +94,7 @@ function together(one: Known, other: Known, depths: number): Known {
   };
 }
 
-/** Whether one machine would have met it earlier. */
+/** True if an unsharded search would have reached this path first. */
 function isBefore(moves: readonly number[], others: readonly number[]): boolean {
   if (moves.length !== others.length) return moves.length < others.length;
   const place = moves.findIndex((move, i) => move !== others[i]);

@@ -1,23 +1,23 @@
-/** What a search through states is asked, and what it answers. Plain data: a worker can post it. */
+/** Options and results of a state search. They are plain data, so a worker can post them. */
 import type { ScheduledChoice } from '../../kernel/order.ts';
 import type { Budgets } from '../../run/budgets.ts';
 
 export interface SearchOptions {
-  /** In the place of the configuration's own, field by field. */
+  /** Overrides the configuration's budgets, field by field. */
   readonly budgets?: Partial<Budgets>;
-  /** By name; left out: all. With none, states are counted and nothing is judged. */
+  /** Names of the claims to check. Defaults to all. An empty list only counts states. */
   readonly claims?: readonly string[];
-  /** Only runs of at most so many steps. */
+  /** Maximum number of steps in a run. */
   readonly depth?: number;
-  /** Whether it ends as soon as every claim that it judges is violated. */
+  /** If true, the search stops as soon as every checked claim is violated. */
   readonly endsAtViolation?: boolean;
-  /** Whether states that differ only in the names of nodes that are `alike` count as one. */
+  /** If true, states that differ only in the names of `symmetric` nodes count as one. */
   readonly symmetry?: boolean;
-  /** Of the luck that charts read; left out: 0. */
+  /** Seed for the random choices that state machines make. Defaults to 0. */
   readonly seed?: number;
-  /** Of memory, for what it keeps of states; left out: `MOST_BYTES`. */
+  /** Memory limit for stored states. Defaults to `MAX_BYTES`. */
   readonly mostBytes?: number;
-  /** With `depth`: this machine's part of the runs. `part` counts from 1. */
+  /** This machine's shard of the runs. Requires `depth`. `part` counts from 1. */
   readonly shard?: { readonly part: number; readonly of: number };
 }
 
@@ -25,61 +25,67 @@ export const MEGABYTE = 1024 * 1024;
 export const MOST_BYTES = 512 * MEGABYTE;
 
 /**
- * How far a search has come. *all*: there is no further state within the budgets. *depth*: as deep
- * as it was asked to go. *violation*: every claim is violated. *memory*: it has no more room.
+ * Search status:
+ * - `all`: every state within the budgets was reached.
+ * - `depth`: the depth limit was reached.
+ * - `violation`: every claim is violated.
+ * - `memory`: the memory limit was reached.
  */
 export type Reach = 'under way' | 'all' | 'depth' | 'violation' | 'memory';
 
 export interface SearchReport {
   readonly reach: Reach;
   readonly budgets: Budgets;
-  /** The steps of a violation are those of a run with this seed. */
+  /** A violation's steps belong to a run with this seed. */
   readonly seed: number;
   readonly isSymmetric: boolean;
-  /** Present if the nodes declared `alike` are not: a sentence that names the difference. */
+  /** A description of the difference, if the nodes declared `symmetric` are not. */
   readonly asymmetry?: string;
-  /** Distinct states, and the steps that were taken from them. */
+  /** Number of distinct states, and of steps taken from them. */
   readonly states: number;
   readonly steps: number;
-  /** Every run of at most so many steps has been judged. The starts of nodes are no steps. */
+  /** Every run of at most this many steps has been checked. Starting a node is not a step. */
   readonly depth: number;
-  /** By depth, from 0 to `depth`: the states that no shorter run reaches. */
+  /** Number of states first reached at each depth, from 0 to `depth`. */
   readonly widths: readonly number[];
-  /** About how many states there are in all; null while their growth does not slow down. */
+  /** Estimated total number of states, or null while the growth is not slowing down. */
   readonly expected: number | null;
   readonly bytes: number;
   readonly mostBytes: number;
-  /** Where there is no end in sight: the field with the most values, `raft.currentTerm`. */
+  /** If the search did not finish, the field with the most values, such as `raft.currentTerm`. */
   readonly varying: { readonly field: string; readonly values: number } | null;
-  /** Whether a chart has read a clock or luck: of these, one value was tried. */
+  /** True if a state machine read a clock or made a random choice. Only one value was tried. */
   readonly hasReadings: boolean;
-  /** Whether what the configuration calls `prompt` happened at once, and in no other order. */
+  /** True if the configuration's `eager` steps were taken immediately, and in no other order. */
   readonly hasPrompt: boolean;
   readonly findings: readonly Finding[];
 }
 
-/** What a search has found, without what it took: the same on one machine and on many. */
+/** A search's result without its cost. It is the same on one machine and on many. */
 export type SearchAnswer = Omit<
   SearchReport,
   'steps' | 'expected' | 'bytes' | 'mostBytes' | 'varying'
 >;
 
-/** What has been found of one claim. */
+/** The result for one claim. */
 export type Finding =
   /**
-   * As far as the search has come. `atRest`: it can only be judged where a run is over, so of runs
-   * that go on for ever, or use up their time-outs, nothing is said.
+   * Holds in the states searched so far. With `atRest`, only finished runs were checked, so the
+   * result says nothing about runs that never end or that exhaust their timeout budget.
    */
   | {
       readonly claim: string;
       readonly outcome: 'holds';
       readonly atRest?: true;
-      /** Present if the claim was not exercised, so that its holding says nothing. */
+      /** Present if the claim was not exercised, so it holds only vacuously. */
       readonly vacuity?: Vacuity;
-      /** A likely cause of that, for the claim's author. */
+      /** A likely cause of the vacuity, for the claim's author. */
       readonly hint?: string;
     }
-  /** `steps`: no shorter run within the budgets violates it; with `atRest`, none that is over. */
+  /**
+   * No shorter run within the budgets violates the claim. With `atRest`, no shorter finished run
+   * does.
+   */
   | {
       readonly claim: string;
       readonly outcome: 'violated';
@@ -88,7 +94,7 @@ export type Finding =
       /** A cross-check found it and the search did not, so a shorter run may exist. */
       readonly missedBySearch?: true;
     }
-  /** `why` is a sentence. */
+  /** `why` is a message for the user. */
   | { readonly claim: string; readonly outcome: 'not judged'; readonly why: string };
 
 /** The reason why a search did not exercise a claim. */
@@ -102,38 +108,39 @@ export function describeVacuity(vacuity: Vacuity, hint?: string): string {
 const VACUITIES: Readonly<Record<Vacuity, string>> = {
   'no event': 'The claim saw no event in these states, so they prove nothing about it.',
   'no premise': 'Its premise never occurs in these states, so they prove nothing about it.',
-  'hidden events': 'Its looksAt omits events that it depends on, so the search could not judge it.',
+  'hidden events':
+    'Its eventKinds omits events that it depends on, so the search could not check it.',
 };
 
 export const MISSED_BY_SEARCH =
-  'A cross-check found this, and the search missed it: the claim’s looksAt or kept() omits ' +
-  'something that decides it.';
+  'A cross-check found this violation, but the search missed it. The claim’s eventKinds or ' +
+  'state() omits something that the claim depends on.';
 
-/** A search that is done piece by piece, so that its caller can tell of progress, and stop it. */
+/** An incremental search, so that the caller can report progress and cancel it. */
 export interface Search {
-  /** Goes on from about so many states. False once it has come to its end. */
+  /** Expands about this many states. Returns false when the search has finished. */
   advance(states: number): boolean;
   report(): SearchReport;
 }
 
-/** Runs for each point of the curve of coverage. */
+/** Number of runs per point of the coverage curve. */
 export const RUNS_A_POINT = 1000;
 
-/** How much runs with the seeds from 1 on have seen. */
+/** State coverage of the runs with seeds from 1 to `seeds`. */
 export interface CoverageReport {
   readonly seeds: number;
-  /** Distinct states that they went through. What claims remember is no part of these. */
+  /** Number of distinct states visited. The claims' memory is not part of these states. */
   readonly states: number;
-  /** New states in each thousand runs. */
+  /** Number of new states in each thousand runs. */
   readonly fresh: readonly number[];
-  /** Where all states are known: how many there are, and those seen after each thousand runs. */
+  /** If all states are known, their number, and the number visited after each thousand runs. */
   readonly known: { readonly states: number; readonly seen: readonly number[] } | null;
-  /** Whether it has ended for want of memory. */
+  /** True if the measurement stopped at the memory limit. */
   readonly isFull: boolean;
 }
 
 export interface Coverage {
-  /** Makes so many further runs. False if there is no room for more. */
+  /** Runs this many more seeds. Returns false if the memory limit is reached. */
   advance(seeds: number): boolean;
   report(): CoverageReport;
 }

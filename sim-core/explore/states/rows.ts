@@ -1,13 +1,13 @@
 /**
- * The states that were met, each once, in the order of meeting: so they are the queue of a search,
- * too. Rows are compared in full, and a hash only says where to look. All are in blocks of whole
- * numbers, one behind the other, and a state is known by where it is:
+ * Set of visited states. States are stored in discovery order, so the set is also the search queue.
+ * Rows are compared in full, and the hash only selects a slot. Rows lie back to back in blocks of
+ * integers, and a state is identified by its offset:
  *
- *     length and move | parent | the row that is compared | the row to go on from, if another
+ *     length and move | parent | the row that is compared | the row to expand, if different
  */
 import { mixed, type Hash } from './values.ts';
 
-/** A state: the numbers of its pieces. */
+/** A state, as the value numbers of its pieces. */
 export interface Row {
   readonly values: Int32Array;
   length: number;
@@ -19,7 +19,7 @@ export function newRow(): Row {
   return { values: new Int32Array(LONGEST_ROW), length: 0 };
 }
 
-/** Of the first state. */
+/** The parent of the initial state. */
 export const NO_PARENT = -1;
 
 const SHIFT = 16;
@@ -31,17 +31,23 @@ export class Rows {
   private block = new Int32Array(BLOCK);
   private readonly blocks = [this.block];
   private used = 0;
-  /** Open addressing. Two numbers a slot: where a state is, plus one, and its hash. */
+  /**
+   * Hash table with open addressing. Each slot has two numbers: the state's offset plus one, and
+   * its hash.
+   */
   private table = new Int32Array(BLOCK);
 
-  /** @param copies 2 where the row to go on from is another than the one that is compared */
+  /** @param copies 2 if the row to expand differs from the row that is compared */
   constructor(private readonly copies: 1 | 2) {}
 
   get bytes(): number {
     return 4 * (this.blocks.length * BLOCK + this.table.length);
   }
 
-  /** Makes room for some thousand more. False if that takes more than so many bytes in all. */
+  /**
+   * Makes room for a few thousand more states. Returns false if the total would exceed the memory
+   * limit.
+   */
   makeRoom(mostBytes: number): boolean {
     const isFull = 4 * this.count > this.table.length;
     if (this.bytes + (isFull ? 2 * this.table.byteLength : 0) > mostBytes) return false;
@@ -50,15 +56,15 @@ export class Rows {
   }
 
   /**
-   * Where a new state is from now on; -1 if it was met before.
-   * @param move which of its parent's moves leads to it
+   * Adds a state and returns its offset, or -1 if it was already visited.
+   * @param move index of the parent's move that leads to the state
    */
   add(key: Row, row: Row, parent: number, move: number): number {
     const hash = hashOf(key);
     const slot = this.slotOf(key, hash);
     if (this.table[slot] !== 0) return -1;
     const { length } = key;
-    // A block ends in a zero, which no state begins with.
+    // A block ends with a zero, and no state starts with one.
     if (this.used + HEAD + this.copies * length >= BLOCK) {
       this.blocks.push((this.block = new Int32Array(BLOCK)));
       this.used = 0;
@@ -77,12 +83,12 @@ export class Rows {
     return state;
   }
 
-  /** Where the state with this row is; -1 if it was not met. */
+  /** Returns the offset of the state with this row, or -1. */
   find(key: Row): number {
     return (this.table[this.slotOf(key, hashOf(key))] ?? 0) - 1;
   }
 
-  /** Reads the row to go on from. */
+  /** Reads the row to expand. */
   read(state: number, into: Row): void {
     const block = this.blockOf(state);
     const length = (into.length = this.word(state) & (BLOCK - 1));
@@ -90,13 +96,15 @@ export class Rows {
     for (let i = 0; i < length; i++) into.values[i] = block[from + i] ?? 0;
   }
 
-  /** The state that was met next. The first is at 0. Only to be asked if there is one. */
+  /**
+   * Returns the next state in discovery order, which must exist. The first state is at offset 0.
+   */
   after(state: number): number {
     const next = state + HEAD + this.copies * (this.word(state) & (BLOCK - 1));
     return this.word(next) === 0 ? ((state >> SHIFT) + 1) << SHIFT : next;
   }
 
-  /** Shows every state's row, in the order of meeting. */
+  /** Visits every state's row in discovery order. */
   forEach(see: (row: Row, n: number) => void): void {
     const row = newRow();
     for (let n = 0, state = 0; n < this.count; n++) {
@@ -106,7 +114,7 @@ export class Rows {
     }
   }
 
-  /** The moves that lead to a state, from the first state on. */
+  /** Returns the moves that lead from the initial state to this state. */
   movesTo(state: number): number[] {
     const moves: number[] = [];
     for (let at = state; this.word(at + 1) !== NO_PARENT; at = this.word(at + 1)) {
@@ -153,7 +161,7 @@ export class Rows {
   }
 }
 
-/** States that are known by their hashes alone: for counting, where they cannot be compared. */
+/** A set of states identified only by hash, for counting states that cannot be compared. */
 export class Hashes {
   private readonly rows = new Rows(1);
   private readonly row: Row = { values: new Int32Array(2), length: 2 };
@@ -162,7 +170,7 @@ export class Hashes {
     return this.rows.count;
   }
 
-  /** False if there is no room for it within so many bytes. */
+  /** Returns false if the memory limit leaves no room for the hash. */
   add(hash: Hash, mostBytes = Infinity): boolean {
     if (!this.rows.makeRoom(mostBytes)) return false;
     this.row.values.set(hash);

@@ -15,7 +15,10 @@ import { searchShorter } from './shorter.ts';
 
 const chart = chartOf()('tick');
 
-/** Each sender sends its letters at once. The counter writes down how many came, and says so. */
+/**
+ * Each sender sends all its letters at once. The counter persists how many arrived and emits a
+ * fact.
+ */
 function letters(senders, each, more = {}) {
   const names = Array.from({ length: senders }, (_, n) => `S${n + 1}`);
   const all = Array.from({ length: each }, (_, n) => {
@@ -50,7 +53,7 @@ function letters(senders, each, more = {}) {
 
 const DATAGRAMS = { network: { links: 'unordered', rules: [] } };
 
-/** A node that counts its timer's runs, for ever. */
+/** A node that counts its timer's ticks forever. */
 function ticking(more = {}) {
   const tick = { target: 'on', reenter: true, actions: update(({ n }) => ({ n: n + 1 })) };
   const machine = chart.createMachine({
@@ -65,7 +68,7 @@ function ticking(more = {}) {
   return { ...letters(0, 0), nodes, alike: [], ...more };
 }
 
-/** @param keeps whether it remembers only how many letters have come */
+/** @param keeps true if the claim remembers only the number of letters that arrived */
 function claim(name, kind, isWrong, { keeps, ...more } = { keeps: true }) {
   const monitor = () => {
     const seen = [];
@@ -99,8 +102,8 @@ function verdictAlong(config, steps, name) {
   return verdicts.find((verdict) => verdict.claim === name).outcome;
 }
 
-describe('the states of', () => {
-  it('connections are how far each has come', () => {
+describe('the number of states', () => {
+  it('on ordered links follows from each link’s progress', () => {
     expect(searchAll(letters(3, 2))).toMatchObject({
       reach: 'all',
       states: 27,
@@ -110,18 +113,18 @@ describe('the states of', () => {
     });
   });
 
-  it('datagrams are the sets of those that have come', () => {
+  it('with datagrams follows from the sets that have arrived', () => {
     expect(searchAll(letters(2, 3, DATAGRAMS)).states).toBe(64);
   });
 
-  it('senders that are alike do not say which has come how far', () => {
+  it('shrinks if senders are symmetric', () => {
     const report = searchAll(letters(3, 2), { symmetry: true });
     expect(report).toMatchObject({ states: 10, isSymmetric: true });
-    // Of each sender one of 4 sets: 4 × 5 × 6 / 3!.
+    // Each sender has one of 4 sets: 4 × 5 × 6 / 3!.
     expect(searchAll(letters(3, 2, DATAGRAMS), { symmetry: true }).states).toBe(20);
   });
 
-  it('nodes with other budgets are not alike', () => {
+  it('treats nodes with different budgets as asymmetric', () => {
     const [node] = ticking().nodes;
     const two = ticking({ nodes: [node, { ...node, name: 'U' }], alike: [['T', 'U']] });
     const statesWith = (timeouts) =>
@@ -131,18 +134,18 @@ describe('the states of', () => {
     expect(statesWith({ '*': 3, 'U/clock/tick': 1 })).toBe(4 * 2);
   });
 
-  it('messages that never arrive are none', () => {
+  it('ignores messages that never arrive', () => {
     expect(searchAll(letters(2, 2, { ...DATAGRAMS, endless: ['S1>C:letter'] })).states).toBe(4);
     expect(searchAll(letters(2, 2, { ...DATAGRAMS, endless: ['>:letter'] })).states).toBe(1);
   });
 
-  it('a timer are as many as its budget allows', () => {
+  it('of a timer is bounded by its budget', () => {
     expect(searchAll(ticking(), { budgets: { timeouts: { 'clock/tick': 3 } } }).states).toBe(4);
     expect(searchAll(ticking({ budgets: { timeouts: { '*': 5 } } })).states).toBe(6);
   });
 });
 
-describe('paths are as many as orders', () => {
+describe('the number of paths equals the number of interleavings', () => {
   const disks = { low: 1, high: 2 };
   const room = (whenFull) => ({
     network: { links: 'ordered', rules: [{ type: 'capacity', messages: 1, whenFull }] },
@@ -155,10 +158,10 @@ describe('paths are as many as orders', () => {
   it.each([
     ['with a loss and a duplicate', 2, 1, { ...DATAGRAMS, budgets: { losses: 1, duplicates: 1 } }],
     ['with a crash while the disk syncs', 1, 2, { disks, budgets: { crashes: 1, mortal: ['C'] } }],
-    ['with a crash of any end of a connection', 2, 1, { budgets: { crashes: 1 } }],
+    ['with a crash at either end of a connection', 2, 1, { budgets: { crashes: 1 } }],
     ['with a connection that breaks', 2, 2, { budgets: { losses: 1 } }],
-    ['with a wall that holds messages back', 2, 2, { script }],
-    ['with a wall that takes datagrams', 2, 1, { ...DATAGRAMS, script }],
+    ['with a partition that delays messages', 2, 2, { script }],
+    ['with a partition that drops datagrams', 2, 1, { ...DATAGRAMS, script }],
     ['with senders that wait for room', 2, 3, room('block sender')],
   ])('%s', (_, senders, each, more) => {
     const claims = [atMost(senders * each), allCome(senders * each), firstIsFirst()];
@@ -171,7 +174,7 @@ describe('paths are as many as orders', () => {
   });
 });
 
-it('a loss breaks the connection of a node to itself, with all that is on it', () => {
+it('a loss breaks a node’s connection to itself and drops all its messages', () => {
   const [counter, sender] = letters(1, 3).nodes;
   const nodes = [{ ...counter, parts: [...counter.parts, ...sender.parts] }];
   const config = letters(0, 0, { nodes, budgets: { losses: 1 } });
@@ -179,7 +182,7 @@ it('a loss breaks the connection of a node to itself, with all that is on it', (
   for (const { searched, real } of walksBesideRuns(config, 20, 4)) expect(searched).toEqual(real);
 });
 
-describe('a step that looks at links is not remembered:', () => {
+describe('a step that reads links is not memoized:', () => {
   const letter = send(() => ({ to: 'C/counter', type: 'letter', payload: { n: 0 } }));
   const machine = chart.createMachine({
     context: {},
@@ -190,8 +193,8 @@ describe('a step that looks at links is not remembered:', () => {
   const slow = defineNode('S1', '', [definePart({ name: 'sender', machine, timers, durable: [] })]);
   const rules = [{ type: 'capacity', messages: 1, whenFull: 'block sender' }];
   it.each([
-    ['a crash, before and after there is a connection', 1, { crashes: 1, mortal: ['C'] }, []],
-    ['a sending, with room and without', 3, {}, rules],
+    ['a crash, before and after a connection exists', 1, { crashes: 1, mortal: ['C'] }, []],
+    ['a send, on a full link and on a free one', 3, {}, rules],
   ])('%s', (_, ticks, faults, own) => {
     const config = letters(0, 0, {
       nodes: [...letters(0, 0).nodes, slow],
@@ -203,7 +206,7 @@ describe('a step that looks at links is not remembered:', () => {
   });
 });
 
-it('a claim that does not say what it keeps remembers all that it has looked at', () => {
+it('a claim without state() remembers every event that it observed', () => {
   const isAlike = (seen) => seen.length === 4 && seen[0].about === seen[3].about;
   const config = letters(2, 2, { ...DATAGRAMS, claims: [claim('ends', 'never', isAlike, {})] });
   expect(countPaths(config)).toEqual({ runs: 24, violated: { ends: 8 } });
@@ -214,9 +217,9 @@ describe('a violation', () => {
     ['a duplicate', { ...DATAGRAMS, budgets: { duplicates: 1 } }, atMost(4), 5],
     ['a message that is kept', { ...DATAGRAMS, messages: 'kept' }, atMost(4), 5],
     ['overtaking', DATAGRAMS, firstIsFirst(), 1],
-    // The loss takes both letters of its connection, which then stands again.
+    // The loss drops both letters on the connection, which then reconnects.
     ['a loss, once the run is over', { budgets: { losses: 1 } }, allCome(4), 4],
-  ])('by %s has its shortest run, which the kernel follows', (_, more, one, length) => {
+  ])('by %s has a shortest run that the kernel can replay', (_, more, one, length) => {
     const config = letters(2, 2, { claims: [one], ...more });
     for (const symmetry of [false, true]) {
       const { findings, reach } = searchAll(config, { endsAtViolation: true, symmetry });
@@ -226,7 +229,7 @@ describe('a violation', () => {
     }
   });
 
-  it('by a node that the script kills for good is found with a budget of crashes as well', () => {
+  it('by a permanent scripted crash is also found with a crash budget', () => {
     const script = [{ at: 0, fault: { type: 'crash', node: 'C' } }];
     const config = letters(1, 1, { script, claims: [allCome(1)] });
     const lengthWith = (crashes) =>
@@ -234,7 +237,7 @@ describe('a violation', () => {
     expect([lengthWith(0), lengthWith(1)]).toEqual([1, 1]);
   });
 
-  it('after a restart that no crash among the steps has led to is looked for with one', () => {
+  it('with a restart but no crash step is searched with that restart', () => {
     const script = [{ crashAfter: { node: 'S1', part: 'sender', effect: 'message', n: 0 } }];
     const built = letters(1, 2, { ...DATAGRAMS, script, claims: [atMost(1)] });
     const scenario = { lesson: { parameters: [] }, build: () => built };
@@ -256,7 +259,7 @@ describe('a violation', () => {
     ]);
   });
 
-  it('of a claim that does not say what it remembers is found where a run is over', () => {
+  it('of a claim without a memory is found at the end of a run', () => {
     const config = letters(1, 3, { ...DATAGRAMS, claims: [firstIsFirst({ memory: undefined })] });
     const [{ steps }] = searchAll(config).findings;
     expect(steps).toHaveLength(3);
@@ -264,13 +267,13 @@ describe('a violation', () => {
   });
 });
 
-describe('a search says what it does not know:', () => {
-  it('of a claim about time', () => {
+describe('a search reports its limits', () => {
+  it('for a claim that depends on time', () => {
     const config = letters(1, 2, { ...DATAGRAMS, claims: [firstIsFirst({ memory: NEEDS_TIME })] });
     expect(searchAll(config).findings[0]).toMatchObject({ outcome: 'not judged' });
   });
 
-  it('of the end of runs that only use up their time-outs', () => {
+  it('for runs that end only by exhausting their timeout budget', () => {
     const config = ticking({ claims: [allCome(1)], budgets: { timeouts: { '*': 2 } } });
     expect(searchAll(config)).toMatchObject({
       reach: 'all',
@@ -286,7 +289,7 @@ describe('a search says what it does not know:', () => {
     expect(searchAll(config, { depth: 9 }).reach).toBe('all');
   });
 
-  it('when its memory is used up, and which field has used it', () => {
+  it('when it runs out of memory, naming the field that varies most', () => {
     const report = searchAll(ticking(), { mostBytes: 2_000_000 });
     expect(report).toMatchObject({
       reach: 'memory',
@@ -297,7 +300,7 @@ describe('a search says what it does not know:', () => {
     expect(report.bytes).toBeLessThan(2_100_000);
   });
 
-  it('while it is under way', () => {
+  it('while it is in progress', () => {
     const search = searchStates(letters(3, 2));
     expect(search.advance(2)).toBe(true);
     expect(search.report()).toMatchObject({ reach: 'under way', depth: 1, widths: [1, 3] });
@@ -306,7 +309,7 @@ describe('a search says what it does not know:', () => {
   });
 });
 
-describe('the parts of a search, put together, are the answer of one machine', () => {
+describe('merged shards give the result of a single machine', () => {
   const config = letters(4, 3, { ...DATAGRAMS, claims: [atMost(4), allCome(13)] });
   const partsOf = (of, options) =>
     Array.from({ length: of }, (_, n) => {
@@ -320,11 +323,11 @@ describe('the parts of a search, put together, are the answer of one machine', (
     const whole = searchAll(config, { depth });
     expect(whole).toMatchObject(mergedReport(parts));
     expect(mergedReport(parts.toReversed())).toEqual(mergedReport(parts));
-    // Beyond the first depths, no part has done it all.
+    // Beyond the first depths, no shard covers every state.
     expect(mergedReport(parts.slice(1)).states < whole.states).toBe(depth >= 4);
   });
 
-  it('as deep as the part with the least memory has come', () => {
+  it('to the depth that the shard with the least memory reached', () => {
     const [full] = partsOf(2, { depth: 20, mostBytes: 600_000 });
     const merged = mergedReport([full, partsOf(2, { depth: 20 })[1]]);
     expect(merged.reach).toBe('memory');
@@ -333,7 +336,7 @@ describe('the parts of a search, put together, are the answer of one machine', (
 });
 
 describe('the estimate', () => {
-  it('is near once the widest depth is in sight, and there is none of what only doubles', () => {
+  it('is close near the widest depth, and absent for pure doubling', () => {
     const { widths, states } = searchAll(letters(7, 2, DATAGRAMS));
     expect(Math.abs(expectedStates(widths.slice(0, 8)) / states - 1)).toBeLessThan(0.3);
     expect(expectedStates([1, 2, 4, 8, 16, 32, 64, 128, 256])).toBeNull();
@@ -348,7 +351,7 @@ describe('seeds', () => {
     },
   });
 
-  it('see all states where luck can bring about every order', () => {
+  it('visit all states if random latency can produce every order', () => {
     const coverage = coverageOfSmallest(letters(1, 2, latency(1, 1000)));
     coverage.advance(1);
     expect(coverage.report()).toMatchObject({ seeds: 1, states: 3, known: { states: 4 } });
@@ -356,7 +359,7 @@ describe('seeds', () => {
     expect(coverage.report()).toMatchObject({ fresh: [4, 0], known: { seen: [4, 4] } });
   });
 
-  it('never see the others where it cannot', () => {
+  it('miss states if it cannot', () => {
     const coverage = coverageOfSmallest(letters(2, 2, latency(5, 5)));
     coverage.advance(50);
     expect(coverage.report()).toMatchObject({ states: 5, known: { states: 16 } });

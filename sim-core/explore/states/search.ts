@@ -1,14 +1,15 @@
 /**
- * All states of a small configuration, breadth first. So the first state that violates a claim has
- * a shortest run, and a search that is stopped has still judged every run up to some length.
+ * Model checker: a breadth-first search of all states of a small configuration. The first state
+ * that violates a claim therefore has a shortest run, and a search that is stopped has still
+ * checked every run up to some length.
  *
- *     for each state, in the order of meeting
+ *     for each state, in discovery order
  *       for each message that can arrive, each timer that is set, each fault within its budget
- *         the state after it: if it is new, keep it with its parent, and judge it
+ *         if the successor is new, store it with its parent and check the claims
  *
- * A search with symmetry checks it at every step, and starts again without it if the check fails.
+ * A search with symmetry verifies it at every step, and restarts without it if the check fails.
  *
- * Everything is counted and nothing is timed: the answer is the same on every machine.
+ * All limits are counts and not times, so the result is the same on every machine.
  */
 import { assert } from '../../base/assert.ts';
 import type { Claim } from '../../checkers/claim.ts';
@@ -30,26 +31,26 @@ import { alikeWithin, Symmetry } from './symmetry.ts';
 import { validateModel } from './validate-model.ts';
 import { mostVarying } from './varying.ts';
 
-/** Throws where a claim is named that the configuration does not have. */
+/** Throws if the options name a claim that the configuration does not have. */
 export function searchStates(config: Smallest, options: SearchOptions = {}): StateSearch {
   return new StateSearch(config, options);
 }
 
-/** The same, to its end. */
+/** Runs the work to completion. */
 export function searchAll(config: Smallest, options: SearchOptions = {}): SearchReport {
   const search = searchStates(config, options);
   search.advance(Infinity);
   return search.report();
 }
 
-/** Machines share out the states of the first depth that has so many for each. */
+/** Shards split the states at the first depth that has this many for each shard. */
 const STATES_A_SHARD = 32;
 
 export class StateSearch implements Search {
   readonly space: Space;
   rows: Rows;
   findings: Findings;
-  /** By depth, the states that are first met there; the last may not be complete. */
+  /** Number of states first reached at each depth. The last entry may be incomplete. */
   widths: number[] = [1];
   private readonly budgets: Budgets;
   private readonly claims: readonly Claim[];
@@ -59,7 +60,7 @@ export class StateSearch implements Search {
   private asymmetry: string | null = null;
   private reach: Reach = 'under way';
   private steps = 0;
-  /** The state that was gone on from last, how many there were of its depth, and that depth. */
+  /** The last expanded state, the number of states expanded at its depth, and that depth. */
   private state = NO_PARENT;
   private done = 0;
   private depth = 0;
@@ -77,8 +78,11 @@ export class StateSearch implements Search {
     validateModel(config);
     const { claims: names, seed = 0, symmetry = false, shard, depth } = options;
     const claims = config.claims.filter(({ name }) => names?.includes(name) ?? true);
-    assert(claims.length === (names ?? claims).length, 'a claim that is asked for is there');
-    assert(!shard || (depth !== undefined && !symmetry), 'a shard has a depth, and no symmetry');
+    assert(claims.length === (names ?? claims).length, 'every requested claim must exist');
+    assert(
+      !shard || (depth !== undefined && !symmetry),
+      'a shard needs a depth limit and cannot use symmetry',
+    );
     const budgets = (this.budgets = { ...NO_FAULTS, ...config.budgets, ...options.budgets });
     const limits = limitsOf(config.keepsPrompt ? config : { ...config, prompt: [] });
     this.space = new Space(config, { budgets, limits, claims: claims.filter(isJudged), seed });
@@ -151,7 +155,7 @@ export class StateSearch implements Search {
     this.begin();
   }
 
-  /** All states of this depth have been met. */
+  /** Called once all states of this depth have been discovered. */
   private beginDepth(): void {
     const { widths, depth, options } = this;
     const width = widths[depth] ?? 0;
@@ -167,7 +171,10 @@ export class StateSearch implements Search {
     if (reach === 'memory' || reach === 'depth') this.varying = mostVarying(this.space);
   }
 
-  /** Takes every move of the next state. False if one leads to more messages than a row holds. */
+  /**
+   * Takes every move of the next state. Returns false if a successor has too many messages for a
+   * row.
+   */
   private goOn(): boolean {
     const { rows, space, row, next, possible, depth, widths, check } = this;
     const state = (this.state = this.state === NO_PARENT ? 0 : rows.after(this.state));
@@ -218,7 +225,7 @@ export class StateSearch implements Search {
   }
 }
 
-/** @param chosen which of each state's moves, from the first state on */
+/** @param chosen index of the move taken in each state, starting at the initial state */
 function pathOf(space: Space, chosen: readonly number[]): Move[] {
   const possible = newPossible();
   let [row, next]: [Row, Row] = [newRow(), newRow()];
@@ -226,7 +233,7 @@ function pathOf(space: Space, chosen: readonly number[]): Move[] {
   return chosen.map((i) => {
     space.movesOf(row, possible);
     const move = possible.moves[i];
-    assert(move !== undefined && i < possible.count, 'a state has the moves that it had');
+    assert(move !== undefined && i < possible.count, 'a replayed state must have the same moves');
     space.take(row, move, possible.places[i] ?? 0, next);
     [row, next] = [next, row];
     return move;

@@ -1,7 +1,7 @@
 /**
- * A second, bounded search that trusts no claim's memory: it shows each claim every fact, and it
- * merges two runs only if their facts came in the same order. It finds the shallow violations that
- * a wrong `looksAt` or `kept()` hides from the first search.
+ * Second, bounded search that trusts no claim's memory. It shows each claim every fact, and merges
+ * two runs only if their facts came in the same order. It finds shallow violations that a wrong
+ * `eventKinds` or `state()` hides from the first search.
  */
 import type { Claim } from '../../checkers/claim.ts';
 import type { ScheduledChoice } from '../../kernel/order.ts';
@@ -36,7 +36,10 @@ export function searchWithoutMemories(
   return violations;
 }
 
-/** A claim with a separate monitor for the search is omitted: its own one needs more than facts. */
+/**
+ * Omits a claim that has a separate monitor for searches, because its normal monitor needs more
+ * than facts.
+ */
 function widenMemory(claim: Claim): Claim[] {
   const { memory } = claim;
   if (typeof memory !== 'object' || memory.monitor) return [];

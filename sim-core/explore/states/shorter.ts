@@ -1,7 +1,7 @@
 /**
- * Is there a shorter run than this one? Shrinking only leaves steps out; a search to one step less
- * tries all others. Its budgets are what the run itself needs, and are to be said with its answer:
- * with one more time-out or crash, a shorter run may well exist.
+ * Search for a shorter counterexample. Shrinking only removes steps, whereas a search to one step
+ * less tries all other runs. The budgets are those that the run itself needs, and must be reported
+ * with the result: a shorter run may well exist with one more timeout or crash.
  */
 import { assert } from '../../base/assert.ts';
 import type { Step } from '../../kernel/interventions.ts';
@@ -14,8 +14,8 @@ import type { Search, SearchOptions } from './report.ts';
 import { searchStates } from './search.ts';
 
 /**
- * *holds*, once the reach is `depth` or `all`: no shorter run within the budgets violates it.
- * @param spec of a run that goes by steps; throws on any other
+ * If the claim holds and the reach is `depth` or `all`, no shorter run within the budgets exists.
+ * @param spec a step-driven run; any other throws
  */
 export function searchShorter(
   scenario: Scenario,
@@ -24,13 +24,13 @@ export function searchShorter(
   { mostBytes }: Pick<SearchOptions, 'mostBytes'> = {},
 ): Search {
   const own = stepsOf(spec);
-  assert(own !== null, 'a run goes by steps');
+  assert(own !== null, 'the run must be step-driven');
   const { steps, goesOn } = own;
   const faults = steps.flatMap((step) => ('fault' in step ? [step.fault] : []));
   const built = builtOf(scenario, spec);
   const config: Smallest = {
     ...built,
-    // Its other faults may each strike once, at any moment.
+    // Each of the run's other faults may occur once, at any time.
     script: [
       ...built.script.filter((one) => 'crashAfter' in one),
       ...spec.interventions.filter((one) => one.do === 'crashAfter'),
@@ -49,14 +49,14 @@ export function searchShorter(
     ...(mostBytes === undefined ? {} : { mostBytes }),
   });
   if (!goesOn) return search;
-  const why = 'The run goes on by itself after its steps, and a search cannot let time pass.';
+  const why = 'The run continues after its last step, and model checking ignores time.';
   const findings = [{ claim, outcome: 'not judged', why }] as const;
   return { advance: () => false, report: () => ({ ...search.report(), findings }) };
 }
 
 /**
- * A budget of crashes stands for a crash that tears no write, and for the restart after it. Not for
- * one after a process has ended itself, or died in the middle of a step.
+ * Returns the faults that the crash budget does not cover. It covers a crash without a torn write
+ * and the restart after it. It does not cover a restart after a process exits or crashes mid-step.
  */
 export function beyondBudgets(faults: readonly Fault[]): Fault[] {
   const down = new Set<string>();
@@ -68,7 +68,10 @@ export function beyondBudgets(faults: readonly Fault[]): Fault[] {
   });
 }
 
-/** Any node may do what one has done; a timer that has not run out may do so once. */
+/**
+ * Derives budgets from a run. Any node may do what one node did, and a timer that never fired may
+ * fire once.
+ */
 function budgetsOf(steps: readonly Step[], faults: readonly Fault[]): Budgets {
   const takes = steps.flatMap((step) => ('take' in step ? [step] : []));
   const timeouts: Record<string, number> = { '*': 1 };
@@ -90,5 +93,5 @@ function budgetsOf(steps: readonly Step[], faults: readonly Fault[]): Budgets {
   };
 }
 
-/** `S1/raft/electionTimeout@follower 3`, `A/watcher#7/retry@ 0` */
+/** Matches `S1/raft/electionTimeout@follower 3` and `A/watcher#7/retry@ 0`. */
 const TIMER = /^([^/>]+)\/([^/#]+)[^@]*\/([^/@]+)@/;

@@ -1,10 +1,13 @@
 /**
- * The states of a configuration, and the moves between them. A state is a row of numbers:
+ * State space of a configuration. A state is a row of numbers: one for each node, for the
+ * environment (partitions, broken connections and the script), for the budgets spent, for the
+ * claims' memory, and for each message in flight.
  *
- *     node, node ... | surroundings | budgets spent | the claims' memory | message, message ...
+ *     node, node ... | environment | budgets spent | the claims' memory | message, message ...
  *
- * Most steps change one node. Such a step is taken once, by the real kernel (`stage.ts`), and what
- * came of it is kept: from then on it is a matter of putting numbers into a row.
+ * Most steps change only one node. The real kernel takes such a step once (`stage.ts`), and the
+ * result is memoized. After that, the step only writes numbers into a row and runs no state
+ * machine.
  */
 import type { Claim } from '../../checkers/claim.ts';
 import type { Budgets } from '../../run/budgets.ts';
@@ -20,19 +23,19 @@ import { ENTRY_BYTES, Values } from './values.ts';
 export interface SpaceOptions {
   readonly budgets: Budgets;
   readonly limits: Limits;
-  /** None of which needs time. */
+  /** Claims that do not depend on time. */
   readonly claims: readonly Claim[];
   readonly seed: number;
 }
 
-/** The moves that a state has, each with the place in its row of the piece that it is of. */
+/** The enabled moves of a state, each with the row position of its piece. */
 export interface Possible {
   readonly moves: Move[];
   readonly places: number[];
   count: number;
 }
 
-/** A step that may read or change any piece. It has all pieces of the next state. */
+/** A step that may read or change any piece. It holds all pieces of the next state. */
 interface WideStep extends Pieces, Pick<LocalStep, 'isTakenBack' | 'told'> {
   readonly isLocal: false;
 }
@@ -43,7 +46,7 @@ export function newPossible(): Possible {
   return { moves: [], places: [], count: 0 };
 }
 
-/** With the surroundings, it makes one number of a node's state. */
+/** Multiplier that combines a node's state and the environment into one key. */
 const NODE_VALUES = 1 << 24;
 
 export class Space {
@@ -52,7 +55,7 @@ export class Space {
   readonly memories: Memories;
   readonly accounts: Accounts;
   readonly isOrdered: boolean;
-  /** Places in a row. The nodes are before the surroundings, in order of name. */
+  /** Positions in a row. The nodes come before the environment, sorted by name. */
   readonly surroundings: number;
   readonly memory: number;
   readonly messages: number;
@@ -75,7 +78,7 @@ export class Space {
     this.messages = this.surroundings + 3;
   }
 
-  /** About how much memory the pieces take, and the steps that are kept. */
+  /** Approximate memory use of the pieces and the memoized steps. */
   get bytes(): number {
     const steps = 4 * ENTRY_BYTES * this.stepsKept;
     return this.values.bytes + this.stage.bytes + this.memories.bytes + steps;
@@ -88,24 +91,25 @@ export class Space {
     this.write({ ...stage.first, told: memories.tell(stage.first.events) }, memories.first, into);
   }
 
-  /** Finds the moves of a state, in an order that depends on the state alone. */
+  /** Lists the enabled moves of a state, in an order that depends only on the state. */
   movesOf(row: Row, into: Possible): void {
     const soonest = this.gather(row, into);
     let count = 0;
     for (let i = 0; i < into.count; i++) {
       const move = into.moves[i];
       if (!move) break;
-      const isDue =
-        move.turn === soonest || (move.turn === TURN.badLuck && soonest !== TURN.prompt);
+      const isDue = move.turn === soonest || (move.turn === TURN.fault && soonest !== TURN.eager);
       if (!isDue || !this.isWithinBudget(row, move)) continue;
       into.moves[count] = move;
       into.places[count++] = into.places[i] ?? 0;
-      if (move.turn === TURN.prompt) break;
+      if (move.turn === TURN.eager) break;
     }
     into.count = count;
   }
 
-  /** Whether a run is over here: only bad luck could still come, and no timer is held back. */
+  /**
+   * True if a run ends here: only faults could still occur, and no budget is holding back a timer.
+   */
   isAtRest(row: Row, scratch: Possible): boolean {
     const last = row.length > this.messages ? row.values[row.length - 1] : undefined;
     const mayArrive = last !== undefined && this.stage.messages.get(last).moves.length > 0;
@@ -113,13 +117,13 @@ export class Space {
     this.gather(row, scratch);
     for (let i = 0; i < scratch.count; i++) {
       const move = scratch.moves[i];
-      if (!move || move.turn === TURN.badLuck) continue;
+      if (!move || move.turn === TURN.fault) continue;
       if (!('fault' in move.does) || this.isWithinBudget(row, move)) return false;
     }
     return true;
   }
 
-  /** What the claims remember once the operations that are still open have ended. */
+  /** Returns the claims' memory after all open operations have been ended. */
   closed({ values }: Row): number {
     const { memories, stage } = this;
     let memory = values[this.memory] ?? 0;
@@ -130,8 +134,8 @@ export class Space {
   }
 
   /**
-   * Writes the state after a move, and returns the step that led there. A row that has no room for
-   * its messages gets the length -1.
+   * Writes the successor state and returns the step. If the messages do not fit, the row's length
+   * is set to -1.
    */
   take(row: Row, move: Move, place: number, into: Row): Step {
     const step = this.findStep(row, move, place);
@@ -147,7 +151,10 @@ export class Space {
     return step;
   }
 
-  /** The result of a move: memoized if the step is local, and otherwise computed by the kernel. */
+  /**
+   * Returns the result of a move: memoized if the step is local, and otherwise computed by the
+   * kernel.
+   */
   findStep(row: Row, move: Move, place: number): Step {
     const { values } = row;
     const { n } = this.stage.surroundings.get(values[this.surroundings] ?? 0);
@@ -155,7 +162,7 @@ export class Space {
     return move.steps.get(key) ?? this.computeStep(row, move, place, key);
   }
 
-  /** The moves of the piece with this value, at this place of a row. */
+  /** Returns the moves of the piece with this value at this row position. */
   movesAt(place: number, value: number): readonly Move[] {
     const { nodes, surroundings, messages } = this.stage;
     if (place < this.surroundings) return nodes.get(value).moves;
@@ -183,7 +190,7 @@ export class Space {
     return step;
   }
 
-  /** Puts a message among those of a row: behind those of its link, or where its hash belongs. */
+  /** Inserts a message into a row: after the others on its ordered link, or else sorted by hash. */
   private insert(message: number, row: Row): void {
     const { values } = row;
     if (row.length < 0 || row.length === values.length) return void (row.length = -1);
@@ -203,10 +210,10 @@ export class Space {
     return from * this.surroundings + to;
   }
 
-  /** All moves of a state's pieces. Gives the soonest turn of those that a budget allows. */
+  /** Collects the moves of all pieces. Returns the highest priority among those within budget. */
   private gather(row: Row, into: Possible): number {
     const { values, length } = row;
-    let soonest: number = TURN.badLuck;
+    let soonest: number = TURN.fault;
     into.count = 0;
     for (let place = 0; place < length; place++) {
       if (place === this.spentAt || place === this.memory) continue;

@@ -1,6 +1,10 @@
 /**
- * Where steps are taken: one world of the real kernel, which is put back to a state, makes one
- * move, and is read. The pieces of states are kept here, each with what can happen to it next.
+ * Step execution for the model checker. The real kernel takes every step: one world is restored to
+ * a state (`kernel/saved/`), makes one move, and is read back. This module stores the pieces of
+ * states, each with its possible moves.
+ *
+ * A step that reads only one node is memoized (`space.ts`). A step that reads connections or
+ * partitions, or that is a scripted fault, is executed every time and costs 50 times as much.
  */
 import { assert } from '../../base/assert.ts';
 import { closeAsUnknown, exceededBound } from '../../kernel/emit.ts';
@@ -40,14 +44,14 @@ import { ByValue, type Values } from './values.ts';
 export interface NodePiece {
   readonly saved: SavedNode;
   readonly moves: readonly Move[];
-  /** The ends that its open operations get when a run is over. */
+  /** The `end` events that the node's open operations get when a run ends. */
   readonly closing: readonly TraceEvent[];
 }
 
 export interface MessagePiece {
   readonly saved: Flight;
   readonly moves: readonly Move[];
-  /** The places of its ends. */
+  /** Indices of the sender and the receiver. */
   readonly from: number;
   readonly to: number;
 }
@@ -55,11 +59,11 @@ export interface MessagePiece {
 export interface SurroundingsPiece {
   readonly saved: SavedSurroundings;
   readonly moves: readonly Move[];
-  /** Among all surroundings, from 0. */
+  /** Index among all environments, from 0. */
   readonly n: number;
 }
 
-/** A world by the numbers of its pieces; the messages of a link in the order of sending. */
+/** A world as the value numbers of its pieces. The messages of a link are in sending order. */
 export interface Pieces {
   readonly nodes: readonly number[];
   readonly surroundings: number;
@@ -69,23 +73,25 @@ export interface Pieces {
 /** The world after a step. */
 export interface Taken extends Pieces {
   readonly events: readonly TraceEvent[];
-  /** Those of its messages that are new. */
+  /** The messages that the step sent. */
   readonly sent: readonly number[];
-  /** Whether the same comes of this move wherever its node and its surroundings are the same. */
+  /** True if the move has this result in every state with the same node and environment. */
   readonly isLocal: boolean;
 }
 
-/** More events in one step are parts that call each other in a circle. */
+/** A step with more events than this means that parts are calling each other in a cycle. */
 const LONGEST_STEP = 100_000;
 
-/** Of a node that is saved, with its charts' states, beside its text; of any other piece. */
+/**
+ * Estimated size of a saved node (its state machines, excluding its text), and of any other piece.
+ */
 const [NODE_BYTES, PIECE_BYTES] = [5000, 1500];
 
 export class Stage {
   readonly nodes = new ByValue<NodePiece>();
   readonly messages = new ByValue<MessagePiece>();
   readonly surroundings = new ByValue<SurroundingsPiece>();
-  /** The numbers of all nodes' states, in the order of meeting. */
+  /** Value numbers of all node states, in discovery order. */
   readonly nodesMet: number[] = [];
   readonly first: Taken;
   bytes = 0;
@@ -94,7 +100,7 @@ export class Stage {
   private readonly bounds = { ...BOUNDS };
   private events: TraceEvent[] = [];
   private surroundingsMet = 0;
-  /** By place: the state that a node is in now, if known, and its entries. */
+  /** For each node index, the loaded state (if known) and its entries. */
   private readonly loaded: { value: number; entries: Entry[] }[];
 
   constructor(
@@ -113,23 +119,23 @@ export class Stage {
     this.first = { ...this.read(new Set(this.world.nodes), [], []), isLocal: false };
   }
 
-  /** @param message for a move of a message: which of those in the state it is */
+  /** @param message for a message's move, the message's index in the state */
   take(before: Pieces, move: Move, message: number): Taken {
     const { world } = this;
     const { flights, planned } = this.load(before);
     const { does } = move;
     if ('fate' in does) {
       const flight = flights[message];
-      assert(flight !== undefined, 'a message that arrives is underway');
+      assert(flight !== undefined, 'a delivered message must be in flight');
       happen(world, flight, does.fate);
     } else if ('fault' in does) happen(world, asEntry(does.fault));
     else {
       const entry = (this.loaded[move.node]?.entries ?? planned)[does.entry];
-      assert(entry !== undefined, 'what happens was planned');
+      assert(entry !== undefined, 'an executed entry must have been scheduled');
       entry.cancelled = true;
       happen(world, entry.what);
     }
-    assert(exceededBound(world) === null, 'a step comes to an end');
+    assert(exceededBound(world) === null, 'a step must terminate');
     const touched = this.touchedBy(move);
     const isLocal = move.node >= 0 && touched.size === 1 && !this.dependsOnOthers(move);
     return { ...this.read(touched, planned, flights), isLocal };
@@ -139,7 +145,7 @@ export class Stage {
     const { world } = this;
     world.agenda.clear();
     emptyLinks(world);
-    // Events go on being counted: a step that waits is known by its event's number.
+    // The event counter is not reset, because a waiting step is identified by its event index.
     this.bounds.events = world.events + LONGEST_STEP;
     world.bytes = world.instances = 0;
     this.events = [];
@@ -154,7 +160,7 @@ export class Stage {
     return { flights, planned };
   }
 
-  /** A fault of the script may change any node without an event on its line. */
+  /** A scripted fault may change any node without an event on that node's lane. */
   private touchedBy(move: Move): Set<NodeState> {
     const { nodes } = this.world;
     const isTouched = ({ name, place }: NodeState) =>
@@ -162,11 +168,11 @@ export class Stage {
     return new Set(nodes.filter(isTouched));
   }
 
-  /** Whether the step has looked at links, and so at what others have sent. */
+  /** True if the step read the links, and so depends on what other nodes have sent. */
   private dependsOnOthers({ does }: Move): boolean {
     const { rules, spec } = this.world;
     const isOrdered = spec.network.links === 'ordered';
-    // No event tells that a node's connection to itself breaks.
+    // No event reports that a node's connection to itself has broken.
     if (isOrdered && 'fate' in does && does.fate === 'lose') return true;
     const kinds = isOrdered ? OF_CONNECTIONS : OF_DATAGRAMS;
     const hasCapacity = rules.some(({ type }) => type === 'capacity');
@@ -174,8 +180,8 @@ export class Stage {
   }
 
   /**
-   * @param planned the entries that the surroundings had before
-   * @param before the messages that were underway
+   * @param planned the environment's entries before the step
+   * @param before the messages that were in flight before the step
    */
   private read(touched: Set<NodeState>, planned: readonly Entry[], before: readonly Flight[]) {
     const { world, events } = this;
@@ -210,7 +216,7 @@ export class Stage {
     const saved = saveNode(world, node, entries);
     const closing = (this.events = []);
     for (const part of node.parts) closeAsUnknown(world, part, 'still open at the end of the run');
-    // No fault of the script answers to the end of a run.
+    // No scripted fault reacts to the end of a run.
     world.steering.due.length = 0;
     this.nodes.set(value, { saved, moves: this.moves.ofNode(node, entries), closing });
     this.nodesMet.push(value);

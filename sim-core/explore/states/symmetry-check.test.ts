@@ -1,4 +1,4 @@
-/** A declaration of `alike` is checked, and a wrong one changes no answer. */
+/** A `symmetric` declaration is verified, and a wrong one does not change the result. */
 import { expect, test } from 'vitest';
 import { holds, violated } from '../../checkers/claim.ts';
 import { chartOf, fact, reply, send, update, when } from '../../kernel/chart.ts';
@@ -99,9 +99,9 @@ test.each([
     'the result of the delivery of ask',
   ],
   [
-    'another initial state',
+    'a different initial state',
     { sender: (name) => ({ context: { isBig: name === 'S3' } }) },
-    'S2 and S3 are declared alike, but the initial states of S2 and S3 differ.',
+    'S2 and S3 are declared symmetric, but the initial states of S2 and S3 differ.',
   ],
   ['a third party that knows one node', { server: { friend: 'S2' } }, 'initial state of C'],
   [
@@ -113,7 +113,7 @@ test.each([
   [
     'a claim about the end that names a node',
     { config: { claims: [claim(({ S3 }) => S3, AT_THE_END)] } },
-    'the claim safe judges them differently',
+    'the claim safe gives them different verdicts',
   ],
   [
     'a claim without a memory',
@@ -125,14 +125,14 @@ test.each([
     { config: { script: [{ at: 0, fault: crash('S3') }] } },
     'the script or the network',
   ],
-  ['a link that is left out', { config: { endless: ['C>S3'] } }, 'the delivery of ask'],
+  ['a disabled link', { config: { endless: ['C>S3'] } }, 'the delivery of ask'],
   [
-    'an ordered link that is left out',
+    'a disabled ordered link',
     { config: { ...ORDERED, endless: ['C>S3'] } },
     'has no renamed counterpart',
   ],
   [
-    'a step that is taken back for one node',
+    'a state constraint on one node',
     { config: { takesBack: ({ kind, node }) => kind === 'fact' && node === 'S3' } },
     'the result of the delivery of yes',
   ],

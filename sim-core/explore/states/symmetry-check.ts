@@ -31,14 +31,14 @@ interface RenamedEvents {
   readonly checkedMemories: Set<number>;
 }
 
-/** A move, with the place in a row of the piece that it belongs to. */
+/** A move, with the row position of its piece. */
 interface PlacedMove {
   readonly move: Move;
   readonly place: number;
 }
 
 export class SymmetryCheck {
-  /** A sentence about the first difference that was found. */
+  /** A description of the first difference found. */
   asymmetry: string | null = null;
   private readonly claims: readonly Claim[];
   private readonly identity: Renaming;
@@ -55,7 +55,7 @@ export class SymmetryCheck {
     claims: readonly Claim[],
   ) {
     const [identity] = symmetry.renamings;
-    assert(identity !== undefined, 'a group has an identity');
+    assert(identity !== undefined, 'a permutation group must contain the identity');
     this.identity = identity;
     this.claims = claims.filter(isJudged);
   }
@@ -63,7 +63,7 @@ export class SymmetryCheck {
   checkFirst(row: Row): void {
     const { space, symmetry, identity } = this;
     const opaque = this.claims.find(({ memory }) => memory === undefined);
-    // Only a whole run can judge such a claim, so its verdicts cannot be compared by state.
+    // Only a whole run can decide such a claim, so its verdicts cannot be compared by state.
     if (opaque) return this.fail(null, `the claim ${opaque.name} declares no memory to compare`);
     const { first } = space.stage;
     const step: Step = { ...first, isLocal: false, isTakenBack: false, told: -1 };
@@ -108,7 +108,8 @@ export class SymmetryCheck {
       const claim = claims.find((_, place) => {
         return space.memories.atRest(own, place) !== space.memories.atRest(twin, place);
       });
-      if (claim) return this.fail(renaming, `the claim ${claim.name} judges them differently`);
+      if (claim)
+        return this.fail(renaming, `the claim ${claim.name} gives them different verdicts`);
     }
   }
 
@@ -136,14 +137,16 @@ export class SymmetryCheck {
     return events;
   }
 
-  /** The renamed move in `twinRow`. It exists, because `checkPieces` has compared the moves. */
+  /**
+   * Returns the renamed move in `twinRow`. It exists, because `checkPieces` has compared the moves.
+   */
   private findTwinMove(row: Row, own: PlacedMove, renaming: Renaming): PlacedMove {
     const { space, symmetry } = this;
     const piece = symmetry.renamed(row.values[own.place] ?? 0, renaming);
     const place = this.twinRow.values.indexOf(piece);
     const signature = symmetry.renamed(this.signatureOf(own.move), renaming);
     const move = space.movesAt(place, piece).find((one) => this.signatureOf(one) === signature);
-    assert(move !== undefined, 'a renamed piece has the renamed moves');
+    assert(move !== undefined, 'a renamed piece must have the renamed moves');
     return { move, place };
   }
 
@@ -155,7 +158,7 @@ export class SymmetryCheck {
     for (const message of messages) this.checkMoves(space.messages, message);
   }
 
-  /** @param place any place in a row for a piece of this kind */
+  /** @param place any row position that holds a piece of this kind */
   private checkMoves(place: number, piece: number): void {
     const { space, symmetry, identity } = this;
     if (this.checkedPieces.has(piece)) return;
@@ -174,7 +177,7 @@ export class SymmetryCheck {
     }
   }
 
-  /** A value that identifies a move within its piece, with its priority and its budget. */
+  /** Returns a value that identifies a move within its piece, including its priority and budget. */
   private signatureOf(move: Move): number {
     const known = this.signatures.get(move);
     if (known !== undefined) return known;
@@ -187,7 +190,10 @@ export class SymmetryCheck {
     return signature;
   }
 
-  /** The renamed result of a step, as text. Messages keep their order only on an ordered link. */
+  /**
+   * Returns the renamed result of a step as text. Messages keep their order only on an ordered
+   * link.
+   */
   private describeResult(step: Step, renaming: Renaming): string {
     if (step.isTakenBack) return `taken back ${step.isLocal}`;
     const { symmetry } = this;
@@ -222,12 +228,12 @@ export class SymmetryCheck {
     if (node !== undefined) {
       const { name } = space.stage.nodes.get(node).saved.node.of;
       const other = renaming.rename(name);
-      if (other === name) return `the initial state of ${name} tells them apart`;
+      if (other === name) return `the initial state of ${name} distinguishes them`;
       return `the initial states of ${name} and ${other} differ`;
     }
     return symmetry.renamed(surroundings, renaming) === surroundings
-      ? 'the messages that are sent at the start tell them apart'
-      : 'the script or the network tells them apart';
+      ? 'the initial messages distinguish them'
+      : 'the script or the network distinguishes them';
   }
 
   private fail(renaming: Renaming | null, difference: string): void {

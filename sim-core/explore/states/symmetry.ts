@@ -1,8 +1,9 @@
 /**
- * States that differ only in the names of nodes that are alike count as one (Ip and Dill, "Better
- * verification through symmetry", 1996). Of all renamings of a state, the one whose pieces' hashes
- * have the least sum stands for them all. It is only compared: a search goes on from the state as
- * it met it, so every path is a run. `symmetry-check.ts` verifies that the nodes really are alike.
+ * Symmetry reduction. States that differ only in the names of symmetric nodes count as one (Ip and
+ * Dill, "Better verification through symmetry", 1996). The canonical representative is the renaming
+ * whose piece hashes have the smallest sum. It is used only for comparison. The search expands the
+ * state as it was reached, so every path is a real run. `symmetry-check.ts` verifies that the nodes
+ * really are symmetric.
  */
 import { assert } from '../../base/assert.ts';
 import { compareNames, type NodeId } from '../../base/names.ts';
@@ -14,17 +15,17 @@ import type { Space } from './space.ts';
 import { mixed, type Rename } from './values.ts';
 
 export interface Renaming {
-  /** The new name of each node that is declared alike. */
+  /** The new name of each node that is declared symmetric. */
   readonly names: ReadonlyMap<NodeId, NodeId>;
   readonly rename: Rename;
-  /** By a node's place, the place of the one whose name it gets. */
+  /** For each node index, the index of the node whose name it gets. */
   readonly places: readonly number[];
   readonly done: Map<number, number>;
-  /** The same as a list, for speed: -1 where it is not known yet. */
+  /** The entries of `done` as an array, for speed. -1 means not yet computed. */
   values: Int32Array;
 }
 
-/** Each state is looked at under all of them: six nodes that are alike have so many. */
+/** Every state is examined under every renaming. Six symmetric nodes have 720. */
 const MOST_RENAMINGS = 720;
 
 export class Symmetry {
@@ -40,7 +41,10 @@ export class Symmetry {
     const names = nodes.map(({ name }) => name).sort(compareNames);
     const named = alike.flat();
     const areNodes = named.every((name) => names.includes(name));
-    assert(areNodes && new Set(named).size === named.length, 'a node is in one group at most');
+    assert(
+      areNodes && new Set(named).size === named.length,
+      'a symmetric node must exist and be in only one group',
+    );
     const words = named.map((name) => name.replace(/\W/g, '\\$&')).join('|');
     const pattern = new RegExp(`(?<![A-Za-z0-9])(${words})(?![A-Za-z0-9])`, 'g');
     this.renamings = renamingsOf(alike).map((other) => ({
@@ -52,7 +56,7 @@ export class Symmetry {
     }));
   }
 
-  /** Writes the row that stands for this one. */
+  /** Writes the canonical representative of a row. */
   least(row: Row, into: Row): void {
     let [best] = this.renamings;
     let least = Infinity;
@@ -121,8 +125,8 @@ export class Symmetry {
 }
 
 /**
- * The groups of nodes that are alike and have the same budgets. None where there are too many ways
- * to rename them.
+ * Returns the groups of symmetric nodes that have equal budgets, or none if there would be too many
+ * renamings.
  */
 export function alikeWithin({ nodes, alike = [] }: Smallest, budgets: Budgets): NodeId[][] {
   const budgetsOf = (node: NodeId): string => {

@@ -1,4 +1,4 @@
-/** The world in which a search takes its steps: the real kernel, where no time passes. */
+/** Untimed world for the model checker: the real kernel, but no time passes. */
 import type { Choices } from '../../base/choices.ts';
 import { keyedLuck } from '../../base/luck.ts';
 import { putConnection } from '../../kernel/connections.ts';
@@ -19,7 +19,7 @@ export interface Setting {
   readonly bounds?: Bounds;
 }
 
-/** Its nodes have started, in order of name. */
+/** Creates a world and starts its nodes in name order. */
 export function timelessWorld(built: Built & Pick<Smallest, 'messages'>, setting: Setting): World {
   const { seed, stepper, recorder, bounds = BOUNDS } = setting;
   const { nodes, network, script, disks } = built;
@@ -30,7 +30,7 @@ export function timelessWorld(built: Built & Pick<Smallest, 'messages'>, setting
     ...(disks ? { disks } : {}),
     interventions: [],
     bounds,
-    // With an end of its own, a run is not watched for repeating itself.
+    // A run with an explicit end is not checked for repetition.
     ends: 0,
     choices: luckOf(seed),
     stepper,
@@ -45,7 +45,7 @@ export function timelessWorld(built: Built & Pick<Smallest, 'messages'>, setting
   return world;
 }
 
-/** As if each node had sent something to each other one. */
+/** Connects all nodes, as if each had sent a message to every other. */
 function connectAll(world: World): void {
   for (const from of world.nodes) {
     for (const to of world.nodes.filter((one) => one !== from)) {
@@ -55,7 +55,7 @@ function connectAll(world: World): void {
   }
 }
 
-/** A message that is delivered meets the walls in its way, as in any run. */
+/** Executes an action. A delivery is still subject to partitions, as in any run. */
 export function happen(world: World, what: PendingAction, fate: ChosenFate = 'deliver'): void {
   if (fate === 'deliver') perform(world, what);
   else performWithFate(world, what, fate);
@@ -65,7 +65,7 @@ export function asEntry(fault: Fault): PendingAction {
   return { happens: 'fault', fault, cause: -1, by: null, name: '' };
 }
 
-/** Draws that only say how long something takes, or whether the network fails by itself. */
+/** Draws that decide only a duration or a random network fault. */
 const OF_NO_ACCOUNT: ReadonlySet<string> = new Set([
   'latency',
   'tail',
@@ -80,12 +80,12 @@ const OF_NO_ACCOUNT: ReadonlySet<string> = new Set([
   'connect',
 ]);
 
-/** Whether a draw of this kind can change what a node does, and not only when. */
+/** True if a draw in this domain can change what a node does, and not only when. */
 export function isOfAccount(domain: string): boolean {
   return !OF_NO_ACCOUNT.has(domain);
 }
 
-/** What has a chance does not happen with the highest draw. */
+/** Ignored domains always draw the maximum, so no probabilistic fault occurs. */
 function luckOf(seed: number): Choices {
   const luck = keyedLuck(seed);
   return {

@@ -1,4 +1,7 @@
-/** Checks of a minimal model that no compiler has seen. A misspelt name would weaken the search. */
+/**
+ * Validation of a minimal model that may come from untyped code. A misspelt name would weaken the
+ * search.
+ */
 import { assert } from '../../base/assert.ts';
 import { NO_FAULTS } from '../../run/budgets.ts';
 import type { Smallest } from '../../run/scenario.ts';
@@ -9,7 +12,10 @@ export function validateModel({ nodes, claims, budgets = {}, alike = [] }: Small
     assert(known.includes(key), `there is no budget "${key}"; the budgets are ${known.join(', ')}`);
   }
   const names = nodes.map(({ name }) => name);
-  for (const [field, listed] of Object.entries({ mortal: budgets.mortal, alike: alike.flat() })) {
+  for (const [field, listed] of Object.entries({
+    mortal: budgets.mortal,
+    symmetric: alike.flat(),
+  })) {
     for (const name of listed ?? []) {
       assert(
         names.includes(name),
@@ -19,6 +25,6 @@ export function validateModel({ nodes, claims, budgets = {}, alike = [] }: Small
   }
   for (const { name, memory } of claims) {
     const isValid = typeof memory !== 'object' || Array.isArray(memory.looksAt);
-    assert(isValid, `the looksAt of ${name} should be a list of names`);
+    assert(isValid, `the eventKinds of ${name} must be a list of names`);
   }
 }

@@ -1,20 +1,20 @@
 /**
- * Every piece of a state gets a number, and equal pieces one: then a state is a row of numbers. A
- * value is plain data, known by its canonical text, or a pair of values.
+ * Value interning. Each distinct piece of a state gets a number, so a state is a row of numbers. A
+ * value is either plain data, identified by its canonical text, or a pair of values.
  *
- * Numbers depend on what was met first. Hashes depend on the value alone, so they are what two
- * machines can compare, and what decides any order.
+ * Numbers depend on discovery order, but hashes depend only on the value. Hashes are therefore used
+ * for all ordering and for comparisons between machines.
  */
 import { canonical, type Loose } from '../../base/json.ts';
 
-/** Gives the text of a value with other names of nodes in it. */
+/** Replaces the node names in a value's text. */
 export type Rename = (text: string) => string;
 
 export class Values {
-  /** 64 bits of each value, by its number. */
+  /** The 64-bit hash of each value, in two halves, by value number. */
   readonly high: number[] = [];
   readonly low: number[] = [];
-  /** About how much memory they take. */
+  /** Approximate memory use. */
   bytes = 0;
   private readonly made: (string | readonly [number, number])[] = [];
   private readonly known = new Map<string | number, number>();
@@ -39,15 +39,15 @@ export class Values {
     return [this.high[value] ?? 0, this.low[value] ?? 0];
   }
 
-  /** Of one that is no pair. */
+  /** Returns the text of a value, or '' for a pair. */
   textOf(value: number): string {
     const made = this.made[value];
     return typeof made === 'string' ? made : '';
   }
 
   /**
-   * The same under other names.
-   * @param done by number, what has been renamed so before
+   * Returns the value with its node names replaced.
+   * @param done cache of this renaming, by value number
    */
   renamed(value: number, rename: Rename, done: Map<number, number>): number {
     const known = done.get(value);
@@ -73,15 +73,15 @@ export class Values {
   }
 }
 
-/** More values than any memory holds, and few enough that two numbers fit into one. */
+/** More values than fit in memory, but few enough that two value numbers fit in one key. */
 const MOST = 1 << 26;
 
-/** Of one entry in a map. */
+/** Estimated size of one map entry. */
 export const ENTRY_BYTES = 48;
 
 export type Hash = readonly [high: number, low: number];
 
-/** Each half by a way of its own. */
+/** Hashes a text. Each half uses a different function. */
 export function hashOf(text: string): Hash {
   let [high, low] = [0x811c9dc5, text.length];
   for (let i = 0; i < text.length; i++) {
@@ -92,7 +92,7 @@ export function hashOf(text: string): Hash {
   return [mixed(high), mixed(low)];
 }
 
-/** Of some pieces in their order. */
+/** Hashes a sequence of hashes. The order matters. */
 export function hashOfAll(pieces: readonly Hash[]): Hash {
   let [high, low] = [pieces.length, pieces.length];
   for (const piece of pieces) {
@@ -102,14 +102,14 @@ export function hashOfAll(pieces: readonly Hash[]): Hash {
   return [high, low];
 }
 
-/** MurmurHash3's last step: every bit of the result depends on every bit of the word. */
+/** MurmurHash3's finaliser. Every bit of the result depends on every bit of the input. */
 export function mixed(word: number): number {
   const once = Math.imul(word ^ (word >>> 16), 0x85ebca6b);
   const twice = Math.imul(once ^ (once >>> 13), 0xc2b2ae35);
   return twice ^ (twice >>> 16);
 }
 
-/** What is known of values, by their numbers: a list without holes, since it is read so often. */
+/** A map from value numbers to data. It is a dense array, because it is read very often. */
 export class ByValue<Thing> {
   private readonly things: (Thing | undefined)[] = [];
 
@@ -117,10 +117,10 @@ export class ByValue<Thing> {
     return value < this.things.length && this.things[value] !== undefined;
   }
 
-  /** Throws if nothing is known of it. */
+  /** Throws if the value has no entry. */
   get(value: number): Thing {
     const thing = this.things[value];
-    if (thing === undefined) throw new Error('a state is made of pieces that were met');
+    if (thing === undefined) throw new Error('every piece of a state must have been stored');
     return thing;
   }
 

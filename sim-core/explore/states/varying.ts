@@ -1,4 +1,6 @@
-/** Why a search does not end: which field, or which claim's memory, has had the most values. */
+/**
+ * Diagnosis of a search that does not finish: finds the field or claim memory with the most values.
+ */
 import { hashText } from '../../base/hash.ts';
 import { canonical } from '../../base/json.ts';
 import { readState } from '../../kernel/stepper.ts';
