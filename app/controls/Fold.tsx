@@ -8,6 +8,8 @@ import styles from './fold.module.css';
 export interface FoldProps {
   readonly name: FoldName;
   readonly title: string;
+  /** The landmark name, if it differs from the title. Automation relies on these names. */
+  readonly landmark?: string;
   /** An identifier shown after the title, in code font. */
   readonly of?: string;
   /** True if the section is open until the user toggles it. */
@@ -17,11 +19,11 @@ export interface FoldProps {
   readonly children: ReactNode;
 }
 
-export function Fold({ name, title, of = '', usually, about, children }: FoldProps) {
+export function Fold({ name, title, landmark, of = '', usually, about, children }: FoldProps) {
   const open = useStore(folds, (state) => state[name] ?? usually);
   const id = useId();
   return (
-    <section aria-label={`${title} ${of}`.trim()} className={styles['fold']}>
+    <section aria-label={landmark ?? `${title} ${of}`.trim()} className={styles['fold']}>
       <h3>
         <button
           type="button"

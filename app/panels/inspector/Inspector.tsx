@@ -1,6 +1,6 @@
 /**
- * A verdict and an event from near: what it is, what it was part of, what it did to its node, why
- * it happened, what can be done.
+ * Inspector panel. Shows the selected verdict and event: its details, its causes, its effect on the
+ * node, and the available edits.
  */
 import { lazy, Suspense } from 'react';
 import { useStore } from 'zustand';
@@ -38,14 +38,14 @@ export function Inspector({ run }: { readonly run: OpenRecording }) {
         {takesEdits(run) && <Hand run={run} event={index} />}
       </Section>
       <div className={styles['folds']}>
-        <Section name="What is known of it" about={index}>
+        <Section name="The event details" about={index}>
           <AboutEvent run={run} event={index} />
         </Section>
         <Fold name="why" title="Why?" usually about={index}>
           <Why run={run} event={index} />
         </Fold>
         {node && made && (
-          <Fold name="chart" title="Chart" usually={chosen} about={index}>
+          <Fold name="chart" title="State machine" landmark="Chart" usually={chosen} about={index}>
             <Suspense fallback={<ChartWaits />}>
               <ChartSection run={made} event={index} />
             </Suspense>
@@ -62,7 +62,10 @@ export function Inspector({ run }: { readonly run: OpenRecording }) {
   );
 }
 
-/** The chart and what lays it out are large, and the first picture does without. */
+/**
+ * Loaded lazily, because the state machine view and its layout engine are large and the space-time
+ * diagram does not need them.
+ */
 const ChartSection = lazy(load(() => import('./chart/ChartSection.tsx')));
 
 interface HeadProps {

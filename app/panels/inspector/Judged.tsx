@@ -1,4 +1,4 @@
-/** The verdict that was asked for: what is claimed, what this run shows of it, and by what. */
+/** Details of the selected verdict: the claim, its outcome in this run, and the witness. */
 import { useStore } from 'zustand';
 import { ShortestButton } from '../verdicts/ExploreButton.tsx';
 import { ToneIcon } from '../verdicts/VerdictChip.tsx';
@@ -47,7 +47,7 @@ export function Judged({ run }: { readonly run: OpenRecording }) {
         </p>
       )}
       {evidence && <Orders run={run} verdict={verdict} />}
-      {witness.length > 0 && <h3 className={controls['heading']}>What shows it</h3>}
+      {witness.length > 0 && <h3 className={controls['heading']}>Witness</h3>}
       <ul className={styles['causes']}>
         {witness.map((event) => (
           <li key={event}>

@@ -1,6 +1,6 @@
 /**
- * A node as an event left it, and all that came of the event there: its parts' states and contexts
- * as trees with what changed in them, and the timers that run.
+ * Node state after an event has been fully handled. Shows each part's state and context with the
+ * changes marked, and the pending timers.
  */
 import { useMemo } from 'react';
 import type { Micros } from '../../../sim-core/base/time.ts';
@@ -33,7 +33,7 @@ export function NodeState({ run, event }: NodeStateProps) {
         <PartOf key={part.name} part={part} />
       ))}
       {timers.length > 0 && (
-        <ul className={styles['timers']} aria-label="Armed timers">
+        <ul className={styles['timers']} aria-label="Pending timers">
           {timers.map((timer) => (
             <li key={timer.set}>{unbroken(timerWords(run, timer, trace.at(last)))}</li>
           ))}
@@ -43,10 +43,12 @@ export function NodeState({ run, event }: NodeStateProps) {
   );
 }
 
-/** What a process does that is not simply running. */
+/** Describes a node that is down or paused. Returns '' for a running node. */
 function standingWords(node: NodeMoment | undefined): string {
-  if (node?.down) return 'It is down: what it knew is gone, but for what is on its disk.';
-  return node?.paused ? 'It stands still, and knows nothing of it: what arrives waits.' : '';
+  if (node?.down) return 'The node is down. Only the state on its disk survives.';
+  return node?.paused
+    ? 'The node is paused and cannot detect it. Incoming messages are queued.'
+    : '';
 }
 
 function PartOf({ part: { name, value, was, fields } }: { readonly part: PartView }) {
@@ -74,7 +76,7 @@ function timerWords({ trace }: OpenRecording, { set, name }: TimerSpan, now: Mic
   const timer = `timer ${timerName(name, trace.data.guide?.words)}`;
   if (typeof length !== 'number') return `${timer}, set at ${shortTime(trace.at(set))}`;
   const due = trace.at(set) + length;
-  // On a clock that drifts it fires a little earlier or later than it seems from outside.
+  // With clock drift, the timer fires slightly before or after this time.
   const left = now < due ? `, in ${shortTime((due - now) as Micros)}` : '';
   return `${timer}, due at ${shortTime(due as Micros)}${left}`;
 }

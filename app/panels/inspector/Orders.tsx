@@ -1,6 +1,6 @@
 /**
- * The argument of a verdict in words: an order of the operations, step by step, and what cannot
- * come next. The diagram draws the same order.
+ * Evidence for a verdict: an order of the operations, and the operation that cannot come next. The
+ * diagram draws the same order.
  */
 import { useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
@@ -26,7 +26,7 @@ export function Orders({ run, verdict: { claim, outcome, evidence } }: OrdersPro
   return (
     <div
       role="group"
-      aria-label="Order of the calls"
+      aria-label="Order of operations"
       className={styles['orders']}
       data-outcome={outcome}
     >
@@ -37,7 +37,7 @@ export function Orders({ run, verdict: { claim, outcome, evidence } }: OrdersPro
   );
 }
 
-/** Through the orders that get about as far. */
+/** Steps through the alternative orders, which are about equally long. */
 function Stepper({ place, of }: { readonly place: number; readonly of: number }) {
   const go = (to: number) => () => player.setState(showOrder(to));
   return (
@@ -72,7 +72,7 @@ interface StepsProps {
   readonly order: OrderShown;
 }
 
-/** The end of a long order is what it is about; what is before that comes when it is asked for. */
+/** Lists the end of a long order, which matters most. Earlier steps are shown on request. */
 function Steps({ run, order: { steps, stuck } }: StepsProps) {
   const [asked, setAsked] = useState(0);
   const first = firstListed(steps.length, asked);
@@ -80,7 +80,7 @@ function Steps({ run, order: { steps, stuck } }: StepsProps) {
     <>
       {first > 0 && (
         <button type="button" className={controls['link']} onClick={() => setAsked(asked + 1)}>
-          … {first} more before
+          … {first} earlier
         </button>
       )}
       <ol className={styles['steps']}>

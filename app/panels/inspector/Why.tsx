@@ -1,4 +1,4 @@
-/** The past of an event, one cause at a time, and its light cone in numbers. */
+/** Causes of an event, one step at a time, and the size of its light cone. */
 import { useMemo, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { count as counted } from '../../../sim-core/base/numbers-in-words.ts';
@@ -27,7 +27,7 @@ export function Why({ run, event }: WhyProps) {
         {cause !== null && <Reason run={run} event={event} cause={cause} />}
         {before !== null && (
           <Reason run={run} event={event} cause={before}>
-            <p className={styles['last']}>What {trace.event(event).node} had done last:</p>
+            <p className={styles['last']}>Previous event on {trace.event(event).node}:</p>
           </Reason>
         )}
       </ul>
@@ -39,7 +39,7 @@ export function Why({ run, event }: WhyProps) {
 
 interface ReasonProps extends WhyProps {
   readonly cause: number;
-  /** Above it. */
+  /** Shown above the cause. */
   readonly children?: ReactNode;
 }
 
@@ -58,7 +58,7 @@ function Reason({ run: { trace }, event, cause, children }: ReasonProps) {
   );
 }
 
-/** The way back, for who has gone from cause to cause. */
+/** Link back to the event from which the user started following causes. */
 function AskedFrom({ run: { trace } }: Pick<WhyProps, 'run'>) {
   const causes = useStore(player, (state) => state.causes);
   const [first] = causes;
@@ -78,7 +78,7 @@ function AskedFrom({ run: { trace } }: Pick<WhyProps, 'run'>) {
 }
 
 interface StandingProps extends WhyProps {
-  /** The one that is named above. */
+  /** The cause that is shown above the counts. */
   readonly cause: number | null;
 }
 

@@ -1,4 +1,4 @@
-/** Sample charts of the real protocols: their text, their rules and the steps that they take. */
+/** Sample state machines of real protocols: their text, their rules and their steps. */
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
 import { chartsOf, stepsTaken, type ChartPicture } from '../../../sim-core/run/charts.ts';
@@ -17,12 +17,12 @@ it.each([
   ['store/put-versus-update', 'store'],
   ['locks/lease', 'program'],
   ['raft/election', 'raft'],
-])('draws a chart as text: %s, %s', async (lesson, part) => {
+])('formats a state machine as text: %s, %s', async (lesson, part) => {
   const file = `testdata/${lesson.replace('/', '-')}.txt`;
   await expect(chartText(findChart(lesson, part))).toMatchFileSnapshot(file);
 });
 
-it('cuts a rule out of its file whole: from its comment to where it closes', () => {
+it('extracts a rule from its file, from its comment to its closing brace', () => {
   const raft = findChart('raft/election', 'raft');
   const { file, line, lines } = findRule(
     raft,
@@ -39,7 +39,7 @@ it('cuts a rule out of its file whole: from its comment to where it closes', () 
   expect(findRule(raft, { verb: 'update', rule: 'noSuchRule' }, PROTOCOL_FILES)).toBeNull();
 });
 
-it('tells of an election that is won the vote that was counted, and the way into the lead', () => {
+it('reports the deciding vote of an election and the transition to leader', () => {
   const { spec, trace, built } = madeRun('raft/election');
   const leads = indexOf(trace, ({ kind, type }) => kind === 'fact' && type === 'leads');
   const steps = stepsOf(trace, leads);
@@ -49,14 +49,14 @@ it('tells of an election that is won the vote that was counted, and the way into
   expect(step!.step).toBe(trace.cause(leads));
   expect(step!.microsteps.map((one) => one.turns.map((n) => turnText(picture.turns[n]!)))).toEqual([
     ['RequestVoteReply [isVote]: update(countVote)'],
-    ['at once [hasMajority] -> leader'],
+    ['always [hasMajority] -> leader'],
   ]);
   expect(step!.microsteps[0]!.refused.map((n) => picture.turns[n]!.guard)).toEqual(['isNewer']);
   expect(step!.microsteps[1]).toMatchObject({ left: ['candidate'], entered: ['leader'] });
   expect(firstToRead(usesIn(picture, [step!]))).toEqual({ verb: 'update', rule: 'countVote' });
 });
 
-it('tells of every step of a run what the trace tells of it: the state that it led to', () => {
+it('reports the same resulting state as the trace for every step', () => {
   const { spec, trace, built } = madeRun('store/put-versus-update');
   const all = Array.from({ length: trace.length }, (_, event) => event);
   const steps = all.filter((event) => trace.kind(event) === 'step');
@@ -69,7 +69,7 @@ it('tells of every step of a run what the trace tells of it: the state that it l
   }
 });
 
-it('passes over events that are no steps', () => {
+it('ignores events that are not steps', () => {
   const { spec, trace, built } = madeRun('store/put-versus-update');
   const send = indexOf(trace, ({ kind }) => kind === 'send');
   expect(stepsTaken(built, spec, [send])).toEqual([]);

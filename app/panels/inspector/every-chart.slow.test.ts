@@ -1,4 +1,6 @@
-/** Every chart of every lesson: the inspector draws it whole, and finds the source of its rules. */
+/**
+ * Checks that the inspector draws every state machine of every lesson and finds its rules' source.
+ */
 import ELK from 'elkjs';
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
@@ -11,7 +13,7 @@ import { protocolFiles } from './source/protocol-files.ts';
 
 const elk = new ELK();
 
-/** Lessons share most of their charts, so each distinct chart is laid out once. */
+/** Lessons share most of their state machines, so each distinct one is laid out once. */
 const drawn = new Set<string>();
 
 describe.each(SCENARIOS)('$lesson.id', (scenario) => {
@@ -21,7 +23,7 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
       .map(({ picture }) => [JSON.stringify(picture), picture]),
   );
 
-  it('has every named rule in the files that its family offers', async () => {
+  it('has every named rule in its family’s source files', async () => {
     const files = await protocolFiles(scenario.family.protocols);
     for (const picture of charts.values()) {
       for (const use of rulesOf(picture)) {
@@ -32,7 +34,7 @@ describe.each(SCENARIOS)('$lesson.id', (scenario) => {
     }
   });
 
-  it('has every transition drawn: as text, from afar and from near', async () => {
+  it('shows every transition in the text, the overview and the detailed view', async () => {
     for (const [key, picture] of charts) {
       if (drawn.has(key)) continue;
       const text = chartText(picture);

@@ -1,4 +1,4 @@
-/** What the inspector says of a real run: causes, counts, changes, and the edits on offer. */
+/** Inspector data for real runs: causes, counts and changes. */
 import { expect, it } from 'vitest';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { lightCone, relation } from '../../../sim-core/trace/causality.ts';
@@ -13,7 +13,7 @@ import { dataWords, fieldsOf, fieldWords } from '../../words/words.ts';
 const { trace, spans } = sampleRun();
 const shown = shownEvents(trace, false);
 
-it('walks from any shown event to the start, one cause at a time, always into its past', () => {
+it('follows causes from any shown event back to the start, always into its past', () => {
   for (const event of shown) {
     let at = event;
     for (let steps = 0; steps <= trace.length; steps++) {
@@ -29,7 +29,7 @@ it('walks from any shown event to the start, one cause at a time, always into it
   }
 });
 
-it('shows what is on the disk of a process that is down', () => {
+it('shows the disk contents of a crashed process', () => {
   const vote = { scenario: 'raft/forgotten-vote', variant: 'on-the-disk', seed: 1 };
   const { trace: run } = sampleRun(vote);
   const events = Array.from({ length: run.length }, (_, event) => event);
@@ -40,7 +40,7 @@ it('shows what is on the disk of a process that is down', () => {
   expect(kept).toEqual(['currentTerm', 'log', 'votedFor']);
 });
 
-it('keeps the events from which why was asked, until another way is gone', () => {
+it('keeps the trail of followed causes until the user navigates elsewhere', () => {
   const { until } = spans.journeys[0]!;
   const cause = reasonsOf(trace, until, false).cause ?? -1;
   const further = reasonsOf(trace, cause, false).cause ?? -1;
@@ -52,14 +52,14 @@ it('keeps the events from which why was asked, until another way is gone', () =>
   expect(clearSelection()(again)).toMatchObject({ causes: [] });
 });
 
-it('names the sending as the cause of a delivery, and beside it what its receiver had done', () => {
+it('gives the send and the receiver’s previous event as causes of a delivery', () => {
   const { until } = spans.journeys.findLast(({ fate }) => fate === 'delivered')!;
   const { cause, before } = reasonsOf(trace, until, false);
   expect(cause).toBe(trace.cause(until));
   expect(trace.lane(before!)).toBe(trace.lane(until));
 });
 
-it('takes no message for the reason of another that was sent with it', () => {
+it('does not treat one message of a broadcast as the cause of another', () => {
   const spec = { scenario: 'raft/election', variant: 'nearly-equal', seed: 1 };
   const { trace: election, spans: of } = sampleRun(spec);
   const asked = of.journeys.filter(({ sent }) => election.type(sent) === 'RequestVote').slice(0, 4);
@@ -69,7 +69,7 @@ it('takes no message for the reason of another that was sent with it', () => {
   expect(reasons.every(({ before }) => before === null)).toBe(true);
 });
 
-it('gives as the reason why a timer was cancelled what made it needless, not who set it', () => {
+it('attributes a timer’s cancellation to its trigger, not to the timer being set', () => {
   const { set, ended } = spans.timers.find(
     (timer) => timer.ended >= 0 && trace.kind(timer.ended) === 'timerCancelled',
   )!;
@@ -78,7 +78,7 @@ it('gives as the reason why a timer was cancelled what made it needless, not who
   expect(cause).toBeGreaterThan(set);
 });
 
-it('gives no event as the reason of a fault that its time has come for', () => {
+it('gives no cause for a scheduled fault', () => {
   const crash = { do: 'fault', at: 5000, fault: { type: 'crash', node: 'A' } } as const;
   const { trace: run } = sampleRun({ interventions: [crash] });
   const crashed = shownEvents(run, false).find((event) => run.kind(event) === 'crash')!;
@@ -92,7 +92,7 @@ it('counts every other shown event once', () => {
   }
 });
 
-it('counts the cause that is named, once, whether it is among the shown events or not', () => {
+it('counts the named cause once, whether or not it is a shown event', () => {
   for (const event of shown) {
     const { cause } = reasonsOf(trace, event, false);
     if (cause === null) continue;
@@ -101,7 +101,7 @@ it('counts the cause that is named, once, whether it is among the shown events o
   }
 });
 
-it('shows what a delivery changed, and nothing as changed where nothing was handed over', () => {
+it('shows the changes made by a delivery, and none for a lost message', () => {
   const { sent, until } = spans.journeys[0]!;
   expect(changedIn(until)).toContain('store entries');
   const { last } = handlingOf(trace, until);
@@ -113,7 +113,7 @@ it('shows what a delivery changed, and nothing as changed where nothing was hand
   expect(changedIn(drop, lost.trace)).toEqual([]);
 });
 
-it('shows a node after it has dealt with all it was handed: the result of a call, too', () => {
+it('shows a node after it has fully handled an input, including a call’s result', () => {
   const { operations } = spans;
   const { ended } = operations.find(({ node, name }) => node === 'B' && name === 'get')!;
   const read = trace.event(ended).data;
@@ -121,7 +121,7 @@ it('shows a node after it has dealt with all it was handed: the result of a call
   expect(program.value).toBe('done');
   const field = program.fields.branches.find(({ name }) => name === 'read');
   expect(field).toMatchObject({ value: valueOf(read), became: 'changed' });
-  // From the delivery of the reply to the step that took it, every event tells the same.
+  // Every event from the reply's delivery to the step that handles it shows the same state.
   const { first, last } = handlingOf(trace, ended);
   expect(trace.kind(first)).toBe('deliver');
   for (let event = first; event <= last; event++) {
@@ -129,7 +129,7 @@ it('shows a node after it has dealt with all it was handed: the result of a call
   }
 });
 
-it('shows what an input changed that had waited, at the step that took it at last', () => {
+it('shows the changes of a queued input at the step that handles it', () => {
   const late = recorded(
     ['S1'],
     [
@@ -144,7 +144,7 @@ it('shows what an input changed that had waited, at the step that took it at las
   expect(partsAfter(late, 1)).toMatchObject([{ value: 'idle', was: '' }]);
 });
 
-it('keeps what befalls at one time, but to different nodes or from different hands, apart', () => {
+it('separates simultaneous events that have different nodes or sources', () => {
   const starts = shownEvents(trace, true).filter((event) => trace.kind(event) === 'start');
   const spansOfStarts = starts.map((start) => handlingOf(trace, start));
   spansOfStarts.forEach(({ first, last }, place) => {
@@ -153,7 +153,7 @@ it('keeps what befalls at one time, but to different nodes or from different han
   });
 });
 
-it('puts data into words', () => {
+it('formats data', () => {
   expect(fieldWords({ alias: 'car', content: null, n: 3 })).toBe('alias car, n 3');
   expect(dataWords({ car: { content: 'sedan', version: 2 } })).toBe(
     '(car (content sedan, version 2))',
@@ -169,7 +169,7 @@ it('puts data into words', () => {
   expect(chartWords({ running: 'idle' })).toBe('running · idle');
 });
 
-/** "part field" of everything that is marked as changed. */
+/** Returns "part field" for every field that is marked as changed. */
 function changedIn(event: number, of = trace): readonly string[] {
   return partsAfter(of, event).flatMap(({ name, fields }) =>
     fields.branches.flatMap((field) => (field.became === 'same' ? [] : [`${name} ${field.name}`])),

@@ -1,4 +1,6 @@
-/** Who counts in which majority, at the playhead: a picture, and the same in sentences. */
+/**
+ * Majorities panel. Shows the servers in each majority at the playhead, as a diagram and as text.
+ */
 import { useMemo, type CSSProperties, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import type { Json } from '../../../sim-core/base/json.ts';
@@ -33,7 +35,7 @@ export default function MajoritiesPanel({ run }: { readonly run: OpenRecording }
   );
 }
 
-/** The picture and its title alone, for the back row. */
+/** Only the diagram and its title, for presenting. */
 export function ProjectedMajorities({ run }: { readonly run: OpenRecording }) {
   const { majorities, scene } = useMajorities(run);
   return (
@@ -54,7 +56,7 @@ function useMajorities({ trace, spans, momentAt }: OpenRecording) {
   }, [trace, spans, momentAt, until]);
 }
 
-/** What one should not miss of this run, where it is not at the playhead. */
+/** Button that jumps to the first disjoint majorities in the run. */
 function Elsewhere({ run: { trace } }: { readonly run: OpenRecording }) {
   const event = useMemo(() => firstApart(trace), [trace]);
   if (event === null) return null;
@@ -65,7 +67,7 @@ function Elsewhere({ run: { trace } }: { readonly run: OpenRecording }) {
         className={controls['button']}
         onMouseDown={leaveFocus}
         onClick={({ currentTarget }) => {
-          // On a phone the picture is above this, out of sight.
+          // On a phone, the diagram has scrolled out of view.
           currentTarget.closest('section')?.scrollTo(0, 0);
           player.setState(goTo(event, trace));
         }}
@@ -116,7 +118,7 @@ function Picture({ scene: { servers, contenders, walls } }: { readonly scene: Ma
   );
 }
 
-/** Whom it takes for members. */
+/** Outlines the servers in a contender's configuration. */
 function Members({ contender, members }: DrawnContender) {
   return (
     <g style={colorsOf(contender)}>
@@ -132,7 +134,7 @@ function Members({ contender, members }: DrawnContender) {
   );
 }
 
-/** A name that is longer has no room in the circle. */
+/** Longer names do not fit in the circle. */
 const SHORT = 3;
 
 function Server({ name, at: { x, y }, role, isDown, contender }: PlacedServer) {
@@ -187,17 +189,17 @@ interface SignsProps {
 function Signs({ contenders, hasWalls }: SignsProps) {
   return (
     <p className={styles['signs']}>
-      <span data-sign="members">its members</span>
+      <span data-sign="members">members</span>
       {contenders.some(({ isPending }) => isPending) && (
-        <span data-sign="pending">pending: not committed yet</span>
+        <span data-sign="pending">pending: not yet committed</span>
       )}
-      {hasWalls && <span data-sign="wall">wall</span>}
-      <span data-sign="side">on its side: they have its last entry, or voted for it</span>
+      {hasWalls && <span data-sign="wall">partition</span>}
+      <span data-sign="side">supporters: have its last entry, or voted for it</span>
     </p>
   );
 }
 
-/** Those of its term, as logs have them. */
+/** Uses the colours of the contender's term, as in the log tables. */
 function colorsOf({ term }: Contender): CSSProperties {
   const color = `--term-${term % 6}`;
   return { '--own': `var(${color})`, '--own-soft': `var(${color}-soft)` } as CSSProperties;

@@ -1,16 +1,16 @@
-/** The first moment of a run at which two majorities share no server. */
+/** Search for the first moment in a run at which two majorities are disjoint. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { once } from '../../page/once.ts';
 import { slotsOf } from '../../survey/logs/members.ts';
 import { majoritiesAt } from './majorities-at.ts';
 import { hasApart } from './majority-words.ts';
 
-/** Of a longer run only the beginning is looked at, so that the panel opens at once. */
+/** Only the start of a long run is searched, so that the panel opens quickly. */
 const MOST_STEPS = 2000;
 
 const known = new WeakMap<Trace, number | null>();
 
-/** @returns an event; null: there is none */
+/** Returns the event, or null if there is none. */
 export function firstApart(trace: Trace): number | null {
   return once(known, trace, () => {
     const { node, slot, step } = trace.data.states;

@@ -1,4 +1,4 @@
-/** Where servers stand, and that a line around some of them has none of the others in it. */
+/** Server positions, and outlines that enclose only their own servers. */
 import { describe, expect, it } from 'vitest';
 import { distance, distanceTo } from '../../canvas/geometry.ts';
 import { around, orderOf, RADIUS, spotsOf, TALL, WIDE } from './lay-out.ts';
@@ -10,7 +10,7 @@ import { membershipBug } from './testing/membership-bug.ts';
 const ring = (servers: number) => spotsOf(orderOf(servers, []));
 
 describe('servers on a ring', () => {
-  it.each([3, 4, 5, 6, 7])('%i of them have room, and are whole on the picture', (servers) => {
+  it.each([3, 4, 5, 6, 7])('%i servers fit in the diagram without overlap', (servers) => {
     const spots = ring(servers);
     spots.forEach((spot, place) => {
       expect(spot.x - RADIUS > 0 && spot.x + RADIUS < WIDE).toBe(true);
@@ -21,13 +21,13 @@ describe('servers on a ring', () => {
     });
   });
 
-  it('stand so that a wall cuts the ring in two', () => {
+  it('are ordered so that a partition cuts the ring in two', () => {
     const odd = (a: number, b: number) => a % 2 !== b % 2;
     expect(orderOf(4, [odd])).toEqual([0, 1, 3, 2]);
     expect(orderOf(4, [(a, b) => a < 2 !== b < 2])).toEqual([0, 1, 2, 3]);
   });
 
-  it.each([3, 4, 5, 6, 7])('of %i, no third one is in the line around two', (servers) => {
+  it.each([3, 4, 5, 6, 7])('of %i servers, an outline around two encloses no third', (servers) => {
     const spots = ring(servers);
     spots.forEach((a, first) => {
       spots.slice(first + 1).forEach((b, place) => {
@@ -39,7 +39,7 @@ describe('servers on a ring', () => {
   });
 });
 
-it('the line around one server is a circle, and around two it goes once about both', () => {
+it('outlines one server with a circle, and two with a single loop', () => {
   const [a, b] = [
     { x: 50, y: 50 },
     { x: 100, y: 50 },
@@ -50,7 +50,7 @@ it('the line around one server is a circle, and around two it goes once about bo
   );
 });
 
-it('two majorities without a common server are drawn apart, on both sides of the wall', () => {
+it('draws two disjoint majorities on opposite sides of the partition', () => {
   const trace = membershipBug();
   const spans = spansOf(trace);
   const { contenders, servers, walls } = sceneOf(spans, majoritiesAt(trace, trace.length - 1), [

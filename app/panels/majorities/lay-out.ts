@@ -1,30 +1,30 @@
 /**
- * Where servers stand, and the lines around some of them. They stand on a ring, as in the topology:
- * a line around some of them then never has another one in it. Sizes are css pixels of a picture
- * 342 wide.
+ * Layout of the majorities diagram. Servers are placed on a ring, as in the topology panel, so an
+ * outline around some servers never encloses another. Sizes are CSS pixels in a diagram that is 342
+ * wide.
  *
  *      (S1)   ╎   (S2)
- *             ╎            a wall parts the ring in two, where the order allows it
+ *             ╎            a partition splits the ring in two, if the order allows it
  *      (S4)   ╎   (S3)
  */
 import { between, distance, type Point } from '../../canvas/geometry.ts';
 
 export const WIDE = 342;
 export const TALL = 236;
-/** Of a circle that stands for a server; of one that does not vote. */
+/** Radius of a voting server's circle, and of a non-voting server's. */
 export const RADIUS = 14;
 export const SMALL = 10;
 
-/** The middles of the outermost servers. */
+/** Centres of the outermost servers. */
 const INNER = { left: 70, right: WIDE - 70, top: 58, bottom: TALL - 58 } as const;
 
-/** With more servers than this there are too many orders to try. */
+/** With more servers, there are too many permutations to try. */
 const MOST_ORDERED = 7;
 
 /**
- * The order on the ring in which walls cut it into the fewest pieces; of several, the one that is
- * most like that of the run.
- * @param apart for each wall, whether it stands between two servers
+ * Returns the ring order that partitions cut into the fewest pieces. A tie goes to the order
+ * that is closest to the run's node order.
+ * @param apart for each partition, whether it separates two servers
  */
 export function orderOf(
   servers: number,
@@ -53,7 +53,10 @@ function ordersOf(items: readonly number[]): readonly (readonly number[])[] {
   });
 }
 
-/** By server, in an order on the ring: the first at the top, or at the left of two there. */
+/**
+ * Returns positions by server. The first in the order is at the top, or the top left for an even
+ * number.
+ */
 export function spotsOf(order: readonly number[]): readonly Point[] {
   const start = order.length % 2 === 0 ? 0.5 : 0;
   const circle = order.map((_, place): Point => {
@@ -78,14 +81,14 @@ export function spotsOf(order: readonly number[]): readonly Point[] {
   return spots;
 }
 
-/** Spreads values over a stretch; where they are all the same, they are in its middle. */
+/** Scales values to an interval. If they are all equal, they map to its midpoint. */
 function fitting(values: readonly number[], from: number, until: number) {
   const [least, most] = [Math.min(...values), Math.max(...values)];
   if (most - least < 1e-6) return () => (from + until) / 2;
   return (value: number) => from + ((value - least) / (most - least)) * (until - from);
 }
 
-/** A line around circles of one radius, as the path of an SVG: of one of them a circle. */
+/** Returns an SVG path around circles of equal radius. For one point, the path is a circle. */
 export function around(points: readonly Point[], radius: number): string {
   const hull = hullOf(points);
   const [first] = hull;
@@ -112,7 +115,7 @@ export function around(points: readonly Point[], radius: number): string {
   return `${lines.join(' ')} ${arc} ${said(sides[0]?.[0] ?? first)}Z`;
 }
 
-/** The corners, with the clock, of the least shape without dents that has all of them in it. */
+/** Returns the convex hull, clockwise. */
 function hullOf(points: readonly Point[]): readonly Point[] {
   const sorted = points.toSorted((a, b) => a.x - b.x || a.y - b.y);
   if (sorted.length < 3) return sorted;
@@ -127,17 +130,17 @@ function hullOf(points: readonly Point[]): readonly Point[] {
   return [...half(sorted), ...half(sorted.toReversed())];
 }
 
-/** As seen on the screen, where y grows downwards. */
+/** In screen coordinates, where y grows downwards. */
 function turnsRight(a: Point, b: Point, c: Point): boolean {
   return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x) > 1e-6;
 }
 
-/** How far a word is kept from a server. */
+/** Distance between a label and a server. */
 const CLEAR = RADIUS + 14;
 
 /**
- * Where a few words about some servers stand: between them, and away from what is `taken`.
- * @param taken other words, and servers
+ * Places a label between some servers, away from the points in `taken`.
+ * @param taken positions of servers and of other labels
  */
 export function wordsWithin(points: readonly Point[], taken: readonly Point[]): Point {
   const [first = { x: 0, y: 0 }] = points;

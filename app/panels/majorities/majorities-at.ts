@@ -1,9 +1,9 @@
 /**
- * Who counts in which majority at one moment. A server that leads, or would like to, goes by the
- * members in its own log, and two servers may go by different ones:
+ * Majorities at one moment. A leader or candidate uses the configuration in its own log, so two
+ * servers may use different configurations:
  *
- *     S1 leads term 3   members S1 S3 S4   on its side S1 S4   2 of 3
- *     S2 leads term 2   members S2 S3 S4   on its side S2 S3   2 of 3: no server is in both
+ *     S1 leads term 3   members S1 S3 S4   supporters S1 S4   2 of 3
+ *     S2 leads term 2   members S2 S3 S4   supporters S2 S3   2 of 3: no server is in both
  */
 import { majorityOf } from '../../../sim-core/base/integers.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
@@ -16,47 +16,50 @@ import { fieldsOf, type DataFields } from '../../words/words.ts';
 
 export interface Majorities {
   readonly servers: readonly Standing[];
-  /** Those of the newest term first. */
+  /** Newest term first. */
   readonly contenders: readonly Contender[];
 }
 
 export interface Standing {
   readonly name: string;
   readonly isDown: boolean;
-  /** For any of those that lead or stand; where there is none, for any server. */
+  /** Role in the configuration of any contender, or of any server if there is no contender. */
   readonly role: 'votes' | 'learns' | 'is no member';
 }
 
-/** A server that leads, or stands for it, with those that it counts on. */
+/** A leader or candidate, with its supporters. */
 export interface Contender {
   readonly name: string;
   readonly term: number;
   readonly does: 'leads' | 'stands';
-  /** Two while one is replaced by the other: then each needs a majority of its own. */
+  /** Two sets during joint consensus. Each needs its own majority. */
   readonly sets: readonly VoterSet[];
   readonly learners: readonly string[];
-  /** Those that it brings up to date before they may vote. */
+  /** Servers that are catching up before they may vote. */
   readonly newcomers: readonly string[];
-  /** The entry with these members is not committed, as far as this server knows. */
+  /** True if the configuration entry is not committed, as far as this server knows. */
   readonly isPending: boolean;
-  /** Voters that have its last entry; before it has one of its own, those that voted for it. */
+  /**
+   * Voters that have its last entry. Until it appends an entry in its term, the voters that voted
+   * for it.
+   */
   readonly side: readonly string[];
-  /** Those of them that have gone on to a newer term. */
+  /** Supporters that have moved to a newer term. */
   readonly gone: readonly string[];
-  /** What reads wait for; null where none waits. */
+  /** Description of what pending reads wait for, or null if there are none. */
   readonly reading: string | null;
-  /** Of all its sets. */
+  /** True if it has a majority in every set. */
   readonly hasMajority: boolean;
 }
 
 export interface VoterSet {
   readonly voters: readonly string[];
-  /** Those of them that are on its side. */
+  /** The voters that support the contender. */
   readonly agree: readonly string[];
   readonly isMajority: boolean;
 }
 
-/** @param until the last event that has happened */
+/** @param until the last event to include */
 export function majoritiesAt(trace: Trace, until: number): Majorities {
   const lanes = slotsOf(trace).map((slot) => trace.data.states.node[slot] ?? 0);
   const servers = [...new Set(lanes)].map((lane): Server => {
@@ -72,7 +75,7 @@ export function majoritiesAt(trace: Trace, until: number): Majorities {
   return { contenders, servers: servers.map((server) => standingOf(server, servers, contenders)) };
 }
 
-/** Servers that two contenders count on. */
+/** Returns the servers that support both contenders. */
 export function sharedBy(a: Contender, b: Contender): readonly string[] {
   const counted = (contender: Contender) => contender.sets.flatMap(({ agree }) => agree);
   return [...new Set(counted(a))].filter((name) => counted(b).includes(name));
@@ -80,7 +83,7 @@ export function sharedBy(a: Contender, b: Contender): readonly string[] {
 
 interface Server {
   readonly name: string;
-  /** The state of its chart; null: it is down. */
+  /** The state machine's state, or null if the server is down. */
   readonly doing: string | null;
   readonly term: number;
   readonly fields: DataFields;
@@ -89,7 +92,7 @@ interface Server {
 
 interface Members {
   readonly voters: readonly string[];
-  /** Those before the change that is underway. */
+  /** Voters of the old configuration, during a membership change. */
   readonly outgoing: readonly string[];
   readonly learners: readonly string[];
 }
@@ -112,7 +115,7 @@ function contenderOf(server: Server, servers: readonly Server[]): Contender | nu
   const { name, doing, term, members } = server;
   const does = CONTENDS.get(doing);
   if (!does) return null;
-  // A change of learners alone has the same voters before and after it.
+  // A change that affects only learners has the same voters before and after.
   const isSame = String(members.voters) === String(members.outgoing);
   const sets = [members.voters, isSame ? [] : members.outgoing].filter(({ length }) => length > 0);
   const side = sideOf(server, servers).filter((other) => sets.some((set) => set.includes(other)));
@@ -154,7 +157,7 @@ function sideOf(server: Server, servers: readonly Server[]): readonly string[] {
   return servers.filter(agrees).map((other) => other.name);
 }
 
-/** Of the entry at an index; null where the log has none, nor a snapshot that ends there. */
+/** Returns the term at an index, or null if no entry is there and no snapshot ends there. */
 function termAt(fields: DataFields, index: number): number | null {
   const { lastIndex, lastTerm } = fieldsOf(fields['snapshot'] ?? null);
   const term = entriesIn(fields)[index - firstIndexIn(fields)]?.['term'];
@@ -162,7 +165,10 @@ function termAt(fields: DataFields, index: number): number | null {
   return lastIndex === index && typeof lastTerm === 'number' ? lastTerm : null;
 }
 
-/** The latest members in a log count at once, and may yet fall back to those before. */
+/**
+ * The latest configuration in a log takes effect immediately, but can be rolled back until it
+ * commits.
+ */
 function isPending({ fields }: Server): boolean {
   const place = entriesIn(fields).findLastIndex(
     (entry) => (entry['configuration'] ?? null) !== null,

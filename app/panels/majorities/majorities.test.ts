@@ -1,4 +1,4 @@
-/** Who counts in which majority: at each moment of the run in which two of them share no server. */
+/** Majorities at each moment of a run that ends with two disjoint majorities. */
 import { describe, expect, it } from 'vitest';
 import { hasChangingMembers } from '../../survey/logs/members.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
@@ -19,31 +19,28 @@ const toldAt = (trace, ms: number) => {
 };
 
 describe('two leaders that remove one server each', () => {
-  it('begin with a majority that all share', () => {
+  it('start with one majority of all servers', () => {
     expect(toldAt(bug, 1)).toEqual([
-      'S1 leads, and its last entry is on 4 of 4',
-      'S1 leads term 1. Its members: S1, S2, S3, S4. ' +
-        'On its side: S1, S2, S3, S4: 4 of 4, a majority.',
+      'S1 is leader, and its last entry is on 4 of 4',
+      'S1 leads term 1. Members: S1, S2, S3, S4. Supported by S1, S2, S3, S4: 4 of 4, a majority.',
     ]);
   });
 
-  it('go by different members before either change is committed', () => {
+  it('use different configurations before either change is committed', () => {
     expect(toldAt(bug, 3)).toEqual([
-      'S2 leads, and its last entry is on 3 of 4',
-      'S2 leads term 2. Its members: S1, S2, S3, S4. ' +
-        'On its side: S2, S3, S4: 3 of 4, a majority.',
-      'S1 leads term 1. Its members: S1, S3, S4. ' +
-        'These members are pending: their entry is not committed yet. ' +
-        'On its side: S1: 1 of 3, no majority yet.',
+      'S2 is leader, and its last entry is on 3 of 4',
+      'S2 leads term 2. Members: S1, S2, S3, S4. Supported by S2, S3, S4: 3 of 4, a majority.',
+      'S1 leads term 1. Members: S1, S3, S4. This configuration is not committed yet. ' +
+        'Supported by S1: 1 of 3, no majority yet.',
     ]);
   });
 
-  it('have two majorities in the end, and no server is in both', () => {
+  it('end with two disjoint majorities', () => {
     expect(toldAt(bug, 5)[0]).toBe('Two majorities share no server');
     expect(toldAt(bug, 6)).toEqual([
       'Two majorities share no server',
-      'S1 leads term 3. Its members: S1, S3, S4. On its side: S1, S4: 2 of 3, a majority.',
-      'S2 leads term 2. Its members: S2, S3, S4. On its side: S2, S3: 2 of 3, a majority.',
+      'S1 leads term 3. Members: S1, S3, S4. Supported by S1, S4: 2 of 3, a majority.',
+      'S2 leads term 2. Members: S2, S3, S4. Supported by S2, S3: 2 of 3, a majority.',
     ]);
   });
 });
@@ -55,20 +52,20 @@ describe('two majorities that share no server', () => {
     expect(toldAt(bug, bug.at(event) / 1000 - 1)[0]).not.toBe('Two majorities share no server');
   });
 
-  it('are in no run whose members never change', () => {
+  it('do not occur in a run without membership changes', () => {
     const { trace } = sampleRun({ scenario: 'raft/replication', variant: 'after-all' });
     expect(firstApart(trace)).toBeNull();
   });
 });
 
-describe('a server that leads', () => {
+describe('a leader', () => {
   const members = (voters: string, outgoing = '', learners = '') => {
     const [now = [], before = [], learn = []] = [voters, outgoing, learners].map((names) => {
       return names === '' ? [] : names.split(' ');
     });
     return { voters: now, outgoing: before, learners: learn, learnersNext: [] };
   };
-  /** S1 leads term 2, and its last entry is on those that are named. */
+  /** S1 is leader in term 2, and the servers named in `on` have its last entry. */
   const led = (configuration: ReturnType<typeof members>, on: string, terms = {}) => {
     const names = ['S1', 'S2', 'S3', 'S4', 'S5'];
     const events = names.map((node) => {
@@ -81,39 +78,39 @@ describe('a server that leads', () => {
     return recorded(names, events);
   };
 
-  it('says whom it brings up to date', () => {
+  it('reports the servers that are catching up', () => {
     const { trace } = sampleRun({
       scenario: 'raft/new-voter',
       variant: 'a-learner-first',
       seed: 1,
     });
-    expect(toldAt(trace, 1700).join(' ')).toContain('It brings S4 up to date, to vote later.');
+    expect(toldAt(trace, 1700).join(' ')).toContain('S4 must catch up before voting.');
   });
 
-  it('needs a majority of the old members and of the new ones while they change', () => {
+  it('needs a majority of both configurations during joint consensus', () => {
     const joint = members('S1 S4 S5', 'S1 S2 S3');
     expect(toldAt(led(joint, 'S4'), 1)).toEqual([
-      'S1 leads, and its last entry is on 2 of 3 new, 1 of 3 old',
-      'S1 leads term 2. Its members: S1, S4, S5, and until the change is over S1, S2, S3. ' +
-        'On its side: S1, S4: 2 of 3 new, 1 of 3 old, not yet a majority of both.',
+      'S1 is leader, and its last entry is on 2 of 3 new, 1 of 3 old',
+      'S1 leads term 2. Members: S1, S4, S5 (new) and S1, S2, S3 (old). Supported by S1, S4: ' +
+        '2 of 3 new, 1 of 3 old, not yet a majority of both.',
     ]);
     expect(toldAt(led(joint, 'S2 S4'), 1)[0]).toBe(
-      'S1 leads, and its last entry is on 2 of 3 new, 2 of 3 old',
+      'S1 is leader, and its last entry is on 2 of 3 new, 2 of 3 old',
     );
   });
 
-  it('does not count itself where it is no member any more', () => {
+  it('does not count itself once it is no longer a member', () => {
     expect(toldAt(led(members('S2 S3'), 'S2'), 1)).toEqual([
-      'S1 leads, and its last entry is on 1 of 2',
-      'S1 leads term 2. Its members: S2, S3. S1 itself is none of them: it leads, and does not ' +
-        'count. On its side: S2: 1 of 2, no majority yet.',
+      'S1 is leader, and its last entry is on 1 of 2',
+      'S1 leads term 2. Members: S2, S3. S1 is not a member, so it does not count itself. ' +
+        'Supported by S2: 1 of 2, no majority yet.',
     ]);
   });
 
-  it('does not count those that only learn', () => {
+  it('does not count learners', () => {
     const run = led(members('S1 S2 S3', '', 'S4'), 'S4');
     expect(toldAt(run, 1)[1]).toContain(
-      'On its side: S1: 1 of 3, no majority yet. S4 only learns.',
+      'Supported by S1: 1 of 3, no majority yet. S4 is a learner.',
     );
     expect(majoritiesAt(run, run.length - 1).servers.map(({ role }) => role)).toEqual([
       'votes',
@@ -127,12 +124,12 @@ describe('a server that leads', () => {
   it('may share servers with the majority of a newer leader', () => {
     const all = members('S1 S2 S3 S4 S5');
     const run = led(all, 'S2 S3', { S2: 3 });
-    expect(toldAt(run, 1)[0]).toBe('S1 leads, and its last entry is on 3 of 5');
-    expect(toldAt(run, 1)[2]).toContain('S2 has gone on to a newer term.');
+    expect(toldAt(run, 1)[0]).toBe('S1 is leader, and its last entry is on 3 of 5');
+    expect(toldAt(run, 1)[2]).toContain('S2 has moved to a newer term.');
   });
 });
 
-it('majorities are told of where members change', () => {
+it('shows majorities only for runs with membership changes', () => {
   const { trace } = sampleRun({ scenario: 'raft/election', variant: 'three' });
   expect(hasChangingMembers(trace)).toBe(false);
   expect(hasChangingMembers(bug)).toBe(true);

@@ -1,11 +1,11 @@
-/** Who counts in which majority, in sentences. */
+/** Text for the majorities panel. */
 import type { Json } from '../../../sim-core/base/json.ts';
 import { allOf } from '../../../sim-core/base/numbers-in-words.ts';
 import type { Wall } from '../../../sim-core/run/spec.ts';
 import { describeFault } from '../../../sim-core/run/words.ts';
 import { sharedBy, type Contender, type Majorities, type VoterSet } from './majorities-at.ts';
 
-/** The picture's title: what it shows at this moment. */
+/** Returns the diagram's title, which summarizes the current moment. */
 export function findingOf({ contenders }: Majorities): string {
   const strong = contenders.filter(({ hasMajority }) => hasMajority);
   if (hasApart({ contenders })) return 'Two majorities share no server';
@@ -15,14 +15,14 @@ export function findingOf({ contenders }: Majorities): string {
     return `${allOf(shared)} ${shared.length === 1 ? 'is' : 'are'} in both majorities`;
   }
   const contender = one ?? contenders[0];
-  if (!contender) return 'No server leads';
+  if (!contender) return 'There is no leader';
   const { name, does } = contender;
   return does === 'leads'
-    ? `${name} leads, and its last entry is on ${sharesWords(contender)}`
-    : `${name} stands, and has the votes of ${sharesWords(contender)}`;
+    ? `${name} is leader, and its last entry is on ${sharesWords(contender)}`
+    : `${name} is a candidate with votes from ${sharesWords(contender)}`;
 }
 
-/** Whether two majorities have no server in common: what a change of members must never allow. */
+/** True if two majorities are disjoint, which a membership change must never allow. */
 export function hasApart({ contenders }: Pick<Majorities, 'contenders'>): boolean {
   const strong = contenders.filter(({ hasMajority }) => hasMajority);
   return strong.some((one, place) => {
@@ -30,7 +30,7 @@ export function hasApart({ contenders }: Pick<Majorities, 'contenders'>): boolea
   });
 }
 
-/** "2 of 3"; of two sets at once "2 of 3 new, 1 of 3 old". */
+/** Returns "2 of 3", or "2 of 3 new, 1 of 3 old" during joint consensus. */
 export function sharesWords({ sets }: Contender): string {
   const [now = '', old] = sets.map(({ agree, voters }) => `${agree.length} of ${voters.length}`);
   return old === undefined ? now : `${now} new, ${old} old`;
@@ -38,31 +38,31 @@ export function sharesWords({ sets }: Contender): string {
 
 /** "S1 leads term 3" */
 export function contenderWords({ name, does, term }: Contender): string {
-  return does === 'leads' ? `${name} leads term ${term}` : `${name} stands in term ${term}`;
+  return does === 'leads' ? `${name} leads term ${term}` : `${name} runs for term ${term}`;
 }
 
-/** All that the picture shows of a server that leads or stands. */
+/** Describes everything that the diagram shows about a leader or candidate. */
 export function sentencesOf(contender: Contender): readonly string[] {
-  const { name, does, sets, learners, isPending, side, gone, reading } = contender;
+  const { name, sets, learners, isPending, side, gone, reading } = contender;
   const { newcomers } = contender;
   const [now, before] = sets;
-  if (!now) return [`It knows of no members.`];
-  const still = before ? `, and until the change is over ${listed(before.voters)}` : '';
+  if (!now) return ['It has no configuration.'];
+  const still = before ? ` (new) and ${listed(before.voters)} (old)` : '';
   const votes = sets.some(({ voters }) => voters.includes(name));
   const shares = `${sharesWords(contender)}, ${majorityWords(sets)}`;
   return [
-    `Its members: ${listed(now.voters)}${still}.`,
-    ...(isPending ? ['These members are pending: their entry is not committed yet.'] : []),
-    ...(votes ? [] : [`${name} itself is none of them: it ${does}, and does not count.`]),
-    `On its side: ${listed(side) || 'none of them'}: ${shares}.`,
-    ...(gone.length === 0 ? [] : [`${allOf(gone)} ${has(gone)} gone on to a newer term.`]),
+    `Members: ${listed(now.voters)}${still}.`,
+    ...(isPending ? ['This configuration is not committed yet.'] : []),
+    ...(votes ? [] : [`${name} is not a member, so it does not count itself.`]),
+    `Supported by ${listed(side) || 'no member'}: ${shares}.`,
+    ...(gone.length === 0 ? [] : [`${allOf(gone)} ${has(gone)} moved to a newer term.`]),
     ...(reading === null ? [] : [`Its ${reading}.`]),
-    ...(learners.length === 0 ? [] : [`${allOf(learners)} only ${learn(learners)}.`]),
-    ...(newcomers.length === 0 ? [] : [`It brings ${allOf(newcomers)} up to date, to vote later.`]),
+    ...(learners.length === 0 ? [] : [`${allOf(learners)} ${learn(learners)}.`]),
+    ...(newcomers.length === 0 ? [] : [`${allOf(newcomers)} must catch up before voting.`]),
   ];
 }
 
-/** What else the picture shows: walls, and who is down. */
+/** Describes the partitions and the crashed servers. */
 export function aroundWords({ servers }: Majorities, walls: readonly Json[]): readonly string[] {
   const down = servers.filter(({ isDown }) => isDown).map(({ name }) => name);
   const names = servers.map(({ name }) => name);
@@ -73,7 +73,10 @@ export function aroundWords({ servers }: Majorities, walls: readonly Json[]): re
   return [...standing, ...(down.length === 0 ? [] : [`Down: ${listed(down)}.`])];
 }
 
-/** Without the clients on its sides. The network raised it: it is a wall. */
+/**
+ * Removes clients from a partition's groups. The cast is safe because the network recorded the
+ * partition.
+ */
 function amongThese(raised: Json, names: readonly string[]): Wall {
   const wall = raised as unknown as Wall;
   if (wall.type !== 'groups') return wall;
@@ -96,5 +99,5 @@ function has(names: readonly string[]): string {
 }
 
 function learn(names: readonly string[]): string {
-  return names.length === 1 ? 'learns' : 'learn';
+  return names.length === 1 ? 'is a learner' : 'are learners';
 }

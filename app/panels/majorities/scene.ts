@@ -1,4 +1,4 @@
-/** What the picture of majorities has to draw, each thing with its place. */
+/** Scene of the majorities diagram: every shape and label with its position. */
 import type { Json } from '../../../sim-core/base/json.ts';
 import { separates, type Wall } from '../../../sim-core/run/spec.ts';
 import type { Spans } from '../../../sim-core/trace/spans.ts';
@@ -17,15 +17,15 @@ export interface MajoritiesScene {
 
 export interface PlacedServer extends Standing {
   readonly at: Point;
-  /** Null: it neither leads nor stands. */
+  /** Null unless the server is a leader or candidate. */
   readonly contender: Contender | null;
 }
 
 export interface DrawnContender {
   readonly contender: Contender;
-  /** Around the voters of each set, as paths. */
+  /** Outline of each voter set, as an SVG path. */
   readonly members: readonly string[];
-  /** Around those that are on its side, with how many they are. */
+  /** Outline of the supporters, and a label with their count. */
   readonly side: string;
   readonly shares: PlacedWords;
   /** "S1 leads term 3" */
@@ -37,7 +37,7 @@ interface PlacedWords {
   readonly text: string;
 }
 
-/** @param walls that stand at this moment */
+/** @param walls the active partitions */
 export function sceneOf(
   spans: Spans,
   majorities: Majorities,
@@ -50,7 +50,7 @@ export function sceneOf(
   let lines = 0;
   const contenders = majorities.contenders.map((contender): DrawnContender => {
     const counted = contender.side.flatMap(spotOf);
-    // Where none is on its side, not even itself, its share stands beside it all the same.
+    // A contender without supporters, not even itself, has the count next to its own circle.
     const about = counted.length === 0 ? [spotOf(contender.name)].flat() : counted;
     const shares = { at: wordsWithin(about, taken), text: sharesWords(contender) };
     taken.push(shares.at);
@@ -72,7 +72,9 @@ export function sceneOf(
 
 const known = new WeakMap<Spans, readonly Point[]>();
 
-/** They stay where they are all the run long, in an order that its walls divide well. */
+/**
+ * Returns positions that are fixed for the whole run, in an order that its partitions cut cleanly.
+ */
 function placesOf(spans: Spans, names: readonly string[]): readonly Point[] {
   return once(known, spans, () => {
     const apart = spans.walls.map(({ wall }) => (a: number, b: number) => {
@@ -86,7 +88,7 @@ function isBetween(wall: Wall, a: string, b: string): boolean {
   return separates(wall, a, b) || separates(wall, b, a);
 }
 
-/** As the topology draws them: one line, or one across each way that is closed. */
+/** Draws a partition as the topology panel does: one line, or one across each blocked link. */
 function cutsAmong(wall: Json, names: readonly string[], spots: readonly Point[]): readonly Cut[] {
   const peers = names.map((_, place) => place);
   const pairs = peers.flatMap((a) => {
@@ -97,14 +99,14 @@ function cutsAmong(wall: Json, names: readonly string[], spots: readonly Point[]
   return cutsOf(wall, { names, pairs, peers, layout: { shape: 'ring', size, room, at: spots } });
 }
 
-/** Above the upper servers, below the others; whole on the picture. */
+/** Places a title above an upper server or below a lower one, within the diagram. */
 function titleSpot({ x, y }: Point = { x: WIDE / 2, y: 0 }): Point {
   const [half, away] = [52, 48];
   const across = Math.max(half, Math.min(WIDE - half, x));
   return { x: across, y: y < TALL / 2 ? y - away : y + away };
 }
 
-/** The network raised it: it is one. */
+/** The cast is safe because the network recorded the partition. */
 function wallOf(wall: Json): Wall {
   return wall as unknown as Wall;
 }

@@ -1,4 +1,4 @@
-/** Marks what the step to the playhead changed. */
+/** Highlight for a value that the step at the playhead changed. */
 import type { ReactNode } from 'react';
 import styles from './stores.module.css';
 import controls from '../../style/controls.module.css';

@@ -1,4 +1,4 @@
-/** Named entries, and in a hive the ring that they are on. */
+/** Entries panel. Shows a store's entries and, for a hive, its ring. */
 import { useMemo } from 'react';
 import { entriesAt } from './entries.ts';
 import { EntriesTable } from './EntriesTable.tsx';

@@ -1,4 +1,4 @@
-/** A row for each entry: what it holds, in which version, who has it, and who keeps replicas. */
+/** Entries table. Each row shows an entry's value, version, node and replicas. */
 import type { OpenRecording } from '../../run/open-run.ts';
 import { dataWords } from '../../words/words.ts';
 import { Changed } from './Changed.tsx';
@@ -21,9 +21,9 @@ export function EntriesTable({ run, entries }: EntriesTableProps) {
         <thead>
           <tr>
             <th scope="col">Entry</th>
-            <th scope="col">Content</th>
+            <th scope="col">Value</th>
             <th scope="col">Version</th>
-            <th scope="col">Kept by</th>
+            <th scope="col">Stored on</th>
             {hasReplicas && <th scope="col">Replicas</th>}
             <th scope="col">Writes</th>
           </tr>
@@ -40,12 +40,12 @@ export function EntriesTable({ run, entries }: EntriesTableProps) {
                 </Changed>
               </td>
               <td>
-                <To run={run} event={entry.written} title="Who wrote it">
+                <To run={run} event={entry.written} title="Go to the write">
                   {entry.version}
                 </To>
               </td>
               <td>
-                {entry.node || 'nobody'} <b className={styles['behind']}>{standingOf(entry)}</b>
+                {entry.node || 'no node'} <b className={styles['behind']}>{standingOf(entry)}</b>
               </td>
               {hasReplicas && <td>{entry.replicas.map(Replica)}</td>}
               <td>
@@ -55,7 +55,7 @@ export function EntriesTable({ run, entries }: EntriesTableProps) {
           ))}
         </tbody>
       </table>
-      {entries.length === 0 && <p className={styles['empty']}>There is no entry yet.</p>}
+      {entries.length === 0 && <p className={styles['empty']}>There are no entries yet.</p>}
     </section>
   );
 }
@@ -68,14 +68,14 @@ function Content({ entry: { content, node } }: { readonly entry: EntryRow }) {
 
 function standingOf({ isDown, strayFrom }: EntryRow): string {
   if (isDown) return 'down';
-  return strayFrom === null ? '' : `belongs to ${strayFrom || 'nobody'}`;
+  return strayFrom === null ? '' : `belongs to ${strayFrom || 'no node'}`;
 }
 
 function inStrip(
   { version, value, event, client }: CommitFact,
   { written }: EntryRow,
 ): VersionMark {
-  // What one node does for another is part of no client's request.
+  // A write that one node makes for another belongs to no client request.
   const note = client === '' ? '' : `by ${client}`;
   const became = event === written ? 'held' : 'replaced';
   return { version, value, event, became, words: `written ${note}`.trim(), sign: '', note };
@@ -85,7 +85,7 @@ function Replica({ node, version, isOld, changed }: ReplicaCell) {
   return (
     <span key={node} className={styles['replica']}>
       {node}: <Changed is={changed}>{version}</Changed>
-      {isOld && <b className={styles['behind']}> old</b>}
+      {isOld && <b className={styles['behind']}> stale</b>}
     </span>
   );
 }

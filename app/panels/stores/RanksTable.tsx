@@ -1,4 +1,7 @@
-/** A row for each rank: its root, how far behind that is, what it has, and what waits there. */
+/**
+ * Ranks table. Each row shows a rank's root version, its lag, its cached objects and its pending
+ * requests.
+ */
 import { leaveFocus } from '../../page/leave-focus.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { Changed } from './Changed.tsx';
@@ -10,7 +13,7 @@ import controls from '../../style/controls.module.css';
 export interface RanksTableProps {
   readonly run: OpenRecording;
   readonly ranks: readonly RankRow[];
-  /** Whose tree is shown. */
+  /** The rank whose tree is shown. */
   readonly shown: string;
   readonly onShow: (name: string) => void;
 }
@@ -24,7 +27,7 @@ export function RanksTable({ run, ranks, shown, onShow }: RanksTableProps) {
             <th scope="col">Rank</th>
             <th scope="col">Root</th>
             <th scope="col">Objects</th>
-            <th scope="col">Waits</th>
+            <th scope="col">Waiting</th>
           </tr>
         </thead>
         <tbody>
@@ -63,7 +66,7 @@ function Root({ run, rank }: { readonly run: OpenRecording; readonly rank: RankR
   if (version === null) return <span className={styles['none']}>none</span>;
   return (
     <>
-      <To run={run} event={adopted} title="When it came to this version">
+      <To run={run} event={adopted} title="Go to where it adopted this version">
         <Changed is={changed.version}>
           <span className={controls['hidden']}>version </span>
           {version}

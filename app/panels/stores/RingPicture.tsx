@@ -1,4 +1,4 @@
-/** The ring of a hive as a small picture, and the same in words for screen readers. */
+/** Ring diagram of a hive, with a text alternative for screen readers. */
 import { useRef } from 'react';
 import { useSize, type Size } from '../../page/use-size.ts';
 import { layOutRing, type RingPoint, type LabelledPoint } from './ring-layout.ts';
@@ -53,18 +53,18 @@ function Words({ spot: { label, words } }: { readonly spot: LabelledPoint }) {
   );
 }
 
-/** From where an entry belongs to who has it. */
+/** Line from an entry's position on the ring to the node that stores it. */
 function Way({ from, to }: { readonly from: RingPoint; readonly to: RingPoint }) {
   return <line className={styles['way']} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />;
 }
 
-/** Full where all is well, a cross where it is down, else hollow. */
+/** Node marker: filled if healthy, a cross if down, and hollow otherwise. */
 function Sign({ state, at: { x, y } }: { readonly state: string; readonly at: RingPoint }) {
   if (state === 'down') return <path d={`M ${x - 4} ${y - 4} l 8 8 m 0 -8 l -8 8`} />;
   return <circle cx={x} cy={y} r={5.5} />;
 }
 
 function inWords({ name, state, owns, id }: RingNode): string {
-  const range = owns ? `owns what is after ${owns.after} up to ${owns.upto}` : 'owns nothing';
+  const range = owns ? `owns the range after ${owns.after} up to ${owns.upto}` : 'owns no range';
   return `${name}, at ${id}: ${state}, ${range}.`;
 }

@@ -1,4 +1,4 @@
-/** Whatever a field holds, a row for each: the waiters of a lock, the jobs of a queue. */
+/** Rows panel. Shows one row per item of a field, such as a lock's waiters or a queue's jobs. */
 import { useMemo } from 'react';
 import { dataWords } from '../../words/words.ts';
 import { Changed } from './Changed.tsx';
@@ -8,7 +8,7 @@ import { turnAt } from './turn.ts';
 import styles from './stores.module.css';
 
 export function RowsPanel({ run, event, kept }: StorePanelProps<'rows'>) {
-  const { part, field, title, empty = 'Nothing is kept yet.' } = kept;
+  const { part, field, title, empty = 'Nothing is stored yet.' } = kept;
   const rows = useMemo(
     () => keptRows(turnAt(run, event, part), field, run.trace.data.guide?.words),
     [run, event, part, field],
@@ -16,12 +16,12 @@ export function RowsPanel({ run, event, kept }: StorePanelProps<'rows'>) {
   return (
     <div className={styles['panel']}>
       <section className={styles['part']} aria-label={title}>
-        <table className={styles['table']} aria-label={`${title}: what is kept`}>
+        <table className={styles['table']} aria-label={`${title}: stored values`}>
           <thead>
             <tr>
               <th scope="col">Node</th>
               <th scope="col">Name</th>
-              <th scope="col">Holds</th>
+              <th scope="col">Value</th>
             </tr>
           </thead>
           <tbody>

@@ -1,4 +1,8 @@
-/** What the nodes of a run keep, at the playhead: a panel for each shape that it may have. */
+/**
+ * Stored state of a run's nodes at the playhead. The trace's guide names the parts that hold the
+ * state and its shape, and each shape has a panel. `lessons.slow.test.ts` checks every lesson
+ * against its guide, so a part that changes shape is noticed.
+ */
 import { useStore } from 'zustand';
 import { unreachable } from '../../../sim-core/base/assert.ts';
 import type { OpenRecording } from '../../run/open-run.ts';

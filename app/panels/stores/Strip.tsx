@@ -1,4 +1,4 @@
-/** Versions in their order, each of which leads to its event. */
+/** Version strip. Lists versions in order, each linked to its event. */
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { valueInShort } from './short.ts';
@@ -15,16 +15,16 @@ export interface VersionMark {
   readonly version: number;
   readonly value: Json;
   readonly event: number;
-  /** What became of it: tells it apart from the others, by its border and by a sign. */
+  /** The version's outcome, shown by its border and by a symbol. */
   readonly became: string;
   readonly sign: string;
-  /** The same in words: "left out", "written by A". */
+  /** The outcome as text: "skipped", "written by A". */
   readonly words: string;
-  /** The part of it that is always visible: "by A"; '' for nothing. */
+  /** The part of that text that is always visible ("by A"), or ''. */
   readonly note: string;
 }
 
-/** What came before these is only counted. */
+/** Earlier versions are only counted. */
 const MOST = 20;
 
 export function Strip({ run, versions }: StripProps) {

@@ -1,4 +1,4 @@
-/** Words that lead to an event in the timeline; without one, just words. */
+/** Link to an event in the diagram. Without an event, it is plain text. */
 import type { ReactNode } from 'react';
 import { jumpTo } from '../../session/navigate.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
@@ -7,7 +7,7 @@ import styles from './stores.module.css';
 export interface ToProps {
   readonly run: OpenRecording;
   readonly event: number | null;
-  /** Where it leads, for those who point at it: "Who wrote it". */
+  /** Tooltip, such as "Go to the write". */
   readonly title: string;
   readonly children: ReactNode;
 }

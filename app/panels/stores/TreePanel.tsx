@@ -1,4 +1,7 @@
-/** A copied hash tree: how far each rank is, what one of them has, what watchers were told. */
+/**
+ * Replicated hash tree panel. Shows each rank's version, one rank's tree, and the watchers'
+ * notifications.
+ */
 import { useMemo, useState } from 'react';
 import { openingsOf } from './openings.ts';
 import { RanksTable } from './RanksTable.tsx';
@@ -19,7 +22,7 @@ export function TreePanel({ run, event, kept: { part } }: StorePanelProps<'tree'
   const watchers = useMemo(() => watchersAt(trace, turn.last), [trace, turn]);
   const shown = turn.keepers.find(({ now }) => now.name === chosen) ?? turn.keepers[0];
   const tree = useMemo(() => (shown ? treeOf(trace, shown, turn.last) : []), [trace, shown, turn]);
-  // From the beginning on, so that nothing moves when the first one comes.
+  // True for the whole run, so that the layout does not shift when the first watcher appears.
   const isWatched = openingsOf(trace).length > 0;
   return (
     <div className={styles['panel']}>

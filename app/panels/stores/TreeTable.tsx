@@ -1,4 +1,4 @@
-/** The tree that a rank has, key by key, with what the commits of its version changed. */
+/** Table of a rank's tree, key by key. Marks the changes made by the commits of its version. */
 import type { CSSProperties } from 'react';
 import type { OpenRecording } from '../../run/open-run.ts';
 import { Changed } from './Changed.tsx';
@@ -8,7 +8,7 @@ import styles from './stores.module.css';
 
 export interface TreeTableProps {
   readonly run: OpenRecording;
-  /** Whose it is. */
+  /** Name of the rank. */
   readonly name: string;
   readonly rows: readonly KvsTreeRow[];
 }
@@ -20,7 +20,7 @@ export function TreeTable({ run, name, rows }: TreeTableProps) {
         <thead>
           <tr>
             <th scope="col">Tree of {name}</th>
-            <th scope="col">Holds</th>
+            <th scope="col">Value</th>
           </tr>
         </thead>
         <tbody>
@@ -36,7 +36,7 @@ export function TreeTable({ run, name, rows }: TreeTableProps) {
           ))}
         </tbody>
       </table>
-      {rows.length === 0 && <p className={styles['empty']}>It has no root.</p>}
+      {rows.length === 0 && <p className={styles['empty']}>This rank has no root.</p>}
     </section>
   );
 }
@@ -46,7 +46,7 @@ function Holds({ run, row }: { readonly run: OpenRecording; readonly row: KvsTre
   const isNew = became === 'changed';
   if (became === 'removed') {
     return (
-      <To run={run} event={written} title="Who removed it">
+      <To run={run} event={written} title="Go to the removal">
         <Changed is>removed</Changed>
       </To>
     );
@@ -57,12 +57,12 @@ function Holds({ run, row }: { readonly run: OpenRecording; readonly row: KvsTre
         <Changed is={isNew}>
           <code className={styles['ref']}>{ref}</code>
         </Changed>
-        {!isHere && <i className={styles['none']}> not here</i>}
+        {!isHere && <i className={styles['none']}> not cached</i>}
       </>
     );
   }
   return (
-    <To run={run} event={written} title="Who wrote it">
+    <To run={run} event={written} title="Go to the write">
       <Changed is={isNew}>{value.map((piece) => piece.trim()).join(' · ')}</Changed>
     </To>
   );

@@ -1,4 +1,7 @@
-/** A row for each watcher: every commit to what it watches, and whether it was told of that. */
+/**
+ * Watchers table. Each row shows every commit to the watched key, and whether the watcher was
+ * notified.
+ */
 import type { OpenRecording } from '../../run/open-run.ts';
 import type { WatchOutcome, WatchedCommit, WatcherRow } from './watchers.ts';
 import { Strip, type VersionMark } from './Strip.tsx';
@@ -14,7 +17,7 @@ export function WatchersTable({ run, watchers }: WatchersTableProps) {
   const became = new Set(watchers.flatMap(({ marks }) => marks.map((mark) => mark.became)));
   return (
     <section className={styles['part']} aria-label="Watchers">
-      <table className={styles['table']} aria-label="What watchers were told">
+      <table className={styles['table']} aria-label="Notifications to watchers">
         <thead>
           <tr>
             <th scope="col">Watcher</th>
@@ -25,7 +28,7 @@ export function WatchersTable({ run, watchers }: WatchersTableProps) {
           {watchers.map((watcher) => (
             <tr key={watcher.opened}>
               <th scope="row">
-                <To run={run} event={watcher.opened} title="When it began to watch">
+                <To run={run} event={watcher.opened} title="Go to the start of the watch">
                   {watcher.name}
                 </To>{' '}
                 <code>{watcher.key}</code> <small>{watcher.flags.join(' ')}</small>
@@ -38,24 +41,24 @@ export function WatchersTable({ run, watchers }: WatchersTableProps) {
           ))}
         </tbody>
       </table>
-      {watchers.length === 0 && <p className={styles['empty']}>Nobody watches yet.</p>}
+      {watchers.length === 0 && <p className={styles['empty']}>There are no watchers yet.</p>}
       <Key became={became} />
     </section>
   );
 }
 
-/** In the order of a legend: its sign, and what it says of a version. */
+/** Symbol and description of each outcome, in legend order. */
 const MEANINGS: Readonly<Record<WatchOutcome, readonly [sign: string, words: string]>> = {
-  told: ['', 'told'],
-  'told twice': ['×2', 'told twice'],
-  'told late': ['↓', 'told after a newer one'],
-  'left out': ['✕', 'left out'],
-  'not yet': ['…', 'not told yet'],
+  told: ['', 'notified'],
+  'told twice': ['×2', 'notified twice'],
+  'told late': ['↓', 'notified out of order'],
+  'left out': ['✕', 'skipped'],
+  'not yet': ['…', 'not notified yet'],
   merged: ['⤳', 'overwritten in the same version'],
-  same: ['=', 'no other value than before'],
-  'not named': ['↑', 'the commit named a directory above it'],
-  before: ['‹', 'before the watch'],
-  over: ['›', 'after its end'],
+  same: ['=', 'value unchanged'],
+  'not named': ['↑', 'the commit named a parent directory'],
+  before: ['‹', 'before the watch started'],
+  over: ['›', 'after the watch ended'],
 };
 
 function inStrip(mark: WatchedCommit): VersionMark {
@@ -63,7 +66,7 @@ function inStrip(mark: WatchedCommit): VersionMark {
   return { ...mark, sign, words, note: '' };
 }
 
-/** How far it is, how it was over, and which guarantees are broken, in their judges' words. */
+/** Shows a watcher's lag, how it ended, and the checkers' messages for violated guarantees. */
 function Notes({ run, watcher }: { readonly run: OpenRecording; readonly watcher: WatcherRow }) {
   const { behind, isOver, ended, error, broken } = watcher;
   return (
@@ -71,15 +74,15 @@ function Notes({ run, watcher }: { readonly run: OpenRecording; readonly watcher
       {behind > 0 && <b className={styles['behind']}>{behind} behind</b>}
       {isOver && (
         <b className={error === '' ? styles['over'] : styles['bad']}>
-          <To run={run} event={ended} title="How it was over">
-            over{error === '' ? '' : `: ${error}`}
+          <To run={run} event={ended} title="Go to the end of the watch">
+            ended{error === '' ? '' : `: ${error}`}
           </To>
         </b>
       )}
       {broken.map(({ guarantee, sentence, event }) => (
         <p key={`${event} ${guarantee}`} className={styles['broken']}>
           <b className={styles['bad']}>not {guarantee}</b>{' '}
-          <To run={run} event={event} title="Where it shows">
+          <To run={run} event={event} title="Go to the violation">
             {sentence}
           </To>
         </p>
@@ -88,7 +91,7 @@ function Notes({ run, watcher }: { readonly run: OpenRecording; readonly watcher
   );
 }
 
-/** What the borders and signs mean, of those that are there. */
+/** Legend for the borders and symbols that are in use. */
 function Key({ became }: { readonly became: ReadonlySet<WatchOutcome> }) {
   const shown = (Object.keys(MEANINGS) as WatchOutcome[]).filter((one) => became.has(one));
   if (shown.length === 0) return null;

@@ -1,4 +1,4 @@
-/** wrpme's entries at the playhead: on one server, and on the ring of a hive. */
+/** wrpme's entries at the playhead, on one server and in a hive. */
 import { describe, expect, it } from 'vitest';
 import { idOf } from '../../../sim-core/base/circle.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
@@ -14,14 +14,14 @@ describe('on one server', () => {
   const run = sampleRun({ seed: 1 });
   const [first = -1, second = -1] = eventsOf(run, 'committed');
 
-  it('an entry has the line of its writes, and is marked where it changes', () => {
+  it('lists an entry’s writes and marks its changes', () => {
     expect(rowsAt(run, run.trace.lastBefore(run.trace.at(first) - 1))).toEqual([]);
     expect(rowsAt(run, first)).toEqual(['car sedan 1 server* B']);
     expect(rowsAt(run, second)).toEqual(['car roadster 2 server* B A']);
     expect(rowsAt(run, run.trace.length - 1)).toEqual(['car roadster 2 server B A']);
   });
 
-  it('of one that is removed it is known that it was there', () => {
+  it('still lists a removed entry', () => {
     const context = { entries: { car: entry('sedan', 1) }, versions: { car: 1 } };
     const removed = { entries: {}, versions: { car: 2 } };
     const steps = [step('N1', context), step('N1', removed)];
@@ -29,7 +29,7 @@ describe('on one server', () => {
   });
 });
 
-it('knows that one is lost which was written, and is in no memory and on no disk', () => {
+it('reports a written entry as lost if it is in no memory and on no disk', () => {
   const context = { entries: {}, versions: {} };
   const steps = [step('N1', context), commit('N1', 'sedan', 'A#1'), step('N1', context)];
   expect(rowsAt(written(steps), 2)).toEqual(['car null 1  A']);
@@ -45,7 +45,7 @@ describe('in a hive', () => {
     copies: { car: { ...entry('sedan', version), of: 'N1' } },
   });
 
-  it('an entry has its owner and replicas, old ones among them', () => {
+  it('shows an entry’s owner and replicas, including stale ones', () => {
     const steps = [
       step('N1', { owns: own, entries: { car: entry('coupe', 2) }, versions: { car: 2 } }),
       step('N2', { owns: others, entries: {}, versions: {}, ...replica(1) }),
@@ -54,7 +54,7 @@ describe('in a hive', () => {
     expect(rowsAt(written(steps), 2)).toEqual(['car coupe 2 N1 (N2 1 old, N3 2)']);
   });
 
-  it('while it moves two nodes have it, and it belongs to one', () => {
+  it('shows a migrating entry on two nodes, with one owner', () => {
     const held = { entries: { car: entry('sedan', 1) }, versions: { car: 1 } };
     const kept = { copies: { car: { ...entry('sedan', 1), of: 'N2' } } };
     const steps = [
@@ -68,7 +68,7 @@ describe('in a hive', () => {
     expect(rowsAt(written(steps), 3)).toEqual([there]);
   });
 
-  it('two rings may write one version twice, and each has its own', () => {
+  it('links each entry to its own write when two rings write the same version', () => {
     const holds = (content: string) => ({
       owns: own,
       versions: { car: 1 },
@@ -114,7 +114,10 @@ function eventsOf({ trace }: OpenRun, fact: string): readonly number[] {
 
 type Recorded = Parameters<typeof turnAt>[0];
 
-/** "car roadster 2 server* B A (N2 1 old)": marked if it is new there, written by B and then A. */
+/**
+ * Formats rows as "car roadster 2 server* B A (N2 1 old)": `*` marks a change, and B and A are the
+ * writers.
+ */
 function rowsAt(run: Recorded, event: number): readonly string[] {
   return entriesAt(run.trace, turnAt(run, event, 'store')).map(told);
 }

@@ -1,6 +1,6 @@
 /**
- * The entries of wrpme's store: who has which, in what version. In a hive an entry belongs to the
- * node whose range it is in; while entries move, another one may still have it, or two.
+ * Entries of wrpme's store, with their nodes and versions. In a hive, an entry belongs to the node
+ * that owns its range. During a migration, another node may still hold the entry, or two nodes may.
  */
 import { idOf, isOn, type Arc } from '../../../sim-core/base/circle.ts';
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
@@ -12,41 +12,42 @@ import { commitsUpTo, type CommitFact } from '../../survey/store-facts.ts';
 import { fieldsIn, type Keeper, type Turn } from './turn.ts';
 
 export interface EntryRow extends HeldEntry {
-  /** Every write under this alias, whatever became of it. */
+  /** Every write to this alias, including overwritten and lost ones. */
   readonly writes: readonly CommitFact[];
-  /** The event of the one that this is; null for what was there from the beginning. */
+  /** The event that wrote this version, or null for an initial entry. */
   readonly written: number | null;
-  /** Whether the step to the playhead brought this version here. */
+  /** True if the step at the playhead stored this version on this node. */
   readonly changed: boolean;
   readonly isDown: boolean;
-  /** The owner, if another node has it; '' if it has no owner. Null where it belongs. */
+  /** Null if the entry is on its owner. Otherwise the owner's name, or '' if it has no owner. */
   readonly strayFrom: string | null;
   readonly replicas: readonly ReplicaCell[];
 }
 
-/** An entry, as a node has it. */
+/** An entry as stored on one node. */
 interface HeldEntry {
   readonly alias: string;
-  /** '' for none: it is lost. */
+  /** '' if the entry is lost. */
   readonly node: string;
-  /** Null: removed, or lost. */
+  /** Null if the entry is removed or lost. */
   readonly content: Json;
   readonly version: number;
 }
 
-/** What another node keeps, to take over one day. */
+/** A replica that another node holds for failover. */
 export interface ReplicaCell extends HeldEntry {
-  /** Whether the entry has a newer version. */
+  /** True if the entry has a newer version. */
   readonly isOld: boolean;
   readonly changed: boolean;
 }
 
-/** By alias; of one that several nodes have, a row for each. */
+/** Returns rows sorted by alias. An entry that is on several nodes has a row for each. */
 export function entriesAt(trace: Trace, { keepers, last }: Turn): readonly EntryRow[] {
   const commits = commitsUpTo(trace, last);
   const holdings = keepers.flatMap(holdingsOf);
   const replicas = holdings.filter(({ of }) => of !== null);
-  // A node that gave an entry away knows its version; it is gone only if no node has it.
+  // A node that migrated an entry still knows its version. The entry counts as removed only if no
+  // node has it.
   const kept = holdings.filter(({ of, content, alias }) => {
     return of === null && (content !== null || !holdings.some((one) => isEntryOf(one, alias)));
   });
@@ -68,7 +69,7 @@ export function entriesAt(trace: Trace, { keepers, last }: Turn): readonly Entry
   });
 }
 
-/** What was written, and not removed, and is in no memory and on no disk. */
+/** Returns entries that were written and never removed, but are in no node's memory or disk. */
 function lostFrom(commits: readonly CommitFact[], kept: readonly HeldEntry[]): readonly Holding[] {
   const last = new Map(commits.map((commit) => [commit.key, commit]));
   return [...last.values()]
@@ -79,13 +80,13 @@ function lostFrom(commits: readonly CommitFact[], kept: readonly HeldEntry[]): r
 }
 
 interface Holding extends HeldEntry {
-  /** Whose replica it is; null for an entry. */
+  /** The node that this is a replica of, or null for a primary entry. */
   readonly of: string | null;
   readonly isDown: boolean;
   readonly changed: boolean;
 }
 
-/** All that a node has, with what the step to the playhead changed in it. */
+/** Returns a node's entries and replicas, marking those that the step at the playhead changed. */
 function holdingsOf({ part, now, before }: Keeper): readonly Holding[] {
   const old = before && new Set(heldBy(before, part).map(textOf));
   return heldBy(now, part).map((held) => {
@@ -93,7 +94,7 @@ function holdingsOf({ part, now, before }: Keeper): readonly Holding[] {
   });
 }
 
-/** What has the same text is as it was. */
+/** Returns a key for detecting changes. */
 function textOf({ alias, content, version, of }: Kept): string {
   return canonical([alias, content, version, of]);
 }
@@ -119,7 +120,10 @@ function heldBy(node: NodeMoment, part: string): readonly Kept[] {
   ];
 }
 
-/** One server has no range, nor has the disk of a node that is down: what they have is theirs. */
+/**
+ * A single server has no range, and neither has a crashed node's disk, so their entries are never
+ * stray.
+ */
 function strayFrom(keepers: readonly Keeper[], { alias, node }: HeldEntry): string | null {
   const holder = keepers.find(({ now }) => now.name === node);
   if (!holder || rangeOf(holder) === undefined) return null;
@@ -131,13 +135,13 @@ function strayFrom(keepers: readonly Keeper[], { alias, node }: HeldEntry): stri
   return owners[0]?.now.name ?? '';
 }
 
-/** What a node of a hive takes for its own, null while it has no place. */
+/** Returns the range that a hive node believes it owns, or null until it has joined the ring. */
 export function rangeOf({ now, part }: Pick<Keeper, 'now' | 'part'>): Arc | null | undefined {
-  // The state of a part is what its chart made of it.
+  // The part's state machine guarantees this shape.
   return fieldsIn(now, part)['owns'] as Arc | null | undefined;
 }
 
-/** Two nodes may have made the same version of different contents. */
+/** Compares contents too, because two nodes may have written the same version number. */
 function isOf({ version, value }: CommitFact, held: HeldEntry): boolean {
   return version === held.version && canonical(value) === canonical(held.content);
 }

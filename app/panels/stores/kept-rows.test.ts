@@ -1,4 +1,4 @@
-/** What a field holds, as rows, in the words of its family. */
+/** Rows of a stored field, with the family's display names. */
 import { expect, it } from 'vitest';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { openMoments } from '../../../sim-core/trace/moment.ts';
@@ -10,21 +10,21 @@ import { turnAt } from './turn.ts';
 const first = { client: 'A', t: 1, replyTo: 'A/client' };
 const second = { client: 'B', t: 2, replyTo: 'B/client' };
 
-it('a list is told by its places, and what is new is marked', () => {
+it('numbers the items of a list and marks new ones', () => {
   expect(rowsAfter([[first], [first, second]])).toEqual([
     { node: 'server', name: '1', value: first, changed: false },
     { node: 'server', name: '2', value: second, changed: true },
   ]);
 });
 
-it('fields have the plain words that the family gives them, or are left out', () => {
+it('renames or hides fields according to the display names', () => {
   const fields = { t: 'ticket', replyTo: '' };
   expect(rowsAfter([[first]], fields).map(({ value }) => value)).toEqual([
     { client: 'A', ticket: 1 },
   ]);
 });
 
-it('moments are told as such, whatever messages the words are about', () => {
+it('formats times, even if the display names are limited to certain messages', () => {
   const words = { of: ['connection'], fields: { t: 'until' }, moments: ['t'] };
   expect(rowsAfter([[{ t: 7_862_865 }]], words.fields, words)[0]?.value).toEqual({
     until: '7862.865 ms',

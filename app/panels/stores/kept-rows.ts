@@ -1,6 +1,6 @@
 /**
- * A field of what nodes keep, as rows: a list by its places, a record by its names, anything else
- * as one row.
+ * Rows of a stored field. A list has one row per item, a record has one per key, and any other
+ * value has a single row.
  */
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import type { PlainWords } from '../../../sim-core/trace/guide.ts';
@@ -10,20 +10,20 @@ import { fieldsIn, type Turn } from './turn.ts';
 
 export interface KeptRow {
   readonly node: string;
-  /** Its name or place, from 1; '' where the field holds a single thing. */
+  /** The key or the 1-based index, or '' for a single value. */
   readonly name: string;
   readonly value: Json;
-  /** By the step to the playhead. */
+  /** True if the step at the playhead changed the value. */
   readonly changed: boolean;
 }
 
-/** @param words what the family calls the fields of what is kept */
+/** @param words the family's display names */
 export function keptRows(
   { keepers }: Turn,
   field: string,
   words: PlainWords = {},
 ): readonly KeptRow[] {
-  // Which messages the words are about says nothing of what is kept.
+  // `of` selects messages, so it does not apply to stored state.
   const { of: _of, ...own } = words;
   return keepers.flatMap(({ part, now, before }) => {
     const was = before && new Map(namedIn(fieldsIn(before, part)[field]));

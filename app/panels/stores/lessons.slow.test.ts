@@ -1,6 +1,6 @@
 /**
- * Every lesson that keeps something: the panels read parts by their names, and a part that has
- * changed its shape fails here.
+ * Checks the state panels against every lesson that has one. The panels read parts by name, so a
+ * part that changes shape fails here.
  */
 import { describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../../scenarios/all.ts';
@@ -24,12 +24,12 @@ const RUNS = SCENARIOS.flatMap(({ lesson: { id, seed, variants } }): [string, Op
   return keptIn(run.trace) === null ? [] : [[id, run]];
 });
 
-/** Its first master leaves before a message can reach its table. */
+/** In this lesson, the first master exits before any message reaches its table. */
 const GIVES_UP = 'proxy/discovery';
 
 const last = ({ trace }: OpenRun) => trace.length - 1;
 
-describe('what is written is in a row', () => {
+describe('every written entry has a row', () => {
   it.each(RUNS.filter(([, { trace }]) => keptIn(trace)?.shape === 'entries'))('%s', (_id, run) => {
     const rows = entriesAt(run.trace, turnAt(run, last(run), 'store'));
     const written = [...lastWrites(run)].filter(([, { value }]) => value !== null);
@@ -39,7 +39,7 @@ describe('what is written is in a row', () => {
   });
 });
 
-describe('the leader’s tree holds what was last committed, and watchers are all there', () => {
+describe('the leader’s tree has the latest commits, and every watcher is listed', () => {
   it.each(RUNS.filter(([, { trace }]) => keptIn(trace)?.shape === 'tree'))('%s', (_id, run) => {
     const { trace } = run;
     const turn = turnAt(run, last(run), 'kvs');
@@ -54,7 +54,7 @@ describe('the leader’s tree holds what was last committed, and watchers are al
   });
 });
 
-describe('sockets know each other, and messages are seen in their queues', () => {
+describe('sockets connect to known addresses, and messages appear in their queues', () => {
   it.each(RUNS.filter(([, { trace }]) => keptIn(trace)?.shape === 'sockets'))('%s', (_id, run) => {
     const { trace, momentAt } = run;
     const addresses = socketsOf(trace).map(({ address }) => address);
@@ -70,7 +70,7 @@ describe('sockets know each other, and messages are seen in their queues', () =>
   });
 });
 
-describe('the clock of a ring has all its members and jobs', () => {
+describe('a ring’s clock face shows all its members and jobs', () => {
   it.each(RUNS.filter(([, { trace }]) => keptIn(trace)?.shape === 'ring'))('%s', (_id, run) => {
     const ring = jobRingAt(run.trace, run.momentAt(last(run)), {
       master: 'master',
@@ -85,7 +85,7 @@ describe('the clock of a ring has all its members and jobs', () => {
 describe('queries have a state, and their threads and connections are counted', () => {
   it.each(RUNS.filter(([, { trace }]) => keptIn(trace)?.shape === 'states'))('%s', (_id, run) => {
     const kept = keptIn(run.trace);
-    if (kept?.shape !== 'states') throw new Error('none is left out above');
+    if (kept?.shape !== 'states') throw new Error('other shapes are filtered out above');
     const { things, slots } = statesAt(run, last(run), kept);
     const states = kept.rows.flat();
     expect(things.length).toBeGreaterThan(0);
@@ -99,12 +99,12 @@ describe('queries have a state, and their threads and connections are counted', 
   });
 });
 
-describe('what a register table got is in a batch, waits, or is wanted by no condition', () => {
+describe('every message in a register table is batched, queued or unmatched', () => {
   it.each(RUNS.filter(([, { trace }]) => keptIn(trace)?.shape === 'conditions'))(
     '%s',
     (id, run) => {
       const kept = keptIn(run.trace);
-      if (kept?.shape !== 'conditions') throw new Error('none is left out above');
+      if (kept?.shape !== 'conditions') throw new Error('other shapes are filtered out above');
       const tables = tablesAt(run, last(run), kept.part);
       expect(tables.length).toBeGreaterThan(0);
       for (const { events, pushes, batches, unwanted } of tables) {

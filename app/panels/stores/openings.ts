@@ -1,4 +1,4 @@
-/** The watches of a run of Flux's KVS: who asked for one, when it began, and how it was over. */
+/** Watch lifetimes in a run of Flux's KVS: the client, the start and the end of each watch. */
 import { errorName } from '../../../sim-core/base/errno.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { TraceEvent } from '../../../sim-core/trace/event.ts';
@@ -6,21 +6,21 @@ import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { fieldsOf } from '../../words/words.ts';
 import { once } from '../../page/once.ts';
 
-/** A watcher is an instance of a part of its rank, from being opened until it is closed. */
+/** A watcher is a part instance on its rank, which lives from being opened until it is closed. */
 export interface Opening {
   readonly lane: number;
   readonly client: string;
-  /** As facts name it, and so those who judge it: `JSC.2`, the client and its request's number. */
+  /** The name used by facts and checkers. `JSC.2` is the client and its request number. */
   readonly name: string;
   readonly key: string;
   readonly flags: readonly string[];
-  /** The event at which it was opened. */
+  /** The event that opened the watcher. */
   readonly opened: number;
-  /** The fact with which it began to tell; -1 where it never did. */
+  /** The fact that started the notifications, or -1 if there is none. */
   readonly begun: number;
-  /** The event at which it was over; -1 where it goes on until the run ends. */
+  /** The event that ended the watch, or -1 if it lasts until the end of the run. */
   readonly ended: number;
-  /** `ENOENT`; '' where it was over without one. */
+  /** An error such as `ENOENT`, or ''. */
   readonly error: string;
 }
 
@@ -41,7 +41,7 @@ type Open = { -readonly [Field in keyof Opening]: Opening[Field] };
 
 class Reader {
   readonly found: Open[] = [];
-  /** By node and instance: a rank that was started anew counts its watchers from 1 again. */
+  /** Keyed by node and instance. A restarted rank numbers its watchers from 1 again. */
   private readonly standing = new Map<string, Open>();
 
   see(event: TraceEvent, lane: number): void {
@@ -77,7 +77,7 @@ class Reader {
   }
 }
 
-/** What the module hands to a new watcher: the client's request. */
+/** Reads the client's request, which the module passes to a new watcher. */
 function openingAt(opened: number, lane: number, data: Json): Open {
   const { key, flags, msg } = fieldsOf(data);
   const { route, matchtag } = fieldsOf(msg ?? null);

@@ -1,4 +1,4 @@
-/** How far each rank is: behind while it is told of nothing, and marked where a step changed it. */
+/** Rank rows: lag while a rank receives no new roots, and marks for changes. */
 import { expect, it } from 'vitest';
 import { at } from '../../../sim-core/kernel/script.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -8,7 +8,7 @@ import { ranksAt, type RankRow } from './ranks.ts';
 import { kvsRun } from './testing/instance.ts';
 import { turnAt } from './turn.ts';
 
-/** Rank 1 takes no new root from 20 ms to 60 ms. */
+/** Rank 1 pauses root updates from 20 ms to 60 ms. */
 const run = kvsRun({
   size: 2,
   clients: {
@@ -29,13 +29,13 @@ it.each([
   [50, '3 leader', '1, 2 behind, setroot paused, 2 held back, 1 client waiting for a version'],
   [70, '3 leader', '3'],
   [85, 'none down', '3'],
-  // There was no checkpoint: what was not on its disk is gone, and rank 1 has to start again.
+  // There was no checkpoint, so rank 0 loses its state and rank 1 has to restart.
   [95, '0 leader', 'none down'],
 ])('at %i ms rank 0 has %s, rank 1 %s', (time, first, second) => {
   expect(rowsAt(run.by(time)).map(told)).toEqual([first, second]);
 });
 
-it('marks a new root at what brought it, and leads there', () => {
+it('marks a new root at the event that delivered it, and links to that event', () => {
   const [leader, follower] = rowsAt(run.by(70));
   expect(run.trace.event(leader?.adopted ?? -1).node).toBe('rank0');
   const adopted = follower?.adopted ?? -1;
@@ -45,7 +45,7 @@ it('marks a new root at what brought it, and leads there', () => {
   expect(rowsAt(run.by(70)).map(({ changed }) => changed.version)).toEqual([false, false]);
 });
 
-it('knows nothing of what a rank was before it went down', () => {
+it('does not compare a restarted rank with its state before the crash', () => {
   const { trace } = run;
   const events = Array.from({ length: trace.length }, (_, event) => event);
   const [leader] = rowsAt(events.find((event) => trace.kind(event) === 'restart')!);

@@ -1,4 +1,4 @@
-/** Flux's KVS, rank by rank: how far each follows the leader, and what it has of the tree. */
+/** Rank rows for Flux's KVS: each rank's lag behind the leader, and its cached objects. */
 import { count } from '../../../sim-core/base/numbers-in-words.ts';
 import { stated } from '../../../sim-core/checkers/stated.ts';
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
@@ -10,22 +10,22 @@ import { fieldsIn, type Turn } from './turn.ts';
 export interface RankRow {
   readonly lane: number;
   readonly name: string;
-  /** `leader`, `down`, `paused`; '' for a follower that runs. */
+  /** `leader`, `down`, `paused`, or '' for a running follower. */
   readonly standing: string;
-  /** Null where it knows no root: it has not begun, or is down and has none on its disk. */
+  /** Null if the rank has not started, or is down with no root on disk. */
   readonly version: number | null;
-  /** Versions that the furthest rank is ahead. */
+  /** Number of versions behind the newest rank. */
   readonly behind: number;
-  /** The event at which it came to its version; null where it began with it. */
+  /** The event at which it adopted its version, or null for the initial version. */
   readonly adopted: number | null;
-  /** Objects of the tree that it has. */
+  /** Number of cached tree objects. */
   readonly objects: number;
-  /** What waits there: "2 commits queued", "setroot paused, 1 held back". */
+  /** Pending work: "2 commits queued", "setroot paused, 1 held back". */
   readonly waits: readonly string[];
   readonly changed: { readonly version: boolean; readonly objects: boolean };
 }
 
-/** The namespace that there always is. */
+/** The namespace that always exists. */
 export const PRIMARY = 'primary';
 
 export function ranksAt(trace: Trace, { keepers, last }: Turn): readonly RankRow[] {
@@ -38,7 +38,7 @@ export function ranksAt(trace: Trace, { keepers, last }: Turn): readonly RankRow
       name: now.name,
       version,
       objects,
-      // Ranks are numbered from the root of the tree, and stand in that order.
+      // Ranks are numbered from the root of the tree, and the lanes are in that order.
       standing: now.down ? 'down' : now.paused ? 'paused' : place === 0 ? 'leader' : '',
       behind: version === null ? 0 : newest - version,
       adopted: version === null ? null : adoptionOf(trace, { node: now.name, version }, last),
@@ -51,7 +51,7 @@ export function ranksAt(trace: Trace, { keepers, last }: Turn): readonly RankRow
   });
 }
 
-/** What a rank knows of the namespace, or had on its disk. */
+/** Returns a rank's state for the primary namespace. For a crashed rank, reads it from disk. */
 export function rootOf(node: NodeMoment, part: string): DataFields {
   return fieldsOf(fieldsOf(fieldsIn(node, part)['namespaces'] ?? null)[PRIMARY] ?? null);
 }
@@ -70,7 +70,7 @@ interface Adopted {
   readonly version: number;
 }
 
-/** The event, up to another one, at which a rank came to a version. */
+/** Finds the event, up to `until`, at which a rank adopted a version. */
 function adoptionOf(trace: Trace, { node, version }: Adopted, until: number): number | null {
   const found = storeFacts(trace).findLast((fact) => {
     const adopted = fact.index <= until && fact.node === node ? stated(fact, 'adopted') : null;
@@ -86,7 +86,7 @@ function waitsOf(root: DataFields): readonly string[] {
   return [
     queue === null ? '' : `setroot paused, ${lengthOf(queue)} held back`,
     queued === 0 ? '' : `${count(queued, 'commit')} queued`,
-    parked === 0 ? '' : `${count(parked, 'commit')} unanswered`,
+    parked === 0 ? '' : `${count(parked, 'commit')} awaiting a reply`,
     waiters === 0 ? '' : `${count(waiters, 'client')} waiting for a version`,
   ].filter((words) => words !== '');
 }

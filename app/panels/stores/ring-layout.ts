@@ -1,6 +1,6 @@
 /**
- * Where things stand on the drawn ring: ids from 0 at the top, clockwise. A node is at the end of
- * its range. Where two take a range for their own, as in two rings, the second is drawn within.
+ * Ring layout. Ids run clockwise from 0 at the top, and a node is at the end of its range. If two
+ * nodes claim overlapping ranges, as in a split ring, the second range is drawn further in.
  */
 import { IDS, isOn, type Arc } from '../../../sim-core/base/circle.ts';
 import type { Size } from '../../page/use-size.ts';
@@ -15,7 +15,7 @@ export interface DrawnRing {
 
 interface DrawnRange {
   readonly node: RingNode;
-  /** As in the `d` of an SVG path. */
+  /** SVG path data. */
   readonly path: string;
 }
 
@@ -24,9 +24,9 @@ export interface RingPoint {
   readonly y: number;
 }
 
-/** A point and its words beside it. */
+/** A point with a label. */
 export interface LabelledPoint extends RingPoint {
-  /** '' for none. */
+  /** '' for no label. */
   readonly words: string;
   readonly label: Label;
 }
@@ -37,19 +37,19 @@ interface Label extends RingPoint {
 
 interface DrawnEntry extends LabelledPoint {
   readonly entry: RingEntry;
-  /** The node that has it, where that is not the one whose range it is in. */
+  /** Position of the node that stores the entry, or null unless the entry is stray. */
   readonly keeper: RingPoint | null;
 }
 
-/** Beside the ring, for the names of nodes, in CSS pixels. */
+/** Margin for node names, in CSS pixels. */
 const MARGIN = { x: 96, y: 20 } as const;
-/** No room makes it larger, or smaller, in CSS pixels. */
+/** Limits of the radius, in CSS pixels. */
 const RADII = { least: 36, most: 120 } as const;
-/** From this radius on there is room for words within. */
+/** Minimum radius for labels inside the ring. */
 const ROOMY = 46;
-/** Between one range and another that is drawn within it. */
+/** Distance between nested ranges. */
 const STEP = 7;
-/** Between two ranges beside each other, as an angle. */
+/** Angle between adjacent ranges. */
 const GAP = 0.06;
 const LINE = 13;
 
@@ -63,7 +63,7 @@ export function layOutRing({ nodes, entries }: HiveRing, room: Size): DrawnRing 
     ),
     entries: apart(
       entries.map((entry, place) => {
-        // Two nodes may have it, and its place is one.
+        // An entry on two nodes has one position and gets one label.
         const isFirst = entries.findIndex(({ alias }) => alias === entry.alias) === place;
         return {
           entry,
@@ -85,7 +85,7 @@ function circleIn({ width, height }: Size): Circle {
   return { centre: { x: width / 2, y: height / 2 }, radius: Math.max(RADII.least, radius) };
 }
 
-/** The first track on which a range meets no other. */
+/** Puts each range on the first track where it overlaps no other. */
 function rangesOf(nodes: readonly RingNode[], circle: Circle): readonly DrawnRange[] {
   const tracks: Arc[][] = [];
   return nodes.flatMap((node) => {
@@ -118,7 +118,7 @@ function pointAt(circle: Circle, id: number): RingPoint {
   return onCircle(circle, angleOf(id));
 }
 
-/** @param off how far from the circle its words begin: outwards, or inwards if negative */
+/** @param off the label's distance from the circle, negative for inside */
 function spotAt(circle: Circle, id: number, off: number): RingPoint & { readonly label: Label } {
   const { x, y } = pointAt({ ...circle, radius: circle.radius + off }, id);
   const isRight = x >= circle.centre.x;
@@ -126,7 +126,7 @@ function spotAt(circle: Circle, id: number, off: number): RingPoint & { readonly
   return { ...pointAt(circle, id), label: { x, y: y + 4, anchor } };
 }
 
-/** Words that would stand on others go below them. */
+/** Moves overlapping labels down. */
 function apart<S extends LabelledPoint>(spots: readonly S[]): readonly S[] {
   const placed: S[] = [];
   for (const spot of spots.toSorted((a, b) => a.label.y - b.label.y)) {
@@ -142,7 +142,7 @@ function isBeside(a: LabelledPoint, b: LabelledPoint): boolean {
   return left.from < right.until && right.from < left.until;
 }
 
-/** As wide as most letters are, in CSS pixels. */
+/** Typical character width, in CSS pixels. */
 const LETTER = 7;
 
 function extentOf({ label: { x, anchor }, words }: LabelledPoint) {

@@ -1,4 +1,4 @@
-/** The ring of a hive: whose ranges are where, and which entry is not where it belongs. */
+/** Hive ring: ranges, owners and stray entries. */
 import { describe, expect, it } from 'vitest';
 import { idOf, type Arc } from '../../../sim-core/base/circle.ts';
 import type { Json } from '../../../sim-core/base/json.ts';
@@ -22,25 +22,25 @@ describe('the ring at an event', () => {
     { ms: 2, kind: 'crash', node: 'N1' },
   ] as const;
 
-  it('has nodes with their ranges and states, and knows where one is that is down', () => {
+  it('has nodes with ranges and states, and keeps a crashed node’s position', () => {
     const [first, second] = ringOf(events, 3)?.nodes ?? [];
     expect(first).toEqual({ name: 'N1', id: N1, owns: { after: N2, upto: N1 }, state: 'stable' });
     expect(second).toEqual({ name: 'N2', id: N2, owns: null, state: 'joining' });
     expect(ringOf(events, 4)?.nodes[0]).toEqual({ name: 'N1', id: N1, owns: null, state: 'down' });
   });
 
-  it('has entries at their places, and tells those that are with another node', () => {
+  it('positions entries and marks those that are not on their owner', () => {
     expect(ringOf(events, 3)?.entries).toEqual([
       { alias: 'car', id: car, node: 'N2', isStray: true },
     ]);
   });
 
-  it('is none where one server has everything', () => {
+  it('is null for a single server', () => {
     expect(ringOf([step('N1', 'store', 'serving', { ...held, id: 1 })], 0)).toBeNull();
   });
 });
 
-it('of a real run has every node in place, also those that are down', () => {
+it('positions every node of a real run, including crashed ones', () => {
   const run = sampleRun({ scenario: 'store/one-copy', variant: 'two-copies' });
   const placesAt = (event: number) => {
     const turn = turnAt(run, event, 'store');
@@ -54,11 +54,11 @@ it('of a real run has every node in place, also those that are down', () => {
   expect(new Set(ended.map(({ id }) => id)).size).toBe(ended.length);
 });
 
-describe('the drawn ring', () => {
+describe('the ring layout', () => {
   const quarter = 16_384;
   const room = { width: 340, height: 160 };
 
-  it('begins at the top and goes clockwise', () => {
+  it('starts at the top and runs clockwise', () => {
     const [top, right, bottom] = layOutRing(
       {
         nodes: [0, quarter, 2 * quarter].map((id) => nodeAt(id)),
@@ -72,7 +72,7 @@ describe('the drawn ring', () => {
     expect(bottom!.y).toBeGreaterThan(right!.y);
   });
 
-  it('draws one range within another where two nodes claim a place, and else beside it', () => {
+  it('nests overlapping ranges, and puts disjoint ones on the same track', () => {
     const radii = (...ranges: readonly (readonly [number, number])[]) =>
       layOutRing(
         {
@@ -88,7 +88,7 @@ describe('the drawn ring', () => {
     expect(radii([5, 5], [0, quarter])[1]).toBe(inner);
   });
 
-  it('leads from the place of a stray to who has it, and writes no name over another', () => {
+  it('links a stray entry to its node, and keeps labels from overlapping', () => {
     const drawn = layOutRing(
       {
         nodes: [nodeAt(quarter), nodeAt(quarter + 200)],

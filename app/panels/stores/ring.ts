@@ -1,4 +1,4 @@
-/** The ring of a hive: where its nodes and entries have their places, and which range is whose. */
+/** Hive ring: the positions of nodes and entries, and the owner of each range. */
 import { idOf, type Arc } from '../../../sim-core/base/circle.ts';
 import { chartChanges } from '../../../sim-core/trace/states.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -15,28 +15,28 @@ export interface HiveRing {
 export interface RingNode {
   readonly name: string;
   readonly id: number;
-  /** What it takes for its own; null while it has no place. */
+  /** The range that the node believes it owns, or null until it has joined. */
   readonly owns: Arc | null;
-  /** The chart's state, `stable` where all is well; or `down`, `paused`. */
+  /** The state machine's state (`stable` when healthy), `down` or `paused`. */
   readonly state: string;
 }
 
 export interface RingEntry {
   readonly alias: string;
   readonly id: number;
-  /** Who has it. */
+  /** The node that stores the entry. */
   readonly node: string;
-  /** It is not that node's own: it is on its way, or was forgotten there. */
+  /** True if that node is not the owner. The entry is migrating or was left behind. */
   readonly isStray: boolean;
 }
 
 export interface Ringed {
   readonly trace: Trace;
-  /** The part that knows its node's place on the ring. */
+  /** Name of the part that holds a node's ring position. */
   readonly ring: string;
 }
 
-/** Null where there is none: one server has everything. */
+/** Returns null for a single server, which has no ring. */
 export function ringAt(
   { trace, ring }: Ringed,
   turn: Turn,
@@ -64,12 +64,15 @@ function nodeOf(keeper: Keeper, id: number, ring: string): RingNode {
   return { name, id, owns: down ? null : (rangeOf(keeper) ?? null), state: words };
 }
 
-/** By lane. A node keeps its place as long as the run lasts, and is still drawn when it is down. */
+/**
+ * Returns ring ids by lane. A node keeps its id for the whole run, and is still drawn when it is
+ * down.
+ */
 function idsOf(trace: Trace, ring: string): ReadonlyMap<number, number> {
   return once(known, trace, () => {
     const ids = new Map<number, number>();
     for (const { part, field, lane, value } of chartChanges(trace.data, new Set(['id']))) {
-      // A process that goes down takes what it knows with it.
+      // A crash clears the id, so null values are ignored.
       if (part === ring && field === 'id' && value !== null) ids.set(lane, Number(value));
     }
     return ids;

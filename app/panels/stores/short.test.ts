@@ -1,4 +1,4 @@
-/** Values where there is little room. */
+/** Short formatting of values. */
 import { expect, it } from 'vitest';
 import { valueInShort } from './short.ts';
 
@@ -11,6 +11,6 @@ it.each([
   [null, 'a', 'removed'],
   ['', 'a', 'empty'],
   ['a very long value indeed', undefined, 'a very long val…'],
-])('%j after %j is told as %s', (value, before, words) => {
+])('%j after %j is shown as %s', (value, before, words) => {
   expect(valueInShort(value, before)).toBe(words);
 });

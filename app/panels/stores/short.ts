@@ -1,11 +1,11 @@
-/** Values where there is little room. */
+/** Short formatting of values. */
 import type { Json } from '../../../sim-core/base/json.ts';
 import { dataWords } from '../../words/words.ts';
 
 const LONGEST = 16;
 
 /**
- * @param before what was there: of a text that was only appended to, the new end is told
+ * @param before the previous value. If text was only appended, just the new part is shown.
  * @returns `running`, `+7 running`, `removed`, `empty`, `6 complete 7 r…`
  */
 export function valueInShort(value: Json, before: Json | undefined): string {

@@ -1,4 +1,4 @@
-/** The tree of a rank: what stands where, what a version changed in it, and who wrote it. */
+/** A rank's tree: its keys, the changes in each version, and the commit of each value. */
 import { expect, it } from 'vitest';
 import type { Op } from '../../../sim-core/protocols/kvs/transaction.ts';
 import { kvs } from '../../../sim-core/protocols/kvs/index.ts';
@@ -38,13 +38,13 @@ it.each([
   [12, '.*  job*  job.log=a  job.state=running*  shop  shop.car=sedan'],
   [22, '.*  job*  job.log=a+b*  job.state=running  shop  shop.car=sedan'],
   [32, '.*  job*  job.log removed*  job.state=running  shop  shop.car=sedan'],
-  // Writing a directory replaces all that is in it.
+  // Writing a directory replaces its contents.
   [42, '.*  job*  job.old*  job.state=new*  shop  shop.car=sedan'],
-])('of rank 0 at %i ms', (time, tree) => {
+])('shows the tree of rank 0 at %i ms', (time, tree) => {
   expect(rowsAt(time, 0).map(told).join('  ')).toBe(tree);
 });
 
-it('shares what a version did not change, and has new objects above what it did', () => {
+it('shares unchanged objects, and creates new ones above a change', () => {
   const refs = (time: number) => new Map(rowsAt(time, 0).map(({ key, ref }) => [key, ref]));
   const [before, after] = [refs(0), refs(12)];
   expect(after.get('.')).toMatch(/^[0-9a-f]{4}$/);
@@ -53,7 +53,7 @@ it('shares what a version did not change, and has new objects above what it did'
   expect(after.get('shop')).toBe(before.get('shop'));
 });
 
-it('of a follower is the root alone, until somebody asks there', () => {
+it('shows only the root on a follower until a client reads from it', () => {
   expect(rowsAt(14, 1).map(({ key, isHere }) => [key, isHere])).toEqual([['.', false]]);
   expect(rowsAt(19, 1).map(({ key, isHere }) => [key, isHere])).toEqual([
     ['.', true],
@@ -63,7 +63,7 @@ it('of a follower is the root alone, until somebody asks there', () => {
   ]);
 });
 
-it('leads to the commit of each value, and nowhere from what was always there', () => {
+it('links each value to its commit, except for initial values', () => {
   const written = new Map(rowsAt(42, 0).map(({ key, written: event }) => [key, event]));
   expect(run.trace.event(written.get('job.state') ?? -1)).toMatchObject({
     type: 'committed',
@@ -72,7 +72,7 @@ it('leads to the commit of each value, and nowhere from what was always there', 
   expect(written.get('shop.car')).toBeNull();
 });
 
-it('of a follower that is behind has nothing of what came after', () => {
+it('shows no later commits on a lagging follower', () => {
   const state = (rank: number) => rowsAt(42, rank).find(({ key }) => key === 'job.state')!;
   expect([state(0), state(1)].map(told)).toEqual(['job.state=new*', 'job.state=running']);
   const { data } = run.trace.event(state(1).written!);

@@ -1,11 +1,11 @@
 /**
- * The tree that a rank of Flux's KVS has. It is a hash tree: a version shares with the one before
- * all objects but those on the way from its root to what a commit changed.
+ * Hash tree of a rank in Flux's KVS. A version shares all objects with the previous one, except
+ * those on the path from the root to a change.
  *
  *     version 3   . 824d ── lwj 51be ── next-id "6"
  *                                 └──── 7 f0a4 ── state "running"
- *     version 4   . a934 ── lwj c28c ── next-id "7"                 three things are new,
- *                                 └──── 7 f0a4 ── state "running"   and two are as before
+ *     version 4   . a934 ── lwj c28c ── next-id "7"                 three items are new,
+ *                                 └──── 7 f0a4 ── state "running"   and two are shared
  */
 import type { Json } from '../../../sim-core/base/json.ts';
 import { compareNames } from '../../../sim-core/base/names.ts';
@@ -17,27 +17,27 @@ import { PRIMARY, rootOf } from './ranks.ts';
 import { fieldsIn, type Keeper } from './turn.ts';
 
 export interface KvsTreeRow {
-  /** The whole key: `lwj.next-id`; `.` for the root. */
+  /** The full key, such as `lwj.next-id`, or `.` for the root. */
   readonly key: string;
   readonly name: string;
   /** 0 for the root. */
   readonly level: number;
-  /** The beginning of an object's hash; '' for a value that stands in its directory. */
+  /** Prefix of the object's hash, or '' for a value stored inline in its directory. */
   readonly ref: string;
-  /** Null for a directory. What was appended to stays in pieces. */
+  /** Null for a directory. An appended value has one string per piece. */
   readonly value: readonly string[] | null;
-  /** Whether this rank has the object; else it has to ask for it. */
+  /** True if this rank has cached the object. Otherwise it must fetch it. */
   readonly isHere: boolean;
-  /** By the commits of this version. */
+  /** The effect of this version's commits. */
   readonly became: 'same' | 'changed' | 'removed';
-  /** The event that wrote it; null for a directory, and for what was there from the beginning. */
+  /** The event that wrote the value, or null for a directory or an initial value. */
   readonly written: number | null;
 }
 
-/** More rows than this are of no use to a reader. */
+/** More rows would not be readable. */
 const MOST_ROWS = 200;
 
-/** @returns none where the rank knows no root */
+/** Returns no rows if the rank has no root. */
 export function treeOf(trace: Trace, { now, part }: Keeper, until: number): readonly KvsTreeRow[] {
   const { rootref, rootseq } = rootOf(now, part);
   if (typeof rootref !== 'string') return [];
@@ -50,15 +50,15 @@ export function treeOf(trace: Trace, { now, part }: Keeper, until: number): read
 }
 
 interface Known {
-  /** Objects by their hashes. */
+  /** Objects by hash. */
   readonly cache: DataFields;
-  /** Up to this version, in their order. */
+  /** Commits up to this version, in order. */
   readonly commits: readonly (CommitFact & { readonly isLast: boolean })[];
 }
 
 type Place = Pick<KvsTreeRow, 'key' | 'name' | 'level'>;
 
-/** An entry of a directory, and all that is below it. */
+/** Returns the rows of a directory entry and its descendants. */
 function rowsOf(place: Place, entry: Json, known: Known): readonly KvsTreeRow[] {
   const { type, data } = fieldsOf(entry);
   const refs = Array.isArray(data) ? data.map(String) : [];
@@ -82,7 +82,7 @@ function rowsOf(place: Place, entry: Json, known: Known): readonly KvsTreeRow[] 
   return [directory, ...below(place, entries, known)];
 }
 
-/** By name, and among them what this version removed. */
+/** Returns a directory's children by name, including those that this version removed. */
 function below(parent: Place, entries: DataFields, known: Known): readonly KvsTreeRow[] {
   const level = parent.level + 1;
   const gone = known.commits
@@ -99,13 +99,13 @@ function below(parent: Place, entries: DataFields, known: Known): readonly KvsTr
   });
 }
 
-/** By a commit of the key, or of a directory that it is in: that replaces all there is below. */
+/** Finds the last commit to the key or to a parent directory, which replaces all its contents. */
 function writtenBy({ key }: Place, { commits }: Known): Pick<KvsTreeRow, 'became' | 'written'> {
   const last = commits.findLast((commit) => isWithin(key, commit.key));
   return { became: last?.isLast ? 'changed' : 'same', written: last?.event ?? null };
 }
 
-/** Whether a key is another one, or below it. */
+/** True if `key` equals `other` or is below it. */
 function isWithin(key: string, other: string): boolean {
   return other === '.' || key === other || key.startsWith(`${other}.`);
 }

@@ -1,4 +1,4 @@
-/** Those who keep something, at the playhead, and as they were before what brought them there. */
+/** Each storage node's state before and after the event at the playhead. */
 import type { NodeMoment } from '../../../sim-core/trace/moment.ts';
 import { handlingOf } from '../../survey/changes.ts';
 import { fieldsOf, type DataFields } from '../../words/words.ts';
@@ -6,23 +6,23 @@ import { keepersOf } from '../../session/tabs.ts';
 import type { OpenRecording } from '../../run/open-run.ts';
 
 export interface Turn {
-  /** The last event that belongs to the one at the playhead; -1 before the first. */
+  /** The last event in the handling of the event at the playhead, or -1 before the first. */
   readonly last: number;
   readonly keepers: readonly Keeper[];
 }
 
 export interface Keeper {
   readonly lane: number;
-  /** The part that keeps it. */
+  /** Name of the part that holds the state. */
   readonly part: string;
   readonly now: NodeMoment;
-  /** Null where there is nothing to compare with: it did not run, or does not now. */
+  /** Null if the node was not running before the event or is not running after it. */
   readonly before: NodeMoment | null;
 }
 
 type Recorded = Pick<OpenRecording, 'trace' | 'momentAt'>;
 
-/** An event is shown with all that came of it at once on its node, as the inspector tells it. */
+/** An event includes its immediate consequences on its node, as in the inspector. */
 export function turnAt({ trace, momentAt }: Recorded, event: number, part: string): Turn {
   const { first, last } = event < 0 ? { first: event, last: event } : handlingOf(trace, event);
   const now = momentAt(last).nodes;
@@ -37,7 +37,7 @@ export function turnAt({ trace, momentAt }: Recorded, event: number, part: strin
   return { last, keepers };
 }
 
-/** What a part of a node knows; what its disk keeps of it, where the process is down. */
+/** Returns a part's context, or its durable state if the process is down. */
 export function fieldsIn({ state, down }: NodeMoment, name: string): DataFields {
   const part = state?.parts.find((one) => one.name === name);
   if (!part) return {};

@@ -1,4 +1,4 @@
-/** What watchers were told of what was committed, and what their judges say of it. */
+/** Watcher rows: notifications compared with commits, and violated guarantees. */
 import { describe, expect, it } from 'vitest';
 import type { Json } from '../../../sim-core/base/json.ts';
 import { ms } from '../../../sim-core/base/time.ts';
@@ -11,10 +11,10 @@ import { recorded, type WrittenEvent } from '../../timeline/testing/recorded.ts'
 import { kvsRun, type TimedCalls } from './testing/instance.ts';
 import { watchersAt, type WatcherRow } from './watchers.ts';
 
-describe('of a real run', () => {
+describe('in a real run', () => {
   const write = (value: string) => kvs.commit([kvs.put('job', value)]);
 
-  it('a watch begins with what is there, and is over where there is nothing', () => {
+  it('a watch starts with the current value, and ends if the key is missing', () => {
     const A = { 10: write('a'), 20: write('b'), 30: write('c') };
     const B = { 5: watch('early'), 25: watch('late') };
     expect(toldBy({ A, B }, 28)).toEqual([
@@ -27,13 +27,13 @@ describe('of a real run', () => {
     ]);
   });
 
-  it('a watcher of changes is not told of what is the same', () => {
+  it('a WATCH_UNIQ watcher is not notified of an unchanged value', () => {
     const A = { 10: write('a'), 20: write('a'), 30: write('b') };
     const B = { 15: watch('job', 'WATCH_UNIQ') };
     expect(toldBy({ A, B })).toEqual(['B.1 · 1 a told, 2 a same, 3 b told']);
   });
 
-  it('a watcher goes by names, unless it looks at everything', () => {
+  it('only a WATCH_FULL watcher sees a replaced parent directory', () => {
     const replace: Op = { key: 'dir', flags: [], dirent: { type: 'dir', data: {} } };
     const full: Op = {
       ...replace,
@@ -47,7 +47,7 @@ describe('of a real run', () => {
     expect(toldBy({ A, B })).toEqual(['B.1 · 1 1 told, 2 2 not named', 'B.2 · 1 1 told, 2 2 told']);
   });
 
-  it('of several commits in one version only the last can be seen; appends are all there', () => {
+  it('only the last write of a version is visible, but all appends are', () => {
     const A = { 10: write('a'), 20: write('b') };
     const C = { 20: write('c') };
     const B = { 15: watch('job') };
@@ -58,7 +58,7 @@ describe('of a real run', () => {
     expect(toldBy({ ...appends, B: pieces })).toEqual(['B.1 · 1 a told, 2 ab told, 2 abc told']);
   });
 
-  it('a watch that begins later than the last change is told of that', () => {
+  it('a watch that starts after the last change is notified of that change', () => {
     const other = kvs.commit([kvs.put('other', 'x')]);
     const A = { 10: write('a'), 20: other, 30: write('b') };
     expect(toldBy({ A, B: { 25: watch('job') } })).toEqual(['B.1 · 1 a told, 3 b told']);
@@ -68,7 +68,7 @@ describe('of a real run', () => {
     expect(toldBy({ A: appends, B: pieces })).toEqual(['B.1 · 1 a told, 2 ab told, 4 abc told']);
   });
 
-  it('a watch is over when its rank goes down', () => {
+  it('a watch ends when its rank crashes', () => {
     const clients = { A: [0, { 10: write('a') }], B: [0, { 15: watch('job') }] } as const;
     const script = [at(ms(20), crash('rank0'))];
     const run = kvsRun({ size: 1, clients, script });
@@ -76,7 +76,7 @@ describe('of a real run', () => {
     expect(watchersAt(run.trace, run.by()).map(told)).toEqual(['B.1 over · 1 a told']);
   });
 
-  it('a watcher is behind until it is told', () => {
+  it('a watcher is behind until it is notified', () => {
     const A = { 10: write('a'), 20: write('b') };
     const run = kvsRun({ size: 2, clients: { A: [0, A], B: [1, { 15: watch('job') }] } });
     const committed = run.trace.lastBefore(ms(21));
@@ -96,8 +96,8 @@ describe('of a real run', () => {
   }
 });
 
-/** No watch of Flux's breaks these: so it is written down by hand. */
-describe('of a watch that breaks a guarantee', () => {
+/** Flux's watches never violate these guarantees, so the traces are scripted. */
+describe('a watch that violates a guarantee', () => {
   const STORE = [commit(1, 'a'), commit(2, 'b'), commit(3, 'c'), commit(4, 'd')];
 
   it.each([
@@ -141,7 +141,9 @@ describe('of a watch that breaks a guarantee', () => {
   }
 });
 
-/** "B.1, 1 behind · 1 a told, 2 b not yet", and what is broken after another dot. */
+/**
+ * Formats a row as "B.1, 1 behind · 1 a told, 2 b not yet", followed by any violated guarantees.
+ */
 function told({ name, behind, isOver, error, marks, broken }: WatcherRow): string {
   const end = isOver ? ` over${error && `: ${error}`}` : '';
   const versions = marks.map(

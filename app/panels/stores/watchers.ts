@@ -1,11 +1,12 @@
 /**
- * The watchers of keys in Flux's KVS: what was committed to a key, and what its watcher was told.
+ * Watcher rows for Flux's KVS. Compares the commits to a key with the notifications that its
+ * watcher received.
  *
  *     committed   2 reserved   3 starting   4 running   5 complete
- *     JSC.2       before       told         left out    told              broken: reliable
+ *     JSC.2       before       notified     skipped     notified          violated: reliable
  *
- * A watch begins with what is there: that is its first response, and no change. Whether a guarantee
- * is broken those say who judge watches.
+ * A watch's first response is the current value, not a change. The watch checkers decide whether a
+ * guarantee is violated.
  */
 import { canonical, type Json } from '../../../sim-core/base/json.ts';
 import type { WatchBreach } from '../../../sim-core/checkers/watches/breach.ts';
@@ -23,17 +24,17 @@ import { openingsOf, type Opening } from './openings.ts';
 
 export interface WatcherRow extends Opening {
   readonly marks: readonly WatchedCommit[];
-  /** Changes that it is still to be told of. */
+  /** Number of changes that the watcher has not been notified of yet. */
   readonly behind: number;
   readonly isOver: boolean;
   readonly broken: readonly WatchBreach[];
 }
 
-/** A commit that changed what is watched. */
+/** A commit that changed the watched key. */
 export interface WatchedCommit {
   readonly version: number;
   readonly value: Json;
-  /** Where the viewer is led: to the telling, or else to the commit. */
+  /** The link target: the notification, or the commit if there is none. */
   readonly event: number;
   readonly became: WatchOutcome;
 }
@@ -44,16 +45,16 @@ export type WatchOutcome =
   | 'told late'
   | 'left out'
   | 'not yet'
-  /** Changed again in the same version: no client can have seen this value. */
+  /** Overwritten within the same version, so no client can have seen this value. */
   | 'merged'
-  /** The value is what it was, and the watcher only wants to hear of others. */
+  /** The value is unchanged, and the watcher asked only for changes. */
   | 'same'
-  /** The commit named a directory that the key is in, and a watcher goes by names. */
+  /** The commit named a parent directory, but the watcher matches only the key's own name. */
   | 'not named'
   | 'before'
   | 'over';
 
-/** Those that stand at an event, and those that have been. */
+/** Returns the watchers that are open or already closed at an event. */
 export function watchersAt(trace: Trace, event: number): readonly WatcherRow[] {
   const { record, see } = gatherWatches();
   for (const fact of storeFacts(trace)) if (fact.index <= event) see(fact);
@@ -66,17 +67,17 @@ export function watchersAt(trace: Trace, event: number): readonly WatcherRow[] {
   });
 }
 
-/** A commit, as it concerns one key. */
+/** A commit's effect on one key. */
 interface Touch extends StoreChange {
-  /** Whether it named the key, and not a directory that this is in. */
+  /** True if the commit named the key itself, not a parent directory. */
   readonly isNamed: boolean;
 }
 
 interface Seen {
-  /** The playhead's. */
+  /** The event at the playhead. */
   readonly event: number;
   readonly commits: readonly Touch[];
-  /** Null while it has told nothing. */
+  /** Null until the first notification. */
   readonly watch: Watch | null;
 }
 
@@ -106,13 +107,13 @@ function rowOf(opening: Opening, { event, commits, watch }: Seen): WatcherRow {
 
 const NOT_OWED: ReadonlySet<WatchOutcome> = new Set<WatchOutcome>(['same', 'not named']);
 
-/** One watcher, and all there is to say of what it was told. */
+/** A watcher with its commits and notifications. */
 interface Story {
   readonly opening: Opening;
   readonly isOver: boolean;
   readonly commits: readonly Touch[];
   readonly told: readonly ObservedEvent[];
-  /** The version out of which it was first told; null while it was not. */
+  /** The version of the first response, or null if there is none yet. */
   readonly start: number | null;
 }
 
@@ -135,7 +136,7 @@ function becameOf(story: Story, place: number, tellings: readonly ObservedEvent[
   return isOver ? 'over' : 'not yet';
 }
 
-/** Not where the next one of the version only appended to it. */
+/** An append in the same version does not count as an overwrite. */
 function isOverwritten({ version, value }: Touch, next: Touch | undefined): boolean {
   return next?.version === version && !String(next.value).startsWith(String(value));
 }
@@ -144,12 +145,12 @@ function isOvertaking(one: ObservedEvent, late: ObservedEvent): boolean {
   return one.event < late.event && one.version > late.version;
 }
 
-/** The first response tells what is there, and so of the last change before it. */
+/** The first response carries the current value, so it also reports the last change before it. */
 function tellingsOf(story: Story, { version }: Touch): readonly ObservedEvent[] {
   const { told, commits, start } = story;
   const isBefore = start !== null && version <= start;
   const isThere = isBefore && !commits.some((one) => version < one.version && one.version <= start);
-  // Of what was appended everything is there.
+  // For an appended value, the first response includes all earlier pieces.
   const isTold = isThere || (isBefore && isInPieces(story));
   return told.filter((one) => one.version === (isTold ? start : version));
 }
@@ -159,8 +160,8 @@ function isInPieces({ opening: { flags } }: Story): boolean {
 }
 
 /**
- * A watch's first response is no change, and of a value in pieces each is told by itself: what was
- * told is not held against what was committed, only whether all of it was, once and in order.
+ * Checks only that every change was delivered, once and in order. Values are not compared with
+ * commits, because the first response is not a change and appended pieces arrive separately.
  */
 function breachesOf(watch: Watch, owed: readonly StoreChange[]): readonly WatchBreach[] {
   const store = watch.opened?.store ?? '';
@@ -174,7 +175,7 @@ function breachesOf(watch: Watch, owed: readonly StoreChange[]): readonly WatchB
   );
 }
 
-/** Of the key, or of a directory that it is in, with what the key then holds. */
+/** Returns the commits to the key or to a parent directory, each with the key's resulting value. */
 function commitsTo({ key }: Opening, written: readonly CommitFact[]): readonly Touch[] {
   return written
     .filter((commit) => `${key}.`.startsWith(`${commit.key}.`))
@@ -187,7 +188,7 @@ function commitsTo({ key }: Opening, written: readonly CommitFact[]): readonly T
     });
 }
 
-/** What a key holds once a directory above it was replaced. */
+/** Returns a key's value after a parent directory was replaced. */
 function valueIn(replaced: Json, path: readonly string[]): Json {
   const entry = path.reduce<Json>((directory, name) => {
     return fieldsOf(fieldsOf(directory)['data'] ?? null)[name] ?? null;

@@ -1,4 +1,4 @@
-/** The marks that are in the picture now, in words; what is not there is not explained. */
+/** Topology legend. Lists only the marks that are currently visible. */
 import { useStore } from 'zustand';
 import { player } from '../../session/player.ts';
 import { legendAt, type LegendMark } from './legend-words.ts';

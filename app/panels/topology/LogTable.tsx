@@ -1,4 +1,4 @@
-/** The servers' logs, entry by entry: who has what, of which term, and what is committed. */
+/** Log table. Shows each server's entries with their terms and commit status. */
 import { memo, useEffect, useMemo, useRef, useState } from 'react';
 import type { OpenRecording } from '../../run/open-run.ts';
 import {
@@ -14,7 +14,7 @@ import controls from '../../style/controls.module.css';
 
 export interface LogTableProps {
   readonly run: OpenRecording;
-  /** The last that has happened. */
+  /** The event at the playhead. */
   readonly event: number;
 }
 
@@ -107,12 +107,12 @@ function Row({ row, columns }: RowProps) {
   );
 }
 
-/** One state, where other servers may still have entries. */
+/** A snapshot spans the columns of its entries, which other servers may still have. */
 function Snapshot({ last, term, changed }: RowSnapshot) {
   return (
     <span
       className={`${styles.cell} ${styles.snapshot} ${terms['term']}`}
-      title={`${snapshotWords(last)}${term === null ? '' : `; the last is of term ${term}`}`}
+      title={`${snapshotWords(last)}${term === null ? '' : `; last term ${term}`}`}
       data-term={term === null ? undefined : term % 6}
       data-committed
       data-changed={changed || undefined}
@@ -155,7 +155,7 @@ function Mark({ sign, words }: { readonly sign: string; readonly words: string }
   );
 }
 
-/** What reads wait for, of each server that has some. */
+/** Shows what each server's pending reads are waiting for. */
 function Reading({ rows }: { readonly rows: readonly LogRow[] }) {
   return rows.map(({ name, reading }) => {
     return (
@@ -168,18 +168,18 @@ function Reading({ rows }: { readonly rows: readonly LogRow[] }) {
   });
 }
 
-/** What the borders and marks mean; the leader's only where there is one. */
+/** Legend for the borders and marks. The leader's marks appear only if there is a leader. */
 function Key({ leader }: { readonly leader: string | null }) {
   return (
     <p className={styles.key}>
       <span className={styles.solid}>committed</span>
-      <span className={styles.dashed}>not yet</span>
+      <span className={styles.dashed}>uncommitted</span>
       {leader !== null && <span>as {leader} sees it: ● matchIndex, ↑ nextIndex</span>}
     </p>
   );
 }
 
-/** Keeps a column in sight with the next one; nothing but the table itself is scrolled. */
+/** Keeps a column and the next one in view. Scrolls only the table. */
 function useScrollTo(column: number) {
   const scroller = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -193,7 +193,7 @@ function useScrollTo(column: number) {
     const last = heads[place + 1] ?? focus;
     const least = last.offsetLeft + last.offsetWidth - box.clientWidth;
     if (least <= box.scrollLeft && box.scrollLeft <= startOf(focus)) return;
-    // It begins with a whole column, and has the room for that behind its end.
+    // Scrolls to a column boundary, and adds a margin after the table to make that possible.
     const start = Math.min(
       startOf(heads.find((head) => startOf(head) >= least) ?? focus),
       startOf(focus),

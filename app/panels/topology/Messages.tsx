@@ -1,4 +1,6 @@
-/** What is underway, message by message: seen on the canvas, focused and read here. */
+/**
+ * Focusable list of in-flight messages. The canvas draws them, and this list makes them accessible.
+ */
 import type { CSSProperties } from 'react';
 import { pointAt } from '../../editing/do.ts';
 import { sentenceOf } from '../../words/sentences.ts';
@@ -14,21 +16,21 @@ import controls from '../../style/controls.module.css';
 export interface MessagesProps {
   readonly run: OpenRecording;
   readonly traffic: Traffic;
-  /** While time runs there is nothing to hold on to: they are only counted. */
+  /** During playback, messages move too fast to focus and are only counted. */
   readonly playing: boolean;
 }
 
-/** The table of events has the others. */
+/** The events table lists the rest. */
 const MOST = 60;
 
 export function Messages({ run, traffic: { messages }, playing }: MessagesProps) {
   const shown = playing ? [] : messages.slice(0, MOST);
-  const words = messages.length === 0 ? 'Nothing is underway' : counted(messages.length, 'message');
+  const words = messages.length === 0 ? 'No messages' : counted(messages.length, 'message');
   return (
     <>
-      <p className={controls['hidden']}>{words} underway</p>
+      <p className={controls['hidden']}>{words} in flight</p>
       {shown.length > 0 && (
-        <ol className={styles.messages} aria-label="Underway">
+        <ol className={styles.messages} aria-label="In flight">
           {shown.map((mark) => (
             <Message key={mark.event} run={run} mark={mark} />
           ))}
@@ -38,7 +40,9 @@ export function Messages({ run, traffic: { messages }, playing }: MessagesProps)
   );
 }
 
-/** The pointer goes by what is drawn; this is for the keyboard, and for screen readers. */
+/**
+ * A button for keyboards and screen readers. The pointer uses hit testing on the canvas instead.
+ */
 function Message({ run, mark }: { readonly run: OpenRecording; readonly mark: MessageMark }) {
   const { event, at, share, left, held } = mark;
   const tools = useLongPress((point) => pointAt(run, { on: 'event', event }, point));

@@ -1,4 +1,4 @@
-/** The nodes: each can be looked at, moved, and asked what can be done to it. */
+/** Topology nodes. The user can select a node, drag it, or open its menu of edits. */
 import { memo, useMemo, useRef, type CSSProperties, type KeyboardEvent } from 'react';
 import { pointAt } from '../../editing/do.ts';
 import { player } from '../../session/player.ts';
@@ -54,7 +54,7 @@ function queuedAt(world: Stage, lane: number): string {
   return own.map(({ words }) => words).join('; ');
 }
 
-/** As one text, so that a node is not made anew while its timers only run. */
+/** Returns one string, so that a memoized node does not re-render while its timers count down. */
 function timersOf(timers: readonly TimerMark[], lane: number, { trace }: Stage): string {
   const words = trace.data.guide?.words;
   return timers
@@ -63,10 +63,10 @@ function timersOf(timers: readonly TimerMark[], lane: number, { trace }: Stage):
     .join('; ');
 }
 
-/** What is said about a node is at most so wide, with the node. */
+/** Maximum width of a node together with its tooltip. */
 const ABOUT = 310;
 
-/** A name that has room in the node itself. */
+/** Maximum length of a name that fits inside the node. */
 const SHORT = 2;
 
 interface NodeProps {
@@ -75,7 +75,7 @@ interface NodeProps {
   readonly layout: Layout;
   readonly words: NodeWords;
   readonly waiting: number;
-  /** What waits in the queues of its sockets. */
+  /** Description of the messages in its socket queues. */
   readonly queued: string;
   readonly timers: string;
   readonly isLooked: boolean;
@@ -122,7 +122,7 @@ function isCaller({ run, lane }: NodeProps): boolean {
   return run.spans.operations.some((operation) => operation.lane === lane);
 }
 
-/** Nearer than this a press and its release are a click. */
+/** A shorter movement counts as a click, not a drag. */
 const STILL = 4;
 
 interface Drag {
@@ -131,7 +131,7 @@ interface Drag {
   moved: boolean;
 }
 
-/** Drag, click, long touch and keys of one node. */
+/** Returns a node's handlers for drag, click, long press and keys. */
 function useHands({ run, lane, layout }: NodeProps) {
   const drag = useRef<Drag | null>(null);
   const dragged = useRef(false);

@@ -1,6 +1,6 @@
 /**
- * The drawn world at the playhead: two layers of canvas, what stands still and what moves, under
- * nodes and messages that can be focused. Here layout, scene and gestures only meet.
+ * Topology drawing at the playhead. A static and a moving canvas layer lie under the focusable
+ * nodes and messages. This component only connects the layout, the scene and the gestures.
  */
 import { useCallback, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
@@ -90,10 +90,10 @@ interface HintProps {
   readonly words: string;
 }
 
-/** Wider than this it would run out of the picture: it then opens to the other side. */
+/** Maximum tooltip width. The tooltip opens to the left if it would leave the diagram. */
 const WIDEST = 260;
 
-/** What is under the pointer, in a sentence; the messages say it to those without one. */
+/** Tooltip for the item under the pointer. `Messages` gives the same text without a pointer. */
 function Hint({ at: { x, y }, layout: { room }, words }: HintProps) {
   const across = x + WIDEST > room.width ? { right: room.width - x + 12 } : { left: x + 14 };
   const down = y > room.height - 80 ? { bottom: room.height - y + 12 } : { top: y + 16 };
@@ -104,7 +104,7 @@ function Hint({ at: { x, y }, layout: { room }, words }: HintProps) {
   );
 }
 
-/** Where the message that an event began or ended set out; else the event itself. */
+/** Returns the departure event of the selected event's message, or else the selected event. */
 function markedBy({ trace, spans }: OpenRecording, selected: number | null): number | null {
   if (selected === null || selected >= trace.length) return null;
   return journeyAt(trace, spans, selected)?.from ?? selected;

@@ -1,4 +1,7 @@
-/** The run at one moment: nodes, links, what is underway, walls, timers, and any logs. */
+/**
+ * Topology panel. Shows the nodes, links, in-flight messages, partitions, timers and logs at one
+ * moment.
+ */
 import { useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { handlingOf } from '../../survey/changes.ts';
@@ -23,7 +26,8 @@ export default function Topology({ run }: { readonly run: OpenRecording }) {
   const frame = useRef<HTMLElement>(null);
   const foot = useRef<HTMLDivElement>(null);
   const layout = useLayout(run, useSize(room));
-  // A larger picture has more marks, and their legend would make it smaller again, without end.
+  // Prevents a layout loop: a larger diagram has more marks, and their legend would shrink it
+  // again.
   const minHeight = useMostHeight(foot, run, useSize(frame)?.height ?? 0);
   const event = useStore(player, (state) => currentEvent(state, run.trace));
   const world = useWorld(run, layout, event);
@@ -63,7 +67,7 @@ function useLayout(run: OpenRecording, size: Size | null): Layout | null {
   }, [laidOut, trace, moved]);
 }
 
-/** A step is shown with all that came of it at once on its node, as the inspector tells it. */
+/** A step includes its immediate consequences on its node, as in the inspector. */
 function useWorld(run: OpenRecording, layout: Layout | null, event: number): World | null {
   const { trace, spans, momentAt } = run;
   const moment = useMemo(
@@ -86,7 +90,7 @@ function ShapeChoice({ run }: { readonly run: OpenRecording }) {
   return (
     <div className={styles.shapes}>
       <Segments
-        name="Nodes stand"
+        name="Node layout"
         words={SHAPE_WORDS}
         value={shown}
         onChange={(chosen) => standAs(key, chosen)}
@@ -94,7 +98,7 @@ function ShapeChoice({ run }: { readonly run: OpenRecording }) {
       />
       {Object.keys(moved).length > 0 && (
         <button type="button" className={controls['button']} onClick={() => standAs(key, shape)}>
-          Put back
+          Reset positions
         </button>
       )}
     </div>

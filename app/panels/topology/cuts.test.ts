@@ -7,8 +7,8 @@ import type { TalkingPair } from './talk.ts';
 
 const NAMES = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
-describe('a wall', () => {
-  it('between two sides of a ring is one cut across every closed link, and no open one', () => {
+describe('a partition', () => {
+  it('between two sides of a ring is one cut across exactly the blocked links', () => {
     const wall = {
       type: 'groups',
       groups: [
@@ -21,20 +21,20 @@ describe('a wall', () => {
     expect(wronglyCut(wall, cuts)).toEqual([]);
   });
 
-  it('about one node cuts it off from all others', () => {
+  it('around one node cuts it off from all the others', () => {
     const wall = { type: 'isolate', node: 'S4' } as const;
     expect(cutsIn(wall)).toHaveLength(1);
     expect(wronglyCut(wall, cutsIn(wall))).toEqual([]);
   });
 
-  it('that lets one way pass says which way it does not', () => {
+  it('that is one-way reports the blocked direction', () => {
     const [cut] = cutsIn({ type: 'oneWay', from: ['S5'], to: ['S2', 'S3'] });
     const { at } = standing().layout;
     const ahead = (lane: number) => at[lane]!.x * cut!.blocks!.x + at[lane]!.y * cut!.blocks!.y;
     expect(ahead(4)).toBeLessThan(Math.min(ahead(1), ahead(2)));
   });
 
-  it('that no line can draw cuts each link by itself', () => {
+  it('that no single line can show cuts each link separately', () => {
     const wall = { type: 'majorityRing', ring: NAMES } as const;
     const crossed = {
       type: 'groups',
@@ -47,7 +47,7 @@ describe('a wall', () => {
     expect(cutsIn(crossed)).toHaveLength(4);
   });
 
-  it('leaves clients on their sides, where only the ring can be parted', () => {
+  it('keeps clients on their sides if a line can separate only the ring', () => {
     const names = [...NAMES, 'A', 'B'];
     const wall = {
       type: 'groups',
@@ -60,7 +60,7 @@ describe('a wall', () => {
     expect(wronglyCut(wall, cuts, names)).toEqual([]);
   });
 
-  it('stops what meets it before its middle, where it stands nearer to the sender', () => {
+  it('stops a message early if the cut is closer to the sender', () => {
     const cut = { from: { x: 30, y: -50 }, to: { x: 30, y: 50 }, blocks: null };
     expect(shareOfCut(cut, { x: 0, y: 0 }, { x: 100, y: 0 })).toBeCloseTo(0.3);
     expect(shareOfCut(cut, { x: 100, y: 0 }, { x: 0, y: 0 })).toBeCloseTo(0.7);
@@ -71,7 +71,7 @@ function cutsIn(wall: Wall): readonly Cut[] {
   return cutsOf(json(wall), standing());
 }
 
-/** A ring of servers, each of which talks to all; clients talk to the first and the third. */
+/** A fully connected ring of servers. The clients talk to the first and the third. */
 function standing(names: readonly string[] = NAMES): CutContext {
   const peers = NAMES.map((_, lane) => lane);
   const among = peers.flatMap((a) => peers.filter((b) => a < b).map((b) => pairOf(a, b)));
@@ -83,7 +83,7 @@ function standing(names: readonly string[] = NAMES): CutContext {
   return { names, layout, pairs, peers };
 }
 
-/** Links that are cut though they are open, or not cut though they are closed. */
+/** Returns open links that are cut, and blocked links that are not. */
 function wronglyCut(wall: Wall, cuts: readonly Cut[], names: readonly string[] = NAMES) {
   const { layout, pairs } = standing(names);
   return pairs.filter(({ lanes: [a, b] }) => {

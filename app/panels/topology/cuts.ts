@@ -1,6 +1,6 @@
 /**
- * Walls among nodes that stand anywhere: one straight cut where a line can part the two sides, or,
- * where none can, a short cut across each link that is closed.
+ * Partition geometry for any node layout. A partition is one straight cut if a line can separate
+ * its two sides. Otherwise it is a short cut across each blocked link.
  *
  *        S1   ╱╱   S3
  *             ╱╱          nothing passes between S1, S2 and S3, S4
@@ -17,11 +17,11 @@ import type { TalkingPair } from './talk.ts';
 export interface Cut {
   readonly from: Point;
   readonly to: Point;
-  /** Where it lets nothing through: a direction of length 1; null: both ways. */
+  /** Unit vector of the blocked direction, or null if both directions are blocked. */
   readonly blocks: Point | null;
 }
 
-/** Whether a wall lets nothing pass from one lane to another. */
+/** True if a partition blocks messages from one lane to another. */
 export function isClosed(wall: Json, names: readonly NodeId[], from: number, to: number): boolean {
   return separates(wallOf(wall), names[from] ?? '', names[to] ?? '');
 }
@@ -30,9 +30,11 @@ export interface CutContext {
   /** By lane. */
   readonly names: readonly NodeId[];
   readonly layout: Layout;
-  /** Every two lanes that talk. */
+  /** Every pair of lanes that exchange messages. */
   readonly pairs: readonly TalkingPair[];
-  /** Who stands in the middle: where no line parts all, one that parts these is drawn. */
+  /**
+   * The nodes on the ring. If no line separates all nodes, a line that separates these is drawn.
+   */
   readonly peers: readonly number[];
 }
 
@@ -47,7 +49,7 @@ export function cutsOf(wall: Json, standing: CutContext): readonly Cut[] {
   });
 }
 
-/** Across each link from one side to the other that no line cuts. */
+/** Cuts each link between the two sides that `line` does not cross. */
 function linkCuts(
   { near, far, oneWay }: Sides,
   { layout, pairs }: CutContext,
@@ -64,7 +66,7 @@ function linkCuts(
   });
 }
 
-/** Whether a cut stands between two points. */
+/** True if a cut lies between two points. */
 export function crosses({ from, to }: Cut, a: Point, b: Point): boolean {
   return turns(from, to, a) !== turns(from, to, b) && turns(a, b, from) !== turns(a, b, to);
 }
@@ -73,7 +75,7 @@ function turns(a: Point, b: Point, c: Point): boolean {
   return (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x) > 0;
 }
 
-/** The share of the way from one lane to another at which a cut stands. */
+/** Returns the fraction of the distance between two points at which a cut lies. */
 export function shareOfCut(cut: Cut, from: Point, to: Point): number {
   const along = { x: cut.to.x - cut.from.x, y: cut.to.y - cut.from.y };
   const way = { x: to.x - from.x, y: to.y - from.y };
@@ -87,7 +89,7 @@ export function shareOfCut(cut: Cut, from: Point, to: Point): number {
 interface Sides {
   readonly near: readonly number[];
   readonly far: readonly number[];
-  /** Nothing passes from near to far; back it does. */
+  /** True if only messages from near to far are blocked. */
   readonly oneWay: boolean;
 }
 
@@ -123,7 +125,7 @@ function apart(groups: readonly (readonly number[])[]): Sides[] {
   );
 }
 
-/** The points whose product with `normal` is `offset`; near has less, far has more. */
+/** The points whose dot product with `normal` equals `offset`. It is lower on the near side. */
 interface Line {
   readonly normal: Point;
   readonly offset: number;
@@ -131,7 +133,7 @@ interface Line {
 
 const ANGLES = 72;
 
-/** The line that leaves most room on both of its sides, if it leaves enough to be drawn. */
+/** Returns the separating line with the widest margin, or null if the margin is too narrow. */
 function lineCut(sides: Sides, layout: Layout): Cut | null {
   const { near, far } = sides;
   const { at, size } = layout;
@@ -150,10 +152,10 @@ function lineCut(sides: Sides, layout: Layout): Cut | null {
   return best && lengthOf(best, sides, layout);
 }
 
-/** Farther than what it cuts; not so far that it seems to cut what is open. */
+/** Overhang of a cut. It is short, so that the cut does not seem to cross open links. */
 const PAST = 14;
 
-/** As long as reaches past all that it cuts. */
+/** Clips a line to a segment that extends just past every link that it cuts. */
 function lengthOf({ normal, offset }: Line, { near, far, oneWay }: Sides, layout: Layout): Cut {
   const { at } = layout;
   const ahead = { x: -normal.y, y: normal.x };
@@ -177,7 +179,7 @@ function lengthOf({ normal, offset }: Line, { near, far, oneWay }: Sides, layout
 
 const SHORT = 13;
 
-/** Across the middle of one link. */
+/** Returns a cut across the middle of one link. */
 function across(from: Point, to: Point, oneWay: boolean): Cut {
   const whole = Math.max(1, distance(from, to));
   const ahead = { x: (to.x - from.x) / whole, y: (to.y - from.y) / whole };
@@ -193,7 +195,7 @@ function product(point: Point | undefined, { x, y }: Point): number {
   return (point?.x ?? 0) * x + (point?.y ?? 0) * y;
 }
 
-/** The network raised it: it is one. */
+/** The cast is safe because the network recorded the partition. */
 function wallOf(wall: Json): Wall {
   return wall as unknown as Wall;
 }

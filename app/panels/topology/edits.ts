@@ -1,4 +1,4 @@
-/** What a visitor does to the picture: looks at something, without going to when it happened. */
+/** User actions in the topology panel. Selecting an event here does not move the playhead. */
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { pointAt } from '../../editing/do.ts';
 import { holding } from '../../editing/holding.ts';
@@ -16,7 +16,7 @@ export function inspectNothing(): void {
   player.setState(clearSelection());
 }
 
-/** The last thing worth seeing that happened to a node, up to an event; 0 if nothing did. */
+/** Returns a node's last visible event up to `until`, or 0 if it has no events. */
 export function lastEventOn(trace: Trace, lane: number, until: number): number {
   const { all } = player.getState();
   let found = 0;
@@ -28,7 +28,7 @@ export function lastEventOn(trace: Trace, lane: number, until: number): number {
   return found;
 }
 
-/** Uses the selected tool; without one, selects what was clicked. */
+/** Applies the selected tool, or selects the clicked event if there is no tool. */
 export function touch(
   run: OpenRecording,
   event: number,
@@ -39,7 +39,7 @@ export function touch(
   else pointAt(run, target, at);
 }
 
-/** A node as a target, at the playhead. */
+/** Returns a node at the playhead as a tool target. */
 export function nodeTarget(lane: number): ToolTarget {
   return { on: 'lane', lane, at: Math.floor(player.getState().at) };
 }

@@ -1,12 +1,12 @@
-/** What is under the pointer among all that is not a node. */
+/** Hit testing for everything except nodes. */
 import { distance, distanceTo, type Point } from '../../canvas/geometry.ts';
 import type { Ground, Traffic } from './scene.ts';
 
-/** A finger is broader than a message. */
+/** The hit radius is larger than a message, to suit touch input. */
 const REACH = 14;
 const WALL_REACH = 9;
 
-/** The event that it stands for; null where there is nothing. */
+/** Returns the event of the mark at a point, or null. */
 export function hitAt({ walls, queues }: Ground, { messages, losses }: Traffic, point: Point) {
   const marks = [...losses, ...messages, ...queues];
   let [found, least] = [null as number | null, REACH];

@@ -1,4 +1,7 @@
-/** What stands beside messages while time does: what they say, why they wait or were lost. */
+/**
+ * Message labels, shown while playback is paused: the content, and the reason for a delay or a
+ * loss.
+ */
 import { boxAbout, type Point, type Label } from '../../canvas/geometry.ts';
 import { firstOf, Room, type Face, type Spot } from '../../canvas/room.ts';
 import type { Layout } from './layout.ts';
@@ -9,7 +12,7 @@ export interface Wording {
   readonly of: 'message' | 'held' | 'loss';
 }
 
-/** With more messages than this, words would be a carpet. */
+/** With more messages, labels would be unreadable. */
 const MOST = 40;
 
 export function labelsOf({ messages, losses }: Traffic, layout: Layout): readonly Wording[] {
@@ -26,12 +29,12 @@ export function labelsOf({ messages, losses }: Traffic, layout: Layout): readonl
   return [...lost, ...held, ...said];
 }
 
-/** Each reason is told once, beside the last ✕ that it has. */
+/** Labels each reason once, at its latest ✕. */
 function freshest(losses: Traffic['losses']): Traffic['losses'] {
   return [...new Map(losses.map((loss) => [loss.words, loss])).values()];
 }
 
-/** Words keep away from nodes and from what stands under them. */
+/** Keeps labels clear of nodes and their captions. */
 function roomOf({ at, size, room: { width, height } }: Layout): Room {
   const room = new Room({ left: 4, right: width - 4, top: 4, bottom: height - 4 });
   const { radius, aside, above, below } = size;
@@ -46,12 +49,12 @@ function worded(of: Wording['of'], label: Label | null): Wording[] {
   return label ? [{ label, of }] : [];
 }
 
-/** Along its way, as it goes there; else level beside it. */
+/** Places a label next to a message. Duplicates get no label. */
 function placeBeside(room: Room, { words, at, copy }: MessageMark): Label | null {
   return copy ? null : place(room, at, words, 'code');
 }
 
-/** Past a message's head. */
+/** Offset that clears a message's arrowhead. */
 const ASIDE = 17;
 
 function place(room: Room, at: Point, words: readonly string[], face: Face): Label | null {

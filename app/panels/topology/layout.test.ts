@@ -6,7 +6,7 @@ import { moveNode, places, placesOf, withMoved } from './places.ts';
 import type { TalkingPair } from './talk.ts';
 import { runOf, worldAt } from './testing/world.ts';
 
-describe('which shape', () => {
+describe('the shape', () => {
   it('is a ring where peers talk to each other, and columns where clients share a server', () => {
     expect(worldAt(runOf('raft/election', 'nearly-equal'), 0).layout.shape).toBe('ring');
     expect(worldAt(runOf('store/put-versus-update', 'both-update'), 0).layout.shape).toBe(
@@ -14,7 +14,7 @@ describe('which shape', () => {
     );
   });
 
-  it('is no ring where a group only shares somebody to talk to', () => {
+  it('is not a ring if a group’s members only share a server', () => {
     const who = groups('clients', 4, 'servers', 1);
     expect(
       peersOf(
@@ -26,7 +26,7 @@ describe('which shape', () => {
 });
 
 describe('nodes', () => {
-  it('never overlap and never leave the picture, up to sixteen of them', () => {
+  it('never overlap or leave the diagram, for up to sixteen nodes', () => {
     fc.assert(
       fc.property(crowd(), ({ who, pairs, shape, room }) => {
         const layout = layOutNodes(who, { pairs, callers: new Set([0]) }, shape, room);
@@ -38,7 +38,7 @@ describe('nodes', () => {
     );
   });
 
-  it('stand on a ring in their order, with the clock, the first at the top', () => {
+  it('are placed clockwise in order, with the first at the top', () => {
     const { at } = worldAt(runOf('raft/election', 'nearly-equal'), 0).layout;
     const middle = { x: mean(at.map(({ x }) => x)), y: mean(at.map(({ y }) => y)) };
     const turns = at.map(({ x, y }) => Math.atan2(x - middle.x, middle.y - y));
@@ -47,7 +47,7 @@ describe('nodes', () => {
     expect(at[0]!.y).toBe(Math.min(...at.map(({ y }) => y)));
   });
 
-  it('that talk to a ring stand outside of it, on the side of those they talk to', () => {
+  it('that talk to a ring are outside it, near their peers', () => {
     const who = groups('servers', 5, 'clients', 2);
     const peers = [pair(0, 1), pair(1, 2), pair(2, 3), pair(3, 4), pair(0, 4)];
     const pairs = [...peers, pair(1, 5), pair(4, 6)];
@@ -57,7 +57,7 @@ describe('nodes', () => {
     expect(at[6]!.x).toBeLessThan(Math.min(...ring) - 60);
   });
 
-  it('that call stand left of those that answer', () => {
+  it('that call are to the left of those that reply', () => {
     const who = groups('servers', 1, 'clients', 2);
     const talk = { pairs: [pair(0, 1), pair(0, 2)], callers: new Set([1, 2]) };
     const [server, a, b] = layOutNodes(who, talk, 'columns', WIDE).at;
@@ -66,7 +66,7 @@ describe('nodes', () => {
     expect(server!.y).toBe((a!.y + b!.y) / 2);
   });
 
-  it('are small in a crowd', () => {
+  it('are small when there are many', () => {
     const who = groups('servers', 50);
     const room = { width: 500, height: 360 };
     const { size, at } = layOutNodes(who, { pairs: [], callers: new Set() }, 'columns', room);
@@ -76,7 +76,7 @@ describe('nodes', () => {
 });
 
 describe('a node that was moved', () => {
-  it('stays there, in its share of another window, and stays whole in it', () => {
+  it('keeps its relative position in another window, and stays fully visible', () => {
     moveNode('key', 'b', { x: 300, y: 100 }, { width: 600, height: 400 });
     moveNode('key', 'a', { x: -50, y: 900 }, { width: 600, height: 400 });
     const { moved } = placesOf(places.getState(), 'key');

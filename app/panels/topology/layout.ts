@@ -1,7 +1,6 @@
 /**
- * Where the nodes stand: on a ring, with its clients outside, or in columns by group. A function
- * of the nodes, of which of them talk to each other, and of the room there is, so that the same
- * run always looks the same.
+ * Node layout: a ring with clients outside it, or columns by group. The layout depends only on the
+ * nodes, their message pairs and the available space, so a run always looks the same.
  *
  *      A ──     S1           A     S1
  *            S5    S2
@@ -20,7 +19,7 @@ export interface StageSize {
   readonly height: number;
 }
 
-/** How large a node is drawn, and what it takes with its timers and words, from its middle. */
+/** A node's radius, and the space that its timers and captions need around its centre. */
 interface NodeSize {
   readonly name: 'large' | 'middle' | 'compact' | 'small';
   readonly radius: number;
@@ -33,11 +32,11 @@ export interface Layout {
   readonly shape: LayoutShape;
   readonly size: NodeSize;
   readonly room: StageSize;
-  /** The middles of the nodes, by lane. */
+  /** Node centres, by lane. */
   readonly at: readonly Point[];
 }
 
-/** From the best to the least; the small one is all that a crowd gets. */
+/** Largest first. The last is the fallback for many nodes. */
 const SIZES: readonly NodeSize[] = [
   { name: 'large', radius: 30, aside: 58, above: 46, below: 82 },
   { name: 'middle', radius: 21, aside: 40, above: 33, below: 54 },
@@ -48,7 +47,7 @@ const SIZES: readonly NodeSize[] = [
 export type Who = readonly Pick<NodeInfo, 'group'>[];
 export type Talks = Pick<Talk, 'pairs' | 'callers'>;
 
-/** A ring where peers talk among each other; otherwise columns. */
+/** Chooses a ring if peers talk to each other, and columns otherwise. */
 export function shapeFor(who: Who, talk: Talks): LayoutShape {
   return peersOf(who, talk.pairs).length > 0 ? 'ring' : 'columns';
 }
@@ -62,7 +61,7 @@ export function layOutNodes(who: Who, talk: Talks, shape: LayoutShape, room: Sta
   return { shape, size: SIZES.at(-1)!, room, at };
 }
 
-/** The largest group whose members talk to each other; empty if there is none. */
+/** Returns the largest group whose members talk to each other, or an empty list. */
 export function peersOf(who: Who, pairs: readonly TalkingPair[]): readonly number[] {
   const groups = new Map<string, number[]>();
   who.forEach(({ group }, lane) => groups.set(group, [...(groups.get(group) ?? []), lane]));
@@ -93,7 +92,7 @@ interface Circle extends Point {
   readonly radius: number;
 }
 
-/** From the top, with the clock. */
+/** Clockwise from the top. */
 function onCircle({ x, y, radius }: Circle, turn: number): Point {
   const angle = (turn - 0.25) * 2 * Math.PI;
   return { x: x + radius * Math.cos(angle), y: y + radius * Math.sin(angle) };
@@ -101,7 +100,10 @@ function onCircle({ x, y, radius }: Circle, turn: number): Point {
 
 type Facing = readonly [before: readonly number[], behind: readonly number[]];
 
-/** An outer node is placed beside the nodes it talks to most; in doubt beside the first. */
+/**
+ * Puts each outer node on the side of the nodes that it talks to most. The default is the first
+ * side.
+ */
 function facingOf(
   inside: readonly number[],
   outside: readonly number[],
@@ -128,7 +130,9 @@ function facingOf(
   return [onSide(false), onSide(true)];
 }
 
-/** As large as there is room for beside those who stand outside, the whole in the middle. */
+/**
+ * Returns the largest circle that leaves room for the outer nodes, with the whole layout centred.
+ */
 function circleIn(size: NodeSize, room: StageSize, isWide: boolean, facing: Facing): Circle {
   const [before, behind] = facing.map((lanes) => depthOf(lanes.length, size, room, isWide));
   const taken = (before ?? 0) + (behind ?? 0);
@@ -143,7 +147,7 @@ function circleIn(size: NodeSize, room: StageSize, isWide: boolean, facing: Faci
   };
 }
 
-/** What a row of nodes outside the ring takes of the room, with the way to it. */
+/** Returns the space needed by the nodes outside the ring, including their links. */
 function depthOf(count: number, size: NodeSize, room: StageSize, isWide: boolean): number {
   if (count === 0) return 0;
   const one = isWide ? 2 * size.aside : size.above + size.below;
@@ -164,7 +168,7 @@ interface Beside {
   readonly room: StageSize;
 }
 
-/** Farther from the ring where there is room to spare, so that what is underway can be seen. */
+/** Maximum gap to the ring. Spare space widens the gap, so that in-flight messages are visible. */
 const FARTHEST = 150;
 
 function standBeside(at: Point[], lanes: readonly number[], beside: Beside): void {
@@ -189,23 +193,25 @@ function standBeside(at: Point[], lanes: readonly number[], beside: Beside): voi
 }
 
 interface Rank {
-  /** How long it is. */
+  /** Length of the row or column. */
   readonly spread: number;
   readonly size: NodeSize;
-  /** It runs downwards. */
+  /** True for a column. */
   readonly isWide: boolean;
 }
 
-/** From the middle of a row or column. */
+/** Returns the offset from the middle of a row or column. */
 function offsetIn(place: number, count: number, { spread, size, isWide }: Rank): number {
   const one = isWide ? size.above + size.below : 2 * size.aside;
   return (place - (count - 1) / 2) * Math.min(spread / count, one * 1.5);
 }
 
-/** Farther apart, a group no longer looks like one. */
+/** With wider spacing, a group would no longer look like a group. */
 const WIDEST_COLUMN = 340;
 
-/** Those who call stand left, whom they call right; each group in as many columns as it needs. */
+/**
+ * Puts callers on the left and servers on the right. Each group gets as many columns as it needs.
+ */
 function inColumns(who: Who, { callers }: Talks, size: NodeSize, room: StageSize): Point[] {
   const groups = new Map<string, number[]>();
   who.forEach(({ group }, lane) => groups.set(group, [...(groups.get(group) ?? []), lane]));
@@ -231,7 +237,7 @@ function inColumns(who: Who, { callers }: Talks, size: NodeSize, room: StageSize
   return at;
 }
 
-/** Whether every node has its room, and none is in that of another. */
+/** True if every node is inside the area and no two overlap. */
 function fits(at: readonly Point[], size: NodeSize, room: StageSize): boolean {
   const { aside, above, below } = size;
   const isWithin = ({ x, y }: Point) =>

@@ -1,4 +1,4 @@
-/** What the picture's legend has to explain at a moment. */
+/** Legend items of the topology panel at one moment. */
 import type { Stretch } from '../../../sim-core/trace/spans.ts';
 import { timerName } from '../../words/words.ts';
 import { queuesOn } from './queues.ts';
@@ -22,7 +22,7 @@ export interface TopologyLegendItem {
   readonly words: string;
 }
 
-/** @param at in microseconds; null while time runs, when messages come and go too fast to list */
+/** @param at in microseconds, or null during playback, when messages change too fast to list */
 export function legendAt(stage: Stage, at: number | null): TopologyLegendItem[] {
   const { trace, talk, moment, event } = stage;
   const { messages, losses, timers } = trafficAt(stage, at ?? trace.at(Math.max(0, event)));
@@ -32,7 +32,7 @@ export function legendAt(stage: Stage, at: number | null): TopologyLegendItem[] 
   const items: readonly (readonly [boolean, LegendMark, string])[] = [
     [runs || messages.some(({ shape }) => shape === 'request'), 'request', 'message'],
     [runs || messages.some(({ shape }) => shape === 'reply'), 'reply', 'reply'],
-    [messages.some(({ held }) => held !== ''), 'held', 'kept back'],
+    [messages.some(({ held }) => held !== ''), 'held', 'delayed'],
     [runs ? talk.lost.length > 0 : losses.length > 0, 'lost', 'lost'],
     [queues.some((queue) => queue.stage === 'to be sent'), 'to be sent', 'to be sent'],
     [queues.some((queue) => queue.stage === 'to be read'), 'to be read', 'to be read'],
@@ -44,7 +44,7 @@ export function legendAt(stage: Stage, at: number | null): TopologyLegendItem[] 
   return [...marks, ...timerItems(timers, stage)];
 }
 
-/** Of what runs now; those that look alike together. */
+/** Lists the running timers. Timers that are drawn alike share an item. */
 function timerItems(timers: readonly TimerMark[], { trace }: Stage): TopologyLegendItem[] {
   const marks = ['timer', 'second'] as const;
   return marks.flatMap((mark, ring) => {

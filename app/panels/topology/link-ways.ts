@@ -1,4 +1,4 @@
-/** The ways between the nodes of a layout: each is found once. */
+/** Memoized curves between the nodes of a layout. */
 import { once } from '../../page/once.ts';
 import type { Layout } from './layout.ts';
 import { bendOf, wayBetween, type LinkCurve } from './way.ts';
@@ -7,7 +7,7 @@ const bends = new WeakMap<Layout, Map<number, number>>();
 
 const ways = new WeakMap<Layout, Map<number, LinkCurve>>();
 
-/** Both ways between two nodes swing out to the same side: they are one link. */
+/** Both directions bend to the same side, so that they look like one link. */
 export function wayOf(layout: Layout, lane: number, peer: number): LinkCurve | null {
   const { at, size } = layout;
   const [from, to] = [at[lane], at[peer]];

@@ -1,4 +1,4 @@
-/** A node in words: what its charts do, what it holds, and what keeps it from going on. */
+/** Node captions: the state, the stored value, and whether the node can run. */
 import type { Json } from '../../../sim-core/base/json.ts';
 import { count as counted } from '../../../sim-core/base/numbers-in-words.ts';
 import { timeWords } from '../../../sim-core/base/time.ts';
@@ -12,21 +12,21 @@ import { dataWords, fieldsOf, shortTime, timerName } from '../../words/words.ts'
 import type { Names, PlainWords } from '../../../sim-core/trace/guide.ts';
 
 export interface NodeWords {
-  /** In the node's middle: its term, where it has one. */
+  /** The node's term, if any. Shown inside the node. */
   readonly term: number | null;
-  /** Under its name: `leader`, `down`, `waiting`. */
+  /** Shown below the name: `leader`, `down`, `waiting`. */
   readonly state: string;
-  /** Under that, where there is room: what it holds, or what it calls. */
+  /** The stored value or the pending call. Shown below the state if there is room. */
   readonly holds: string;
   readonly standing: NodeCondition;
-  /** How its rim is drawn, where it leads or would like to. */
+  /** Determines the outline of a leader or candidate. */
   readonly role: 'leader' | 'candidate' | null;
 }
 
-/** What keeps a node from going on, the gravest first. */
+/** Node status, most serious first. */
 type NodeCondition = 'down' | 'paused' | 'blocked' | 'busy' | 'up';
 
-/** @param names plain words for the states of charts */
+/** @param names display names of states */
 export function nodeWords(moment: Moment, lane: number, names: Names = {}): NodeWords {
   const node = moment.nodes[lane];
   const standing = standingOf(moment, lane);
@@ -46,31 +46,31 @@ export function nodeWords(moment: Moment, lane: number, names: Names = {}): Node
   };
 }
 
-/** "put car=roadster": a call that has no answer yet. */
+/** Formats a pending call: "put car=roadster". */
 function callWords({ name, args }: Operation): string {
   return messageWords(name, args)[0] ?? name;
 }
 
-/** All that a node is, for the pointer's hint and for screen readers. */
+/** Describes a node in full, for the tooltip and for screen readers. */
 export function nodeSentence(name: string, words: NodeWords, more: readonly string[]): string {
   const { term, state, holds } = words;
   const what = term === null ? state : `${state}, term ${term}`;
   return [`${name}: ${what}`, holds, ...more].filter((part) => part !== '').join('; ');
 }
 
-/** "timer electionTimeout due in 57.6 ms"; without its time while that runs. */
+/** Returns "timer electionTimeout due in 57.6 ms". Omits the time during playback. */
 export function timerWords(name: string, left: number | null, words?: PlainWords): string {
-  const due = left === null ? 'runs' : `due in ${shortTime(Math.max(0, Math.round(left)))}`;
+  const due = left === null ? 'running' : `due in ${shortTime(Math.max(0, Math.round(left)))}`;
   return `timer ${timerName(name, words)} ${due}`;
 }
 
 export function inboxWords(waiting: number): string {
-  return waiting === 0 ? '' : `${counted(waiting, 'message')} waiting in its inbox`;
+  return waiting === 0 ? '' : `${counted(waiting, 'message')} queued`;
 }
 
-/** "40 % of the way, 12.4 ms to go" */
+/** Returns "40% of the way, 12.4 ms to go". */
 export function progressWords(share: number, left: number | null): string {
-  const way = `${Math.round(share * 100)} % of the way`;
+  const way = `${Math.round(share * 100)}% of the way`;
   return left === null ? way : `${way}, ${timeWords(Math.max(0, Math.round(left)))} to go`;
 }
 
@@ -84,7 +84,7 @@ function standingOf({ nodes, stretches }: Moment, lane: number): NodeCondition {
   return is('busy') ? 'busy' : 'up';
 }
 
-/** As a reader calls its state; an empty name says that it does nothing that matters. */
+/** Applies a state's display name. An empty name means idle. */
 function called(part: PartSnapshot, names: Names): PartSnapshot {
   const name = typeof part.value === 'string' ? names[part.value] : undefined;
   return name === undefined ? part : { ...part, value: name === '' ? 'idle' : name };
@@ -103,7 +103,7 @@ function stateOf(
   return standing === 'up' ? words : `${words} · ${standing}`;
 }
 
-/** "candidate 2/5": how many of those that count have voted for it. */
+/** Returns the vote count in "candidate 2/5". Only voters count. */
 function votesOf({ value, context }: PartSnapshot): string {
   const { votesGranted, configuration, servers } = context;
   const { voters = servers } = fieldsOf(configuration ?? null);
@@ -121,7 +121,7 @@ function isRole(value: Json): value is 'leader' | 'candidate' {
   return value === 'leader' || value === 'candidate';
 }
 
-/** The first thing that a store holds, and how many more. */
+/** Returns a store's first entry and the number of others. */
 function heldBy(charts: readonly PartSnapshot[]): string {
   for (const { context } of charts) {
     const [first, ...others] = Object.entries(fieldsOf(context['entries'] ?? null));

@@ -12,18 +12,18 @@ const AT = 884_116;
 const world = worldAt(RUN, RUN.trace.lastBefore(AT));
 const traffic = trafficAt(world, AT);
 
-it('strokes links, a wall, messages, losses, timers and words as written down', async () => {
+it('paints links, a partition, messages, losses, timers and labels', async () => {
   const few: Traffic = { ...traffic, losses: traffic.losses.slice(0, 1) };
   await expect(painted(few, { playing: false })).toMatchFileSnapshot('testdata/paint.txt');
 });
 
-it('is calm while time runs: no heads, no words', () => {
+it('omits arrowheads and labels during playback', () => {
   const [moving, still] = [true, false].map((playing) => painted(traffic, { playing }));
   expect(still!.split('\n').length).toBeGreaterThan(moving!.split('\n').length);
   expect(moving).not.toContain('write');
 });
 
-it('tells request from reply, copy from message, and what is kept back, without colour', () => {
+it('distinguishes replies, duplicates and delayed messages without colour', () => {
   const [message] = traffic.messages;
   const drawn = (change: object) =>
     painted({ messages: [{ ...message!, ...change }], losses: [], timers: [] }, { playing: true });

@@ -1,4 +1,7 @@
-/** Strokes a scene. It decides nothing: where and what is the scene's, which colour the theme's. */
+/**
+ * Topology painter. The scene supplies the shapes and positions, and the theme supplies the
+ * colours.
+ */
 import { fillBox, strokeBox, strokePath, write } from '../../canvas/brush.ts';
 import type { Brush, Pen } from '../../canvas/brush.ts';
 import type { Palette } from '../../canvas/palette.ts';
@@ -19,9 +22,9 @@ import type { LinkCurve } from './way.ts';
 
 export interface Look {
   readonly palette: Palette;
-  /** Calm while time runs; heads and words when it stands. */
+  /** Arrowheads and labels are hidden during playback. */
   readonly playing: boolean;
-  /** The event that is looked at: its message stands out. */
+  /** The selected event, whose message is highlighted. */
   readonly marked: number | null;
   readonly labels: readonly Wording[];
 }
@@ -60,7 +63,7 @@ function paintLink(brush: Brush, { way, state }: LinkMark, palette: Palette): vo
   strokeWay(brush, way, { color, ...LINKS[state] });
 }
 
-/** A curve, as pieces: a brush of ours has straight lines only. */
+/** Approximates a curve with segments, because a `Brush` draws only straight lines. */
 function strokeWay(brush: Brush, { start, over, end }: LinkCurve, pen: Pen): void {
   const isStraight = Math.hypot(start.x + end.x - 2 * over.x, start.y + end.y - 2 * over.y) < 24;
   const path = isStraight
@@ -74,7 +77,7 @@ function onCurve(a: Point, b: Point, c: Point, t: number): Point {
   return { x: p * a.x + q * b.x + r * c.x, y: p * a.y + q * b.y + r * c.y };
 }
 
-/** Tiles as in the picture of the sockets: hollow until they are sent, full once they have come. */
+/** Uses the tiles of the sockets panel: hollow before sending, and filled after arrival. */
 function paintQueue(brush: Brush, { at, stage, label }: QueueMark, palette: Palette): void {
   const color = stage === 'to be read' ? palette.message : palette.unknown;
   const box = boxAbout(at, 10, 12);
@@ -83,7 +86,7 @@ function paintQueue(brush: Brush, { at, stage, label }: QueueMark, palette: Pale
   write(brush, label, { face: 'words', color, halo: palette.paper });
 }
 
-/** Half as thick as a wall is, and how far apart its hatching. */
+/** Half the thickness of a partition, and the spacing of its hatching. */
 const HALF = 5;
 const HATCH = 6;
 
@@ -109,7 +112,7 @@ interface Direction {
   readonly color: string;
 }
 
-/** An arrow that runs into the wall from the side from which nothing passes. */
+/** Draws an arrow into a one-way partition from the blocked side. */
 function paintDirection(brush: Brush, { at, blocks, color }: Direction): void {
   const tip = { x: at.x - blocks.x * (HALF + 2), y: at.y - blocks.y * (HALF + 2) };
   const tail = { x: tip.x - blocks.x * 20, y: tip.y - blocks.y * 20 };
@@ -133,7 +136,7 @@ function fillHead(
   brush.fill();
 }
 
-/** Smaller in a crowd. */
+/** Messages are smaller when there are many. */
 function radiusOf(messages: number, { size }: Layout): number {
   if (messages > 80 || size.name === 'small') return 4;
   return size.name === 'large' ? 7 : 6;
@@ -163,7 +166,7 @@ function paintMessage(brush: Brush, mark: MessageMark, whole: number, look: Look
   if (event === marked) paintRing(brush, at, radius + 4, palette.ink);
 }
 
-/** Two bars, as on the timeline: it does not go on. */
+/** Draws a pause symbol, as in the space-time diagram. */
 function paintHold(brush: Brush, { x, y }: Point, radius: number, palette: Palette): void {
   const pen = { color: palette.unknown, width: 2 };
   for (const at of [x - 2.5, x + 2.5]) {
@@ -192,11 +195,11 @@ function paintLoss(brush: Brush, { at: { x, y }, ink }: LossMark, palette: Palet
   brush.globalAlpha = 1;
 }
 
-/** The first ring about a node, and how far the next one is. */
+/** Offset of the first timer ring, and the spacing between rings. */
 const RING = 6;
 const RINGS_APART = 5;
 
-/** An arc that shrinks with the clock until the timer fires; each timer of a node has its ring. */
+/** Draws an arc that shrinks until the timer fires. Each timer of a node has its own ring. */
 function paintTimer(brush: Brush, mark: TimerMark, { at, size }: Layout, palette: Palette): void {
   const middle = at[mark.lane];
   if (!middle) return;

@@ -1,13 +1,13 @@
-/** How a visitor has arranged the nodes: for as long as the page is open, and of each variant. */
+/** The user's arrangement of nodes. It is kept per variant while the page is open. */
 import { createStore } from 'zustand/vanilla';
 import { hasRecipe, type OpenRecording } from '../../run/open-run.ts';
 import type { Point } from '../../canvas/geometry.ts';
 import type { Layout, StageSize, LayoutShape } from './layout.ts';
 
 export interface NodePlaces {
-  /** Null: what fits the run. */
+  /** Null selects the default shape for the run. */
   readonly shape: LayoutShape | null;
-  /** By node: as shares of the room, so that another window changes nothing. */
+  /** Positions by node, as fractions of the area, so that they survive a window resize. */
   readonly moved: Readonly<Record<string, Point>>;
 }
 
@@ -24,7 +24,7 @@ export function placesOf(all: Readonly<Record<string, NodePlaces>>, key: string)
   return all[key] ?? AS_LAID_OUT;
 }
 
-/** Another shape begins without what was moved in the last one. */
+/** Changing the shape discards the moved positions. */
 export function standAs(key: string, shape: LayoutShape | null): void {
   places.setState({ [key]: { shape, moved: {} } });
 }
@@ -38,7 +38,7 @@ export function moveNode(key: string, node: string, to: Point, { width, height }
   });
 }
 
-/** With the nodes where the visitor put them, and whole on the screen. */
+/** Applies the user's positions, and keeps the nodes fully visible. */
 export function withMoved(
   layout: Layout,
   names: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * What waits on links, where sockets have queues: to be sent at the sender's end, to be read at the
- * receiver's. What is underway is drawn as it goes.
+ * Socket queue marks on links. Unsent messages are at the sender's end, and unread ones at the
+ * receiver's. In-flight messages are drawn separately.
  */
 import { count } from '../../../sim-core/base/numbers-in-words.ts';
 import type { Label, Point } from '../../canvas/geometry.ts';
@@ -12,19 +12,19 @@ import type { Stage } from './scene.ts';
 import { pointOn } from './way.ts';
 
 export interface QueueMark {
-  /** The last that happened to the queue. */
+  /** The queue's latest event. */
   readonly event: number;
-  /** The node that it is beside. */
+  /** The node next to the mark. */
   readonly lane: number;
   readonly at: Point;
   readonly stage: 'to be sent' | 'to be read';
-  /** Beside it, away from the node: "3", "6, full"; '' where there is one message. */
+  /** Label on the side away from the node: "3", "6, full", or '' for one message. */
   readonly label: Label;
   /** "2 messages to be sent to S" */
   readonly words: string;
 }
 
-/** From the ends of a way, as a share of it. */
+/** Positions along the link, as fractions of its length. */
 const ENDS = { 'to be sent': 0.05, 'to be read': 0.95 } as const;
 
 const known = new WeakMap<Stage, readonly QueueMark[]>();

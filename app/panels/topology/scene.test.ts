@@ -10,37 +10,37 @@ const ELECTION = runOf('raft/election', 'nearly-equal');
 const BLOCKED = runOf('rpc/blocked-forever', 'no-time-out', { seed: 11 });
 const MINORITY = runOf('raft/leader-in-the-minority', 'keeps-on');
 
-describe('the world at a moment', () => {
-  it('of two clients and their server is as it was written down', async () => {
+describe('the scene matches its golden file', () => {
+  it('for two clients and a server', async () => {
     const at = 32_000;
     const world = worldAt(STORE, STORE.trace.lastBefore(at));
     await expect(toldScene(world, at)).toMatchFileSnapshot('testdata/store.txt');
   });
 
-  it('of an election is as it was written down', async () => {
+  it('for an election', async () => {
     const at = 771_800;
     const world = worldAt(ELECTION, ELECTION.trace.lastBefore(at));
     await expect(toldScene(world, at)).toMatchFileSnapshot('testdata/election.txt');
   });
 
-  it('of a request that waits for a server is as it was written down', async () => {
+  it('for a request that waits for a server', async () => {
     const at = 430_000;
     const world = worldAt(BLOCKED, BLOCKED.trace.lastBefore(at));
     await expect(toldScene(world, at)).toMatchFileSnapshot('testdata/queues.txt');
   });
 
-  it('of a leader behind a wall is as it was written down', async () => {
+  it('for a partitioned leader', async () => {
     const at = 884_116;
     const world = worldAt(MINORITY, MINORITY.trace.lastBefore(at));
     await expect(toldScene(world, at)).toMatchFileSnapshot('testdata/minority.txt');
   });
 });
 
-describe('what was lost', () => {
+describe('a lost message', () => {
   const lost = MINORITY.spans.journeys.find(({ why }) => why === 'partition')!;
   const when = MINORITY.trace.at(lost.until);
 
-  it('is crossed out for a moment, and then gone', () => {
+  it('is marked with a cross that fades out', () => {
     const shown = (at: number) =>
       trafficAt(worldAt(MINORITY, MINORITY.trace.lastBefore(at)), at).losses.filter(
         ({ event }) => event === lost.until,
@@ -50,7 +50,7 @@ describe('what was lost', () => {
     expect(shown(when + 1_000_000)).toEqual([]);
   });
 
-  it('stops where it was going when the wall took it', () => {
+  it('is marked where the partition stopped it', () => {
     const before = worldAt(MINORITY, lost.until - 1);
     const going = trafficAt(before, when).messages.find(({ event }) => event === lost.from)!;
     const { losses } = trafficAt(worldAt(MINORITY, lost.until), when);
@@ -59,7 +59,7 @@ describe('what was lost', () => {
   });
 });
 
-it('a timer runs down from full to nothing, and then is gone', () => {
+it('a timer counts down and then disappears', () => {
   const [timer] = ELECTION.spans.timers.filter(({ ended }) => ended > 0);
   const { trace } = ELECTION;
   const share = (at: number) => {
@@ -71,7 +71,7 @@ it('a timer runs down from full to nothing, and then is gone', () => {
   expect(share(until)).toBeUndefined();
 });
 
-it('the legend explains what is there', () => {
+it('the legend lists the visible marks', () => {
   const at = 884_116;
   const world = worldAt(MINORITY, MINORITY.trace.lastBefore(at));
   expect(legendAt(world, at).map(({ words }) => words)).toEqual([
@@ -84,7 +84,7 @@ it('the legend explains what is there', () => {
   ]);
 });
 
-it('the legend explains nothing that is not there: no loss of long ago, no endless timer', () => {
+it('the legend omits old losses and very long timers', () => {
   const { trace } = MINORITY;
   const quiet = legendAt(worldAt(MINORITY, trace.length - 1), trace.ends + 1_000_000);
   expect(quiet.map(({ mark }) => mark)).not.toContain('lost');
@@ -94,7 +94,7 @@ it('the legend explains nothing that is not there: no loss of long ago, no endle
   expect(asks.join()).not.toContain('timeout');
 });
 
-it('tells each reason of a loss once, however many it took', () => {
+it('labels each reason for a loss only once', () => {
   const at = 884_116;
   const world = worldAt(MINORITY, MINORITY.trace.lastBefore(at));
   const traffic = trafficAt(world, at);
@@ -103,7 +103,7 @@ it('tells each reason of a loss once, however many it took', () => {
   expect(told.map(({ label }) => label.text)).toEqual(['lost: partition']);
 });
 
-it('words beside messages never cover each other', () => {
+it('message labels never overlap', () => {
   const at = 771_800;
   const world = worldAt(ELECTION, ELECTION.trace.lastBefore(at));
   const labels = labelsOf(trafficAt(world, at), world.layout);

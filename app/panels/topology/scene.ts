@@ -1,6 +1,6 @@
 /**
- * What is to be seen of a run at one moment: every mark with its place. A function of the run, the
- * moment and where the nodes stand; `paint.ts` strokes it and decides nothing.
+ * Topology scene: every mark and its position at one moment. The scene is a function of the run,
+ * the moment and the layout. `paint.ts` only draws it.
  */
 import type { Json } from '../../../sim-core/base/json.ts';
 import type { NodeId } from '../../../sim-core/base/names.ts';
@@ -21,7 +21,7 @@ import { queuesOn, type QueueMark } from './queues.ts';
 import type { Talk } from './talk.ts';
 import { headingOn, linkBetween, NEARLY, pointOn, shareAt, type LinkCurve } from './way.ts';
 
-/** What does not move until something happens. */
+/** Marks that change only at events. */
 export interface Ground {
   readonly layout: Layout;
   readonly links: readonly LinkMark[];
@@ -32,16 +32,16 @@ export interface Ground {
 export interface LinkMark {
   readonly lanes: readonly [number, number];
   readonly way: LinkCurve;
-  /** Nothing passes a wall; a clogged link holds what it is given; a connection may break. */
+  /** `closed`: partitioned. `clogged`: messages are held. `broken`: the connection is down. */
   readonly state: 'open' | 'closed' | 'clogged' | 'broken';
 }
 
 export interface TopologyWall extends Cut {
-  /** The event that raised it. */
+  /** The event that started the partition. */
   readonly event: number;
 }
 
-/** What moves as time goes on. */
+/** Marks that move with time. */
 export interface Traffic {
   readonly messages: readonly MessageMark[];
   readonly losses: readonly LossMark[];
@@ -49,7 +49,7 @@ export interface Traffic {
 }
 
 export interface MessageMark {
-  /** Where it set out: what is inspected when it is chosen. */
+  /** The departure event, which a click selects. */
   readonly event: number;
   readonly lane: number;
   readonly peer: number;
@@ -59,18 +59,18 @@ export interface MessageMark {
   readonly share: number;
   readonly shape: 'request' | 'reply';
   readonly copy: boolean;
-  /** What it says, from the longest. */
+  /** Alternative labels, longest first. */
   readonly words: readonly string[];
-  /** Why it is kept back; '' while it is not. */
+  /** The reason for a delay, or ''. */
   readonly held: string;
-  /** Microseconds until it arrives; null: it will not. */
+  /** Microseconds until it arrives, or null if it never does. */
   readonly left: number | null;
 }
 
 export interface LossMark {
   readonly event: number;
   readonly at: Point;
-  /** 1 at first, and then less until it is gone. */
+  /** Opacity, fading from 1 to 0. */
   readonly ink: number;
   readonly words: string;
 }
@@ -79,9 +79,9 @@ export interface TimerMark {
   readonly event: number;
   readonly lane: number;
   readonly name: string;
-  /** Its place among the names of its node's timers: which ring about the node it is on. */
+  /** Index of the timer's ring around the node. */
   readonly ring: number;
-  /** Of the longest of its name, from 1 to 0. */
+  /** Remaining time as a fraction of the longest timer with this name. */
   readonly share: number;
   readonly left: number;
 }
@@ -92,7 +92,7 @@ export interface Stage {
   readonly talk: Talk;
   readonly layout: Layout;
   readonly moment: Moment;
-  /** Where the viewer stands; the moment is after all that came of it. */
+  /** The event at the playhead. `moment` is the state after its immediate consequences. */
   readonly event: number;
 }
 
@@ -111,7 +111,7 @@ export function groundOf(stage: Stage): Ground {
   return { layout, links, walls, queues: queuesOn(stage) };
 }
 
-/** @param at in microseconds; between two events while playing */
+/** @param at in microseconds. During playback, it can lie between two events. */
 export function trafficAt(stage: Stage, at: number): Traffic {
   return {
     messages: [...stage.moment.underway, ...arrivedAt(stage, at)].flatMap((journey) =>
@@ -122,7 +122,7 @@ export function trafficAt(stage: Stage, at: number): Traffic {
   };
 }
 
-/** With the playhead at a delivery, the message that has just arrived is still shown. */
+/** A message stays visible while the playhead is at its delivery. */
 function arrivedAt({ trace, spans, event }: Stage, at: number): Journey[] {
   if (event < 0 || trace.kind(event) !== 'deliver' || trace.at(event) !== at) return [];
   const journey = journeyAt(trace, spans, event);
@@ -131,7 +131,10 @@ function arrivedAt({ trace, spans, event }: Stage, at: number): Journey[] {
 
 const stops = new WeakMap<Layout, Map<number, number>>();
 
-/** How far a message had come when an event took it or kept it back: to a wall, or nearly there. */
+/**
+ * Returns how far a message got before an event dropped or delayed it: to the partition, or most of
+ * the way.
+ */
 function stopOf(stage: Stage, event: number): number {
   const { trace, layout } = stage;
   if (trace.why(event) !== 'partition') return NEARLY;
@@ -193,7 +196,7 @@ interface Saying {
 
 const sayings = new WeakMap<Journey, Saying>();
 
-/** What a message says does not change on its way. */
+/** A message's labels do not change in flight, so they are cached. */
 function sayingOf(trace: Trace, spans: Spans, journey: Journey): Saying {
   return once(sayings, journey, () => {
     const survey = surveyOf(trace, spans);
@@ -205,11 +208,11 @@ function sayingOf(trace: Trace, spans: Spans, journey: Journey): Saying {
   });
 }
 
-/** How long a ✕ stays, as a share of the whole run as it is played. */
+/** Lifetime of a ✕, as a fraction of the run's playback time. */
 const LINGERS = 0.04;
 const MOST_LOSSES = 40;
 
-/** Those that were lost just now: of each way the last, for the others would lie under it. */
+/** Returns recent losses. Keeps only the last per direction, because it would cover the others. */
 function lossesAt(stage: Stage, at: number): LossMark[] {
   const { trace, talk, moment } = stage;
   const pace = paceOf(trace);
@@ -235,7 +238,7 @@ function lossAt(stage: Stage, journey: Journey, ink: number): LossMark | null {
   return { event: until, at: pointOn(way, share), ink, words: lossWords(why) };
 }
 
-/** A timer that runs longer than several runs says nothing about this one. */
+/** Timers longer than this multiple of the run's length are hidden. */
 const ENDLESS = 4;
 
 function timerAt({ trace, talk, layout }: Stage, timer: TimerSpan, at: number): TimerMark[] {
@@ -250,7 +253,7 @@ function timerAt({ trace, talk, layout }: Stage, timer: TimerSpan, at: number): 
 
 const lengths = new WeakMap<TimerSpan, number | null>();
 
-/** For how long it was set: read once, and not on every frame. */
+/** Returns a timer's duration. Cached, so that it is not read on every frame. */
 function lengthOf(trace: Trace, timer: TimerSpan): number | null {
   return once(lengths, timer, () => {
     const { length } = fieldsOf(trace.event(timer.set).data);
@@ -258,7 +261,7 @@ function lengthOf(trace: Trace, timer: TimerSpan): number | null {
   });
 }
 
-/** A timer's place among those of its part, in the order in which they first ran. */
+/** Returns a timer's index among its part's timers, in order of first use. */
 function ringOf({ longest }: Talk, name: string): number {
   const part = name.slice(0, name.lastIndexOf('/') + 1);
   return Math.max(0, [...longest.keys()].filter((other) => other.startsWith(part)).indexOf(name));
@@ -284,7 +287,7 @@ function linkState(
   return 'open';
 }
 
-/** Whether a clog holds what goes between two nodes, either way. */
+/** True if a clog holds messages between two nodes, in either direction. */
 function isClogged(data: Json, a: string | undefined, b: string | undefined): boolean {
   const { from, to } = fieldsOf(data);
   const fits = (named: Json | undefined, name: string | undefined) =>

@@ -11,7 +11,7 @@ const ASK = { kind: 'send', node: 'A', peer: 'S1', type: 'ask' } as const;
 const CAME = { kind: 'deliver', node: 'S1', peer: 'A', type: 'ask' } as const;
 
 describe('an inbox', () => {
-  it('holds what has come and is not taken yet', () => {
+  it('holds inputs that have arrived but are not handled yet', () => {
     const { talk } = worldOf([
       { ms: 1, ...ASK, n: 0 },
       { ms: 1, ...ASK, n: 1 },
@@ -24,7 +24,7 @@ describe('an inbox', () => {
     expect(talk.waiting(0, 3)).toBe(0);
   });
 
-  it('is empty where everything is taken as it comes', () => {
+  it('is empty if every input is handled on arrival', () => {
     const { talk } = worldOf([
       { ms: 1, ...ASK },
       { ms: 2, ...CAME, cause: 0 },
@@ -51,7 +51,7 @@ describe('a link', () => {
   });
 });
 
-describe('a node in words', () => {
+describe('a node’s description', () => {
   it.each<[string, readonly WrittenEvent[]]>([
     ['S1: not started', []],
     ['S1: serving', [{ ms: 1, kind: 'start', node: 'S1', state: 'serving' }]],
@@ -75,7 +75,7 @@ describe('a node in words', () => {
   });
 });
 
-/** The world after the last of these. */
+/** Returns the stage after the last of these events. */
 function worldOf(events: readonly WrittenEvent[]): Stage {
   const trace = recorded(['A', 'S1', 'S2'], events);
   const spans = spansOf(trace);

@@ -1,6 +1,6 @@
 /**
- * What a topology has to know of a whole run, found in one pass: who talks to whom and how much,
- * which nodes call operations, what waited in whose inbox, what was lost, how long timers run.
+ * Communication summary of a whole run, computed once: message counts per pair of nodes, callers,
+ * inbox lengths, losses and timer durations.
  */
 import type { Journey, Spans } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -9,17 +9,17 @@ import { countUpTo } from '../../axis/steps.ts';
 import { once } from '../../page/once.ts';
 
 export interface Talk {
-  /** Every two lanes between which a message was sent, the lower lane first. */
+  /** Every pair of lanes that exchanged a message, the lower lane first. */
   readonly pairs: readonly TalkingPair[];
   /** Lanes that call operations. */
   readonly callers: ReadonlySet<number>;
-  /** In the order in which they were lost. */
+  /** Lost messages, in order of loss. */
   readonly lost: readonly Journey[];
-  /** The events that lost them. */
+  /** The loss events, in the same order. */
   readonly lostBy: readonly number[];
-  /** By `part/timer` the longest time, in microseconds, for which one was set. */
+  /** Longest duration in microseconds, by `part/timer`. */
   readonly longest: ReadonlyMap<string, number>;
-  /** How many inputs have arrived at a node and wait to be taken, just after an event. */
+  /** Returns the number of inputs queued at a node just after an event. */
   waiting(lane: number, event: number): number;
 }
 
@@ -70,7 +70,7 @@ function longestOf(trace: Trace, { timers }: Spans): Map<string, number> {
   return longest;
 }
 
-/** What is taken later than it came has waited; at one instant nothing waits. */
+/** An input counts as queued only if it is handled later than it arrived. */
 function waitingIn(trace: Trace): Talk['waiting'] {
   const came = trace.nodes.map((): number[] => []);
   const taken = trace.nodes.map((): number[] => []);

@@ -1,4 +1,4 @@
-/** Opens the menu of what can be done there: a secondary click, the menu key, a long touch. */
+/** Gestures that open the edit menu: a right click, the menu key or a long press. */
 import { useRef, type MouseEvent, type PointerEvent, type TouchEvent } from 'react';
 import type { ClientPoint } from '../../timeline/props.ts';
 
@@ -41,14 +41,14 @@ export function useLongPress(ask: (at: ClientPoint) => void) {
     },
     onPointerUpCapture: end,
     onPointerCancel: end,
-    // The mouse that a browser makes of a finger would take the focus from what has just opened.
+    // The emulated mouse events after a touch would take the focus from the menu.
     onTouchEnd: (event: TouchEvent<HTMLElement>) => {
       if (asked.current) event.preventDefault();
     },
   };
 }
 
-/** The menu key has no place: the middle of what has the focus is meant. */
+/** The menu key has no coordinates, so the centre of the focused element is used. */
 function placeOf({ clientX, clientY, currentTarget }: MouseEvent<HTMLElement>): ClientPoint {
   if (clientX !== 0 || clientY !== 0) return { x: clientX, y: clientY };
   const { left, top, width, height } = currentTarget.getBoundingClientRect();

@@ -11,7 +11,7 @@ const RUNS = [
 ];
 
 describe('a message', () => {
-  it('is farther on its way the later it is, from rim to rim', () => {
+  it('advances monotonically from rim to rim', () => {
     fc.assert(
       fc.property(fc.constantFrom(...RUNS), fc.nat(), fc.nat(), fc.nat(), (run, n, a, b) => {
         const { trace, spans } = run;
@@ -28,7 +28,7 @@ describe('a message', () => {
     );
   });
 
-  it('stands at a true fraction of its way between two events', () => {
+  it('moves in proportion to the time between two events', () => {
     const { trace, spans } = RUNS[0]!;
     const journey = spans.journeys.find(({ fate, delays }) => fate === 'delivered' && !delays[0])!;
     const [from, until] = [trace.at(journey.from), trace.at(journey.until)];
@@ -43,23 +43,23 @@ describe('a message', () => {
   });
 });
 
-describe('a way', () => {
+describe('a curve', () => {
   const [a, b] = [
     { x: 100, y: 100 },
     { x: 400, y: 100 },
   ];
 
-  it('keeps apart what goes there and what comes back', () => {
+  it('keeps opposite directions apart', () => {
     const [there, back] = [wayBetween(a, b, 20, 0), wayBetween(b, a, 20, 0)];
     expect(distance(pointOn(there, 0.5), pointOn(back, 0.5))).toBeGreaterThanOrEqual(6);
   });
 
-  it('begins and ends outside the nodes', () => {
+  it('starts and ends outside the nodes', () => {
     const { start, end } = wayBetween(a, b, 20, 0.3);
     expect(Math.min(distance(start, a), distance(end, b))).toBeGreaterThan(20);
   });
 
-  it('is straight where nothing stands between, and swings out about a third node', () => {
+  it('is straight unless it has to bend around a third node', () => {
     const third = { x: 250, y: 104 };
     expect(bendOf([a, b, { x: 250, y: 300 }], 0, 1, 20)).toBe(0);
     const bend = bendOf([a, b, third], 0, 1, 20);

@@ -1,27 +1,26 @@
 /**
- * The way of a message from one node to another, and how far along it is at a time. What goes one
- * way keeps to the right, so that it does not run into what comes the other way; where a third node
- * stands between the two, the way bends about it.
+ * Message curves between nodes, and a message's progress along its curve. Messages keep to the
+ * right, so that opposite directions do not collide. A curve bends around any node in between.
  */
 import type { Journey } from '../../../sim-core/trace/spans.ts';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
 import { between, distance, type Point } from '../../canvas/geometry.ts';
 
-/** From rim to rim; a curve drawn towards `over`, straight where that is in the middle. */
+/** A quadratic curve from rim to rim, with the control point `over`. */
 export interface LinkCurve {
   readonly start: Point;
   readonly over: Point;
   readonly end: Point;
 }
 
-/** From the middle of the link to what goes either way. */
+/** Offset of each direction from the link's centre line. */
 const KEEP_RIGHT = 4;
 
-/** From a node's rim, its timers around it, to where messages leave and arrive. */
+/** Gap between a node's rim and the ends of a curve, which leaves room for the timer rings. */
 const RIM = 12;
 
 /**
- * @param bend how far the way swings out to the left, seen from a to b, as a share of it
+ * @param bend the curve's offset to the left, seen from a to b, as a fraction of the distance
  */
 export function wayBetween(a: Point, b: Point, radius: number, bend: number): LinkCurve {
   const whole = Math.max(1, distance(a, b));
@@ -36,7 +35,7 @@ export function wayBetween(a: Point, b: Point, radius: number, bend: number): Li
   return { start: shifted(leave, right, side), over, end: shifted(arrive, right, side) };
 }
 
-/** The link itself: from middle to middle, under what goes either way. */
+/** Returns the link itself, from centre to centre. It lies under both directions. */
 export function linkBetween(a: Point, b: Point, bend: number): LinkCurve {
   const middle = between(a, b, 0.5);
   return { start: a, over: shifted(middle, { x: a.y - b.y, y: b.x - a.x }, -bend), end: b };
@@ -46,20 +45,20 @@ export function pointOn({ start, over, end }: LinkCurve, share: number): Point {
   return between(between(start, over, share), between(over, end, share), share);
 }
 
-/** The direction of travel there, in radians. */
+/** Returns the direction of travel, in radians. */
 export function headingOn({ start, over, end }: LinkCurve, share: number): number {
   const [a, b] = [between(start, over, share), between(over, end, share)];
   return Math.atan2(b.y - a.y, b.x - a.x);
 }
 
-/** How far a message that is lost, or still underway at the end, gets: nearly there. */
+/** Final progress of a message that is lost, or still in flight when the run ends. */
 export const NEARLY = 0.72;
 
 /**
- * How far a message has come at a time, from 0 at the sender's rim to 1 at the receiver's. It gets
- * nearly there and goes on slowly where it is kept back, as on the timeline; it never goes back.
+ * Returns a message's progress, from 0 at the sender's rim to 1 at the receiver's. A delayed
+ * message slows down near the end, as in the space-time diagram. Progress never decreases.
  *
- * @param stopAt the share of the way at which an event stopped it
+ * @param stopAt the progress at which an event stopped the message
  */
 export function shareAt(
   trace: Trace,
@@ -86,13 +85,15 @@ function along([from, until]: Stretch, at: number, [a, b]: Stretch): number {
   return a + (b - a) * Math.max(0, Math.min(1, (at - from) / (until - from)));
 }
 
-/** Swings to try, the least first. */
+/** Bends to try, smallest first. */
 const BENDS = [0, 0.16, -0.16, 0.3, -0.3, 0.45, -0.45] as const;
 
-/** With more nodes than this, ways go straight. */
+/** With more nodes, all links are straight. */
 const MOST_BENT = 16;
 
-/** The least swing with which the way from a to b meets no other node; else the roomiest. */
+/**
+ * Returns the smallest bend that avoids all other nodes, or else the one with the most clearance.
+ */
 export function bendOf(at: readonly Point[], a: number, b: number, radius: number): number {
   const [from, to] = [at[a], at[b]];
   if (!from || !to || at.length > MOST_BENT) return 0;

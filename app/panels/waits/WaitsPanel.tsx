@@ -1,4 +1,4 @@
-/** Who waits for whom, at the playhead: a graph that grows while the run plays. */
+/** Wait-for graph panel. Shows the graph at the playhead. */
 import { useMemo, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import type { Trace } from '../../../sim-core/trace/trace.ts';
@@ -41,18 +41,18 @@ export default function WaitsPanel({ run: { trace } }: { readonly run: OpenRecor
   );
 }
 
-/** Where nothing waits now: what did before, and the way there. */
+/** Lists earlier waits, with links to them. Shown when nothing is waiting. */
 function Past({ trace, until }: { readonly trace: Trace; readonly until: number }) {
   const waits = pastWaits(trace, until);
-  if (waits.length === 0) return <p className={styles['signs']}>None had to wait before.</p>;
+  if (waits.length === 0) return <p className={styles['signs']}>There were no earlier waits.</p>;
   return (
     <>
-      <p className={styles['signs']}>Before, they waited for longest:</p>
+      <p className={styles['signs']}>Longest earlier waits:</p>
       <ol>
         {waits.map(({ event, by, of, took }) => (
           <li key={event}>
             <button type="button" {...jumpTo(trace, event)}>
-              {by} for {of}, {lengthWords(took)}
+              {by} waited for {of}, {lengthWords(took)}
             </button>
           </li>
         ))}
@@ -103,7 +103,7 @@ function Picture({ trace, waits: { things, arrows, stuck } }: PictureProps) {
   );
 }
 
-/** The heads of the arrows: a marker has no colour of its own path in every browser. */
+/** One arrowhead per colour, because a marker cannot inherit its path's colour in every browser. */
 function Heads() {
   return (
     <defs>
@@ -133,9 +133,7 @@ function Signs({ waits: { arrows } }: { readonly waits: WaitsAt }) {
   return (
     <p className={styles['signs']}>
       <span data-says="waits">waits for</span>
-      {arrows.some(({ says }) => says === 'in hands') && (
-        <span data-says="in hands">in the hands of</span>
-      )}
+      {arrows.some(({ says }) => says === 'in hands') && <span data-says="in hands">held by</span>}
     </p>
   );
 }
@@ -144,13 +142,13 @@ function isOpposite({ from, to }: Arrow) {
   return (other: Arrow): boolean => other.from === to && other.to === from;
 }
 
-/** The latest that was said of it. */
+/** Returns the latest event that involves a vertex. */
 function lastAbout({ id }: Thing, arrows: readonly Arrow[]): number {
   const own = arrows.filter(({ from, to }) => from === id || to === id);
   return Math.max(...own.map(({ event }) => event));
 }
 
-/** As shares of the picture, which is as large as there is room. */
+/** Uses percentages, because the diagram scales to the available space. */
 function placeAt(spot: Spot | undefined, box: Box): CSSProperties {
   const { x, y } = spot ?? { x: 0, y: 0 };
   const [width, height] = [`${(100 * box.width) / WIDE}cqw`, `${(100 * box.height) / WIDE}cqw`];

@@ -1,12 +1,13 @@
 /**
- * Where things stand: on an ellipse, in an order in which the first circle of the run is one. Each
- * keeps its place while the run plays. Sizes are css pixels of a picture 342 wide.
+ * Layout of the wait-for graph. Vertices lie on an ellipse, ordered so that the run's first cycle
+ * is drawn as a loop. Positions are fixed during playback. Sizes are CSS pixels in a diagram that
+ * is 342 wide.
  */
 import type { Arrow, Thing } from './waits-at.ts';
 
 export const WIDE = 342;
 export const TALL = 236;
-/** Smaller where there are more of them, so that none covers its neighbour. */
+/** Boxes shrink as their number grows, so that they do not overlap. */
 export function boxFor(things: number): Box {
   if (things <= 6) return { width: 92, height: 30 };
   return things <= 9 ? { width: 74, height: 26 } : { width: 52, height: 20 };
@@ -22,7 +23,7 @@ export interface Spot {
   readonly y: number;
 }
 
-/** More than these do not fit into the picture: then only those that are there have a place. */
+/** If the run has more vertices than this, only the current ones are placed. */
 const MOST = 14;
 
 export function spotsOf(all: readonly Thing[], now: readonly Thing[]): ReadonlyMap<string, Spot> {
@@ -31,7 +32,7 @@ export function spotsOf(all: readonly Thing[], now: readonly Thing[]): ReadonlyM
   const radius = { x: (WIDE - box.width) / 2 - 2, y: (TALL - box.height) / 2 - 4 };
   return new Map(
     placed.map(({ id }, place) => {
-      // The first is at the left, so that of two parties and two resources the parties face.
+      // Starts on the left, so that with two parties and two resources the parties face each other.
       const angle = Math.PI + (2 * Math.PI * place) / placed.length;
       const x = WIDE / 2 + radius.x * Math.cos(angle);
       return [id, { x, y: TALL / 2 + radius.y * Math.sin(angle) }];
@@ -39,7 +40,7 @@ export function spotsOf(all: readonly Thing[], now: readonly Thing[]): ReadonlyM
   );
 }
 
-/** From edge to edge. Where another arrow goes the other way, both make room for each other. */
+/** Returns a path from edge to edge. Opposite arrows bend away from each other. */
 export function pathOf({ from, to }: Arrow, spots: ReadonlyMap<string, Spot>, isTwofold: boolean) {
   const [a, b] = [spots.get(from), spots.get(to)];
   if (!a || !b) return '';
@@ -59,7 +60,7 @@ function said({ x, y }: Spot): string {
   return `${x.toFixed(1)} ${y.toFixed(1)}`;
 }
 
-/** Where the way from the middle of a box to a point leaves the box, and a little on. */
+/** Returns the point just outside a box on the line from its centre to a target. */
 function edgeOf(centre: Spot, towards: Spot, box: Box, gap: number): Spot {
   const [dx, dy] = [towards.x - centre.x, towards.y - centre.y];
   const length = Math.max(1, Math.sqrt(dx * dx + dy * dy));

@@ -1,6 +1,6 @@
 /**
- * Who waits for whom at one moment, as things and arrows: a party waits for a resource, and that is
- * in the hands of another party; or it waits for another one's answer, or behind its request.
+ * Wait-for graph at one moment. A party can wait for a resource that another party holds, for
+ * another party's reply, or behind another party's request.
  */
 import { stated } from '../../../sim-core/checkers/stated.ts';
 import { WaitFor, type Cycle, type Edge } from '../../../sim-core/checkers/waiting/wait-for.ts';
@@ -9,20 +9,20 @@ import { once } from '../../page/once.ts';
 import { tellingOf, waitForAt } from '../../survey/wait-graph.ts';
 
 export interface Thing {
-  /** Unlike that of a party, the id of a resource begins with a space. */
+  /** A resource's id starts with a space, and a party's does not. */
   readonly id: string;
   readonly name: string;
   readonly isResource: boolean;
-  /** The system that a resource is in, where it matters. */
+  /** The system that a resource belongs to, if the run has several. */
   readonly system: string;
 }
 
 export interface Arrow {
   readonly from: string;
   readonly to: string;
-  /** *waits* for it, or is *in* its *hands*. */
+  /** `from` waits for `to`, or is held by `to`. */
   readonly says: 'waits' | 'in hands';
-  /** The fact that says so. */
+  /** The fact that reported the wait or the hold. */
   readonly event: number;
   readonly isStuck: boolean;
 }
@@ -30,17 +30,17 @@ export interface Arrow {
 export interface WaitsAt {
   readonly things: readonly Thing[];
   readonly arrows: readonly Arrow[];
-  /** Parties that wait in a circle, in its order. */
+  /** Deadlocked parties, in cycle order. */
   readonly stuck: readonly string[];
   readonly graph: WaitFor;
 }
 
-/** @param until the last event that has happened */
+/** @param until the last event to include */
 export function waitsAt(trace: Trace, until: number): WaitsAt {
   return drawn(waitForAt(trace, until), systemsOf(trace));
 }
 
-/** A wait that is over. */
+/** A wait that has ended. */
 export interface PastWait {
   readonly event: number;
   readonly by: string;
@@ -51,7 +51,7 @@ export interface PastWait {
 
 const MOST_PAST = 6;
 
-/** Those that took longest, in the order in which they began. */
+/** Returns the longest finished waits, in order of their start. */
 export function pastWaits(trace: Trace, until: number): readonly PastWait[] {
   const open = new Map<string, PastWait>();
   const over: PastWait[] = [];
@@ -73,7 +73,7 @@ export function pastWaits(trace: Trace, until: number): readonly PastWait[] {
   return longest.slice(0, MOST_PAST).toSorted((a, b) => a.event - b.event);
 }
 
-/** Every party and resource that is ever part of a wait: those of the first circle first. */
+/** Returns every party and resource that is ever part of a wait, starting with the first cycle. */
 export function thingsOf(trace: Trace): readonly Thing[] {
   return once(knownThings, trace, () => {
     const graph = new WaitFor();
@@ -98,7 +98,7 @@ export function thingsOf(trace: Trace): readonly Thing[] {
 const knownThings = new WeakMap<Trace, readonly Thing[]>();
 const knownSystems = new WeakMap<Trace, ReadonlyMap<string, string>>();
 
-/** By resource; where all are in one system, or none is named, it does not matter. */
+/** Returns the system of each resource. The map is empty unless there are several systems. */
 function systemsOf(trace: Trace): ReadonlyMap<string, string> {
   return once(knownSystems, trace, () => {
     const systems = new Map<string, string>();
@@ -120,7 +120,7 @@ function drawn(graph: WaitFor, systems: ReadonlyMap<string, string>): WaitsAt {
     const id = `${arrow.from}>${arrow.to}`;
     if (!arrows.has(id)) arrows.set(id, arrow);
   };
-  // The circle first, in its order: its arrows are red. Of a pool all holders are in it.
+  // The cycle comes first, and its arrows are red. For a pool, it includes all holders.
   for (const edge of cycle ?? []) for (const arrow of arrowsOf(edge, true)) put(arrow);
   const isPool = cycle?.some(({ wait }) => 'pool' in wait && wait.pool) ?? false;
   const others = isPool ? graph.stuckParties() : new Set<string>();
@@ -136,7 +136,7 @@ function drawn(graph: WaitFor, systems: ReadonlyMap<string, string>): WaitsAt {
   }
   const wanted = new Set(graph.pendingRequests.map(({ resource }) => resource));
   for (const { by, resource, event } of graph.standingHolds) {
-    // What is wanted by none is in no wait’s way.
+    // A resource that no party wants blocks nothing.
     if (!wanted.has(resource)) continue;
     put({ from: idOf(resource), to: by, says: 'in hands', event, isStuck: false });
   }
@@ -149,7 +149,7 @@ function drawn(graph: WaitFor, systems: ReadonlyMap<string, string>): WaitsAt {
   };
 }
 
-/** It begins with the party whose name comes first, whichever closed it. */
+/** The cycle starts with the alphabetically first party, regardless of which one closed it. */
 function cycleIn(graph: WaitFor, parties: readonly string[]): Cycle | null {
   for (const party of parties) {
     const cycle = graph.cycleThrough(party);
@@ -161,7 +161,7 @@ function cycleIn(graph: WaitFor, parties: readonly string[]): Cycle | null {
   return null;
 }
 
-/** A request leads to what it is for, and from there to who has it; or to who goes first. */
+/** A request points to its resource and from there to the holder, or to the party ahead of it. */
 function arrowsOf({ from, to, wait, held }: Edge, isStuck: boolean): readonly Arrow[] {
   if (held === null || !('asked' in held) || !('resource' in wait)) {
     return [{ from, to, says: 'waits', event: wait.event, isStuck }];

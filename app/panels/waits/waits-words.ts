@@ -1,27 +1,27 @@
-/** Who waits for whom, in sentences. */
+/** Text for the wait-for graph panel. */
 import { allOf } from '../../../sim-core/base/numbers-in-words.ts';
 import type { ResourceRequest } from '../../../sim-core/checkers/waiting/wait-for.ts';
 import type { WaitsAt } from './waits-at.ts';
 
-/** The picture's title: what it shows at this moment. */
+/** Returns the diagram's title, which summarizes the current moment. */
 export function findingOf({ stuck, graph }: WaitsAt): string {
   const waiting = new Set([...graph.pendingRequests, ...callsIn(graph)].map(({ by }) => by));
   const [one = '', ...others] = stuck;
   if (stuck.length === 1) return `${one} waits for itself`;
   if (others.length === 1) return `${one} and ${others[0]} wait for each other`;
-  if (others.length > 1) return `${allOf(stuck)} wait in a circle`;
-  if (waiting.size === 0) return 'None of them waits';
+  if (others.length > 1) return `${allOf(stuck)} wait in a cycle`;
+  if (waiting.size === 0) return 'Nothing is blocked';
   return waiting.size === 1 ? `${[...waiting][0]} waits` : `${allOf([...waiting])} wait`;
 }
 
-/** One for each wait, those of the circle first, with the fact that began it. */
+/** Describes each wait, with the fact that started it. Waits in the cycle come first. */
 export function sentencesOf(waits: WaitsAt): readonly { event: number; text: string }[] {
   const { stuck, graph } = waits;
   const requests = graph.pendingRequests.map((request) => {
     return { by: request.by, event: request.event, text: requestWords(waits, request) };
   });
   const calls = callsIn(graph).map(({ by, of, event }) => {
-    return { by, event, text: `${by} waits for an answer from ${of}.` };
+    return { by, event, text: `${by} waits for a reply from ${of}.` };
   });
   const placeOf = ({ by }: { readonly by: string }): number => {
     const place = stuck.indexOf(by);
@@ -34,23 +34,23 @@ function callsIn(graph: WaitsAt['graph']) {
   return graph.standingCalls.filter(({ isDone }) => !isDone);
 }
 
-/** "A has lock1 and waits for lock2, which B has." */
+/** Returns "A holds lock1 and waits for lock2, which B holds." */
 function requestWords({ graph }: WaitsAt, { by, resource, again }: ResourceRequest): string {
   const own = graph.standingHolds.filter((hold) => hold.by === by);
   const others = own.filter((hold) => hold.resource !== resource).map((hold) => hold.resource);
-  const has = others.length > 0 ? `has ${allOf(others)} and ` : '';
+  const has = others.length > 0 ? `holds ${allOf(others)} and ` : '';
   const wants = `${by} ${has}waits for ${resource}${again ? ' again' : ''}`;
   const edges = graph.edgesFrom(by).filter(({ wait }) => 'resource' in wait);
   const mine = edges.filter(({ wait }) => 'resource' in wait && wait.resource === resource);
   const holders = mine.filter(({ held }) => held && 'asked' in held).map(({ to }) => to);
   const first = mine.filter(({ held }) => held && !('asked' in held)).map(({ to }) => to);
   if (holders.length > 0) {
-    const who = holders.includes(by) ? 'it has itself' : `${allOf(holders)} ${verb(holders)}`;
+    const who = holders.includes(by) ? 'it already holds' : `${allOf(holders)} ${verb(holders)}`;
     return `${wants}, which ${who}.`;
   }
   return first.length > 0 ? `${wants}, behind ${allOf(first)}.` : `${wants}.`;
 }
 
 function verb(holders: readonly string[]): string {
-  return holders.length === 1 ? 'has' : 'have';
+  return holders.length === 1 ? 'holds' : 'hold';
 }

@@ -1,4 +1,4 @@
-/** Who waits for whom at a moment, in lessons whose threads and services wait in a circle. */
+/** Wait-for graphs of lessons whose threads and services deadlock. */
 import { describe, expect, it } from 'vitest';
 import { sampleRun } from '../../testing/sample-run.ts';
 import { boxFor, spotsOf, TALL, WIDE } from './lay-out.ts';
@@ -13,29 +13,29 @@ const toldAt = ({ trace }, event = trace.length - 1) => {
   return { finding: findingOf(waits), said: sentencesOf(waits).map(({ text }) => text), arrows };
 };
 
-describe('in the end', () => {
-  it('two threads have one lock each, and want the other’s', () => {
+describe('at the end of a run', () => {
+  it('two threads each hold one lock and wait for the other', () => {
     const run = sampleRun({ scenario: 'locks/lock-order', variant: 'unordered', seed: 2 });
     expect(toldAt(run)).toEqual({
       finding: 'A and B wait for each other',
       said: [
-        'A has lock1 and waits for lock2, which B has.',
-        'B has lock2 and waits for lock1, which A has.',
+        'A holds lock1 and waits for lock2, which B holds.',
+        'B holds lock2 and waits for lock1, which A holds.',
       ],
       arrows: ['A > lock2!', 'lock2 > B!', 'B > lock1!', 'lock1 > A!'],
     });
   });
 
-  it('a thread waits for itself, and another one for it', () => {
+  it('a thread waits for itself, and another thread waits for it', () => {
     const run = sampleRun({ scenario: 'locks/reentrant', variant: 'lock', seed: 1 });
     expect(toldAt(run)).toEqual({
       finding: 'A waits for itself',
-      said: ['A waits for lock again, which it has itself.', 'B waits for lock, which A has.'],
+      said: ['A waits for lock again, which it already holds.', 'B waits for lock, which A holds.'],
       arrows: ['A > lock!', 'lock > A!', 'B > lock'],
     });
   });
 
-  it('two services wait for an answer that only the other could give', () => {
+  it('two services wait for each other’s reply', () => {
     const run = sampleRun({ scenario: 'rpc/call-cycle', variant: 'crossed', seed: 1 });
     expect(toldAt(run)).toMatchObject({
       finding: 'A and B wait for each other',
@@ -43,13 +43,13 @@ describe('in the end', () => {
     });
   });
 
-  it('none waits where the lock knows its owner', () => {
+  it('nothing waits if the lock is reentrant', () => {
     const run = sampleRun({ scenario: 'locks/reentrant', variant: 'rlock', seed: 1 });
-    expect(toldAt(run)).toEqual({ finding: 'None of them waits', said: [], arrows: [] });
+    expect(toldAt(run)).toEqual({ finding: 'Nothing is blocked', said: [], arrows: [] });
   });
 });
 
-it('the graph grows while the run plays, and things keep their places', () => {
+it('the graph grows during the run, and vertices keep their positions', () => {
   const { trace } = sampleRun({ scenario: 'locks/lock-order', variant: 'unordered', seed: 2 });
   const all = thingsOf(trace);
   expect(all.map(({ name }) => name)).toEqual(['A', 'lock2', 'B', 'lock1']);
@@ -61,19 +61,16 @@ it('the graph grows while the run plays, and things keep their places', () => {
   expect(spots.every(({ x, y }) => x > 0 && x < WIDE && y > 0 && y < TALL)).toBe(true);
 });
 
-it.each(Array.from({ length: 13 }, (_, n) => n + 2))(
-  '%i things do not cover each other',
-  (count) => {
-    const things = Array.from({ length: count }, (_, n) => {
-      return { id: `${n}`, name: `${n}`, isResource: false, system: '' };
-    });
-    const spots = [...spotsOf(things, things).values()];
-    const { width, height } = boxFor(count);
-    const covered = spots.filter(({ x, y }, place) =>
-      spots.some((other, at) => {
-        return at !== place && Math.abs(other.x - x) < width && Math.abs(other.y - y) < height;
-      }),
-    );
-    expect(covered).toEqual([]);
-  },
-);
+it.each(Array.from({ length: 13 }, (_, n) => n + 2))('%i vertices do not overlap', (count) => {
+  const things = Array.from({ length: count }, (_, n) => {
+    return { id: `${n}`, name: `${n}`, isResource: false, system: '' };
+  });
+  const spots = [...spotsOf(things, things).values()];
+  const { width, height } = boxFor(count);
+  const covered = spots.filter(({ x, y }, place) =>
+    spots.some((other, at) => {
+      return at !== place && Math.abs(other.x - x) < width && Math.abs(other.y - y) < height;
+    }),
+  );
+  expect(covered).toEqual([]);
+});

@@ -1,4 +1,4 @@
-/** The message, the operation, the timer that an event is of, with ways to their other events. */
+/** Details of an event's message, operation or timer, with links to the related events. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Json } from '../../../../sim-core/base/json.ts';

@@ -1,17 +1,20 @@
-/** The thread of a request: every event that carries its id, found once for a whole trace. */
+/**
+ * Request threads. A thread lists every event that carries a request's id. Threads are computed
+ * once per trace.
+ */
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import { once } from '../../../page/once.ts';
 import { fieldsOf } from '../../../words/words.ts';
 
 export interface RequestThread {
-  /** Sendings, of every retry. */
+  /** Send events, including retries. */
   readonly sends: readonly number[];
-  /** Further copies that the network made. */
+  /** Duplicates made by the network. */
   readonly copies: readonly number[];
-  /** Facts: it was carried out, or answered from memory. */
+  /** Facts that report an execution or a cached reply. */
   readonly executed: readonly number[];
   readonly recalled: readonly number[];
-  /** Where the operation that it is of began, or -1. */
+  /** The begin event of the request's operation, or -1. */
   readonly begun: number;
 }
 

@@ -1,4 +1,4 @@
-/** What is told of an event besides its sentence, on real runs. */
+/** Event details, tested on real runs. */
 import { expect, it } from 'vitest';
 import { sampleRun } from '../../../testing/sample-run.ts';
 import { aboutEvent, type About } from './rows.ts';
@@ -7,7 +7,7 @@ import { threadOf } from './requests.ts';
 const run = sampleRun();
 const { trace, spans } = run;
 
-it('tells of a message the same from either end, and leads from each to the other', () => {
+it('shows the same message details at both ends, with links between them', () => {
   const { sent, until } = spans.journeys[0]!;
   expect(topic(sent, 'Message')).toEqual(topic(until, 'Message'));
   const { rows, data } = topic(sent, 'Message');
@@ -16,7 +16,7 @@ it('tells of a message the same from either end, and leads from each to the othe
   expect(data).toEqual(trace.event(sent).data);
 });
 
-it('says why a message was lost', () => {
+it('shows why a message was lost', () => {
   const { sent } = spans.journeys[0]!;
   const { node, peer, type, n } = trace.event(sent);
   const drop = { do: 'drop', from: node, to: peer, type, n, copy: 0 } as const;
@@ -26,17 +26,17 @@ it('says why a message was lost', () => {
   expect(about?.rows.find(({ name }) => name === 'why')?.words).not.toBe('');
 });
 
-it('tells of an operation how it ended, and where its request was carried out', () => {
+it('shows an operation’s outcome and where its request was executed', () => {
   const operation = spans.operations.find(({ name }) => name === 'update')!;
   const { begun, ended } = operation;
   const { rows } = topic(begun, 'Operation');
   expect(rows.find(({ name }) => name === 'ok')?.event).toBe(ended);
-  const [carried] = rows.filter(({ name }) => name === 'carried out');
+  const [carried] = rows.filter(({ name }) => name === 'executed');
   expect(trace.event(carried!.event)).toMatchObject({ kind: 'fact', type: 'executed' });
   expect(topic(ended, 'Operation').rows).toEqual(rows);
 });
 
-it('finds every retry and copy of a request, and how often it was carried out', () => {
+it('finds every retry and duplicate of a request', () => {
   const spec = { scenario: 'raft/duplicate-command', variant: 'no-session', seed: 1 };
   const retried = sampleRun(spec).trace;
   const begins = Array.from({ length: retried.length }, (_, index) => index).filter(
@@ -48,14 +48,14 @@ it('finds every retry and copy of a request, and how often it was carried out', 
   expect(threadOf(retried, '')).toBeNull();
 });
 
-it('tells of a timer when it was set, for how long, and what became of it', () => {
+it('shows when a timer was set, its duration and how it ended', () => {
   const { set, ended } = spans.timers.find((timer) => timer.ended >= 0)!;
   const { rows } = topic(set, 'Timer');
-  expect(rows.map(({ name }) => name)).toContain('runs for');
+  expect(rows.map(({ name }) => name)).toContain('duration');
   expect(rows.map((row) => row.event)).toContain(ended);
 });
 
-it('tells of a fact what it states', () => {
+it('shows the fields of a fact', () => {
   const facts = Array.from({ length: trace.length }, (_, index) => index).filter(
     (index) => trace.kind(index) === 'fact' && trace.type(index) === 'committed',
   );

@@ -1,11 +1,12 @@
 /**
- * What there is to know of an event besides its sentence, row by row: the message that it is of,
- * the operation, the timer. A row may lead to another event.
+ * Event details as rows, for the event's message, operation or timer. A row can link to another
+ * event.
  */
 import { count as counted } from '../../../../sim-core/base/numbers-in-words.ts';
 import { timeWords, type Micros } from '../../../../sim-core/base/time.ts';
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { Journey, Operation, TimerSpan } from '../../../../sim-core/trace/spans.ts';
+import { displayValues } from '../../../../sim-core/trace/plain-words.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
 import type { OpenRecording } from '../../../run/open-run.ts';
 import { attemptsIn, attemptWords } from '../../../survey/attempts.ts';
@@ -25,18 +26,18 @@ import { threadOf } from './requests.ts';
 export interface AboutRow {
   readonly name: string;
   readonly words: string;
-  /** The event that it tells of, or -1. */
+  /** The linked event, or -1. */
   readonly event: number;
 }
 
-/** A topic with its rows, and the data that came with it. */
+/** A group of rows, with its payload. */
 export interface About {
   readonly title: 'Message' | 'Operation' | 'Timer' | 'Details';
   readonly rows: readonly AboutRow[];
   readonly data: Json;
 }
 
-/** The nearest first: what the event is itself, then what it is part of. */
+/** Returns the event's own details first, then those of its operation. */
 export function aboutEvent(run: OpenRecording, event: number): readonly About[] {
   const operation = aboutOperation(run, event);
   const own = aboutMessage(run, event) ?? aboutTimer(run, event);
@@ -64,24 +65,24 @@ function aboutMessage({ trace, spans }: OpenRecording, event: number): About | n
       ...(request === '' ? [] : [row('request', requestWords(trace, sent))]),
       row('sent', timeWords(trace.at(sent)), sent),
       ...journey.delays.map((delay) =>
-        row('kept back', `${timeWords(trace.at(delay))}: ${reasonWords(trace.why(delay))}`, delay),
+        row('delayed', `${timeWords(trace.at(delay))}: ${reasonWords(trace.why(delay))}`, delay),
       ),
       ...fateRows(trace, journey),
       ...others.map((other) =>
-        row(other.copy === 0 ? 'the first' : 'a copy', fate(trace, other), other.from),
+        row(other.copy === 0 ? 'original' : 'duplicate', fate(trace, other), other.from),
       ),
     ],
-    data,
+    data: displayValues(data, trace.data.guide?.words),
   };
 }
 
-/** As an edit names it: `update 3`, and which copy of it. */
+/** Formats the message number as edits use it (`update 3`), and the copy number. */
 function numberWords(n: number, copy: number): string {
   return `${n + 1} of its type on this link${copy === 0 ? '' : `, copy ${copy}`}`;
 }
 
 function fateRows(trace: Trace, { from, until, fate: came }: Journey): readonly AboutRow[] {
-  if (until < 0) return [row('fate', 'underway when the run ends')];
+  if (until < 0) return [row('outcome', 'in flight when the run ends')];
   const took = timeWords((trace.at(until) - trace.at(from)) as Micros);
   const name = came === 'delivered' ? 'arrived' : 'lost';
   const why = came === 'lost' ? [row('why', reasonWords(trace.why(until)))] : [];
@@ -89,7 +90,7 @@ function fateRows(trace: Trace, { from, until, fate: came }: Journey): readonly 
 }
 
 function fate(trace: Trace, { until, fate: came, why }: Journey): string {
-  if (until < 0) return 'underway when the run ends';
+  if (until < 0) return 'in flight when the run ends';
   const lost = came === 'lost' ? `: ${reasonWords(why)}` : '';
   return `${came} at ${timeWords(trace.at(until))}${lost}`;
 }
@@ -100,7 +101,7 @@ function aboutTimer({ trace, spans }: OpenRecording, event: number): About | nul
   if (!span || !['timerSet', 'timerFired', 'timerCancelled'].includes(kind)) return null;
   const { set, name } = span;
   const { length } = fieldsOf(trace.event(set).data);
-  const due = typeof length === 'number' ? [row('runs for', timeWords(length))] : [];
+  const due = typeof length === 'number' ? [row('duration', timeWords(length))] : [];
   return {
     title: 'Timer',
     rows: [
@@ -114,7 +115,7 @@ function aboutTimer({ trace, spans }: OpenRecording, event: number): About | nul
 }
 
 function endOfTimer(trace: Trace, { set, ended }: TimerSpan): readonly AboutRow[] {
-  if (ended < 0) return [row('end', 'armed when the run ends')];
+  if (ended < 0) return [row('end', 'pending when the run ends')];
   const after = timeWords((trace.at(ended) - trace.at(set)) as Micros);
   const kind = trace.kind(ended);
   const names = { timerFired: 'fired', timerCancelled: 'cancelled' } as const;
@@ -160,7 +161,7 @@ function answerRows({ outcome, value, error }: Operation): readonly AboutRow[] {
   return error === '' ? returned : [...returned, row(outcome === 'fail' ? 'error' : 'why', error)];
 }
 
-/** The request in all its copies, and what became of it at the nodes that carry it out. */
+/** Returns rows for a request's messages and duplicates, and for each execution or cached reply. */
 function threadRows(trace: Trace, request: string): readonly AboutRow[] {
   const thread = threadOf(trace, request);
   if (!thread) return [];
@@ -174,25 +175,28 @@ function threadRows(trace: Trace, request: string): readonly AboutRow[] {
     row(
       'sent in',
       counted(sends.length, 'message') +
-        (copies.length === 0 ? '' : `, ${copies.length} doubled by the network`),
+        (copies.length === 0 ? '' : `, ${copies.length} duplicated by the network`),
     ),
-    ...at('carried out', executed),
-    ...at('from memory', recalled),
+    ...at('executed', executed),
+    ...at('cached reply', recalled),
   ];
 }
 
-/** "C#1: asked 3 times, carried out twice, answered once": what the diagram says of its thread. */
+/**
+ * Summarizes a request as the diagram does: "C#1: sent 3 times, executed twice, replied to once".
+ */
 function requestWords(trace: Trace, event: number): string {
   const attempts = attemptsIn(trace, requestEvents(trace, event));
   return attempts ? attemptWords(attempts) : trace.event(event).request;
 }
 
-/** What was said, field by field: a fact, a fault, a note. */
+/** Returns the fields of a fact, a fault or a note. */
 function aboutData({ trace }: OpenRecording, event: number, operation: About | null): About | null {
   const { data, request } = trace.event(event);
-  const fields = Object.entries(fieldsOf(data)).filter(([, value]) => value !== null);
+  const displayed = displayValues(data, trace.data.guide?.words);
+  const fields = Object.entries(fieldsOf(displayed)).filter(([, value]) => value !== null);
   const rows = [
-    // An operation tells of its request itself.
+    // The operation's rows already show the request.
     ...(request === '' || operation ? [] : [row('request', request)]),
     ...fields.map(([name, value]) => row(name, dataWords(value))),
   ];

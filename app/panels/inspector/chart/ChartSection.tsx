@@ -1,6 +1,6 @@
 /**
- * The charts of the node that an event is on, a tab for each of its parts: where it is, what ran,
- * and the rule that did it, in its own words.
+ * State machines of the event's node, with one tab per part. Shows the current state, the
+ * transitions taken and the source of their rules.
  */
 import { Tabs } from 'radix-ui';
 import { lazy, Suspense, useMemo, useState } from 'react';
@@ -14,6 +14,7 @@ import { chartWords, partsAfter, stepsOf } from '../../../survey/changes.ts';
 import { openFold } from '../../../controls/folds.ts';
 import { Fold } from '../../../controls/Fold.tsx';
 import type { Use } from '../source/find-rule.ts';
+import { withTimerNames } from './chart-words.ts';
 import { ChartWaits } from './ChartWaits.tsx';
 import { ChartWindow } from './ChartWindow.tsx';
 import { Enlarged } from './Enlarged.tsx';
@@ -52,13 +53,13 @@ export default function ChartSection({ run, event }: ChartSectionProps) {
   );
 }
 
-/** A tab that was chosen by hand stays while the event does. */
+/** The tab that the user chose. It applies until the event changes. */
 interface Chosen {
   readonly event: number;
   readonly part: string;
 }
 
-/** An instance of a part, `watcher#7`, has the part's chart. */
+/** An instance such as `watcher#7` uses the state machine of its part. */
 function chartOf(charts: readonly NodeChart[], node: string, part: string): NodeChart | null {
   const name = part.split('#')[0];
   return charts.find((one) => one.node === node && one.picture.part === name) ?? null;
@@ -83,11 +84,13 @@ interface PartChartProps extends ChartSectionProps {
 }
 
 function PartChart({ run: { trace, protocols }, event, part, chart, taken }: PartChartProps) {
-  const { node, picture } = chart;
+  const { node } = chart;
+  const words = trace.data.guide?.words;
+  const picture = useMemo(() => withTimerNames(chart.picture, words), [chart, words]);
   const lit = useMemo(() => litAt(trace, event, part, taken ?? []), [trace, event, part, taken]);
   const [asked, setAsked] = useState<Asked>({ event: -1, use: null });
   const state = partsAfter(trace, event).find(({ name }) => name === part)?.value ?? '';
-  const label = `Chart of ${node}’s ${part}: in ${chartWords(state)}`;
+  const label = `State machine of ${node}’s ${part}: in ${chartWords(state)}`;
   const mine = taken?.filter(({ step }) => trace.event(step).part === part) ?? null;
   const use = asked.event === event ? asked.use : firstToRead(usesIn(picture, mine ?? []));
   const ask = (one: Use) => {
@@ -102,7 +105,7 @@ function PartChart({ run: { trace, protocols }, event, part, chart, taken }: Par
       <Taken picture={picture} steps={mine} use={use} onUse={ask} />
       {use && (
         <Fold name="source" title="Source of" of={use.rule} usually={false}>
-          <Suspense fallback={<p className={styles['refused']}>Fetching the source …</p>}>
+          <Suspense fallback={<p className={styles['refused']}>Loading the source …</p>}>
             <RuleSource protocols={protocols} picture={picture} use={use} />
           </Suspense>
         </Fold>

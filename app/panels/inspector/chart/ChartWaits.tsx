@@ -1,10 +1,10 @@
-/** Where a chart will be: three states without names, while the real ones are fetched. */
+/** Placeholder that is shown while a state machine loads. */
 import { Waits } from '../../../page/Waits.tsx';
 import styles from './chart-waits.module.css';
 
 export function ChartWaits() {
   return (
-    <div role="status" aria-label="The chart is being drawn" className={styles['waiting']}>
+    <div role="status" aria-label="Loading the state machine" className={styles['waiting']}>
       <Waits />
       <svg viewBox="0 0 120 90" aria-hidden="true">
         <path d="M60 24V36M60 58V70" />

@@ -1,4 +1,4 @@
-/** A window onto a drawn chart: it can be moved and zoomed, by pointer, buttons and keys. */
+/** State machine viewport. Supports pan and zoom by pointer, buttons and keys. */
 import { useRef, useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
 import type { ChartPicture } from '../../../../sim-core/run/charts.ts';
 import { holdPointer } from '../../../page/hold-pointer.ts';
@@ -26,7 +26,7 @@ export interface ChartWindowProps {
   readonly detail: ChartDetail;
   readonly lit: Lit;
   readonly label: string;
-  /** Beside the buttons. */
+  /** Shown next to the buttons. */
   readonly children?: ReactNode;
 }
 
@@ -44,7 +44,7 @@ function SceneWindow({ scene, detail, lit, label, children }: SceneWindowProps) 
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const [moved, setMoved] = useState<Moved | null>(null);
-  // Where the node goes, the window follows; until then it stays where it was moved by hand.
+  // The view follows the current state. A manual pan or zoom lasts until the state changes.
   const place = [...lit.live].join();
   const byHand = moved?.place === place ? moved.view : null;
   const shown = size && (byHand ?? readable(scene, size, middleOfEvents(scene, lit, size)));
@@ -55,7 +55,7 @@ function SceneWindow({ scene, detail, lit, label, children }: SceneWindowProps) 
       <div
         ref={frame}
         role="group"
-        aria-label="Move and zoom the chart"
+        aria-label="Pan and zoom the state machine"
         tabIndex={0}
         className={styles['frame']}
         style={{ blockSize: `${detail === 'afar' ? heightFor(scene, size) : 0}px` }}
@@ -73,7 +73,7 @@ function SceneWindow({ scene, detail, lit, label, children }: SceneWindowProps) 
         <div>{children}</div>
         <Tool label="Zoom out" words="−" onUse={() => change((from) => zoomed(from, 1 / 1.25))} />
         <Tool label="Zoom in" words="+" onUse={() => change((from) => zoomed(from, 1.25))} />
-        <Tool label="Fit the chart" words="fit" onUse={() => size && show(fitted(scene, size))} />
+        <Tool label="Zoom to fit" words="fit" onUse={() => size && show(fitted(scene, size))} />
       </div>
     </div>
   );
@@ -100,14 +100,16 @@ function Tool({ label, words, onUse }: ToolProps) {
 }
 
 interface Moved {
-  /** The states that it was in when the window was moved. */
+  /** The active states when the user moved the view. */
   readonly place: string;
   readonly view: Viewport;
 }
 
 const TALLEST = 300;
 
-/** As tall as the chart is when it can be read, and no taller than leaves room for the rest. */
+/**
+ * Returns the diagram's height at a readable scale, capped to leave room for the other sections.
+ */
 function heightFor(scene: ChartScene, size: ViewportSize | null): number {
   const scale = size ? readable(scene, { ...size, height: TALLEST }, { x: 0, y: 0 }).scale : 1;
   return Math.min(TALLEST, Math.ceil(scene.height * scale));
@@ -121,7 +123,7 @@ function dragged({ movementX, movementY }: PointerEvent, scene: ChartScene) {
   return (from: Viewport) => panned(from, { x: movementX, y: movementY }, scene);
 }
 
-/** Arrows move the chart, plus and minus zoom it, 0 shows it as at first. */
+/** Arrow keys pan the diagram. Plus and minus zoom it. */
 function keyed(event: KeyboardEvent, scene: ChartScene) {
   const by = KEYED[event.key];
   if (by) event.preventDefault();

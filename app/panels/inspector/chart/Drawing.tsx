@@ -1,4 +1,4 @@
-/** A chart as it is drawn: boxes, arrows, words; where the node is now, and what just ran. */
+/** State machine drawing in SVG. Highlights the active states and the transitions just taken. */
 import type { ChartScene, PlacedArrow, PlacedBox } from './graph.ts';
 import { HEAD, LINE, linesOf, TAG } from './graph.ts';
 import type { TransitionLabel } from './groups.ts';
@@ -96,7 +96,7 @@ function Words({ labels, at, lit }: WordsProps) {
 
 type Points = PlacedArrow['points'];
 
-/** Corners are rounded a little, so that crossing lines can be followed. */
+/** Rounds the corners, so that crossing lines are easier to follow. */
 function lineThrough(points: Points): string {
   const [first] = points;
   if (!first) return '';
@@ -118,7 +118,7 @@ function towards(from: Points[number], to: Points[number]): Points[number] {
   return { x: from.x + (to.x - from.x) * by, y: from.y + (to.y - from.y) * by };
 }
 
-/** Lines run upright or level, and so do their heads. */
+/** Returns an arrowhead. Lines are always vertical or horizontal. */
 function headOf(points: Points): string {
   const [tip, before] = [points.at(-1), points.at(-2)];
   if (!tip || !before) return '';

@@ -1,4 +1,4 @@
-/** The whole chart with all its guards and actions, in a window of its own, or as text. */
+/** Dialog with the full state machine, including guards and actions, as a diagram and as text. */
 import { Dialog } from 'radix-ui';
 import type { ChartPicture } from '../../../../sim-core/run/charts.ts';
 import { Window } from '../../../controls/Window.tsx';
@@ -18,7 +18,7 @@ export function Enlarged({ picture, lit, label }: EnlargedProps) {
   return (
     <Dialog.Root>
       <Dialog.Trigger className={controls['link'] ?? ''}>Enlarge</Dialog.Trigger>
-      <Window title={`The chart of ${picture.part}`}>
+      <Window title={`State machine of ${picture.part}`}>
         <div data-wide>
           <ChartWindow picture={picture} detail="near" lit={lit} label={label} />
           <details>

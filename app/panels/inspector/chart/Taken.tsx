@@ -1,4 +1,4 @@
-/** What a step did, small step by small step, in words; each rule opens where it is written. */
+/** Transitions that a step took, listed by microstep. Each rule name opens its source. */
 import type { ReactNode } from 'react';
 import type {
   ActionPicture,
@@ -14,7 +14,7 @@ import controls from '../../../style/controls.module.css';
 
 export interface TakenProps {
   readonly picture: ChartPicture;
-  /** Null while it is not known. */
+  /** Null while loading. */
   readonly steps: readonly StepTaken[] | null;
   /** The rule whose source is shown. */
   readonly use: Use | null;
@@ -27,13 +27,13 @@ export function Taken({ picture, steps, use, onUse }: TakenProps) {
   );
   if (known?.length === 0) return null;
   return (
-    <div className={styles['taken']} role="group" aria-label="What ran">
+    <div className={styles['taken']} role="group" aria-label="Transitions taken">
       {known ? (
         known.map(({ key, microstep }) => (
           <Small key={key} picture={picture} microstep={microstep} use={use} onUse={onUse} />
         ))
       ) : (
-        <p className={styles['refused']}>Running up to here again …</p>
+        <p className={styles['refused']}>Replaying up to this event …</p>
       )}
     </div>
   );
@@ -46,7 +46,7 @@ interface SmallProps {
   readonly onUse: (use: Use) => void;
 }
 
-/** "took put in serving → guard mayWrite → update(store), reply(answer)". */
+/** One microstep: its transitions with their guards and actions, and the guards that failed. */
 function Small({ picture, microstep, use, onUse }: SmallProps) {
   const { turns, refused, value, input } = microstep;
   const rule = (of: Use, words: string) => (
@@ -68,7 +68,9 @@ function Small({ picture, microstep, use, onUse }: SmallProps) {
                 {turn.from || picture.part}
                 {way}
               </code>
-              {turn.guard && <> since {rule({ verb: 'when', rule: turn.guard }, turn.guard)}</>}
+              {turn.guard && (
+                <> with guard {rule({ verb: 'when', rule: turn.guard }, turn.guard)}</>
+              )}
             </p>
             <Acts acts={turn.acts} rule={rule} />
           </div>
@@ -107,7 +109,7 @@ interface WaysProps extends Pick<SmallProps, 'picture' | 'microstep'> {
   readonly rule: RuleLink;
 }
 
-/** What is done on the way out of states and into others, whichever transition led there. */
+/** Exit and entry actions, which run regardless of the transition. */
 function Ways({ picture: { root }, microstep: { left, entered }, rule }: WaysProps) {
   const out = left.map((path) => ({ way: 'leaving', path, acts: stateAt(root, path)?.exit }));
   const into = entered.map((path) => {
@@ -135,7 +137,7 @@ function Refused({ picture, refused, rule }: RefusedProps) {
   const guards = new Set(refused.map((number) => picture.turns[number]?.guard ?? ''));
   return (
     <p className={styles['refused']}>
-      guards that said no:{' '}
+      failed guards:{' '}
       {[...guards].map((guard, place) => (
         <span key={guard}>
           {place > 0 && ', '}
@@ -159,7 +161,7 @@ function RuleButton({ words, of, isOpen, onUse }: RuleButtonProps) {
       type="button"
       className={`${controls['link']} ${styles['rule']}`}
       aria-pressed={isOpen}
-      title="Show where it is written"
+      title="Show the source"
       onClick={() => onUse(of)}
     >
       {words}
@@ -171,9 +173,9 @@ function isSame(one: Use | null, other: Use): boolean {
   return one?.verb === other.verb && one.rule === other.rule;
 }
 
-/** Nothing was taken: it began, or had no transition for this. */
+/** Describes a microstep without a transition: the machine started, or ignored the input. */
 function restWords({ input, value, refused }: Microstep): string {
-  if (input === 'xstate.init') return 'began';
-  const why = refused.length > 0 ? 'no guard said yes' : 'it has no transition for it there';
-  return `passed over ${input} in ${chartWords(value)}: ${why}`;
+  if (input === 'xstate.init') return 'started';
+  const why = refused.length > 0 ? 'no guard passed' : 'no transition matches';
+  return `ignored ${input} in ${chartWords(value)}: ${why}`;
 }

@@ -1,4 +1,7 @@
-/** What the worker says about the charts of a run: asked once, and kept while the page is open. */
+/**
+ * Cached worker queries about a run's state machines. The machines arrive as data: the worker sends
+ * their structure and, for a selected step, the transitions that it took.
+ */
 import { useEffect, useReducer } from 'react';
 import { assert } from '../../../../sim-core/base/assert.ts';
 import type { NodeChart, StepTaken } from '../../../../sim-core/run/charts.ts';
@@ -6,13 +9,13 @@ import type { RunSpec } from '../../../../sim-core/run/spec.ts';
 import { useFailing } from '../../../failures/Section.tsx';
 import { askCharts, askSteps, type PendingAnswer } from '../../../session/client.ts';
 
-/** The charts of every node; null while the answer is under way. */
+/** Returns the state machines of every node, or null while loading. */
 export function useCharts({ scenario, variant, parameters }: RunSpec): readonly NodeChart[] | null {
-  // Neither seed nor edits change how a chart is made.
+  // A machine's structure does not depend on the seed or on edits.
   return useAnswer(charts, { scenario, variant, parameters, seed: 1, interventions: [] });
 }
 
-/** What these steps did; null while the answer is under way. */
+/** Returns the transitions that these steps took, or null while loading. */
 export function useSteps(spec: RunSpec, events: readonly number[]): readonly StepTaken[] | null {
   const answer = useAnswer(steps, events.length === 0 ? null : { spec, events });
   return events.length === 0 ? NO_STEPS : answer;
@@ -36,7 +39,7 @@ const steps: Answers<StepsAsked, readonly StepTaken[]> = {
 
 const NO_STEPS: readonly StepTaken[] = [];
 
-/** More answers than this are not kept. */
+/** The cache is cleared when it reaches this size. */
 const MOST_KEPT = 200;
 
 function useAnswer<Question, T>(answers: Answers<Question, T>, question: Question | null) {
@@ -50,7 +53,7 @@ function useAnswer<Question, T>(answers: Answers<Question, T>, question: Questio
     const asked = ask(asking);
     asked.answer
       .then((answer) => {
-        assert(answer.ok, 'a run that was made can be asked about');
+        assert(answer.ok, 'queries about an existing run succeed');
         if (kept.size >= MOST_KEPT) kept.clear();
         kept.set(key, answer.value);
         redraw();

@@ -1,4 +1,4 @@
-/** Charts in words: what a transition is taken on, what it asks, what it does. */
+/** Text for state machines: the triggers, guards and actions of transitions. */
 import type {
   ActionPicture,
   ChartPicture,
@@ -6,11 +6,11 @@ import type {
   TransitionPicture,
 } from '../../../../sim-core/run/charts.ts';
 
-/** "put", "after think", "at once". */
+/** Returns "put", "after think" or "always". */
 export function triggerWords({ on }: Pick<TransitionPicture, 'on'>): string {
   switch (on.kind) {
     case 'always':
-      return 'at once';
+      return 'always';
     case 'timer':
       return `after ${on.name}`;
     default:
@@ -18,12 +18,12 @@ export function triggerWords({ on }: Pick<TransitionPicture, 'on'>): string {
   }
 }
 
-/** `[mayVoteFor]`; nothing where nothing is asked. */
+/** Returns `[mayVoteFor]`, or '' if there is no guard. */
 export function guardWords({ guard }: Pick<TransitionPicture, 'guard'>): string {
   return guard === null ? '' : `[${guard || 'a guard'}]`;
 }
 
-/** `setTimer electionTimeout`, `reply(grantVote)`, `persist`. */
+/** Returns `setTimer electionTimeout`, `reply(grantVote)` or `persist`. */
 export function actWords({ does, rule, about }: ActionPicture): string {
   if (rule !== '') return `${does}(${rule})`;
   return about === '' ? does : `${does} ${about}`;
@@ -33,12 +33,12 @@ export function actsWords(acts: readonly ActionPicture[]): string {
   return acts.map(actWords).join(', ');
 }
 
-/** A whole chart as text, a transition a line: what is drawn, for those who read. */
+/** Formats a state machine with one transition per line, as a text alternative to the drawing. */
 export function chartText({ root, turns }: ChartPicture): string {
   const lines: string[] = [];
   const visit = (state: ChartPicture['root'], depth: number): void => {
     const indent = '  '.repeat(depth);
-    const initial = state.initial === null ? '' : `, begins in ${state.initial}`;
+    const initial = state.initial === null ? '' : `, starts in ${state.initial}`;
     const blocks = state.blocking ? ', blocking' : '';
     lines.push(`${indent}${state.name} (${state.kind}${initial}${blocks})`);
     for (const what of ['begins', 'entry', 'exit'] as const) {
@@ -52,14 +52,15 @@ export function chartText({ root, turns }: ChartPicture): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** `RequestVote [mayVoteFor] -> follower: update(vote), persist`. */
+/** Returns `RequestVote [mayVoteFor] -> follower: update(vote), persist`. */
 export function turnText(turn: TransitionPicture): string {
-  const to = turn.to.length === 0 ? '' : `-> ${turn.to.join(', ')}${turn.reenters ? ' anew' : ''}`;
+  const to =
+    turn.to.length === 0 ? '' : `-> ${turn.to.join(', ')}${turn.reenters ? ' (re-enter)' : ''}`;
   const head = [triggerWords(turn), guardWords(turn), to].filter((word) => word !== '').join(' ');
   return turn.acts.length === 0 ? head : `${head}: ${actsWords(turn.acts)}`;
 }
 
-/** The state of this path. */
+/** Finds a state by its path. */
 export function stateAt(within: StatePicture, path: string): StatePicture | null {
   if (within.path === path) return within;
   for (const child of within.states) {

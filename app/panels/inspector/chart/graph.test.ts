@@ -1,4 +1,4 @@
-/** Charts as they are laid out: what stands where, without a page. */
+/** State machine layout, tested without a DOM. */
 import ELK from 'elkjs';
 import { expect, it } from 'vitest';
 import { SCENARIOS } from '../../../../scenarios/all.ts';
@@ -22,7 +22,7 @@ import { litAt, middleOfEvents, pathsOf } from './lit.ts';
 import { boxSeen, fitted, panned, readable, zoomed } from './viewport.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
 
-it('draws an arrow for all transitions between two states, and none for those that stay', () => {
+it('draws one arrow per pair of states, and none for internal transitions', () => {
   const raft = chartOf('raft/election', 'raft');
   expect(arrowsOf(raft, 'afar').map(({ from, to }) => `${from} > ${to}`)).toEqual([
     'follower > candidate',
@@ -38,7 +38,7 @@ it('draws an arrow for all transitions between two states, and none for those th
   expect(every.toSorted((a, b) => a - b)).toEqual(raft.turns.map((_, number) => number));
 });
 
-it('tells from afar only on what a transition is taken, and near all that it does', () => {
+it('labels only triggers in the overview, and everything in the detailed view', () => {
   const store = chartOf('store/put-versus-update', 'store', 'A');
   const [invoke] = arrowsOf(store, 'afar');
   expect(invoke?.labels.map(({ words }) => words)).toEqual(['invoke']);
@@ -49,7 +49,7 @@ it('tells from afar only on what a transition is taken, and near all that it doe
   expect(linesOf(reply?.labels ?? []).every(({ words }) => words.length <= 60)).toBe(true);
 });
 
-it('lays states out apart, within what they are in, and the first on top', async () => {
+it('nests states without overlap, with the first state on top', async () => {
   for (const picture of [chartOf('raft/election', 'raft'), NESTED]) {
     for (const detail of ['afar', 'near'] as const) {
       const scene = await laidOut(picture, detail);
@@ -68,7 +68,7 @@ it('lays states out apart, within what they are in, and the first on top', async
   }
 });
 
-it('ends every arrow at the states that it is between', async () => {
+it('ends every arrow at the edges of its states', async () => {
   const scene = await laidOut(NESTED, 'afar');
   const boxes = new Map(scene.boxes.map((placed) => [placed.box.path, placed]));
   for (const { arrow, points } of scene.arrows) {
@@ -79,7 +79,7 @@ it('ends every arrow at the states that it is between', async () => {
   expect(scene.dots).toHaveLength(2);
 });
 
-it('lights where a part is and where it was', () => {
+it('highlights the current and the previous state', () => {
   const { trace, spans } = sampleRun();
   const { ended } = spans.operations[0]!;
   const lit = litAt(trace, ended, 'store', []);
@@ -93,7 +93,7 @@ it('lights where a part is and where it was', () => {
   ]);
 });
 
-it('shows a chart whole where it can be read, and else what is around the live state', () => {
+it('fits the whole machine if it is readable, or else shows the active state', () => {
   const window = { width: 260, height: 300 };
   expect(fitted({ width: 520, height: 300 }, window).scale).toBe(0.5);
   expect(readable({ width: 200, height: 100 }, window, { x: 0, y: 0 }).scale).toBe(1);
@@ -105,7 +105,7 @@ it('shows a chart whole where it can be read, and else what is around the live s
   expect(zoomed(zoomed(part, 100), 1e-9).scale).toBe(0.3);
 });
 
-it('looks at the live state together with the words of what led there', async () => {
+it('keeps the active state and the label of the last transition in view', async () => {
   const raft = chartOf('raft/election', 'raft');
   const scene = await laidOut(raft, 'afar');
   const ran = raft.turns.findIndex(({ from, to }) => from === 'follower' && to[0] === 'candidate');
@@ -122,7 +122,7 @@ async function laidOut(picture: ChartPicture, detail: 'afar' | 'near'): Promise<
   return sceneOf(picture, detail, await new ELK().layout(graphOf(picture, detail)));
 }
 
-/** Each different chart once, with the first variant that has it. */
+/** Finds a part's state machine in the lesson's first variant. */
 function chartOf(id: string, part: string, node?: string): ChartPicture {
   const scenario = SCENARIOS.find(({ lesson }) => lesson.id === id)!;
   const variant = scenario.lesson.variants[0]!.id;
@@ -130,7 +130,7 @@ function chartOf(id: string, part: string, node?: string): ChartPicture {
   return charts.find((one) => one.picture.part === part && (!node || one.node === node))!.picture;
 }
 
-/** By their states; the whole chart's own box has the empty path. */
+/** Compares state paths. The root box has the empty path. */
 function isInside({ box: inner }: PlacedBox, { box: outer }: PlacedBox): boolean {
   return inner !== outer && (outer.path === '' || inner.path.startsWith(`${outer.path}.`));
 }

@@ -1,13 +1,12 @@
 /**
- * A chart as the graph that ELK lays out, and what ELK made of it as a scene in the chart's own
- * units. Text is set in a font whose letters are all equally wide, so its size is known without a
- * page.
+ * Conversion of a state machine to an ELK graph, and of ELK's layout to a scene. The font is
+ * monospaced, so text can be measured without a DOM.
  */
 import type { ElkEdgeSection, ElkNode, ElkPoint } from 'elkjs/lib/elk-api.js';
 import type { ChartPicture } from '../../../../sim-core/run/charts.ts';
 import { arrowsOf, boxOf, type Arrow, type StateFrame, type ChartDetail } from './groups.ts';
 
-/** What is drawn, in the chart's own units. */
+/** A state machine after layout, in drawing units. */
 export interface ChartScene {
   readonly width: number;
   readonly height: number;
@@ -22,10 +21,10 @@ export interface PlacedBox extends Rectangle {
 
 export interface PlacedArrow {
   readonly id: string;
-  /** Null: out of an initial dot. */
+  /** Null for the arrow from an initial dot. */
   readonly arrow: Arrow | null;
   readonly points: readonly ElkPoint[];
-  /** Where its labels stand, one below the other. */
+  /** Bounds of the arrow's stacked labels. */
   readonly label: Rectangle | null;
 }
 
@@ -36,16 +35,16 @@ export interface Rectangle {
   readonly height: number;
 }
 
-/** Of text, in the chart's own units. */
+/** Text metrics, in drawing units. */
 export const LETTER = 6.3;
 const NAME_LETTER = 7.1;
 export const LINE = 15;
 export const HEAD = 26;
 const PADDING = 10;
 const DOT = 10;
-/** Beside the name of a state in which its thread takes only what it awaits. */
+/** Follows the name of a state in which the thread accepts only the input that it awaits. */
 export const TAG = ' blocking';
-/** Longer lines are broken between words. */
+/** Longer lines are wrapped. */
 const LONGEST_LINE = 56;
 
 export function graphOf(picture: ChartPicture, detail: ChartDetail): ElkNode {
@@ -67,7 +66,7 @@ export function graphOf(picture: ChartPicture, detail: ChartDetail): ElkNode {
   return { id: 'chart', children, edges: [...initials, ...edges], layoutOptions: OPTIONS };
 }
 
-/** A chart needs a box around all its states only for what holds in every one of them. */
+/** True if the root state has actions or transitions of its own, and therefore needs a box. */
 function hasItsOwn({ path, rows }: StateFrame, arrows: readonly Arrow[]): boolean {
   return rows.length > 0 || arrows.some(({ from, to }) => from === path || to === path);
 }
@@ -93,7 +92,7 @@ const OPTIONS = {
   'elk.padding': '[top=8,left=8,bottom=8,right=8]',
 };
 
-/** @param laid the graph of this picture, with ELK's coordinates in it */
+/** @param laid this machine's graph, with ELK's coordinates */
 export function sceneOf(picture: ChartPicture, detail: ChartDetail, laid: ElkNode): ChartScene {
   const found = new Map<string, ElkNode>();
   collect(laid, found);
@@ -119,10 +118,10 @@ export function sceneOf(picture: ChartPicture, detail: ChartDetail, laid: ElkNod
   };
 }
 
-/** Lines that labels are set in: a long one takes several. */
+/** One line of a wrapped label. */
 export interface SetLine {
   readonly words: string;
-  /** Its label's place among the labels. */
+  /** Index of the label. */
   readonly label: number;
 }
 

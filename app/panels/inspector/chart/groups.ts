@@ -1,7 +1,7 @@
 /**
- * What is drawn of a chart's transitions. Those between the same two states share one arrow, with a
- * label for each; those that stay where they are need none, and stand in their state's box, as in
- * UML. Near, every transition is a label; from afar, every input is.
+ * Grouping of transitions for drawing. Transitions between the same two states share one arrow.
+ * Internal transitions are listed in their state's box, as in UML. The detailed view has one label
+ * per transition, and the overview has one per input.
  */
 import type {
   ChartPicture,
@@ -10,13 +10,13 @@ import type {
 } from '../../../../sim-core/run/charts.ts';
 import { actsWords, guardWords, triggerWords } from './chart-words.ts';
 
-/** From afar only what it is taken on; near, all of it. */
+/** `afar` is the overview, with triggers only. `near` adds guards and actions. */
 export type ChartDetail = 'afar' | 'near';
 
-/** A line of text that stands for some transitions: lit when one of them ran. */
+/** A label for one or more transitions. It is highlighted when any of them was taken. */
 export interface TransitionLabel {
   readonly words: string;
-  /** Their numbers. */
+  /** Indices of the transitions. */
   readonly turns: readonly number[];
 }
 
@@ -32,7 +32,7 @@ export interface StateFrame {
   readonly kind: StatePicture['kind'];
   readonly blocking: boolean;
   readonly initial: string | null;
-  /** Entry and exit actions, and transitions that stay. */
+  /** Entry actions, exit actions and internal transitions. */
   readonly rows: readonly TransitionLabel[];
   readonly boxes: readonly StateFrame[];
 }
@@ -75,7 +75,7 @@ export function boxOf(
   };
 }
 
-/** Whether nothing is left or entered: where it leads to, it is already. */
+/** True if the transition exits and enters no state. */
 function stays({ from, to, reenters }: TransitionPicture): boolean {
   return to.length === 0 || (!reenters && to.every((path) => path === from));
 }
@@ -106,7 +106,7 @@ function labelsOf(
   return [...labels].map(([words, its]) => ({ words, turns: its }));
 }
 
-/** A guard is told from afar only where it is all there is to tell. */
+/** The overview shows a guard only for a lone transition or one without a trigger. */
 function afarWords(turn: TransitionPicture, among: number): string {
   const guarded = among === 1 || turn.on.kind === 'always';
   return [triggerWords(turn), guarded ? guardWords(turn) : ''].join(' ').trim();

@@ -1,7 +1,7 @@
 /**
- * Charts laid out by ELK's layered algorithm. It is large, so it has a file of its own and is
- * fetched when the first chart is shown; it runs as a worker from that file, since the page's
- * policy allows none that is made of text.
+ * State machine layout with ELK's layered algorithm. ELK is large, so it is a separate file that is
+ * fetched when the first machine is shown. Its worker starts from that file, because the content
+ * security policy forbids workers created from a string.
  */
 import ELK from 'elkjs/lib/elk-api.js';
 import workerUrl from 'elkjs/lib/elk-worker.min.js?url';
@@ -12,7 +12,7 @@ import { useFailing } from '../../../failures/Section.tsx';
 import { graphOf, sceneOf, type ChartScene } from './graph.ts';
 import type { ChartDetail } from './groups.ts';
 
-/** Null while it is being laid out. What fails is shown by the section that asks. */
+/** Returns null until the layout is ready. The enclosing `Section` shows any failure. */
 export function useScene(picture: ChartPicture, detail: ChartDetail): ChartScene | null {
   const [, redraw] = useReducer((count: number) => count + 1, 0);
   const fail = useFailing();
@@ -25,7 +25,7 @@ export function useScene(picture: ChartPicture, detail: ChartDetail): ChartScene
         redraw();
       })
       .catch(fail);
-    // The key holds the picture.
+    // The key includes the machine's structure.
   }, [key, picture, detail, fail]);
   return scenes.get(key) ?? null;
 }
@@ -46,7 +46,7 @@ async function layOut(picture: ChartPicture, detail: ChartDetail): Promise<Chart
 
 interface Layouter {
   readonly elk: InstanceType<typeof ELK>;
-  /** Rejects when its worker does not arrive or dies: ELK itself would wait for ever. */
+  /** Rejects if the worker fails to load or crashes. ELK itself would wait forever. */
   readonly lost: Promise<never>;
 }
 

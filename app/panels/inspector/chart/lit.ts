@@ -1,4 +1,7 @@
-/** What is lit in a part's chart at an event: where it is, where it was, and what ran. */
+/**
+ * Highlights in a part's state machine at an event: the active states, the previous states and the
+ * transitions taken.
+ */
 import type { Json } from '../../../../sim-core/base/json.ts';
 import type { StepTaken } from '../../../../sim-core/run/charts.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
@@ -8,16 +11,16 @@ import { HEAD, LETTER, LINE, linesOf } from './graph.ts';
 import { READABLE, type ViewportSize, type Viewport } from './viewport.ts';
 
 export interface Lit {
-  /** Paths of the states it is in, and of those it was in before. */
+  /** Paths of the active states and of the previously active states. */
   readonly live: ReadonlySet<string>;
   readonly left: ReadonlySet<string>;
-  /** Numbers of the transitions that ran. */
+  /** Indices of the transitions taken. */
   readonly ran: ReadonlySet<number>;
-  /** The event that they ran at: another one moves anew. */
+  /** The event at which they were taken. The animation restarts when it changes. */
   readonly event: number;
 }
 
-/** @param steps what the node's steps did, as far as it is known */
+/** @param steps the transitions that the node took, if they have been loaded */
 export function litAt(trace: Trace, event: number, part: string, steps: readonly StepTaken[]): Lit {
   const lane = trace.lane(event);
   const { first, last } = handlingOf(trace, event);
@@ -33,7 +36,9 @@ export function litAt(trace: Trace, event: number, part: string, steps: readonly
   };
 }
 
-/** `{ serving: { busy: 'reading' } }` is in serving, serving.busy and serving.busy.reading. */
+/**
+ * For `{ serving: { busy: 'reading' } }`, returns serving, serving.busy and serving.busy.reading.
+ */
 export function pathsOf(value: Json): readonly string[] {
   if (value === null) return [];
   if (typeof value !== 'object') return [String(value)];
@@ -48,8 +53,8 @@ export function hasRun({ arrow }: PlacedArrow, { ran }: Lit): boolean {
 }
 
 /**
- * Where to look: at the innermost state that it is in and at what ran, if there is room for both;
- * if not, at the state, unless it stayed there: then at what ran.
+ * Returns the point to centre on. Shows both the innermost active state and the transitions taken
+ * if they fit. Otherwise shows the state, or the transitions if they were all internal.
  */
 export function middleOfEvents(
   scene: ChartScene,

@@ -1,9 +1,9 @@
-/** Which rules ran, and which of them is worth reading first. */
+/** Rules that a step ran, and the choice of which one to show first. */
 import type { ChartPicture, StepTaken } from '../../../../sim-core/run/charts.ts';
 import type { Use } from '../source/find-rule.ts';
 import { stateAt } from './chart-words.ts';
 
-/** Of each small step the guards, then the actions, those on the way into states last. */
+/** Lists each microstep's guards, then its transition actions, then its entry actions. */
 export function usesIn({ root, turns }: ChartPicture, steps: readonly StepTaken[]): readonly Use[] {
   const small = steps.flatMap(({ microsteps }) => microsteps);
   return small.flatMap(({ turns: numbers, entered }) => {
@@ -16,7 +16,7 @@ export function usesIn({ root, turns }: ChartPicture, steps: readonly StepTaken[
   });
 }
 
-/** What changed the node says most; then whatever it did; then why it did it. */
+/** Prefers a context update, then any other action, then a guard. */
 export function firstToRead(uses: readonly Use[]): Use | null {
   const [changed] = uses.filter(({ verb }) => verb === 'update');
   const [did] = uses.filter(({ verb }) => verb !== 'when');

@@ -1,7 +1,7 @@
-/** Where a drawing stands in its window: how large, and which of its points is in the middle. */
+/** Viewport of a drawing: its scale and its centre point. */
 export interface Viewport {
   readonly scale: number;
-  /** In the drawing's own units. */
+  /** In drawing units. */
   readonly middle: { readonly x: number; readonly y: number };
 }
 
@@ -10,20 +10,20 @@ export interface ViewportSize {
   readonly height: number;
 }
 
-/** Smaller letters than this cannot be read, larger ones need not be. */
+/** Zoom limits. */
 const SMALLEST = 0.3;
 const LARGEST = 2.5;
 
-/** The whole drawing, no larger than life. */
+/** Fits the whole drawing, at a scale of at most 1. */
 export function fitted(drawing: ViewportSize, window: ViewportSize): Viewport {
   const scale = Math.min(1, window.width / drawing.width, window.height / drawing.height);
   return { scale, middle: middleOf(drawing) };
 }
 
-/** Letters can be read at this scale. */
+/** Smallest scale at which text is readable. */
 export const READABLE = 0.86;
 
-/** The whole drawing if it can be read; if not, the part around a point. */
+/** Fits the whole drawing if it stays readable. Otherwise shows the area around a point. */
 export function readable(
   drawing: ViewportSize,
   window: ViewportSize,
@@ -39,7 +39,7 @@ export function zoomed({ scale, middle }: Viewport, by: number): Viewport {
   return { scale: Math.max(SMALLEST, Math.min(LARGEST, scale * by)), middle };
 }
 
-/** Moved by pixels of the window; the middle of the window stays on the drawing. */
+/** Pans by screen pixels. The centre stays within the drawing. */
 export function panned(
   { scale, middle }: Viewport,
   by: Viewport['middle'],
@@ -50,13 +50,13 @@ export function panned(
   return { scale, middle: { x, y } };
 }
 
-/** The `viewBox` of an SVG. */
+/** Returns the SVG `viewBox`. */
 export function boxSeen({ scale, middle }: Viewport, window: ViewportSize): string {
   const [width, height] = [window.width / scale, window.height / scale];
   return [middle.x - width / 2, middle.y - height / 2, width, height].map(rounded).join(' ');
 }
 
-/** No more emptiness at an edge than has to be. */
+/** Clamps the centre to minimize empty space at the edges. */
 function kept(
   point: Viewport['middle'],
   drawing: ViewportSize,

@@ -1,4 +1,6 @@
-/** A value as a tree that can be opened and walked, with what an event changed marked in it. */
+/**
+ * Expandable tree view of a value, with keyboard navigation. Marks the changes that an event made.
+ */
 import { useMemo, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
 import { dataWords } from '../../../words/words.ts';
 import type { DifferenceBranch } from '../../../survey/difference.ts';
@@ -29,7 +31,7 @@ export function Tree({ label, root }: TreeProps) {
   };
   const turn = (row: ContextRow) => {
     setCurrent(row.path);
-    const path = row.path.slice(0, -2); // Of "… more" it is the list that is asked for more.
+    const path = row.path.slice(0, -2); // The "… more" row extends its list.
     if (row.more > 0) setAsked({ ...asked, [path]: (asked[path] ?? 0) + 1 });
     else if (row.open !== null) setOpened({ ...opened, [row.path]: !row.open });
   };
@@ -40,7 +42,7 @@ export function Tree({ label, root }: TreeProps) {
     if (act === 'turn') turn(rows[here] as ContextRow);
     else focus(act);
   };
-  if (rows.length === 0) return <p className={styles['nothing']}>nothing</p>;
+  if (rows.length === 0) return <p className={styles['nothing']}>empty</p>;
   return (
     <ul ref={list} role="tree" aria-label={label} className={styles['tree']} onKeyDown={hear}>
       {rows.map((row, place) => (
@@ -86,7 +88,7 @@ function Row({ row, isCurrent, onTurn }: RowProps) {
 
 const SIGNS = { same: '', added: '+ ', removed: '− ', changed: '' } as const;
 
-/** The name, and the value where it is not told by what is below. */
+/** Shows the name, and the value unless the expanded children show it. */
 function Told({
   branch,
   open,
@@ -122,7 +124,7 @@ function sizeWords({ holds, branches }: DifferenceBranch): string {
   return holds === 'list' ? `[${count}]` : `{${count}}`;
 }
 
-/** What a key does: go to a row, open or close the one in focus, or nothing. */
+/** Maps a key to the row to focus, to a toggle of the current row, or to null. */
 function editOf(key: string, rows: readonly ContextRow[], here: number): number | 'turn' | null {
   const row = rows[here];
   if (!row) return null;
@@ -147,7 +149,7 @@ function editOf(key: string, rows: readonly ContextRow[], here: number): number 
   }
 }
 
-/** The row that a row is in. */
+/** Returns the index of the parent row. */
 function outOf(rows: readonly ContextRow[], here: number): number {
   const level = rows[here]?.level ?? 1;
   for (let place = here - 1; place >= 0; place--) {

@@ -1,24 +1,25 @@
 /**
- * The rows of a tree as they stand on the screen: what is open, and of a long list only its
- * beginning and what changed. So a huge context costs what is looked at.
+ * Visible rows of a tree. Only expanded branches produce rows, and a long list shows only its start
+ * and its changed items. The cost therefore depends on what is visible, not on the size of the
+ * context.
  */
 import type { DifferenceBranch } from '../../../survey/difference.ts';
 import { dataWords } from '../../../words/words.ts';
 
 export interface ContextRow {
-  /** Names from the root, each behind a slash. */
+  /** Names from the root, each preceded by a slash. */
   readonly path: string;
   readonly level: number;
   readonly branch: DifferenceBranch;
-  /** Null: there is nothing to open. */
+  /** Null if the row cannot be expanded. */
   readonly open: boolean | null;
-  /** Instead of a branch: so many more of its list are not shown. */
+  /** Number of hidden list items, in a "… more" row. Otherwise 0. */
   readonly more: number;
   readonly place: number;
   readonly of: number;
 }
 
-/** What the viewer opened and closed by hand, and how far into long lists they asked. */
+/** Branches that the user expanded or collapsed, and how often each long list was extended. */
 export interface Opened {
   readonly [path: string]: boolean;
 }
@@ -27,11 +28,11 @@ export interface ListLengths {
   readonly [path: string]: number;
 }
 
-/** So many of a list are shown at first, and so many more each time. */
+/** Number of list items shown initially, and added by each extension. */
 export const AT_FIRST = 40;
 const MORE = 200;
 
-/** The branches of a tree's root, which is no row itself. */
+/** Returns the rows below the root. The root itself has no row. */
 export function rowsOf(
   root: DifferenceBranch,
   opened: Opened,
@@ -72,7 +73,7 @@ export function rowsOf(
   }
 }
 
-/** What fits on the line is not opened at all; what changed inside is open until it is closed. */
+/** A short, unchanged value cannot be expanded. A changed value is expanded by default. */
 function isOpen(path: string, branch: DifferenceBranch, opened: Opened): boolean | null {
   if (branch.branches.length === 0) return null;
   const changed = branch.became === 'changed';
@@ -80,7 +81,7 @@ function isOpen(path: string, branch: DifferenceBranch, opened: Opened): boolean
   return opened[path] ?? changed;
 }
 
-/** A value in so many letters is shown whole. */
+/** Maximum length of a value that is shown on one line. */
 const SHORT = 28;
 
 function isShort({ value, branches }: DifferenceBranch): boolean {

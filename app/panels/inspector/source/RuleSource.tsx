@@ -1,4 +1,4 @@
-/** A rule as it is written, with its comment; the line that names it stands out. */
+/** Source of a rule with its comment. The line that declares the rule is highlighted. */
 import { use } from 'react';
 import type { ChartPicture } from '../../../../sim-core/run/charts.ts';
 import { findRule, type Use } from './find-rule.ts';
@@ -6,7 +6,7 @@ import { protocolFiles } from './protocol-files.ts';
 import styles from './source.module.css';
 
 export interface RuleSourceProps {
-  /** Where the rules of this run are written. */
+  /** Folders of the protocols that this run uses. */
   readonly protocols: readonly string[];
   readonly picture: ChartPicture;
   readonly use: Use;
@@ -14,8 +14,7 @@ export interface RuleSourceProps {
 
 export default function RuleSource({ protocols, picture, use: named }: RuleSourceProps) {
   const found = findRule(picture, named, use(protocolFiles(protocols)));
-  if (!found)
-    return <p className={styles['where']}>It is not known where {named.rule} is written.</p>;
+  if (!found) return <p className={styles['where']}>The source of {named.rule} was not found.</p>;
   const { file, first, line, lines } = found;
   return (
     <figure className={styles['source']} aria-label={`Source of ${named.rule}`}>

@@ -1,31 +1,34 @@
 /**
- * Where a rule is written. A chart knows its rules by their functions' names only, and two files
- * may have a function of one name: so the chart's own file is found first, by the words that the
- * chart has in common with it, and then the name is looked up from there: where the rule is used,
- * as the language would, and else in whatever the file imports, the nearest first.
+ * Rule source lookup. A state machine knows its rules only by function name, and two files may
+ * define the same name. The lookup first finds the machine's own file by the identifiers that they
+ * share. It then resolves the name from its use, as the language would. Failing that, it searches
+ * the file's imports, nearest first.
  */
 import type { ChartPicture, StatePicture } from '../../../../sim-core/run/charts.ts';
 import { once } from '../../../page/once.ts';
 
-/** By path below the protocols' folder. */
+/** File contents by path, relative to the protocols folder. */
 export type Files = ReadonlyMap<string, string>;
 
 export interface RuleText {
   readonly file: string;
-  /** Counted from one: where its comment begins, where it is named, where it ends. */
+  /** 1-based lines of the comment's start, the declaration and the end. */
   readonly first: number;
   readonly line: number;
   readonly last: number;
   readonly lines: readonly string[];
 }
 
-/** A rule as a chart uses it: `send` of `appendEntries`; a guard is used by `when`. */
+/**
+ * A use of a rule in a state machine, such as `send` with `appendEntries`. A guard's verb is
+ * `when`.
+ */
 export interface Use {
   readonly verb: string;
   readonly rule: string;
 }
 
-/** The rule's text with its comment, or null where it cannot be told which text that is. */
+/** Returns the rule's source with its comment, or null if it cannot be identified. */
 export function findRule(
   picture: ChartPicture,
   { verb, rule }: Use,
@@ -51,7 +54,7 @@ export function findRule(
   return null;
 }
 
-/** The file itself, what it imports, what that imports: each once. */
+/** Returns a file and its transitive imports, in breadth-first order. */
 function reachedFrom(chart: string, files: Files): readonly string[] {
   const reached = [chart];
   for (const file of reached) {
@@ -61,7 +64,7 @@ function reachedFrom(chart: string, files: Files): readonly string[] {
   return reached;
 }
 
-/** The file that a chart is written in: the one with the most of its words, and fewest others. */
+/** Finds the file with the most of the machine's identifiers. The smaller vocabulary wins a tie. */
 function chartFile(picture: ChartPicture, files: Files): string | null {
   const words = wordsOf(picture);
   let best: { readonly file: string; readonly score: number; readonly size: number } | null = null;
@@ -79,7 +82,7 @@ type Vocabularies = ReadonlyMap<string, ReadonlySet<string>>;
 
 const read = new WeakMap<Files, Vocabularies>();
 
-/** The words of every file that has a chart, read once. */
+/** Returns the cached identifiers of every file that defines a state machine. */
 function vocabularies(files: Files): Vocabularies {
   return once(read, files, () => {
     const charts = [...files].filter(([file, text]) => {
@@ -89,7 +92,7 @@ function vocabularies(files: Files): Vocabularies {
   });
 }
 
-/** A large chart is put together out of several files: they all speak its language. */
+/** A large machine spans several files, so imports that use the state machine DSL count too. */
 function wordsIn(file: string, text: string, files: Files): ReadonlySet<string> {
   const parts = importsOf(file, text)
     .map((imported) => files.get(imported) ?? '')
@@ -105,7 +108,7 @@ function wordsOf({ part, root, turns }: ChartPicture): readonly string[] {
     for (const child of state.states) visit(child);
   };
   visit(root);
-  // Inputs are left out: where there are many alike, a chart makes them out of a list.
+  // Inputs are omitted, because a machine may generate similar ones from a list.
   for (const { guard, acts } of turns) {
     words.add(guard ?? '');
     for (const act of acts) words.add(act.rule);
@@ -114,7 +117,7 @@ function wordsOf({ part, root, turns }: ChartPicture): readonly string[] {
   return [...words];
 }
 
-/** The file behind `rules` in `rules.vote`; null where that is no file. */
+/** Resolves `rules` in `rules.vote` to a file. Returns null if it is not a namespace import. */
 function importedFrom(qualifier: string, file: string, text: string): string | null {
   const match = new RegExp(`import \\* as ${qualifier} from '([^']+)'`).exec(text);
   return match?.[1] ? joined(file, match[1]) : null;
@@ -133,7 +136,7 @@ function joined(file: string, specifier: string): string {
   return folders.join('/');
 }
 
-/** A function of this name, or a field of an object that is one. Its text is formatted. */
+/** Finds a function or a function-valued property by name. Assumes that the text is formatted. */
 function definitionIn(text: string, name: string): Omit<RuleText, 'file'> | null {
   const lines = text.split('\n');
   const heads = [
@@ -148,7 +151,7 @@ function definitionIn(text: string, name: string): Omit<RuleText, 'file'> | null
   return { first: begin + 1, line: at + 1, last: end + 1, lines: lines.slice(begin, end + 1) };
 }
 
-/** The first line that begins as the first of these does, or else as the next. */
+/** Finds the first line that starts with one of the patterns, trying the patterns in order. */
 function lineOf(lines: readonly string[], heads: readonly string[]): number {
   for (const head of heads) {
     const begins = new RegExp(`^\\s*${head}`);
@@ -158,12 +161,12 @@ function lineOf(lines: readonly string[], heads: readonly string[]): number {
   return -1;
 }
 
-/** A member of an interface ends as no member of an object does. */
+/** An interface member ends with a semicolon, unlike an object member. */
 function isSignature(line: string): boolean {
   return line.endsWith(';') && !/^\s*(?:export )?(?:const|function) /.test(line);
 }
 
-/** The line that closes what a line begins: the next one that is not further in. */
+/** Finds a definition's last line from the next line that is not indented further. */
 function endOf(lines: readonly string[], at: number): number {
   const depth = indentOf(lines[at] ?? '');
   if (/[;,]$/.test(lines[at] ?? '')) return at;

@@ -1,10 +1,9 @@
 /**
- * The protocols as they are written, for those who want to read the rule that ran. The files come
- * as text, protocol by protocol, fetched when a source of it is first looked at.
+ * Protocol source files, for showing the rule that ran. A family's files are fetched together as
+ * text when the user first opens a rule's source.
  *
- * A function could be asked for its own text instead; but what runs has been through a compiler,
- * and has lost its comments, its types and its lines. The file has them all, so the function is
- * looked for in it by name (`find-rule.ts`).
+ * `Function.toString` would return compiled code without comments, types or line numbers. The
+ * function is therefore found by name in the original file (`find-rule.ts`).
  */
 import { once } from '../../../page/once.ts';
 
@@ -21,7 +20,7 @@ const texts = import.meta.glob<string>(
   { query: '?raw', import: 'default' },
 );
 
-/** By their paths below `sim-core/protocols`: `raft/rules.ts`. */
+/** File contents by path below `sim-core/protocols`, such as `raft/rules.ts`. */
 export type ProtocolFiles = ReadonlyMap<string, string>;
 
 const known = new Map<string, Promise<ProtocolFiles>>();

@@ -1,15 +1,15 @@
 /**
- * How two majorities come to share no server, written down by hand: two leaders remove one server
- * each, and neither sees the other's change (Ongaro, raft-dev, 2015). An entry is its term and what
- * it is: `x` and `y` are writes, `D` is "without S2", `E` is "without S1".
+ * Scripted trace that ends with two disjoint majorities. Two leaders each remove one server, and
+ * neither sees the other's change (Ongaro, raft-dev, 2015). An entry is written as its term and a
+ * letter: `x` and `y` are writes, `D` removes S2, and `E` removes S1.
  *
  *     ms   what happens                             S1          S2       S3       S4
  *     1    S1 leads term 1                          1x          1x       1x       1x
- *     2    wall S1 | S2 S3 S4; S1 appends D         1x 1D       1x       1x       1x
+ *     2    partition S1 | S2 S3 S4; S1 appends D    1x 1D       1x       1x       1x
  *     3    S2 leads term 2                          1x 1D       1x       1x       1x
- *     4    wall S1 S4 | S2 S3; S2 appends E         1x 1D       1x 2E    1x 2E    1x
- *     5    S1 stands in term 3, S4 votes for it     1x 1D       1x 2E    1x 2E    1x
- *     6    S1 leads term 3, and takes y             1x 1D 3y    1x 2E    1x 2E    1x 1D 3y
+ *     4    partition S1 S4 | S2 S3; S2 appends E    1x 1D       1x 2E    1x 2E    1x
+ *     5    S1 runs for term 3, S4 votes for it      1x 1D       1x 2E    1x 2E    1x
+ *     6    S1 leads term 3, and appends y           1x 1D 3y    1x 2E    1x 2E    1x 1D 3y
  */
 import { recorded, type WrittenEvent } from '../../../timeline/testing/recorded.ts';
 
@@ -38,7 +38,7 @@ export function membershipBug() {
   ]);
 }
 
-/** What was asked for, and who is a member from then on. */
+/** The server that each change removes, and the resulting voters. */
 const CHANGES = {
   D: { server: 'S2', voters: ['S1', 'S3', 'S4'] },
   E: { server: 'S1', voters: ['S2', 'S3', 'S4'] },
@@ -46,13 +46,13 @@ const CHANGES = {
 
 const NONE = { outgoing: [], learners: [], learnersNext: [] };
 
-/** @param who the server, what it does, and its term */
+/** @param who the server, its state and its term */
 function is(ms: number, who: string, entries: string, votedFor?: string): WrittenEvent {
   const [node = '', state = '', term] = who.split(' ');
   const log = entries.split(' ').map(entryOf);
   const { configuration = { voters: ALL, ...NONE } } = log.findLast((e) => e.configuration) ?? {};
   const votesGranted = state === 'candidate' ? ['S1', 'S4'] : [];
-  // Enough of them have it in the end; before, only the first.
+  // Later entries count as committed once a majority has them.
   const commitIndex = log.length > 2 ? 3 : entries.endsWith('E') ? 2 : 1;
   const nextIndex = state === 'leader' ? Object.fromEntries(ALL.map((name) => [name, 2])) : {};
   const disk = { log, currentTerm: Number(term), votedFor: votedFor ?? node };

@@ -1,4 +1,4 @@
-/** Points and arcs on a drawn circle. Angles are in radians, from the top and clockwise. */
+/** Points and arcs on a circle. Angles are in radians, clockwise from the top. */
 export interface CirclePoint {
   readonly x: number;
   readonly y: number;
@@ -13,7 +13,7 @@ export function onCircle({ centre, radius }: Circle, angle: number): CirclePoint
   return { x: centre.x + radius * Math.sin(angle), y: centre.y - radius * Math.cos(angle) };
 }
 
-/** As in the `d` of an SVG path. An arc that is a whole circle needs a little less than that. */
+/** Returns an SVG path. The arc must be slightly less than a full circle. */
 export function arcPath(circle: Circle, from: number, until: number): string {
   const isLong = until - from > Math.PI ? 1 : 0;
   const at = (angle: number) => {

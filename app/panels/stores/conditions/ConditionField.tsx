@@ -1,6 +1,6 @@
 /**
- * A condition to type: at once it says when that would have fired in this run, or what is wrong
- * with it. Where the lesson lets one be set, the run can be made again with it.
+ * Condition input. Shows when the typed condition would have fired in this run, or why it is
+ * invalid. If the lesson has a condition parameter, the user can rerun with the new condition.
  */
 import { useId, useMemo, useState } from 'react';
 import { wouldFire } from '../../../../sim-core/conditions/would-fire.ts';
@@ -12,7 +12,7 @@ import { sendersWords, silenceWords } from './conditions-words.ts';
 import controls from '../../../style/controls.module.css';
 import styles from './conditions.module.css';
 
-/** The text of a lesson that is the condition of its runs. */
+/** Name of the lesson's text parameter that holds the condition. */
 const PARAMETER = 'condition';
 
 const MOST_SIGNS = 200;
@@ -40,7 +40,7 @@ export function ConditionField({ run, now }: ConditionFieldProps) {
       onSubmit={(event) => {
         event.preventDefault();
         if (set === null || isSame) return;
-        // The button has done its work, and cannot keep the focus.
+        // The button is about to be disabled and would lose the focus.
         event.currentTarget.querySelector('input')?.focus();
         if (text === '') setTyped(null);
         runWith(text);
@@ -48,7 +48,7 @@ export function ConditionField({ run, now }: ConditionFieldProps) {
     >
       <p>
         <label htmlFor={id}>Condition</label>
-        <span id={`${id}-hint`}>: type another, and see when it would have fired</span>
+        <span id={`${id}-hint`}>: edit it to see when it would have fired</span>
       </p>
       <input
         id={id}
@@ -90,14 +90,14 @@ function Buttons({ isReady, isSet, onReset }: ButtonsProps) {
       </button>
       {isSet && (
         <button type="button" className={controls['button']} onClick={onReset}>
-          As it was
+          Reset
         </button>
       )}
     </p>
   );
 }
 
-/** Null: it cannot be set. '' where the run has the usual one. */
+/** Returns the condition parameter: '' for the default, or null if it cannot be set. */
 function setIn(run: OpenRecording): string | null {
   if (!hasRecipe(run)) return null;
   const { lesson, spec } = run;
@@ -105,7 +105,7 @@ function setIn(run: OpenRecording): string | null {
   return isThere ? String(spec.parameters[PARAMETER] ?? '') : null;
 }
 
-/** More are counted. */
+/** Further firings are only counted. */
 const MOST = 6;
 
 interface AnswerProps extends ConditionFieldProps {
@@ -113,7 +113,8 @@ interface AnswerProps extends ConditionFieldProps {
 }
 
 function Answer({ text, ...props }: AnswerProps) {
-  if (text === '') return <p role="status">Nothing is typed: the lesson’s own condition holds.</p>;
+  if (text === '')
+    return <p role="status">The field is empty, so the lesson’s default condition applies.</p>;
   if (text.length <= MOST_SIGNS) return <Firings text={text} {...props} />;
   return (
     <p className={styles['wrong']} role="status">
@@ -170,7 +171,7 @@ interface WayProps {
   readonly number: number;
 }
 
-/** "message 3" leads to when the table got it. */
+/** A link such as "message 3" to the event at which the table received that message. */
 function Way({ run: { trace }, pushed, number }: WayProps) {
   return (
     <button type="button" {...jumpTo(trace, pushed?.event ?? 0)}>

@@ -1,6 +1,6 @@
 /**
- * A register table at the playhead: each event's condition as its tree, with the messages that wait
- * in its units. What the table does not look at is on each of them: who sent it.
+ * Register table panel. Shows each event's condition as a tree, with the messages queued in its
+ * units. Each message shows its sender, which the table itself ignores.
  */
 import { useMemo } from 'react';
 import type { Kept } from '../../../../sim-core/trace/guide.ts';
@@ -17,7 +17,7 @@ import styles from './conditions.module.css';
 
 export interface ConditionsPanelProps {
   readonly run: OpenRecording;
-  /** The last that has happened; -1 before the first. */
+  /** The event at the playhead, or -1 before the first. */
   readonly event: number;
   readonly kept: Extract<Kept, { shape: 'conditions' }>;
 }
@@ -40,7 +40,7 @@ export function ConditionsPanel({ run, event, kept }: ConditionsPanelProps) {
       <div className={`${beside['told']} ${styles['told']}`}>
         {now.unwanted.length > 0 && (
           <div className={styles['unwanted']}>
-            <p>No condition takes</p>
+            <p>No condition matches</p>
             <Tokens senders={senders} pushed={now.unwanted} most={6} withTags />
           </div>
         )}
@@ -99,7 +99,7 @@ function Tree({ tree, senders }: TreeProps) {
   );
 }
 
-/** More places than these are told by the numbers alone. */
+/** Maximum number of empty slots to draw. */
 const MOST_FREE = 4;
 
 function Unit({ unit: one, senders }: { readonly unit: UnitNow; readonly senders: Senders }) {

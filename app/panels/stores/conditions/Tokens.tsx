@@ -1,4 +1,4 @@
-/** Messages as their senders' names: who sent several has one look in all of them. */
+/** Message tokens, labelled by sender. All messages from one sender have the same colour. */
 import type { CSSProperties } from 'react';
 import { timeWords } from '../../../../sim-core/base/time.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
@@ -8,16 +8,16 @@ import styles from './conditions.module.css';
 
 export interface Senders {
   readonly trace: Trace;
-  /** In the order of their looks. */
+  /** The order determines the colours. */
   readonly names: readonly string[];
 }
 
 export interface TokensProps {
   readonly senders: Senders;
   readonly pushed: readonly Pushed[];
-  /** The handler has them. */
+  /** True if the messages were passed to the handler. */
   readonly isTaken?: boolean;
-  /** So many places are still to be filled. */
+  /** Number of empty slots. */
   readonly free?: number;
   readonly most?: number;
   readonly withTags?: boolean;
@@ -48,7 +48,7 @@ export function Tokens(props: TokensProps) {
   );
 }
 
-/** So many can be told apart. */
+/** Number of distinguishable colours. */
 const LOOKS = 6;
 
 function lookOf(place: number): CSSProperties {

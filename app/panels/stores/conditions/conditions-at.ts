@@ -1,6 +1,7 @@
 /**
- * A register table at one moment: each event's condition as its tree of units, with what each needs
- * and what waits there. What was handed to a handler by the last push is still seen in its units.
+ * Register table at one moment. Each event's condition is a tree of units, each with a required
+ * count and a queue. Messages that the last push passed to a handler are still shown in their
+ * units.
  */
 import type {
   Condition,
@@ -28,13 +29,13 @@ interface Message extends Sent {
   readonly message_id: string;
 }
 
-/** A message that was handed to the table. */
+/** A message that was pushed to the table. */
 export interface Pushed {
   readonly message: Message;
   readonly lane: number;
-  /** The call with which it was. */
+  /** The `push` call. */
   readonly event: number;
-  /** Its delivery, or else that call. */
+  /** The delivery event, or the `push` call if there is none. */
   readonly arrived: number;
 }
 
@@ -43,24 +44,24 @@ export interface TableNow {
   readonly lane: number;
   readonly table: Table<Message>;
   readonly events: readonly EventNow[];
-  /** What was wrong with the last that it was asked for. */
+  /** The error from the last call to the table, if any. */
   readonly failure: TableError | null;
-  /** All that it was handed in this run, later ones too. */
+  /** All pushes in the run, including later ones. */
   readonly pushes: readonly Pushed[];
-  /** What no condition will ever take, of those that have come. */
+  /** Received messages that no condition will ever match. */
   readonly unwanted: readonly Pushed[];
-  /** So far, in order. */
+  /** Batches so far, in order. */
   readonly batches: readonly BatchNow[];
 }
 
 export interface EventNow {
-  /** Of its handler. */
+  /** Name of the event's handler. */
   readonly name: string;
-  /** As it can be typed. */
+  /** The condition in the input field's syntax. */
   readonly text: string;
-  /** Null where it was not registered. */
+  /** Null if the event was not registered. */
   readonly tree: TreeNow | null;
-  /** Whether the last message made it fire. */
+  /** True if the last message fired the event. */
   readonly fires: boolean;
 }
 
@@ -73,34 +74,34 @@ interface GroupNow {
 
 export interface UnitNow {
   readonly unit: string;
-  /** Null where that cannot be told: the table fails there. */
+  /** Null if the count cannot be computed, in which case the table fails. */
   readonly need: number | null;
   readonly there: number;
-  /** As it is written, where there are fewer peers than that. */
+  /** The count as written, if it exceeds the number of peers. */
   readonly cutFrom: number | null;
-  /** Just handed to the handler. */
+  /** Messages that were just passed to the handler. */
   readonly taken: readonly Pushed[];
   readonly waiting: readonly Pushed[];
 }
 
 interface BatchNow {
   readonly handler: string;
-  /** The call of its handler. */
+  /** The handler call. */
   readonly event: number;
   readonly messages: readonly Sent[];
 }
 
 type Told = Pick<OpenRecording, 'trace' | 'spans' | 'momentAt'>;
 
-/** What the part remembers. */
+/** The part's context. */
 type Kept = Table<Message> & {
   readonly handlers: readonly (readonly [name: string, event: EventWritten])[];
-  /** What the last message made fire. */
+  /** The events that the last message fired. */
   readonly batches: readonly { readonly name: string }[];
   readonly failure: TableError | null;
 };
 
-/** @param until the last event that has happened; -1 before the first */
+/** @param until the last event to include, or -1 before the first */
 export function tablesAt(run: Told, until: number, part: string): readonly TableNow[] {
   const all = pushesOf(run, part);
   return keepersOf(run.trace, part).flatMap((lane): TableNow[] => {
@@ -139,7 +140,7 @@ interface Asked {
   readonly table: Table<Message>;
   readonly come: readonly Pushed[];
   readonly now: Registered<Message>;
-  /** As it was when the table was asked last. */
+  /** The event's queues when the table was last queried. */
   readonly queued: Registered<Message>;
 }
 
@@ -165,7 +166,7 @@ function treeOf(condition: Condition, asked: Asked): TreeNow {
   };
 }
 
-/** A message that came twice is there twice. */
+/** Multiset difference. A message that arrived twice counts twice. */
 function without(all: readonly Message[], rest: readonly Message[]): readonly Message[] {
   const left = rest.map(({ message_id }) => message_id);
   const taken = all.toReversed().filter(({ message_id }) => {
@@ -181,12 +182,15 @@ interface Place {
   readonly part: string;
 }
 
-/** Of a process that is over, what it had until then: most often the table is why. */
+/**
+ * For a process that has exited, returns its last state. The table is usually the cause of the
+ * exit.
+ */
 function keptAt({ trace }: Told, { lane, part }: Place, event: number): Kept | null {
   let last = event;
   while (last >= 0) {
     const found = trace.stateAt(lane, last)?.parts.find(({ name }) => name === part);
-    // What a family says has this shape, has it: `lessons.slow.test.ts` holds them to it.
+    // The guide declares this shape, and `lessons.slow.test.ts` checks it.
     if (found && 'handlers' in found.context) return found.context as unknown as Kept;
     while (last >= 0 && !(trace.kind(last) === 'crash' && trace.lane(last) === lane)) last--;
     last--;
@@ -196,7 +200,7 @@ function keptAt({ trace }: Told, { lane, part }: Place, event: number): Kept | n
 
 const known = new WeakMap<Trace, Map<string, readonly Pushed[]>>();
 
-/** All calls of `push` on this part, in order; found once per run. */
+/** Returns all calls of `push` on this part, in order. Cached per run. */
 function pushesOf(run: Told, part: string): readonly Pushed[] {
   const { trace } = run;
   const ofTrace = once(known, trace, () => new Map<string, readonly Pushed[]>());

@@ -1,12 +1,12 @@
-/** What a register table shows, in sentences. */
+/** Text for the register table panel. */
 import { count } from '../../../../sim-core/base/numbers-in-words.ts';
 import type { Sent } from '../../../../sim-core/conditions/register-table.ts';
 import { listed } from '../../../../sim-core/run/resolve.ts';
 import type { TableNow, UnitNow } from './conditions-at.ts';
 
 /**
- * The title: what is wrong; what just fired; whether all batches so far had each sender once.
- * @param nouns tags of which one can say how many there are
+ * Returns the title: an error, the batch that just fired, or whether any batch repeated a sender.
+ * @param nouns tags that are countable nouns
  */
 export function findingOf(now: TableNow, nouns: readonly string[] = []): string {
   const { events, failure, batches } = now;
@@ -15,7 +15,7 @@ export function findingOf(now: TableNow, nouns: readonly string[] = []): string 
   const newest = batches.at(-1);
   if (!newest) {
     const isMet = events.some(({ fires }) => fires);
-    return isMet ? 'A condition is met, and no handler is called' : 'No condition has been met yet';
+    return isMet ? 'A condition is met, but no handler is called' : 'No condition has been met yet';
   }
   if (batches.length === 1 || events.some(({ fires }) => fires)) {
     return batchWords(newest.messages, nouns);
@@ -51,7 +51,7 @@ function fromWords(messages: readonly Sent[]): string {
   return `${times} of them from ${source}`;
 }
 
-/** "worker_1 only", "worker_1 twice and worker_3", in the order in which they came. */
+/** Lists senders in order of arrival: "worker_1 only", "worker_1 twice and worker_3". */
 export function sendersWords(messages: readonly Sent[]): string {
   const all = [...timesIn(messages)];
   const [only] = all;
@@ -64,18 +64,18 @@ export function sendersWords(messages: readonly Sent[]): string {
 
 const MOST_NAMES = 5;
 
-/** Of a number above that of the peers, which is cut to it without a word. */
+/** Describes a count that the table silently capped at the number of peers. */
 export function cutWords({ cutFrom, need }: UnitNow): string {
   if (cutFrom === null) return '';
   const peers = need === 1 ? 'is no other peer' : 'are no more peers';
-  return `${cutFrom} is cut to ${need}: there ${peers}`;
+  return `${cutFrom} is capped at ${need}: there ${peers}`;
 }
 
-/** @param isOver the process was over because of the table: few messages came */
+/** @param isOver true if the table made the process exit, so that few messages arrived */
 export function silenceWords(messages: number, isOver: boolean): string {
-  const came = `${count(messages, 'message')} came`;
+  const came = `${count(messages, 'message')} arrived`;
   if (!isOver) return `It would not have fired in this run: ${came}.`;
-  return `${came} before the process was over. Run with it to see when it fires.`;
+  return `${came} before the process exited. Run with it to see when it fires.`;
 }
 
 const WORDS: readonly string[] = [
@@ -103,7 +103,7 @@ interface Repeated {
   readonly times: number;
 }
 
-/** Who sent more of them than anybody else; null if each sent one. */
+/** Returns the most frequent sender, or null if no sender appears twice. */
 function mostIn(messages: readonly Sent[]): Repeated | null {
   let most: Repeated = { source: '', times: 1 };
   for (const [source, times] of timesIn(messages)) {

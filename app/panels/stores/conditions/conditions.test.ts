@@ -1,4 +1,4 @@
-/** The register table as the panel has it: units, queues, batches, and what its title says. */
+/** Register table panel: units, queues, batches and the title. */
 import { expect, it } from 'vitest';
 import { handlingOf } from '../../../survey/changes.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
@@ -14,7 +14,7 @@ function tableAt(run, event = run.trace.length - 1) {
   return tablesAt(run, event, 'table')[0];
 }
 
-/** Each picture of the run, where it differs from the one before. */
+/** Returns the panel's successive distinct states during a run. */
 function storyOf(run) {
   const { trace } = run;
   const told = Array.from({ length: trace.length }, (_, event) => {
@@ -34,7 +34,7 @@ function treeWords(tree) {
   return `${tree.there}/${tree.need} [${names(tree.taken)}|${names(tree.waiting)}]`;
 }
 
-it('tells how a queue fills, and who was in each batch', () => {
+it('shows a queue filling up, and the senders of each batch', () => {
   expect(storyOf(runWith())).toMatchInlineSnapshot(`
     [
       "- No condition is registered yet",
@@ -52,7 +52,7 @@ it('tells how a queue fills, and who was in each batch', () => {
   `);
 });
 
-it('tells of each unit of a group', () => {
+it('shows each unit of a group', () => {
   const run = runWith('(worker_1:update:2 AND worker_2:update:1) OR worker_3:update:4');
   expect(storyOf(run)).toMatchInlineSnapshot(`
     [
@@ -71,7 +71,7 @@ it('tells of each unit of a group', () => {
   `);
 });
 
-it('names what no condition takes', () => {
+it('lists messages that no condition matches', () => {
   const { unwanted, events } = tableAt(runWith('worker_1:update:2'));
   expect(unwanted).toHaveLength(6);
   expect(new Set(unwanted.map(({ message }) => message.source))).toEqual(
@@ -86,11 +86,11 @@ it.each([
     '“workers” is not a type of peer; the types are worker_1, worker_2 and worker_3',
   ],
   ['worker_1:update:2/3', '“2/3” is neither a whole number nor a percentage'],
-])('still says why a process is over that had %s', (condition, finding) => {
+])('still shows the error after the process exits on %s', (condition, finding) => {
   expect(findingOf(tableAt(runWith(condition)))).toBe(finding);
 });
 
-it('says how many there are of what, and from whom', () => {
+it('describes the size, tag and senders of a batch', () => {
   const from = (...sources) => sources.map((source) => ({ source, tag: 'update' }));
   expect(batchWords(from('A', 'A', 'A'), ['update'])).toBe('Three updates, all from A');
   expect(batchWords(from('A', 'B', 'A'), [])).toBe('Three messages, 2 of them from A');

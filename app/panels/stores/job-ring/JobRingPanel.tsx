@@ -1,6 +1,6 @@
 /**
- * A ring that runs jobs: its clock with members, lists and jobs at their places, and a row for each
- * member. Where two lists disagree, and only there, is colour.
+ * Job ring panel. Draws members, member lists and jobs on a clock face, next to a table of members.
+ * Colour is used only where two lists disagree.
  */
 import { useMemo, type CSSProperties } from 'react';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
@@ -17,7 +17,7 @@ import styles from './job-ring.module.css';
 
 export interface JobRingPanelProps {
   readonly run: OpenRecording;
-  /** The last that has happened; -1 before the first. */
+  /** The event at the playhead, or -1 before the first. */
   readonly event: number;
   readonly kept: RingParts;
 }
@@ -43,7 +43,7 @@ export function JobRingPanel({ run: { trace, momentAt }, event, kept }: JobRingP
   );
 }
 
-/** Where in the run the viewer is, and what is there. */
+/** The playhead position and the ring's state there. */
 interface Place {
   readonly trace: Trace;
   readonly until: number;
@@ -138,7 +138,7 @@ function Master({ at }: { readonly at: Place }) {
 function Members({ at }: { readonly at: Place }) {
   const { ring } = at;
   const newest = ring.lists.at(-1)?.members.join();
-  // While the ring is resized, each is behind for a while.
+  // During a resize, every member briefly has the old list.
   const isOver = ring.master?.phase === 0 && ring.master.next === null;
   const isBehind = ({ members, standing }: MemberNow) =>
     isOver && standing !== 'down' && members.join() !== newest;
@@ -147,8 +147,8 @@ function Members({ at }: { readonly at: Place }) {
       <thead>
         <tr>
           <th scope="col">Member</th>
-          <th scope="col">Works by</th>
-          <th scope="col">Now</th>
+          <th scope="col">List in use</th>
+          <th scope="col">Status</th>
         </tr>
       </thead>
       <tbody>
@@ -164,7 +164,7 @@ function Members({ at }: { readonly at: Place }) {
   );
 }
 
-/** More names than these are counted. */
+/** Longer lists are only counted. */
 const MOST_NAMES = 8;
 
 function listWords({ members }: MemberNow): string {
@@ -187,24 +187,24 @@ function Signs({ ring, isOfBars }: SignsProps) {
           {jobs} {WORDS[state]}
         </li>
       ))}
-      {ring.lists.length > 1 && <li>outer band: the old list, inner band: the new one</li>}
+      {ring.lists.length > 1 && <li>outer band: old list, inner band: new list</li>}
     </ul>
   );
 }
 
 const WORDS: Readonly<Record<JobState, string>> = {
   done: 'done',
-  runs: 'in hand',
-  waits: 'to do',
+  runs: 'running',
+  waits: 'pending',
   twice: 'run twice',
 };
 
-/** As shares of the picture, which is as large as there is room. */
+/** Uses percentages, because the diagram scales to the available space. */
 function placeAt({ x, y }: CirclePoint): CSSProperties {
   return { left: `${(100 * x) / DIAL.width}%`, top: `${(100 * y) / DIAL.height}%` };
 }
 
-/** Where it was run last, or taken up. */
+/** Returns the event at which the job was last started or completed. */
 function lastOfJob({ trace, until, ring, kept }: Place, number: number): number | null {
   const job = ring.jobs[number - 1];
   const member = ring.members.find(({ name }) => name === job?.runs);

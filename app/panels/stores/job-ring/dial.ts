@@ -1,43 +1,43 @@
 /**
- * Where things stand on the drawn clock of a ring: its members outside, then a band for each list,
- * the older outside, then the jobs at their hours, and the Master in the middle. Where jobs are too
- * many for that, each stretch of hours has a bar instead.
+ * Layout of a ring's clock face. From the outside in, it has the members, one band per member list
+ * (the older first), the jobs at their hours, and the Master. If there are too many jobs, each
+ * interval of hours gets a bar instead.
  */
 import { arcPath, onCircle, type Circle, type CirclePoint } from '../circle/circle.ts';
 import type { Job, JobRing, MemberNow } from './job-ring.ts';
 
-/** In CSS pixels; the picture is scaled as a whole. */
+/** In CSS pixels. The diagram is scaled as a whole. */
 export const DIAL = { width: 342, height: 316 } as const;
 const CENTRE = { x: DIAL.width / 2, y: DIAL.height / 2 } as const;
 
 export interface Dial {
   readonly sectors: readonly Sector[];
   readonly members: readonly (CirclePoint & { readonly member: MemberNow })[];
-  /** Whether there is room for their names. */
+  /** True if there is room for the members' names. */
   readonly isNamed: boolean;
-  /** Empty where there are too many. */
+  /** Empty if there are too many jobs. */
   readonly jobs: readonly (CirclePoint & { readonly job: Job })[];
   readonly bars: readonly Bar[];
-  /** Of a bar. */
+  /** Width of a bar. */
   readonly wide: number;
 }
 
-/** Hours beside each other that have one owner by a list. */
+/** Adjacent hours that have the same owner in one list. */
 interface Sector {
   readonly owner: string;
   /** 0 for the older list. */
   readonly list: number;
-  /** Another one owns it by the other list. */
+  /** True if the other list gives the sector a different owner. */
   readonly isDisputed: boolean;
   readonly path: string;
-  /** Its owner's name; null where there is no room for it. */
+  /** Position of the owner's name, or null if it does not fit. */
   readonly label: CirclePoint | null;
 }
 
-/** Jobs of some hours together. */
+/** The jobs in an interval of hours. */
 interface Bar {
   readonly jobs: readonly Job[];
-  /** How much of the room each part takes, from the rim inwards. */
+  /** One segment per job state, from the rim inwards. */
   readonly parts: readonly { readonly state: JobState; readonly path: string }[];
 }
 
@@ -50,16 +50,16 @@ export function stateOf({ done, runs }: Job): JobState {
 }
 
 const RADII = { members: 143, band: 120, jobs: 84, least: 46 } as const;
-/** As long as the way round by all members is. */
+/** Circumference of the circle of members. */
 const AROUND = 2 * Math.PI * RADII.members;
 export const BAND = 16;
-/** Jobs of one hour stand behind each other, as many as there is room for. */
+/** Jobs at the same hour are stacked in rows. */
 const ROW = 24;
 const ROWS = 2;
-/** With more hours than these they would touch. */
+/** With more hours, jobs would overlap. */
 const MOST_HOURS = 20;
 const MOST_BARS = 60;
-/** Shorter names have room in a band. */
+/** Maximum length of a name that fits in a band. */
 const SHORT = 3;
 
 export function layOutDial(ring: JobRing): Dial {
@@ -88,7 +88,7 @@ function circleAt(radius: number): Circle {
   return { centre: CENTRE, radius };
 }
 
-/** By job: how many at its hour come before it. */
+/** Returns each job's row: the number of earlier jobs at the same hour. */
 function rowsOf(jobs: readonly Job[]): readonly number[] {
   const taken = new Map<number, number>();
   return jobs.map(({ hour }) => {
@@ -98,7 +98,7 @@ function rowsOf(jobs: readonly Job[]): readonly number[] {
   });
 }
 
-/** From half an hour before the first to half an hour after the last. */
+/** A sector extends half an hour beyond its first and last hour. */
 function sectorsOf(
   { hours, lists }: JobRing,
   list: number,
@@ -127,7 +127,7 @@ function sectorsOf(
   });
 }
 
-/** The fullest stretch of hours reaches from the rim to the middle. */
+/** The longest bar reaches from the rim to the centre. */
 function barsOf({ hours, jobs }: JobRing): readonly Bar[] {
   const count = Math.min(hours, MOST_BARS);
   const stretches = Array.from({ length: count }, (): Job[] => []);

@@ -1,4 +1,4 @@
-/** The clock of a ring: who owns what, what stands where, and what its title says. */
+/** Job ring panel: ownership, layout and the title. */
 import { describe, expect, it } from 'vitest';
 import { ownerOf, TWELVE_HOURS } from '../../../../sim-core/protocols/ring/clock.ts';
 import type { OpenRun } from '../../../run/open-run.ts';
@@ -11,7 +11,7 @@ import { findingOf, jobSentence } from './ring-words.ts';
 const PARTS = { master: 'master', member: 'member' };
 const TWO_LISTS = sampleRun({ scenario: 'ring/resize', variant: 'first-only-lossy', seed: 2 });
 
-it('shares out the jobs as the ring itself does, by both lists', () => {
+it('assigns jobs as the protocol does, under both lists', () => {
   const ring = ringAt(TWO_LISTS, TWO_LISTS.trace.length - 1);
   expect(ring.lists.map(({ members }) => members.join(' '))).toEqual(['A B C', 'A B C D']);
   for (const { members, owners } of ring.lists) {
@@ -21,7 +21,7 @@ it('shares out the jobs as the ring itself does, by both lists', () => {
   }
 });
 
-it('tells in its titles how a ring is resized, and what a lost message does to it', () => {
+it('narrates a resize and the effect of a lost message in its titles', () => {
   const { trace } = TWO_LISTS;
   const titles = Array.from({ length: trace.length }, (_, event) => {
     return findingOf(ringAt(TWO_LISTS, handlingOf(trace, event).last));
@@ -29,37 +29,37 @@ it('tells in its titles how a ring is resized, and what a lost message does to i
   const told = titles.filter((title) => !title.includes(' jobs are done'));
   expect(told.filter((title, place) => title !== told[place - 1])).toMatchInlineSnapshot(`
     [
-      "Phase 1, members stop: no answer yet",
-      "Phase 1, members stop: D answered",
-      "Phase 1, members stop: D and A answered",
-      "Phase 1, members stop: D, A and C answered",
-      "Phase 2, the old list holds up to job 7: no answer yet",
-      "Phase 2, the old list holds up to job 7: B answered",
-      "Phase 2, the old list holds up to job 7: B and D answered",
-      "B, C and D stand still for A, which has not answered",
-      "A works by the old list",
-      "Two lists are at work, so job 9 runs twice",
-      "Two lists are at work, so 2 jobs run twice",
-      "Two lists are at work, so 3 jobs run twice",
+      "Phase 1, members stop: no reply yet",
+      "Phase 1, members stop: D replied",
+      "Phase 1, members stop: D and A replied",
+      "Phase 1, members stop: D, A and C replied",
+      "Phase 2, the old list applies up to job 7: no reply yet",
+      "Phase 2, the old list applies up to job 7: B replied",
+      "Phase 2, the old list applies up to job 7: B and D replied",
+      "B, C and D are blocked by A, which has not replied",
+      "A uses the old list",
+      "Two lists are in use, so job 9 runs twice",
+      "Two lists are in use, so 2 jobs run twice",
+      "Two lists are in use, so 3 jobs run twice",
     ]
   `);
 });
 
-it('knows a job that is run again while it is, and who has run it', () => {
+it('reports a job while it is running a second time, and who ran it', () => {
   const { trace } = TWO_LISTS;
   const again = Array.from({ length: trace.length }, (_, event) => ringAt(TWO_LISTS, event))
     .flatMap(({ jobs }) => jobs)
     .find((job) => stateOf(job) === 'twice');
-  expect(again && jobSentence(again)).toBe('Job 9: run by A, D runs it now');
+  expect(again && jobSentence(again)).toBe('Job 9: run by A, running on D');
 });
 
-it('has the jobs that clients have handed in, from then on', () => {
+it('includes jobs once clients have submitted them', () => {
   const run = sampleRun({ scenario: 'ring/jobs', variant: 'handed-in-twice', seed: 4 });
   expect(ringAt(run, 0).jobs).toHaveLength(24);
   expect(ringAt(run, run.trace.length - 1).jobs).toHaveLength(26);
 });
 
-it('has no empty list beside the one in force while a dropped member comes back', () => {
+it('shows no empty list while a dropped member rejoins', () => {
   const run = sampleRun({ scenario: 'ring/false-suspicion', variant: 'drop', seed: 4 });
   const lists = Array.from({ length: run.trace.length }, (_, event) => ringAt(run, event).lists);
   const two = lists.filter((held) => held.length === 2);
@@ -67,20 +67,20 @@ it('has no empty list beside the one in force while a dropped member comes back'
   expect(two.flat().filter(({ members }) => members.length === 0)).toEqual([]);
 });
 
-it('says who stands still for whom', () => {
+it('reports which members are blocked, and by whom', () => {
   const run = sampleRun({ scenario: 'ring/member-dies', variant: 'nothing', seed: 4 });
   const last = ringAt(run, run.trace.length - 1);
-  expect(findingOf(last)).toBe('B, C and D stand still for A, which is down');
+  expect(findingOf(last)).toBe('B, C and D are blocked by A, which is down');
 });
 
-describe('the drawn clock', () => {
-  it('has colour only where the lists disagree', () => {
+describe('the clock face', () => {
+  it('uses colour only where the lists disagree', () => {
     const { sectors } = layOutDial(ringAt(TWO_LISTS, TWO_LISTS.trace.length - 1));
     const disputed = sectors.filter(({ isDisputed }) => isDisputed);
     expect(disputed.map(({ list, owner }) => `${list} ${owner}`)).toEqual(['0 A', '1 D']);
   });
 
-  it('begins at the top, and goes clockwise', () => {
+  it('starts at the top and runs clockwise', () => {
     const { members } = layOutDial(ringAt(TWO_LISTS, 30));
     const at = new Map(members.map(({ member, x, y }) => [member.name, { x, y }]));
     expect(at.get('A')!.y).toBeLessThan(at.get('D')!.y);
@@ -88,7 +88,7 @@ describe('the drawn clock', () => {
     expect(at.get('B')!.y).toBeGreaterThan(at.get('A')!.y);
   });
 
-  it('has bars instead of jobs where there are thousands, and forgets none', () => {
+  it('draws thousands of jobs as bars and omits none', () => {
     const jobs = Array.from({ length: 3000 }, (_, place): Job => {
       const done = place % 3 === 0 ? ['A'] : [];
       return { number: place + 1, hour: ((7 * place) % 360) + 1, runs: '', done, event: -1 };

@@ -1,6 +1,6 @@
 /**
- * A ring that runs jobs, at one moment: where jobs and members have their places on its clock, who
- * owns what by which list, and what has become of each job.
+ * Job ring at one moment: the positions of jobs and members on the clock, ownership according to
+ * each member list, and the status of each job.
  *
  *           12 A       a job belongs to the first member at its hour or after it
  *      8 C      4 B    a newcomer at 10 takes the hours 9 and 10 from A, and no others
@@ -15,31 +15,31 @@ import type { DataFields } from '../../../words/words.ts';
 
 export interface JobRing {
   readonly hours: number;
-  /** The lists that are in use, the older first: one, or two while they differ. */
+  /** Member lists in use, the older first. There are two while they differ. */
   readonly lists: readonly MemberList[];
   readonly master: MasterNow | null;
-  /** All that have a place, in the order of their nodes. */
+  /** All members that have a position, in node order. */
   readonly members: readonly MemberNow[];
   readonly jobs: readonly Job[];
 }
 
 interface MemberList {
   readonly members: readonly string[];
-  /** By hour, from 1 (place 0 is left out): who owns it. */
+  /** Owner by hour. Hours start at 1, so index 0 is unused. */
   readonly owners: readonly string[];
 }
 
 export interface MasterNow {
   readonly name: string;
   readonly lane: number;
-  /** 0: the ring is at work. 1: all stop. 2: all catch up. 3: all go on. */
+  /** 0: normal operation. 1: members stop. 2: members catch up. 3: members resume. */
   readonly phase: number;
-  /** Who has answered in this phase. */
+  /** Members that have replied in this phase. */
   readonly heard: readonly string[];
-  /** In force, and what it is to be while the ring is resized; null while it is not. */
+  /** The current list, and the next list during a resize (otherwise null). */
   readonly members: readonly string[];
   readonly next: readonly string[] | null;
-  /** Up to this job the old list holds, while the ring is resized. */
+  /** During a resize, the old list applies up to this job. */
   readonly syncTo: number;
 }
 
@@ -48,24 +48,24 @@ export interface MemberNow {
   readonly lane: number;
   readonly hour: number;
   readonly phase: number;
-  /** `works` by its list, `stands` still, is `out` of the list, or `down`. */
+  /** `works`: active. `stands`: blocked by a resize. `out`: not in the list. `down`: crashed. */
   readonly standing: 'works' | 'stands' | 'out' | 'down';
-  /** The list by which it works. */
+  /** The list that this member uses. */
   readonly members: readonly string[];
-  /** In hand; 0 if none. */
+  /** The running job, or 0. */
   readonly job: number;
-  /** A message is on its way to it, or from it. */
+  /** True if a message to or from this member is in flight. */
   readonly isTold: boolean;
 }
 
 export interface Job {
   readonly number: number;
   readonly hour: number;
-  /** Who runs it now; '' for none. */
+  /** The member that is running the job, or ''. */
   readonly runs: string;
-  /** Who has run it, as often as they have. */
+  /** The member of each completed execution. */
   readonly done: readonly string[];
-  /** The last that was said of it; -1 for nothing. */
+  /** The latest event that reported an execution, or -1. */
   readonly event: number;
 }
 
@@ -85,7 +85,7 @@ export function jobRingAt(trace: Trace, moment: Moment, parts: RingParts): JobRi
     const isTold = moment.underway.some(({ sent }) => {
       return trace.peerLane(sent) === lane || trace.lane(sent) === lane;
     });
-    return [{ ...memberAt(moment, lane, parts.member, { name, hour }), isTold }];
+    return [memberAt(moment, lane, parts.member, { name, hour, isTold })];
   });
   members.sort((a, b) => a.lane - b.lane);
   const master = masterAt(moment, parts.master);
@@ -106,17 +106,17 @@ interface Clock {
   readonly places: { readonly [member: string]: number };
 }
 
-/** Every node has the clock; only its number of jobs grows. */
+/** Every node has the clock. Only its job count changes. */
 function clockOf(trace: Trace, { master }: RingParts): Clock | null {
   for (const [lane, { parts }] of trace.nodes.entries()) {
     const [first] = parts.includes(master) ? changesOf(trace, { lane, part: master }, 'clock') : [];
-    // As the ring's own protocol has it: a test compares the two.
+    // The shape matches the ring protocol's. A test compares the two.
     if (first) return first.value as unknown as Clock;
   }
   return null;
 }
 
-/** To each node: clients may hand in more while the ring runs. */
+/** Returns the job count known to each node. Clients may submit more jobs during the run. */
 function jobsKnown(moment: Moment, { master, member }: RingParts): readonly number[] {
   return moment.nodes.flatMap((_node, lane) =>
     [master, member].flatMap((part) => {
@@ -132,7 +132,7 @@ function partAt({ nodes }: Moment, lane: number, name: string): PartSnapshot | u
   return part?.value === null ? undefined : part;
 }
 
-/** Of several the one that acts: others are its deputies. */
+/** Returns the active Master. Any others are standbys. */
 function masterAt(moment: Moment, part: string): MasterNow | null {
   const acting = moment.nodes.flatMap(({ name }, lane) => {
     const { context } = partAt(moment, lane, part) ?? {};
@@ -157,21 +157,21 @@ function memberAt(
   moment: Moment,
   lane: number,
   part: string,
-  place: Pick<MemberNow, 'name' | 'hour'>,
-): Omit<MemberNow, 'isTold'> {
+  place: Pick<MemberNow, 'name' | 'hour' | 'isTold'>,
+): MemberNow {
   const { phase = 0, job = 0, members } = partAt(moment, lane, part)?.context ?? {};
   const known = { ...place, lane, phase: Number(phase), members: namesIn(members) };
   const isDown = moment.nodes[lane]?.down === true;
   return { ...known, job: Number(job), standing: isDown ? 'down' : standingOf(known) };
 }
 
-/** One that has not started is in no list yet. */
+/** A member that has not started is not in a list yet. */
 function standingOf({ phase, members, name }: Pick<MemberNow, 'phase' | 'members' | 'name'>) {
   if (phase > 0) return 'stands';
   return members.includes(name) ? 'works' : 'out';
 }
 
-/** What the Master wants, and before it another one by which members still go. */
+/** Returns the Master's newest list, preceded by an older one if members still use it. */
 function listsIn(
   members: readonly MemberNow[],
   master: MasterNow | null,
@@ -179,17 +179,17 @@ function listsIn(
   const inUse = members.filter(({ standing }) => standing === 'works' || standing === 'stands');
   const known = [...inUse, ...(master ? [master] : [])].map((one) => one.members);
   const newest = master?.next ?? master?.members ?? known[0] ?? [];
-  // A newcomer has no list yet, and disputes none.
+  // A newcomer has no list yet, so it causes no conflict.
   const older = known.find((list) => list.length > 0 && list.join() !== newest.join());
   return older ? [older, newest] : [newest];
 }
 
-/** By hour: the first member at it or after it. */
+/** Returns the owner of each hour: the first member at or after it. */
 function ownersBy(members: readonly string[], { hours, places }: Clock): readonly string[] {
   const byHour = new Map(members.map((member) => [places[member] ?? 0, member]));
   const owners = Array.from({ length: hours + 1 }, () => '');
   let next = '';
-  // Twice round: what is after the last member belongs to the first.
+  // Two passes handle the wrap-around: hours after the last member belong to the first.
   for (let hour = 2 * hours; hour > 0; hour--) {
     const place = hour > hours ? hour - hours : hour;
     next = byHour.get(place) ?? next;

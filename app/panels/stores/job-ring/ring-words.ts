@@ -1,10 +1,10 @@
-/** What is worth saying of a ring at one moment, and of each of its parts. */
+/** Text for the job ring panel. */
 import { count } from '../../../../sim-core/base/numbers-in-words.ts';
 import { listed } from '../../../../sim-core/run/resolve.ts';
 import { stateOf } from './dial.ts';
 import type { Job, JobRing, MasterNow, MemberNow } from './job-ring.ts';
 
-/** The gravest first: the title of the picture. */
+/** Returns the diagram's title, which is the most serious finding. */
 export function findingOf(ring: JobRing): string {
   return (
     runsTwice(ring) ??
@@ -22,7 +22,7 @@ function runsTwice(ring: JobRing): string | null {
   if (!first) return null;
   const isOne = others.length === 0;
   const which = isOne ? `job ${first.number} runs` : `${others.length + 1} jobs run`;
-  if (twoLists(ring) !== null) return `Two lists are at work, so ${which} twice`;
+  if (twoLists(ring) !== null) return `Two lists are in use, so ${which} twice`;
   return isOne ? `Job ${first.number} has run twice` : `${others.length + 1} jobs have run twice`;
 }
 
@@ -31,21 +31,24 @@ function twoLists({ members, lists }: JobRing): string | null {
   const atWork = members.filter(({ standing }) => standing === 'works');
   const behind = atWork.filter((member) => member.members.join() !== newest);
   if (behind.length === 0 || behind.length === atWork.length) return null;
-  return `${namesOf(behind)} ${behind.length === 1 ? 'works' : 'work'} by the old list`;
+  return `${namesOf(behind)} ${behind.length === 1 ? 'uses' : 'use'} the old list`;
 }
 
-/** Those that stand are told no more: the Master takes the ring to be at work, or is down. */
+/**
+ * Describes blocked members that will get no further message, because the Master is down or
+ * believes that the resize is over.
+ */
 function isForgotten({ members, master }: JobRing): string | null {
   const standing = members.filter(({ standing: is, job, isTold }) => {
     return is === 'stands' && job === 0 && !isTold;
   });
   if ((master?.phase ?? 0) !== 0 || standing.length === 0) return null;
-  const stand = standing.length === 1 ? 'stands' : 'stand';
+  const stand = standing.length === 1 ? 'is' : 'are';
   const why = master ? 'the Master does not know' : 'there is no Master';
-  return `${namesOf(standing)} ${stand} still, and ${why}`;
+  return `${namesOf(standing)} ${stand} blocked, and ${why}`;
 }
 
-/** One that died before its answer holds up all that stand still. */
+/** A member that crashed before replying holds up all blocked members. */
 function isDown({ members, lists, master }: JobRing): string | null {
   const list = lists.at(-1)?.members ?? [];
   const down = members.filter(({ standing, name }) => standing === 'down' && list.includes(name));
@@ -54,13 +57,13 @@ function isDown({ members, lists, master }: JobRing): string | null {
   const standing = members.filter((member) => member.standing === 'stands');
   const isAwaited = down.some(({ name }) => !master?.heard.includes(name));
   if (master && master.phase > 0 && isAwaited && standing.length > 0) {
-    const stand = standing.length === 1 ? 'stands' : 'stand';
-    return `${namesOf(standing)} ${stand} still for ${namesOf(down)}, which ${are} down`;
+    const stand = standing.length === 1 ? 'is' : 'are';
+    return `${namesOf(standing)} ${stand} blocked by ${namesOf(down)}, which ${are} down`;
   }
-  return `${namesOf(down)} ${are} down, and still in the list`;
+  return `${namesOf(down)} ${are} down but still in the list`;
 }
 
-/** Nothing is on its way, and all that could answer have no job in hand: this is how it stays. */
+/** The ring is stuck if no message is in flight and no awaited member is running a job. */
 function isStuck({ members, lists, master }: JobRing): string | null {
   if (!master || master.phase === 0 || members.some(({ isTold }) => isTold)) return null;
   const list = lists.at(-1)?.members ?? [];
@@ -68,17 +71,18 @@ function isStuck({ members, lists, master }: JobRing): string | null {
   const awaited = members.filter(isAwaited);
   if (awaited.length === 0 || awaited.some(({ job }) => job > 0)) return null;
   const others = members.filter((one) => one.standing === 'stands' && !isAwaited(one));
-  const stand = others.length === 1 ? 'stands' : 'stand';
-  const wait = others.length === 0 ? 'The Master waits' : `${namesOf(others)} ${stand} still`;
+  const stand = others.length === 1 ? 'is' : 'are';
+  const wait =
+    others.length === 0 ? 'The Master is blocked' : `${namesOf(others)} ${stand} blocked`;
   const have = awaited.length === 1 ? 'has' : 'have';
-  return `${wait} for ${namesOf(awaited)}, which ${have} not answered`;
+  return `${wait} by ${namesOf(awaited)}, which ${have} not replied`;
 }
 
 function phaseOf({ master }: JobRing): string | null {
   if (!master || master.phase === 0) return null;
   const { phase, syncTo, heard } = master;
-  const what = ['', 'members stop', `the old list holds up to job ${syncTo}`, 'members go on'];
-  const answered = heard.length === 0 ? 'no answer yet' : `${someOf(heard)} answered`;
+  const what = ['', 'members stop', `the old list applies up to job ${syncTo}`, 'members resume'];
+  const answered = heard.length === 0 ? 'no reply yet' : `${someOf(heard)} replied`;
   return `Phase ${phase}, ${what[phase]}: ${answered}`;
 }
 
@@ -87,36 +91,36 @@ function progressOf({ jobs, members }: JobRing): string {
   if (done === jobs.length) return `All ${jobs.length} jobs are done, each once`;
   const atWork = members.filter(({ standing }) => standing === 'works');
   const who = `${count(atWork.length, 'member')} ${atWork.length === 1 ? 'is' : 'are'}`;
-  return `${done} of ${jobs.length} jobs are done; ${who} at work`;
+  return `${done} of ${jobs.length} jobs are done; ${who} active`;
 }
 
 export function masterWords({ phase }: MasterNow): string {
   return `phase ${phase}`;
 }
 
-/** "A: works by A B C, job 14 again" */
+/** Returns "A: uses A B C, job 14 again". */
 export function memberSentence(member: MemberNow, ring: JobRing): string {
   const { name, members } = member;
-  return `${name}: works by ${members.join(' ') || 'no list'}, ${nowWords(member, ring)}`;
+  return `${name}: uses ${members.join(' ') || 'no list'}, ${nowWords(member, ring)}`;
 }
 
-/** What it does: "job 14", "job 14 again", "stands still". */
+/** Returns a member's status, such as "job 14", "job 14 again" or "idle". */
 export function nowWords({ job, standing, phase }: MemberNow, { jobs }: JobRing): string {
   if (standing === 'down') return 'down';
   const known = jobs[job - 1];
   if (known) return `job ${job}${known.done.length > 0 ? ' again' : ''}`;
-  if (standing === 'stands') return `stands still, phase ${phase}`;
-  return standing === 'out' ? 'not in the list' : 'has no job';
+  if (standing === 'stands') return `blocked, phase ${phase}`;
+  return standing === 'out' ? 'not in the list' : 'idle';
 }
 
 /** "Job 14: run by D and by A" */
 export function jobSentence({ number, runs, done }: Job): string {
   const ran = done.length === 0 ? [] : [`run by ${listed(done)}`];
-  const said = [...ran, ...(runs === '' ? [] : [`${runs} runs it now`])];
-  return `Job ${number}: ${said.join(', ') || 'waits'}`;
+  const said = [...ran, ...(runs === '' ? [] : [`running on ${runs}`])];
+  return `Job ${number}: ${said.join(', ') || 'pending'}`;
 }
 
-/** By name, as long as they can be read at once. */
+/** Lists up to six names, and counts longer lists. */
 function someOf(names: readonly string[]): string {
   return names.length > 6 ? count(names.length, 'member') : listed(names);
 }

@@ -1,6 +1,6 @@
 /**
- * The sockets of a run and the queues between them. What connects stands left; what binds stands
- * right, once for all that connect to it.
+ * Sockets panel. Shows sockets and the queues between them. Connecting sockets are on the left. A
+ * bound socket is on the right and spans all the sockets that connect to it.
  */
 import { useMemo, type CSSProperties } from 'react';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
@@ -18,7 +18,7 @@ import styles from './sockets.module.css';
 
 export interface SocketsPanelProps {
   readonly run: OpenRecording;
-  /** The last that has happened; -1 before the first. */
+  /** The event at the playhead, or -1 before the first. */
   readonly event: number;
 }
 
@@ -46,7 +46,7 @@ export function SocketsPanel({ run: { trace, momentAt }, event }: SocketsPanelPr
   );
 }
 
-/** Where in the run the viewer is, and what is there. */
+/** The playhead position and the ring's state there. */
 interface Place {
   readonly trace: Trace;
   readonly until: number;
@@ -58,7 +58,7 @@ interface Group {
   readonly links: readonly SocketLink[];
 }
 
-/** By what they connect to. */
+/** Groups links by their bound socket. */
 function groupsOf({ sockets, links }: SocketsNow): readonly Group[] {
   return sockets.flatMap((to) => {
     const own = links.filter((link) => link.to === to);
@@ -82,7 +82,7 @@ function Link({ at, link }: { readonly at: Place; readonly link: SocketLink }) {
 interface BoxProps {
   readonly at: Place;
   readonly socket: SocketNow;
-  /** How many connect to it, if it binds. */
+  /** Number of connected sockets, for a bound socket. */
   readonly rows?: number;
 }
 
@@ -112,7 +112,7 @@ function Box({ at, socket, rows = 0 }: BoxProps) {
   );
 }
 
-/** A long name goes on in a new line after its underscores: `unicast_sender#worker_1`. */
+/** Allows line breaks inside a long name such as `unicast_sender#worker_1`. */
 function breakable(part: string): string {
   return part.replaceAll(/[_#]/g, '$&\u200B');
 }
@@ -149,14 +149,14 @@ function Way({ at: { trace, until }, link, queue }: WayProps) {
   );
 }
 
-/** Equal places together: each kind comes but once. */
+/** Counts the cells of each kind. Cells of one kind are always adjacent. */
 function runsOf(cells: readonly Cell[]): readonly (readonly [Cell, number])[] {
   const runs = new Map<Cell, number>();
   for (const cell of cells) runs.set(cell, (runs.get(cell) ?? 0) + 1);
   return [...runs];
 }
 
-/** What the signs in the queues mean: only of those that are there. */
+/** Legend for the kinds of cell that are in use. */
 function Signs({ now }: { readonly now: SocketsNow }) {
   const cells = new Set(now.links.flatMap(({ queues }) => queues.flatMap(cellsOf)));
   return (
@@ -174,7 +174,7 @@ function Signs({ now }: { readonly now: SocketsNow }) {
 const WORDS: Readonly<Record<Cell, string>> = {
   'to be sent': 'to be sent',
   free: 'free',
-  underway: 'underway',
+  underway: 'in flight',
   'to be read': 'to be read',
-  read: 'read, and not free yet',
+  read: 'read, not yet freed',
 };

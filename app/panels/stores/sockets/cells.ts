@@ -1,17 +1,17 @@
 /**
- * A queue as a strip of places, from its sender to its receiver:
+ * Queue cells, from the sender to the receiver:
  *
- *     few places       ▯▯□□□▨■■▫    to be sent, free, underway, to be read, read and not reported
- *     more than fit    ▯▯ ─ ▨ ─ ■■  what is in it, and a line for the rest
+ *     small queue      ▯▯□□□▨■■▫    to be sent, free, in flight, to be read, read but not reported
+ *     large queue      ▯▯ ─ ▨ ─ ■■  the messages, and a line for the free space
  */
 import type { Queue, Queued } from '../../../survey/sockets.ts';
 
 export type Cell = Queued['stage'] | 'free' | 'read';
 
-/** So many have room beside each other. */
+/** Maximum number of cells. */
 export const ROOM = 12;
 
-/** Of more messages than fit there are as many of each stage as their share allows. */
+/** If the messages do not fit, each stage gets a proportional number of cells. */
 export function cellsOf({ messages, taken, places }: Queue): readonly Cell[] {
   const stages = messages.map(({ stage }) => stage).toReversed();
   if (places === 0 || places > ROOM) {

@@ -1,19 +1,17 @@
-/**
- * What is worth saying of the sockets at one moment, the gravest first: the title of their picture.
- */
+/** Title of the sockets panel: the most serious finding at one moment. */
 import { count } from '../../../../sim-core/base/numbers-in-words.ts';
 import type { Names } from '../../../../sim-core/trace/guide.ts';
 import type { Drop } from '../../../survey/drops.ts';
 import { isFilled, type Queued, type SocketNow } from '../../../survey/sockets.ts';
 import type { SocketsNow } from '../../../survey/sockets.ts';
 
-/** @param names plain words for messages */
+/** @param names display names of messages */
 export function findingOf(now: SocketsNow, names: Names = {}): string {
   for (const look of FINDINGS) {
     const found = look(now, names);
     if (found !== null) return found;
   }
-  return 'Nothing waits in a queue';
+  return 'All queues are empty';
 }
 
 type Look = (now: SocketsNow, names: Names) => string | null;
@@ -30,7 +28,7 @@ const FINDINGS: readonly Look[] = [
   isNotConnected,
 ];
 
-/** ZeroMQ sends nothing a second time: what is in no queue and at no REP is gone. */
+/** ZeroMQ never retransmits, so a request that is in no queue and at no REP socket is lost. */
 function waitsInVain({ sockets, links }: SocketsNow): string | null {
   const queued = links.flatMap(({ queues }) => queues.flatMap(({ messages }) => messages));
   const known = new Set(queued.map(({ request }) => request));
@@ -42,7 +40,7 @@ function waitsInVain({ sockets, links }: SocketsNow): string | null {
     const isSure = peers.length > 0 && peers.every(({ type }) => type === 'REP');
     return isAsking(socket) && isSure && !known.has(socket.about);
   });
-  return asker ? `${asker.node} waits for an answer that will not come` : null;
+  return asker ? `${asker.node} waits for a reply that will never arrive` : null;
 }
 
 function isAsking({ type, state, about }: SocketNow): boolean {
@@ -58,7 +56,7 @@ function waitsForRoom({ sockets, links }: SocketsNow): string | null {
       return queue.from === writer && isFilled(queue);
     });
   return full
-    ? `${writer.node} waits for room in its queue to ${full.to.node}`
+    ? `${writer.node} waits for space in its queue to ${full.to.node}`
     : `${writer.node} waits for a connection`;
 }
 
@@ -91,15 +89,15 @@ function whyWords({ why }: Drop): string {
     case 'full':
       return 'the queue was full';
     case 'no subscriber':
-      return 'nothing had subscribed';
+      return 'there was no subscriber';
     case 'peer left':
-      return 'it had left';
+      return 'the peer had left';
     case 'no condition':
-      return 'no condition takes it';
+      return 'no condition matches it';
     case 'no call':
-      return 'no call asks for it';
+      return 'no call reads it';
     default:
-      return 'the socket that asked was closed';
+      return 'the requesting socket was closed';
   }
 }
 
@@ -113,7 +111,7 @@ function waitsToBeRead({ links }: SocketsNow, names: Names): string | null {
     const waiting = messages.filter(({ stage }) => stage === 'to be read');
     if (waiting.length === 0) continue;
     const isBusy = to.type === 'REP' && to.state === 'working' && to.about !== '';
-    const until = isBusy ? `until ${to.node} has answered ${ownerOf(to.about)}` : `at ${to.node}`;
+    const until = isBusy ? `until ${to.node} has replied to ${ownerOf(to.about)}` : `at ${to.node}`;
     return `${subject(waiting, names)} ${until}`;
   }
   return null;
@@ -126,7 +124,7 @@ function waitsForItsAnswer({ sockets }: SocketsNow): string | null {
     sockets.find(({ type, state, about }) => {
       return type === 'REP' && state === 'working' && about === asker.about;
     });
-  return worker ? `${asker.node} waits while ${worker.node} works on its request` : null;
+  return worker ? `${asker.node} waits while ${worker.node} processes its request` : null;
 }
 
 function isUnderway({ links }: SocketsNow, names: Names): string | null {
@@ -134,10 +132,10 @@ function isUnderway({ links }: SocketsNow, names: Names): string | null {
     const [first, ...others] = messages;
     if (!first) continue;
     if (others.length > 0)
-      return `${count(messages.length, 'message')} are on the way to ${to.node}`;
+      return `${count(messages.length, 'message')} are in flight to ${to.node}`;
     const isAnswer = ownerOf(first.request) === to.node;
     const what = isAnswer ? `The ${names[first.name] ?? first.name}` : called(first, names);
-    return `${what} is on the way to ${to.node}`;
+    return `${what} is in flight to ${to.node}`;
   }
   return null;
 }
@@ -159,7 +157,7 @@ function called({ name, request }: Queued, names: Names): string {
   return request === '' ? `A message (${said})` : `${ownerOf(request)}’s ${said}`;
 }
 
-/** Requests are numbered by those who ask: `C#2`. */
+/** Returns the client in a request id such as `C#2`. */
 function ownerOf(request: string): string {
   return request.slice(0, request.lastIndexOf('#'));
 }

@@ -1,23 +1,24 @@
-/** What stands in the picture of the sockets, and what a screen reader says of its parts. */
+/** Captions and screen reader text for the sockets panel. */
 import { count } from '../../../../sim-core/base/numbers-in-words.ts';
 import { isFilled, type Queue, type Queued } from '../../../survey/sockets.ts';
 import type { SocketLink, SocketNow } from '../../../survey/sockets.ts';
 
 const STAGES: readonly Queued['stage'][] = ['to be sent', 'underway', 'to be read'];
 
-/** "C#1 to be sent", "full: 4 of 4, 2 dropped"; '' where there is nothing to say. */
+/** Returns "C#1 to be sent" or "full: 4 of 4, 2 dropped". Returns '' for an idle queue. */
 export function captionOf(queue: Queue): string {
   const { messages, taken, places, dropped } = queue;
   const counted = STAGES.flatMap((stage) => {
     const [first, ...others] = messages.filter((one) => one.stage === stage);
     if (!first) return [];
-    return `${(others.length === 0 && first.request) || others.length + 1} ${stage}`;
+    const label = stage === 'underway' ? 'in flight' : stage;
+    return `${(others.length === 0 && first.request) || others.length + 1} ${label}`;
   });
   const held = isFilled(queue) ? [`full: ${taken} of ${places}`] : counted;
   return [...held, ...(dropped.length > 0 ? [`${dropped.length} dropped`] : [])].join(', ');
 }
 
-/** Why nothing passes; '' where the connection stands. */
+/** Returns the reason that a link is down, or '' if it is connected. */
 export function standingWords({ standing }: SocketLink): string {
   if (standing === 'up') return '';
   return standing === 'connecting' ? 'not connected' : standing;

@@ -1,4 +1,4 @@
-/** The picture of the sockets: its title, and what stands in a queue. */
+/** Sockets panel: the title and the queue cells. */
 import { describe, expect, it } from 'vitest';
 import type { OpenRun } from '../../../run/open-run.ts';
 import { handlingOf } from '../../../survey/changes.ts';
@@ -10,38 +10,38 @@ import { cellsOf, ROOM } from './cells.ts';
 import { findingOf } from './finding.ts';
 
 const BLOCKED = sampleRun({ scenario: 'rpc/blocked-forever', variant: 'no-time-out', seed: 5 });
-/** Here the server died before it had a request. */
+/** With this seed, the server crashes before it receives a request. */
 const SPARED = sampleRun({ scenario: 'rpc/blocked-forever', variant: 'no-time-out', seed: 11 });
 
-it('tells in its titles what becomes of requests', () => {
+it('narrates the progress of requests in its titles', () => {
   expect(titlesOf(BLOCKED)).toMatchInlineSnapshot(`
     [
       "C is not connected to S",
-      "Nothing waits in a queue",
-      "C’s request is on the way to S",
-      "C waits while S works on its request",
-      "C waits for an answer that will not come",
+      "All queues are empty",
+      "C’s request is in flight to S",
+      "C waits while S processes its request",
+      "C waits for a reply that will never arrive",
     ]
   `);
   expect(titlesOf(SPARED)).toMatchInlineSnapshot(`
     [
       "C is not connected to S",
-      "Nothing waits in a queue",
+      "All queues are empty",
       "C is not connected to S",
       "C’s request waits for S, which is down",
       "C’s request waits for S, which is not connected",
       "D’s request waits for S, which is not connected",
-      "C waits while S works on its request",
-      "D’s request waits until S has answered C",
-      "The reply is on the way to C",
-      "D waits while S works on its request",
-      "The reply is on the way to D",
-      "Nothing waits in a queue",
+      "C waits while S processes its request",
+      "D’s request waits until S has replied to C",
+      "The reply is in flight to C",
+      "D waits while S processes its request",
+      "The reply is in flight to D",
+      "All queues are empty",
     ]
   `);
 });
 
-it('leads to the step that made a queue or a socket what it is', () => {
+it('links a queue or a socket to the step that last changed it', () => {
   const { trace, momentAt } = BLOCKED;
   const last = trace.length - 1;
   const { sockets, links } = socketsAt(trace, momentAt(last));
@@ -54,7 +54,7 @@ it('leads to the step that made a queue or a socket what it is', () => {
 });
 
 describe('a queue', () => {
-  it('has a place for each message that it has room for, from its sender to its receiver', () => {
+  it('has one cell per slot, from the sender to the receiver', () => {
     const queue = queueOf(
       { 'to be read': 1, underway: 1, 'to be sent': 2 },
       { taken: 5, places: 7 },
@@ -70,7 +70,7 @@ describe('a queue', () => {
     ]);
   });
 
-  it('shows as much of each kind as its share allows where not all have room', () => {
+  it('shows each stage in proportion when the messages do not fit', () => {
     const queue = queueOf({ 'to be read': 600, 'to be sent': 300 }, { taken: 900, places: 2000 });
     const cells = cellsOf(queue);
     expect(cells).toHaveLength(ROOM);
@@ -78,7 +78,7 @@ describe('a queue', () => {
   });
 });
 
-/** Each once in a row, as somebody reads them who steps through the run. */
+/** Returns the successive distinct titles of a run. */
 function titlesOf({ trace, momentAt }: OpenRun): readonly string[] {
   const titles = Array.from({ length: trace.length }, (_, event) => {
     return findingOf(socketsAt(trace, momentAt(handlingOf(trace, event).last)));

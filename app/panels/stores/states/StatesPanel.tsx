@@ -1,4 +1,7 @@
-/** A machine of states with who is in which, and the slots of those who work, at the playhead. */
+/**
+ * States panel. Shows a state machine with the items in each state, and the workers' slots, at the
+ * playhead.
+ */
 import { useMemo, type CSSProperties } from 'react';
 import type { StatesKept } from '../../../../sim-core/trace/guide.ts';
 import type { Trace } from '../../../../sim-core/trace/trace.ts';
@@ -15,7 +18,7 @@ import styles from './states.module.css';
 
 export interface StatesPanelProps {
   readonly run: OpenRecording;
-  /** The last that has happened; -1 before the first. */
+  /** The event at the playhead, or -1 before the first. */
   readonly event: number;
   readonly kept: StatesKept;
 }
@@ -82,7 +85,7 @@ function Machine({ trace, kept, now: { things } }: MachineProps) {
   );
 }
 
-/** More do not fit into a box. */
+/** Maximum number of items that fit in a box. */
 const MOST = 5;
 
 interface StateProps {
@@ -105,7 +108,7 @@ function State({ trace, box, things }: StateProps) {
           <button
             key={name}
             type="button"
-            title={`${name}: ${box.state}, says ${by}`}
+            title={`${name}: ${box.state}, set by ${by}`}
             {...jumpTo(trace, event)}
           >
             {name}
@@ -129,7 +132,7 @@ function SlotRow({ slots }: { readonly slots: Slots }) {
         {taken.map(({ name, waits }, place) => (
           <li key={place} data-waits={waits || undefined}>
             {name}
-            {waits && ' waits'}
+            {waits && ' (waiting)'}
           </li>
         ))}
         {Array.from({ length: free }, (_, place) => (
@@ -148,7 +151,7 @@ interface MoversProps {
   readonly things: readonly ThingNow[];
 }
 
-/** Who said so last. */
+/** Table of each item's last state change. */
 function Movers({ trace, kept, things }: MoversProps) {
   const [one, many] = kept.things;
   return (
@@ -157,7 +160,7 @@ function Movers({ trace, kept, things }: MoversProps) {
         <tr>
           <th scope="col">{one}</th>
           <th scope="col">state</th>
-          <th scope="col">moved by</th>
+          <th scope="col">set by</th>
           <th scope="col">at</th>
         </tr>
       </thead>
@@ -179,7 +182,7 @@ function Movers({ trace, kept, things }: MoversProps) {
   );
 }
 
-/** As shares of the picture, which is as large as there is room. */
+/** Uses percentages, because the diagram scales to the available space. */
 function placeOf({ x, y, width, height }: Box): CSSProperties {
   const [left, top] = [`${(100 * x) / WIDE}%`, `${(100 * y) / TALL}%`];
   return { left, top, width: `${(100 * width) / WIDE}%`, height: `${(100 * height) / TALL}%` };

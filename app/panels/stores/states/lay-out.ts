@@ -1,6 +1,6 @@
 /**
- * A machine of states as boxes in rows, and its moves as lines from edge to edge. Sizes are css
- * pixels of a picture 342 wide.
+ * Layout of the states panel: states as rows of boxes, and transitions as lines between their
+ * edges. Sizes are CSS pixels in a diagram that is 342 wide.
  */
 import type { StatesKept } from '../../../../sim-core/trace/guide.ts';
 
@@ -9,7 +9,7 @@ export const TALL = 178;
 const TOP = 4;
 const GAP = 20;
 const HIGH = 54;
-/** Under the last row, for moves that go back within it. */
+/** Space below the last row for its backward transitions. */
 const BACK = 12;
 
 export interface Box {
@@ -33,7 +33,7 @@ export function boxesOf({ rows }: Drawn): readonly Box[] {
   });
 }
 
-/** Svg paths, in the order of the moves. */
+/** Returns one SVG path per transition. */
 export function linesOf({ rows, moves }: Drawn): readonly string[] {
   const boxes = new Map(boxesOf({ rows, moves }).map((box) => [box.state, box]));
   return moves.flatMap(([from, to]) => {
@@ -46,7 +46,7 @@ function lineBetween(a: Box, b: Box): string {
   if (a.y === b.y) return a.x < b.x ? onwards(a, b) : backwards(a, b);
   const [below, start] = [a.y < b.y, middleOf(a)];
   const [y1, y2] = below ? [a.y + a.height, b.y - 3] : [a.y, b.y + b.height + 3];
-  // Straight up or down, where the boxes stand above each other.
+  // The line is vertical if the boxes are aligned.
   const isAbove = start > b.x && start < b.x + b.width;
   return `M${start} ${y1}L${isAbove ? start : middleOf(b)} ${y2}`;
 }

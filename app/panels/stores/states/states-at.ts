@@ -1,6 +1,6 @@
 /**
- * Things that go from state to state, at one moment: in which each is and who moved it there, who
- * has a slot, and how long the work has taken so far.
+ * Data for the states panel at one moment: each item's state and the node that set it, the occupied
+ * slots, and the total work time so far.
  */
 import { stated } from '../../../../sim-core/checkers/stated.ts';
 import type { SlotsKept, StatesKept } from '../../../../sim-core/trace/guide.ts';
@@ -11,29 +11,28 @@ import { waitForAt } from '../../../survey/wait-graph.ts';
 import { fieldsOf } from '../../../words/words.ts';
 import { storeFacts } from '../../../survey/store-facts.ts';
 
-/** Times in microseconds, here and below. */
+/** All times in this file are in microseconds. */
 export interface ThingNow {
   readonly name: string;
   readonly state: string;
-  /** The node whose request moved it. */
+  /** The node whose request set the state. */
   readonly by: string;
   readonly event: number;
   readonly at: number;
 }
 
 export interface Slots {
-  /** Of which node. */
   readonly node: string;
   readonly title: string;
   readonly size: number;
   readonly taken: readonly Slot[];
-  /** Names of those who wait for one, in order. */
+  /** Names of the items that wait for a slot, in order. */
   readonly waiting: readonly string[];
 }
 
 interface Slot {
   readonly name: string;
-  /** Whether its holder waits for something. */
+  /** True if the slot's holder is blocked. */
   readonly waits: boolean;
 }
 
@@ -43,7 +42,7 @@ export interface StatesNow {
   readonly worked: number;
 }
 
-/** @param until the last event that has happened; -1 before the first */
+/** @param until the last event to include, or -1 before the first */
 export function statesAt(
   { trace, momentAt }: Pick<OpenRecording, 'trace' | 'momentAt'>,
   until: number,
@@ -75,7 +74,7 @@ function thingsAt(trace: Trace, until: number, { key: end }: StatesKept): readon
     const { key, value } = stated(fact, 'committed') ?? { key: '' };
     if (!key.endsWith(end)) continue;
     const name = key.slice(0, -end.length);
-    // `A:12` is the twelfth request of A; in a process there are none.
+    // `A:12` is A's twelfth request. A change within one process has no request.
     const by = fact.request.split(':')[0] || fact.node;
     if (typeof value !== 'string') things.delete(name);
     else things.set(name, { name, state: value, by, event: fact.index, at: fact.at });
@@ -97,7 +96,7 @@ function slotsIn(fields: ReturnType<typeof fieldsOf>, kept: SlotsKept, node: str
   };
 }
 
-/** `A: Q1` is Q1, in the slots of A. */
+/** In the slots of node A, shortens `A: Q1` to `Q1`. */
 function nameOf(held: unknown, node: string): string {
   const name = typeof held === 'string' ? held : '';
   return name.startsWith(`${node}: `) ? name.slice(node.length + 2) : name;
@@ -109,7 +108,7 @@ function waitingIn({ node }: Slots, waiting: ReadonlySet<string>) {
   };
 }
 
-/** Of all operations together, those that go on included. */
+/** Returns the total duration of all operations, including running ones. */
 function worked(trace: Trace, until: number, { works }: StatesKept): number {
   const lanes = new Set(keepersOf(trace, works.part));
   const begun = new Map<string, number>();

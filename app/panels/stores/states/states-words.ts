@@ -1,13 +1,13 @@
-/** What the picture of states shows, in a sentence. */
+/** Text for the states panel. */
 import type { StatesKept } from '../../../../sim-core/trace/guide.ts';
 import type { Slots, StatesNow } from './states-at.ts';
 
-/** The picture's title. */
+/** Returns the diagram's title. */
 export function findingOf({ things, slots }: StatesNow, kept: StatesKept): string {
   const [, many] = kept.things;
   const stuck = slots.find(isStuck);
-  if (stuck) return `All ${stuck.title.toLowerCase()} are taken, and each of the ${many} waits`;
-  if (things.length === 0) return `No state of ${many} is known yet`;
+  if (stuck) return `All ${stuck.title.toLowerCase()} are held by blocked ${many}`;
+  if (things.length === 0) return `No ${many} have a state yet`;
   const states = kept.rows.flat().flatMap((state) => {
     const inIt = things.filter((thing) => thing.state === state);
     return inIt.length === 0 ? [] : [{ state, names: inIt.map(({ name }) => name) }];

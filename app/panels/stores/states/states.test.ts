@@ -1,4 +1,4 @@
-/** FlowKit's queries as the panel has them: their states, slots, and what its title says. */
+/** States panel for FlowKit's queries: states, slots and the title. */
 import { describe, expect, it } from 'vitest';
 import { FAMILY } from '../../../../scenarios/queries/family.ts';
 import { TRANSITIONS } from '../../../../sim-core/protocols/flowkit/query-state.ts';
@@ -16,14 +16,14 @@ function at(run: OpenRun, event = run.trace.length - 1) {
   return statesAt(run, event, KEPT);
 }
 
-it('draws the moves of FlowKit’s own machine, but for a reset that went wrong', () => {
+it('draws FlowKit’s transitions, except those of a failed reset', () => {
   const real = Object.values(TRANSITIONS).flatMap((ways) => Object.entries(ways));
   const usual = real.filter((ends) => !ends.includes('reset_failed'));
   expect(KEPT.moves.toSorted()).toEqual(usual.toSorted());
   expect(linesOf(KEPT)).toHaveLength(usual.length);
 });
 
-it('has room for each state, and none on another', () => {
+it('fits every state in the diagram without overlap', () => {
   const boxes = boxesOf(KEPT);
   expect(boxes.map(({ state }) => state)).toEqual(KEPT.rows.flat());
   for (const { x, y, width, height } of boxes) {
@@ -35,25 +35,25 @@ it('has room for each state, and none on another', () => {
   }
 });
 
-it('tells how a pool gets stuck', () => {
+it('narrates a pool deadlock in its titles', () => {
   const { trace } = STUCK;
   const titles = Array.from({ length: trace.length }, (_, event) => {
     return findingOf(at(STUCK, handlingOf(trace, event).last), KEPT);
   });
   expect(titles.filter((title, place) => title !== titles[place - 1])).toMatchInlineSnapshot(`
     [
-      "No state of queries is known yet",
+      "No queries have a state yet",
       "Q1 is queued",
       "Q1 and Q2 are queued",
       "Q2 is queued, Q1 is executing",
       "Q1 and Q2 are executing",
       "D is queued, Q1 and Q2 are executing",
-      "All threads are taken, and each of the queries waits",
+      "All threads are held by blocked queries",
     ]
   `);
 });
 
-it('shows who has a slot and waits, and that the database does nothing', () => {
+it('shows the blocked slot holders and an idle database', () => {
   const { slots, things, worked } = at(STUCK);
   expect(slots.map((one) => `${one.title}: ${slotsWords(one)}`)).toEqual([
     'Threads: 2 of 2 taken, D waits',
@@ -69,7 +69,7 @@ it('shows who has a slot and waits, and that the database does nothing', () => {
 });
 
 describe('the database’s time', () => {
-  it('grows while a query runs, and is as long as the measure says', () => {
+  it('grows while a query runs, and ends equal to the measured time', () => {
     const run = sampleRun({ scenario: 'queries/run-it-again', variant: 'no-lock', seed: 1 });
     const measured = run.measured.find(({ name }) => name === 'database-seconds');
     const half = at(run, Math.floor(run.trace.length / 2)).worked;

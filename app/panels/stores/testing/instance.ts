@@ -1,4 +1,4 @@
-/** Flux's KVS on a few ranks, with clients that call it at their times. Messages take 1 ms. */
+/** Test instance of Flux's KVS, with clients that call it at fixed times. Messages take 1 ms. */
 import { ms } from '../../../../sim-core/base/time.ts';
 import type { PartCall } from '../../../../sim-core/kernel/effects.ts';
 import type { Part } from '../../../../sim-core/kernel/part.ts';
@@ -13,7 +13,7 @@ import { spansOf } from '../../../../sim-core/trace/spans.ts';
 export interface KvsInstance {
   readonly size: number;
   readonly options?: KvsOptions;
-  /** By name: on which rank each is, and what it calls, by the millisecond. */
+  /** Each client's rank, and its calls by time in milliseconds. */
   readonly clients: Readonly<Record<string, readonly [rank: number, calls: TimedCalls]>>;
   readonly script?: readonly ScriptedFault[];
 }
@@ -35,7 +35,7 @@ export function kvsRun({ size, options = {}, clients, script = [] }: KvsInstance
     script,
   });
   const momentAt = openMoments(trace, spansOf(trace));
-  /** The last event by a time, in milliseconds; without one, the last of all. */
+  /** Returns the last event up to a time in milliseconds, or the run's last event. */
   const by = (time?: number) => trace.lastBefore(time === undefined ? trace.ends : ms(time));
   return { trace, momentAt, by };
 }

@@ -1,4 +1,4 @@
-/** A scene as a text that can be read beside the run. */
+/** Formats a scene as text, for golden files. */
 import type { Point } from '../../../canvas/geometry.ts';
 import { nodeSentence, nodeWords } from '../node-words.ts';
 import { groundOf, trafficAt, type Stage } from '../scene.ts';
@@ -17,10 +17,10 @@ export function toldScene(world: Stage, at: number): string {
     'links',
     ...ground.links.map(({ lanes: [a, b], state }) => `  ${name(a)} - ${name(b)} ${state}`),
     ...ground.walls.map(({ from, to, blocks }) => {
-      return `wall ${place(from)} to ${place(to)}${blocks ? ' one way' : ''}`;
+      return `partition ${place(from)} to ${place(to)}${blocks ? ' one way' : ''}`;
     }),
     ...ground.queues.map(({ at: here, words }) => `  ${place(here)} ${words}`),
-    'underway',
+    'in flight',
     ...messages.map(({ lane, peer, at: here, share, shape, words, held }) => {
       const way = `${name(lane)} -> ${name(peer)} ${Math.round(share * 100)} %`;
       return `  ${place(here)} ${shape} ${words[0] ?? ''}, ${way}${held && `, ${held}`}`;

@@ -1,4 +1,4 @@
-/** A moment of a real run with its nodes in their places, as the picture has it. */
+/** Test helpers that lay out a moment of a real run, as the topology panel does. */
 import type { RunSpec } from '../../../../sim-core/run/spec.ts';
 import type { OpenRun } from '../../../run/open-run.ts';
 import { sampleRun } from '../../../testing/sample-run.ts';
@@ -16,7 +16,7 @@ export function worldAt({ trace, spans, momentAt }: OpenRun, event: number): Sta
 
 const runs = new Map<string, OpenRun>();
 
-/** The run of a lesson's first seed in these tests, made once. */
+/** Returns a cached sample run of a lesson. */
 export function runOf(scenario: string, variant: string, change: Partial<RunSpec> = {}): OpenRun {
   const key = JSON.stringify([scenario, variant, change]);
   const run = runs.get(key) ?? sampleRun({ scenario, variant, ...change });
