@@ -20,21 +20,22 @@ it('loads the grader of every challenge', async () => {
 
 it('rejects an invalid attempt with an error message', async () => {
   const told = async (attempt) => (await gradeAnything(attempt)).error;
-  expect(await told(null)).toMatch(/^An attempt should name its “challenge”/);
-  expect(await told({ challenge: 'make/lost-booking' })).toMatch(/^An attempt should/);
+  expect(await told(null)).toMatch(/^An attempt needs a “challenge”/);
+  expect(await told({ challenge: 'make/lost-booking' })).toMatch(/^An attempt needs/);
   expect(await told({ challenge: 'make/lost-bookings', link: START })).toBe(
-    'There is no challenge “make/lost-bookings”. Did you mean make/lost-booking?',
+    'Unknown challenge “make/lost-bookings”. Did you mean make/lost-booking, ' +
+      'make/kill-to-save or make/ok-and-gone?',
   );
   expect(await told({ challenge: 'make/lost-booking', tiles: [] })).toBe(
-    'The lost booking: it is solved by changing a run, so hand in its link.',
+    'The lost booking: this challenge is solved by editing a run, so submit the run’s link.',
   );
   const slow = (guesses) => told({ challenge: 'predict/slow-people', guesses });
-  expect(await slow({ counter: 1 })).toBe('Slow people: “seat” is left out.');
+  expect(await slow({ counter: 1 })).toBe('Slow people: “seat” is missing.');
   expect(await slow({ counter: 1, seat: 101 })).toBe(
     'Slow people: a guess should be a whole number from 0 to 100 of 100 runs.',
   );
   expect(await slow({ counter: 1, seat: 1, toString: 1 })).toBe(
-    'Slow people: it does not ask for “toString”.',
+    'Slow people: unknown field “toString”. Did you mean counter or seat?',
   );
 });
 
@@ -49,15 +50,15 @@ it('gives a bonus point if no hint was used', async () => {
 
 it('accepts only runs with the challenge’s lesson, variant, seed and parameters', async () => {
   expect((await handed(`${START}&at=3&tab=story`)).value.solved).toBe(false);
-  expect((await handed('#/store/counter')).error).toMatch(/^There is no scenario “store\/counter”/);
+  expect((await handed('#/store/counter')).error).toMatch(/^Unknown lesson “store\/counter”/);
   expect((await handed(START.replace('seed=1', 'seed=2'))).error).toBe(
     'The lost booking: your run has seed 2, not 1.',
   );
   expect((await handed(`${START}&think=1000`)).error).toBe(
-    'The lost booking: in your run “think” is not what it was.',
+    'The lost booking: your run has a different value for “think”.',
   );
   expect((await handed(START.replace('look-think-update', 'put-per-seat'))).error).toBe(
-    'The lost booking: your run is of another variant.',
+    'The lost booking: your run uses a different variant.',
   );
 });
 
@@ -74,6 +75,6 @@ it('accepts only the tools that the challenge allows', async () => {
     interventions,
   };
   expect((await handed(writeLink({ spec, view: {} }))).error).toBe(
-    '“A is paused at 20 ms” is not allowed here. You can lose a message.',
+    '“A is paused at 20 ms” is not allowed here. You can drop a message.',
   );
 });

@@ -140,8 +140,8 @@ it('reports an edit that had no effect', () => {
   const [challenge] = MAKE;
   const { sentence } = graded(challenge!, message('drop', 'update 9 from B to server'));
   expect(sentence).toBe(
-    'The seat was not booked twice. The intervention “drop update 9 from B to server” found ' +
-      'nothing to act on in this run.',
+    'The seat was not booked twice. The intervention “drop update 9 from B to server” matched ' +
+      'nothing in this run.',
   );
 });
 

@@ -31,7 +31,7 @@ const RIGHT = [
 it.each(RIGHT)('%s is solved by %s, in all %s interleavings', (name, tiles, orders) => {
   const { solved, points, sentence, idea } = graded(`order/${name}`, tiles);
   expect({ solved, points }).toEqual({ solved: true, points: 5 });
-  expect(sentence).toBe(`200 runs were right, and so are all ${orders} orders of events.`);
+  expect(sentence).toBe(`200 runs passed, and so did all ${orders} interleavings.`);
   expect(idea).not.toBeNull();
 });
 
@@ -90,9 +90,7 @@ describe.each(Object.entries(WRONG))('%s', (name, rows) => {
   it.each(rows)('rejects %s, which fails in %i of 200 runs', (tiles, runs, hint) => {
     const found = graded(`order/${name}`, tiles);
     expect(found).toMatchObject({ solved: false, points: 0, idea: null });
-    const [, wrong = ''] = /^(?:All )?(\d+) (?:of 200 )?runs go(?:es)? wrong\./.exec(
-      found.sentence,
-    );
+    const [, wrong = ''] = /^(?:All )?(\d+) (?:of 200 )?runs failed\./.exec(found.sentence);
     expect(Number(wrong)).toBe(runs);
     expect(found.hint).toContain(hint);
     expect(found.shownBy.spec.scenario).toBe(`order/${name}`);
@@ -106,7 +104,7 @@ it.each([
 ])('%s: %s passes 200 runs but fails one interleaving in %i', (name, tiles, each) => {
   const { solved, sentence, shownBy } = graded(`order/${name}`, tiles);
   expect(solved).toBe(false);
-  const beginning = `200 runs were right. One order of events in ${each} breaks it. B `;
+  const beginning = `200 runs passed. One interleaving in ${each} fails. B `;
   expect(sentence.slice(0, beginning.length)).toBe(beginning);
   expect(shownBy.spec.variant).toBe('late');
 });

@@ -75,8 +75,8 @@ it('accepts a close guess of a rate for fewer points, and reports the error', ()
     grade({ challenge: 'predict/slow-people', guesses: { counter, seat } }).value;
   expect(guess(12, 100)).toMatchObject({ solved: true, points: 3 });
   expect(guess(12, 100).sentence).toBe(
-    'The counter is wrong in *2* of 100 runs. Your guess was 10 off. ' +
-      'The seat is sold twice in *96* of 100 runs. Your guess was 4 off.',
+    'The counter is wrong in *2* of 100 runs. Your guess was off by 10. ' +
+      'The seat is sold twice in *96* of 100 runs. Your guess was off by 4.',
   );
   expect(guess(13, 50).sentence).toBe('The counter: too high. The seat: far too low.');
 });

@@ -65,6 +65,6 @@ describe('three-switches', () => {
 });
 
 function runsIn(sentence) {
-  const [, wrong = '0'] = /^(?:All )?(\d+) (?:of 200 )?runs go(?:es)? wrong\./.exec(sentence) ?? [];
+  const [, wrong = '0'] = /^(?:All )?(\d+) (?:of 200 )?runs failed\./.exec(sentence) ?? [];
   return Number(wrong);
 }

@@ -22,7 +22,7 @@ export const SEMESTER: Pack = {
       '3. Multiple entries',
       'store',
       'two-entries unless-otherwise-noted streaming one-writer update-delay',
-      { task: 'Break “version last” with as few edits as you can.' },
+      { task: 'Break “a version, written last” with as few edits as you can.' },
     ),
     ...week(
       '4. Missing replies',

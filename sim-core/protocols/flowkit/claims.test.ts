@@ -39,7 +39,7 @@ describe('a user', () => {
 
 describe('a query', () => {
   it('is counted in the verdict', () => {
-    expect(said(paidTwice())).toBe('It did not come up in this run.');
+    expect(said(paidTwice())).toBe('The situation did not arise in this run.');
     expect(said(paidTwice(), executes('FlowDB', 'Q'))).toBe('1 query, computed once.');
     const two = [executes('FlowDB', 'Q'), executes('FlowDB', 'P')];
     expect(said(paidTwice(), ...two)).toBe('2 queries, each computed once.');
