@@ -4,7 +4,7 @@ import { SCENARIOS } from '../../../scenarios/all.ts';
 import { chartsOf, stepsTaken, type ChartPicture } from '../../../sim-core/run/charts.ts';
 import { prepareRun } from '../../../sim-core/run/prepare.ts';
 import { sampleRun } from '../../testing/sample-run.ts';
-import { chartText, turnText } from './chart/chart-words.ts';
+import { chartText, turnText, withTimerNames } from './chart/chart-words.ts';
 import { firstToRead, usesIn } from './chart/uses.ts';
 import { stepsOf } from '../../survey/changes.ts';
 import { findRule } from './source/find-rule.ts';
@@ -30,7 +30,7 @@ it('extracts a rule from its file, from its comment to its closing brace', () =>
     PROTOCOL_FILES,
   )!;
   expect(file).toBe('raft/elections.ts');
-  expect(lines[0]).toMatch(/^\/\*\* One vote a term/);
+  expect(lines.join('\n')).toMatch(/^\/\*\*\n \* One vote per term/);
   expect(lines.at(-1)).toBe('}');
   expect(PROTOCOL_FILES.get(file)!.split('\n')[line - 1]).toMatch(/^export function mayVoteFor/);
   expect(findRule(raft, { verb: 'send', rule: 'appendEntries' }, PROTOCOL_FILES)?.file).toBe(
@@ -67,6 +67,13 @@ it('reports the same resulting state as the trace for every step', () => {
     const left = trace.stateAt(trace.lane(step), step)!.parts.find(({ name }) => name === part)!;
     expect(microsteps.at(-1)!.value).toEqual(left.value);
   }
+});
+
+it('shows timers by their display names', () => {
+  const words = { timers: { rest: 'idle time' } };
+  const text = chartText(withTimerNames(findChart('locks/lease', 'program'), words));
+  expect(text).toContain('after idle time ->');
+  expect(text).not.toContain('after rest');
 });
 
 it('ignores events that are not steps', () => {

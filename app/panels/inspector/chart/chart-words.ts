@@ -5,6 +5,27 @@ import type {
   StatePicture,
   TransitionPicture,
 } from '../../../../sim-core/run/charts.ts';
+import type { PlainWords } from '../../../../sim-core/trace/guide.ts';
+import { timerName } from '../../../words/words.ts';
+
+/** Returns a state machine whose triggers and actions use the display names of timers. */
+export function withTimerNames(picture: ChartPicture, words?: PlainWords): ChartPicture {
+  const renameActions = (acts: readonly ActionPicture[]) =>
+    acts.map((act) => ({ ...act, about: timerName(act.about, words) }));
+  const renameState = (state: StatePicture): StatePicture => ({
+    ...state,
+    begins: renameActions(state.begins),
+    entry: renameActions(state.entry),
+    exit: renameActions(state.exit),
+    states: state.states.map(renameState),
+  });
+  const turns = picture.turns.map(({ on, acts, ...rest }) => ({
+    ...rest,
+    on: on.kind === 'timer' ? { ...on, name: timerName(on.name, words) } : on,
+    acts: renameActions(acts),
+  }));
+  return { ...picture, root: renameState(picture.root), turns };
+}
 
 /** Returns "put", "after think" or "always". */
 export function triggerWords({ on }: Pick<TransitionPicture, 'on'>): string {
